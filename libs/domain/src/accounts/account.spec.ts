@@ -52,7 +52,7 @@ describe('a member’s debt', () => {
     expect(story.tries(PostObligation, again, treasurer).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('is recorded as lapsed, and stays owed, if it is still unpaid when its grace period ends', () => {
+  it('is recorded as a missed obligation if it is still unpaid when its grace period ends', () => {
     const story = charged();
     story.pay(memberId(2), 18_000_00);
     story.wait(60);
@@ -96,7 +96,7 @@ describe('a payment', () => {
     },
   );
 
-  it('marks the purchase’s charge as settled once it is paid in full, and as open again if it bounces', () => {
+  it('settles the member’s bill in the purchase only while the bill is paid in full', () => {
     const story = charged();
     const settled = () => story.purchase.charges.count((charge) => charge.settled);
     story.pay(member, 4_000_00);
@@ -198,7 +198,7 @@ describe('a refund or another outgoing payment', () => {
     expect(story.confirm(ordered).refusal?.code).toBe('ABOVE_CREDIT');
   });
 
-  it('is owed back from today if the payment behind it bounces, and the old debt reopens with its due date', () => {
+  it('becomes a debt of the member, due at once, if the payment that it refunded bounces', () => {
     const story = charged();
     const paid = idIn(story.pay(member, 10_000_00), 'itemId');
     const refund = idIn(story.pay(member, 1_000_00, out), 'itemId');
@@ -254,7 +254,7 @@ describe('a wrong item on an account', () => {
 });
 
 describe('a bad debt', () => {
-  it('is written off once it is overdue, by two people, and is the association’s loss', () => {
+  it('becomes the association’s loss once it is overdue and two people have written it off', () => {
     const story = charged();
     expect(story.entersWriteOff(member, chargeOf(story)).refusal?.code).toBe('NOT_OVERDUE');
     story.wait(40).pay(member, 2_000_00);

@@ -96,14 +96,14 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     expect(debts(story)).toEqual([[9_000_00, onDay(160)]]);
   });
 
-  it('stays paid after a small credit note, although its payment had gone to another bill', () => {
+  it('is not owed again after a small credit note, if the member had paid it before the voiding', () => {
     const story = voidedOn(130, true);
     bills(story, member, 5_000_00, 1, 'other');
     story.invoice(goods(600_00), 'N', { credits: story.invoice(goods(), 'A') });
     expect(story.openOn(member)).toEqual({ other: 4_900_00 });
   });
 
-  it('stays one debt with its first due date if it is raised within a day of its first issue', () => {
+  it('keeps its first due date if it is reissued with a higher amount within a day', () => {
     const story = voidedOn(0.5);
     story.invoice(goods(60_000_00), 'A');
     expect(debts(story)).toEqual([[10_000_00, onDay(30)]]);

@@ -56,7 +56,7 @@ describe('the reliability facts of a member’s account, where outcome 1 means k
     expect(standing(story)).toEqual([9_000_00, '1 0']);
   });
 
-  it('a payment made in time but recorded late, with evidence, removes the bad mark', () => {
+  it('a punctual payment that is recorded late, with evidence, changes the outcome from 0 to 1', () => {
     const story = charged();
     const paidAt = later(story.world.now, days(10));
     story.wait(70).world.tick(accountStream(testAssociation, member));
@@ -97,7 +97,7 @@ describe('the reliability facts of a member’s account, where outcome 1 means k
     expect(standing(story)).toEqual([9_000_00, '1 NEUTRAL']);
   });
 
-  it('automatic payment from credit is neutral, and payment in advance counts as on time', () => {
+  it('a bill settled from the member’s credit is neutral, unless the member paid that credit in advance', () => {
     const story = charged();
     const owes = { party, action: onBooking, amount: story.money(500_00) };
     const credit = { ...owes, itemId: 'surplus', amount: story.money(-9_000_00) };

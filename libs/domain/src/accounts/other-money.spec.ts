@@ -70,7 +70,7 @@ describe('a deposit', () => {
   });
 });
 
-describe('payments and transfers in a book', () => {
+describe('payments and transfers in the association’s accounts', () => {
   const transfers = (story: PurchaseStory, data: object = {}, actor = treasurer) =>
     story.tries(
       EnterTransfer,
@@ -78,7 +78,7 @@ describe('payments and transfers in a book', () => {
       actor,
     );
 
-  it('are refused if they name the association as their book, which is the default', () => {
+  it('are refused if the field "book" names the association, for which it must be left out', () => {
     const story = new PurchaseStory();
     const named = [story.enter(member, 100, { book: 'association' }), transfers(story, { book: 'association' })];
     expect(named.map(({ refusal }) => refusal?.field)).toEqual(['book', 'book']);
@@ -97,7 +97,7 @@ describe('payments and transfers in a book', () => {
     expect(transfers(story, {}, inspector).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('can name the book itself as the party, for money from an unknown payer and for the book’s own spending', () => {
+  it('can be recorded without a member or supplier, such as money from an unknown payer', () => {
     const story = new PurchaseStory();
     const own = (more: object) => {
       const payment = {

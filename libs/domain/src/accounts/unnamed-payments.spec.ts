@@ -50,7 +50,7 @@ describe('a payment that names no bill', () => {
     expect(openAfter(unsigned, 250, 250, 50)).toEqual({ old: 150 });
   });
 
-  it('pays the debt that is due first if the older debt is an ordinary bill, or if its amount singles out no bill', () => {
+  it('pays the debt that is due first in the ordinary case, such as two bills for purchases', () => {
     expect(openAfter((story) => owes(story, 'old', 200, 1), 500)).toEqual({ next: 200 });
     expect(openAfter((story) => owes(story, 'old', 200, 1, dues), 300)).toEqual({ next: 400 });
     expect(openAfter((story) => owes(story, 'old', 500, 1, dues), 500)).toEqual({ next: 500 });

@@ -74,7 +74,7 @@ const answer = (policy: Policy<OnBehalf, unknown, Parties>, command: Command<OnB
 
 const delegated = parties({ association: associationWith(), enterprise: memberPress(delegateAppointed(hawi)) });
 
-describe('a mandate to commit', () => {
+describe('a mandate to make commitments for an enterprise', () => {
   const commit = requiresMandate('COMMIT');
 
   it('lets its delegate act', () => {
@@ -108,7 +108,7 @@ describe('a mandate to commit', () => {
     ]);
   });
 
-  it('is not needed by a coordinator who records the enterprise’s signed paper', () => {
+  it('is not needed by a coordinator who records a commitment that the enterprise signed on paper', () => {
     expect(answer(commit, asking(coordinator), delegated)).toBe('EVIDENCE_NEEDED');
     expect(answer(commit, asking(coordinator, { evidence: paper }), delegated)).toBeUndefined();
     expect(determineConsent(asking(coordinator, { evidence: paper }), delegated, 'COMMIT')).toEqual({
@@ -122,7 +122,7 @@ describe('a mandate to commit', () => {
     expect(answer(commit, asking(hawi), known)).toBe('CDA_IS_IMPARTIAL');
   });
 
-  it('can’t be replaced by a paper from a cluster development agent, even one who is a coordinator', () => {
+  it('can’t be replaced by a signed form if a cluster development agent records it, even one who is a coordinator', () => {
     const both = associationWith(roleGranted(hawi, 'COORDINATOR'), roleGranted(hawi, 'CDA'));
     const known = parties({ association: both, enterprise: memberPress() });
     expect(answer(commit, asking(hawi, { evidence: paper }), known)).toBe('CDA_IS_IMPARTIAL');
@@ -146,7 +146,7 @@ describe('a mandate to commit', () => {
     expect(answer(requiresMembership, asking(hawi), known)).toBe('ENTERPRISE_ERASED');
   });
 
-  it('is needed to record a consent that has no signed paper, and recording one with neither throws an error', () => {
+  it('is required for a consent without a signed form: determineConsent throws if both are missing', () => {
     expect(() => determineConsent(asking(stranger), delegated, 'COMMIT')).toThrow(ConsentWithoutGround);
   });
 });

@@ -86,7 +86,7 @@ describe('a role that is limited to a cluster', () => {
     story.does(CorrectEntry, { id: oilCluster, name: 'Oil pressers' }, hawi);
   });
 
-  it('can only be a coordinator’s or an agent’s, and one coordinator must stay unlimited', () => {
+  it('can be granted only to a coordinator or a cluster development agent', () => {
     const grants = (personId: PersonId, role: 'COORDINATOR' | 'TREASURER' | 'CDA') =>
       given(founded(), roleGranted(coordinator, 'COORDINATOR'), roleGranted(hawi, 'CDA', limits))
         .known({ person: [personRegistered(personId)] })

@@ -201,7 +201,7 @@ describe('In an association whose only two officers each act for a member firm',
     ['the treasurer enters and the coordinator confirms', treasurer, coordinator],
     ['the coordinator enters and the treasurer confirms', coordinator, treasurer],
   ])(
-    'a payment with evidence by the coordinator’s firm counts, marked INTERESTED_OFFICER, if %s',
+    'a payment with evidence by the coordinator’s firm is accepted with the flag INTERESTED_OFFICER if %s',
     (_, first, second) => {
       const story = new SmallAssociation();
       const entered = story.receives(first);

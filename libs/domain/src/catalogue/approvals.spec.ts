@@ -45,7 +45,7 @@ const commandsOf = (someCases: readonly Case[], step: 'approve' | 'reject'): str
   uniq(someCases.map(({ proposal }) => proposal[step])).sort();
 
 describe('Every command that approves a proposal', () => {
-  it('refuses the proposer, except for a member’s own request, where it refuses the member’s delegates', () => {
+  it('is refused to the proposer, except for two commands that approve a member’s own request', () => {
     const unchecked = cases.filter((proposalCase) => !refusesProposer(proposalCase, proposalCase.proposal.approve));
     expect(commandsOf(unchecked, 'approve')).toEqual(['ApproveBooking', 'VerifyCampaignSales']);
   });

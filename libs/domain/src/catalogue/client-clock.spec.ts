@@ -89,12 +89,12 @@ describe('A time in a command that must not lie in the future', () => {
     ]);
   });
 
-  it.each(pastTimes)('becomes the time of recording if %s is five minutes ahead', (_name, definition, path) => {
+  it.each(pastTimes)('is replaced by the server’s time if %s is five minutes ahead', (_name, definition, path) => {
     const [command, { refusal }] = send(definition, { data: holding(path, later(now, clockTolerance)) });
     expect([command.data, refusal]).toEqual([holding(path, now), undefined]);
   });
 
-  it('is set to the time of recording if it is an occurredAt five minutes ahead, while a due date stays unchanged', () => {
+  it('is replaced by the server’s time if it is the command’s occurredAt and five minutes ahead', () => {
     const soon = later(now, clockTolerance);
     const [command] = send(allCommands[0]!, { occurredAt: soon, data: { dueAt: soon } });
     expect(command).toMatchObject({ occurredAt: now, data: { dueAt: soon } });

@@ -112,7 +112,7 @@ describe('With two or three officers who are members', () => {
     expect(commandsOf(outcomes.filter(({ officers, proposer }) => officers.includes(proposer)))).toEqual([]);
   });
 
-  it('another member’s delegate is asked only if no officer can approve, or about a role', () => {
+  it('another member’s delegate may approve only proposals that no officer can approve, or the grant of a role', () => {
     const needless = outcomes.filter(({ officers, isOpenToDelegate }) => officers.length > 0 && isOpenToDelegate);
     expect(commandsOf(needless)).toEqual(['ConfirmRole']);
   });

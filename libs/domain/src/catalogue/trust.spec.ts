@@ -53,14 +53,14 @@ describe.each([
     return story;
   }
 
-  it('has, if it never pays, only the reliability that its unpaid bills give, with no credit for the kept bookings', () => {
+  it('gains no reliability from keeping the bookings if it never pays', () => {
     const story = neverPaid();
     expect(figureOf(story)).toEqual(byPaymentsAlone(story));
     expect(figureOf(story)).toMatchObject({ expected, commitments: { k: 0, n: 3 } });
     expect(buildMemberRecord(stateOf(story)[member]!, story.world.now, rules).kept).toMatchObject({ k: 0, n: 3 });
   });
 
-  it('gains no reliability from slightly late returns while it does not pay, although they are counted as commitments', () => {
+  it('gains no reliability from returning the machine slightly late if it never pays', () => {
     expect(figureOf(neverPaid('08:01'))).toMatchObject({ kept: '0.000000', commitments: { k: 0, n: 6 } });
   });
 
@@ -133,7 +133,7 @@ describe('An owner that is billed 2,000.00 for using its own machine', () => {
     return story.wait(24 * 7);
   }
 
-  it('still has another overdue bill counted against it, despite its income from that use', () => {
+  it('still has another overdue bill counted against its reliability, despite its income from that use', () => {
     const story = usesOwn((ownerStory) => bills(ownerStory, member, 300_00, -12));
     expect(figureOf(story)).toMatchObject({ overdue: 1, commitments: { k: 0, n: 1 } });
     expect(lenderFigures(story)).toMatchObject({ billed: '300.00', arrearsTo30: '300.00', daysLate: '20.0' });
@@ -155,7 +155,7 @@ describe('A credit that is set off against a bill', () => {
     [20, { k: 0, n: 0 }],
     [200, { k: 0, n: 1 }],
   ])(
-    'does not clear a missed payment: set off %d days after the due date, it leaves the counts %j',
+    'leaves a missed payment on the member’s record (set off %d days after the due date, counts: %j)',
     (dayCount, commitments) => {
       const story = new PurchaseStory();
       bills(story, member, 900_00, 0);
@@ -205,7 +205,7 @@ describe('A member’s payment record for a lender', () => {
     expect(lenderFigures(story)).toMatchObject({ owed: '0.00', writtenOff: '700.00', paidByOthers: '200.00' });
   });
 
-  it('counts as overdue only what is not written off, but a write-off still rules out a good record', () => {
+  it('no longer shows an amount as overdue once it is written off', () => {
     const { story } = overdue();
     const writeOff = { party: { kind: 'MEMBER', id: member }, itemId: 'bill', reason: 'It has closed.' } as const;
     const recordNow = () => buildMemberRecord(stateOf(story)[member]!, story.world.now, rules);

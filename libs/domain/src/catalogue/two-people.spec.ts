@@ -76,7 +76,7 @@ const otherwiseByTwo = {
   'It opens a proposal that no story here has': ['ChangeBooking', 'ChangeOwnContacts', 'CorrectRunCost'],
 };
 
-it('A command whose description says that it takes two people opens a proposal, or is one of a pair of steps', () => {
+it('A command whose description says that it takes two people needs a second person’s step', () => {
   const alone = saying(/It takes two people|once another person/i).filter(
     (definition) =>
       !onePerson.test(definition.description) &&
@@ -87,6 +87,6 @@ it('A command whose description says that it takes two people opens a proposal, 
   expect(typesOf(alone)).toEqual(Object.values(otherwiseByTwo).flat().sort());
 });
 
-it('A command that says one person is enough opens no proposal, except for a paper bid and a figure to verify', () => {
+it('A command described as needing one person awaits no approval, except RecordOffer and ReportCampaignSales', () => {
   expect(typesOf(saying(onePerson).filter(proposes))).toEqual(['RecordOffer', 'ReportCampaignSales']);
 });

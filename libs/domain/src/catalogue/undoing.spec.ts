@@ -160,7 +160,7 @@ it('Correcting an approved campaign cost needs approval again, even if the budge
   expect(story.does(domain.RecordCampaignCost, correction).events).toMatchObject([{ data: { awaitsApproval: true } }]);
 });
 
-it('A treasurer who lowers a large cost of a sale must leave it to another treasurer to share the proceeds again', () => {
+it('A treasurer who lowered a large cost of a sale is refused when distributing its proceeds again', () => {
   const story = new SaleStory().contracts(1_000);
   story.judges(story.sends(story.delivers(1, 1_000)), 1_000);
   const cost = { what: 'Transport', borneBy: 'ALL' } as const;

@@ -37,7 +37,7 @@ it('After a disputed round is billed again, a member owes the decided amount plu
   fc.assert(property, { numRuns: 40, seed: 48 });
 });
 
-it('After a decision on its bill, a member still gets the deposit back for its empties', () => {
+it('A member whose bill mediators lowered still gets the deposit back for returned containers', () => {
   const story = new RoundStory().agreed([article('MILK', '9', { deposit: price('1') })]).opened();
   story.closedWith({ MILK: 10 }).ordered().received().billed();
   const disputes = new Disputes(story);
@@ -52,7 +52,7 @@ it('After a decision on its bill, a member still gets the deposit back for its e
   expect([returns('5'), takes(9), takes(5), takes(10), returns('2'), returns('0')]).toEqual([65, 65, 45, 65, 68, 70]);
 });
 
-it('After a decision on its bill, a member also gets the deposit back if it buys from the shelf at the same time', () => {
+it('A member whose bill mediators lowered gets its container deposit back even if it also takes extra goods', () => {
   const story = new RoundStory().agreed([article('MILK', '9', { deposit: price('3') })]).opened();
   story.closedWith({ MILK: 10 }).ordered().received().billed();
   const disputes = new Disputes(story);
@@ -65,7 +65,7 @@ it('After a decision on its bill, a member also gets the deposit back if it buys
   expect(story.owes(ama)).toBe(70_00 - 30_00 + 11_00);
 });
 
-it('After a disputed use of an asset is corrected down and back, a member owes the decided amount', () => {
+it('A member owes the mediators’ amount again after a meter reading is lowered and then restored', () => {
   const story = new AssetStory({
     meterUnit: 'h',
     tariff: { member: price('5000'), nonMember: price('6000'), basis: 'METER' },

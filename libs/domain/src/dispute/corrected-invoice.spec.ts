@@ -133,7 +133,7 @@ describe('The mediators’ decision on a member’s disputed bill', () => {
   });
 
   it.each([900, 9_000, 20_000])(
-    'applies if it replaced an earlier decision during a mistaken credit note of %d',
+    'still applies after a credit note of %d is voided, if it was revised while that note stood',
     (birr) => {
       const { story, disputes, opened, losses } = loweredBill();
       const credits = story.purchase.invoices.keySeq().first()!;
@@ -175,7 +175,7 @@ describe('The mediators’ decision on a member’s disputed bill', () => {
     fc.assert(property, { numRuns: 40 });
   });
 
-  it('leaves a member the credit for freight, and still applies after the freight is billed again', () => {
+  it('does not change what the member is billed or credited for a separate freight invoice', () => {
     const { story } = loweredBill();
     const freight = [{ kind: 'FREIGHT' as const, minor: 300_00 }];
     story.invoice(freight, 'N-1', { credits: story.invoice(freight, 'F-1') });

@@ -70,7 +70,7 @@ describe('A dispute about a bill', () => {
     expect(story.owes(first)).toBe(-533_33);
   });
 
-  it('keeps that bill from being overdue or written off, while money pays other bills', () => {
+  it('prevents writing off that bill while the dispute is open', () => {
     const { story, disputes, line } = billed();
     story.uses(1, tomorrow(13), tomorrow(14));
     const opened = disputes.opens(line);
@@ -132,7 +132,7 @@ describe('A dispute about a bill', () => {
     expect(code(disputes.proposes(opened, { amount: etb(400) }))).toBe('ENTERPRISE_ERASED');
   });
 
-  it('gives no reduction twice if the bill is corrected afterwards', () => {
+  it('leaves the member owing the lower of the decided and the corrected amount if the bill is corrected later', () => {
     const { story, disputes, line } = billed();
     disputes.decides(disputes.opens(line), { amount: etb(400) });
     corrects(story, line.action, -300);
@@ -200,7 +200,7 @@ describe('A dispute about a bill', () => {
 });
 
 describe('Safeguards of a dispute', () => {
-  it('a bill can’t be disputed twice at a time, after a decision or too late, and disputes lapse in 30 days', () => {
+  it('a dispute is refused if the bill is already disputed, already decided, or too old', () => {
     const { story, disputes, line } = billed();
     const opened = disputes.opens(line);
     expect(code(disputes.opens(line))).toBe('DISPUTED_ALREADY');
@@ -214,7 +214,7 @@ describe('Safeguards of a dispute', () => {
     expect(code(disputes.opens({ ...line, dueAt }))).toBe('DISPUTE_TOO_LATE');
   });
 
-  it('a coordinator needs a signed paper to withdraw a member’s dispute, and the member can dispute again', () => {
+  it('a coordinator can withdraw a member’s dispute only with the member’s signed request', () => {
     const { disputes, line } = billed();
     const opened = disputes.opens(line);
     disputes.adds(opened, coordinator);

@@ -40,7 +40,7 @@ function delivered(prepaidShare?: string) {
 }
 
 describe('The mediators’ decision on one of a member’s several bills', () => {
-  it('changes only its own bill if two decided invoices are credited, voided and entered again', () => {
+  it('keeps each bill’s own reduction when two reduced invoices are credited, voided and entered again', () => {
     const { story, bills, lowers, voids, owed } = delivered();
     const invoices = [bills('A', 4_500), bills('B', 4_500)];
     lowers('A', 2_000);
@@ -56,7 +56,7 @@ describe('The mediators’ decision on one of a member’s several bills', () =>
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('changes only its own bill if decided freight is voided, and decided goods are credited', () => {
+  it('keeps the goods bill at the decided amount when a reduced freight bill is voided', () => {
     const { bills, lowers, voids, owed } = delivered();
     const goods = bills('A', 9_000);
     const freight = bills('F', 500);
@@ -67,7 +67,7 @@ describe('The mediators’ decision on one of a member’s several bills', () =>
     expect(owed()).toBe(4_000);
   });
 
-  it('changes only its own bill if a hand-out lowers the goods, and only the freight was disputed', () => {
+  it('keeps the full reduction on the freight bill when the member is handed fewer goods', () => {
     const { story, bills, lowers, owed } = delivered();
     bills('F', 500);
     bills('A', 9_000);
@@ -78,7 +78,7 @@ describe('The mediators’ decision on one of a member’s several bills', () =>
     expect(owed()).toBe(9_500 * 0.9 - 300);
   });
 
-  it('changes only its own bill if a further delivery is invoiced after a credit note', () => {
+  it('does not reduce the bill for a further delivery that is invoiced after a credit note', () => {
     const { bills, lowers, owed } = delivered();
     const goods = bills('A', 4_500);
     lowers('A', 2_000);
@@ -87,7 +87,7 @@ describe('The mediators’ decision on one of a member’s several bills', () =>
     expect(owed()).toBe(6_500);
   });
 
-  it('changes only its own bill if prepaid goods are credited, and the freight is decided again', () => {
+  it('leaves a credit note on prepaid goods intact when the freight bill is decided again', () => {
     const { disputes, bills, lowers, owed } = delivered('1');
     const goods = bills('A', 9_500);
     bills('F', 500);

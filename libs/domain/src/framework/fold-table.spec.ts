@@ -15,7 +15,7 @@ const happened = (event: LampEvent) => event as RecordedEvent<LampEvent>;
 const absent: Lamp = { status: 'ABSENT' };
 
 describe('evolveByType', () => {
-  it('creates, changes and keeps a state', () => {
+  it('applies the handler for each event’s type to the state', () => {
     const hung = evolve(absent, happened({ type: 'Hung', data: {} }));
     const on = evolve(hung, happened({ type: 'Switched', data: { to: 'ON' } }));
     expect([hung, on]).toEqual([{ status: 'OFF' }, { status: 'ON' }]);

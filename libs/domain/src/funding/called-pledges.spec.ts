@@ -87,7 +87,7 @@ describe('A pledge that was entered for the wrong member and has already been ch
     expect(moves(story)()).toBe('OWN_MATTER');
   });
 
-  it('moves its part of the costs and its participation to the right member after the campaign has ended', () => {
+  it('moves its share of the costs to the right member if it is corrected after the campaign has ended', () => {
     const story = campaign();
     story.spends(600);
     story.ends(undefined, [first, second]);
@@ -105,7 +105,7 @@ describe('A pledge that was entered for the wrong member and has already been ch
     expect(debts(story)).toEqual([200, 0, 100]);
   });
 
-  it('does not stop the next funding from closing while its withdrawal waits', () => {
+  it('does not stop the next funding from closing while its withdrawal awaits confirmation', () => {
     const story = campaign();
     records(story, WithdrawPledge, { enterpriseId: second });
     story.pay(first, 600_00);
@@ -127,7 +127,7 @@ describe('A pledge that is added after a campaign’s end', () => {
     return story;
   }
 
-  it('gives members the same parts as if it had never been left out', () => {
+  it('gives members the same shares of the costs as a pledge that was recorded in time', () => {
     const right = new CampaignStory().budgets(900);
     right.does(OpenFunding, { target: etb(900), closesAt: daysAfter(right.world.now, 10) });
     for (const [enterpriseId, birr] of [
@@ -143,7 +143,7 @@ describe('A pledge that is added after a campaign’s end', () => {
     expect([mended.campaign.ended?.parts, mended.world.startOver()]).toEqual([right.campaign.ended?.parts, []]);
   });
 
-  it('does not put its member among those whose saving is counted if it is marked onlyPaid, or if the campaign counts none', () => {
+  it('does not add its member to the campaign’s participants if it is flagged onlyPaid, or if none are listed', () => {
     const stories = [adds([first, second], { onlyPaid: true }), adds([])];
     expect(stories.map((story) => story.campaign.ended?.enterpriseIds)).toEqual([[first, second], []]);
   });
@@ -189,7 +189,7 @@ describe('One officer without a second person’s approval', () => {
     expect([story.owes(municipality) / 100, ...debts(story)]).toEqual([1_200, 300, 300, 300]);
   });
 
-  it('can end a campaign that spent most of its money, but can’t declare it cancelled afterwards', () => {
+  it('can’t declare a campaign cancelled after it has ended with most of its money spent', () => {
     const story = raised();
     story.spends(2_000);
     story.ends();

@@ -47,7 +47,7 @@ function loses(story: AssetStory, birr: number): string {
 const owed = (story: AssetStory) => [first, sixth, programme].map((party) => story.owes(party) / 100);
 
 describe('money that was raised for an asset that was never delivered', () => {
-  it('is refunded to the grantor first, and a member that had not paid owes its part of the loss', () => {
+  it('is refunded to the grantor in full, while the members share the loss', () => {
     const story = raised();
     loses(story, 150_000);
     expect(cancels(story).refusal).toBeUndefined();
@@ -75,7 +75,7 @@ describe('money that was raised for an asset that was never delivered', () => {
     expect(after()).toEqual([-90_000, 10_000, -300_000]);
   });
 
-  it('is reduced only by payments that two people confirmed, not by a recorded cost', () => {
+  it('is refunded less confirmed payments to the supplier, but not less costs that are only recorded', () => {
     const story = raised();
     const cost = { category: 'OTHER', variable: false, amount: etb(500_000), supplierId } as const;
     const costId = idIn(story.does(RecordAssetCost, cost, treasurer), 'costId');
@@ -141,7 +141,7 @@ describe('money that was raised for an asset that was never delivered', () => {
     expect(owed(story)).toEqual([-100_000, 0, -300_000]);
   });
 
-  it('must be refunded before the asset is retired, unless the asset was bought', () => {
+  it('blocks retiring the asset until it is refunded', () => {
     const story = raised();
     const retires = () => story.tries(RetireAsset, { reason: 'The dealer is bankrupt.' }).refusal?.code;
     expect(retires()).toBe('FUNDING_HELD');
@@ -194,7 +194,7 @@ it('a grant from a grantor without an account is not settled by a cost that has 
   expect(story.funding.grants.first()).toMatchObject({ settled: false });
 });
 
-it('for any funding, members pay no more than they pledged, and together no more than the target needs or than was lost', () => {
+it('for any funding, no member is charged more than it pledged, and the total is no more than is needed', () => {
   const birr = fc.integer({ min: 1, max: 1000 });
   fc.assert(
     fc.property(

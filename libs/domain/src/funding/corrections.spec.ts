@@ -150,7 +150,7 @@ describe('A grant whose amount is corrected', () => {
     expect(debts(story)).toEqual([300, 300, 300]);
   });
 
-  it('keeps its amount while a member advances the grant’s money, and takes the new one once nobody does', () => {
+  it('keeps its old amount, and the correction is refused, while a member is advancing the grant’s money', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     const grantId = grantIdOf(story);
     story.bridges(first);

@@ -33,7 +33,7 @@ describe('the facts of a funding', () => {
     expect(facts(story, 'exposure').at(-1)).toMatchObject({ value: etb(0) });
   });
 
-  it('record a tie of cooperation between the members who pledged, once the target is reached', () => {
+  it('link the members who pledged in the members’ network once the target is reached', () => {
     const story = opened();
     story.pledges(1, 400);
     story.pledges(2, 600);
@@ -43,7 +43,7 @@ describe('the facts of a funding', () => {
     expect(facts(story, 'committed').every(({ binding }) => binding)).toBe(true);
   });
 
-  it('record no obligation and no tie between members if the target is missed', () => {
+  it('record the pledges as not binding if the target is missed', () => {
     const story = opened();
     story.pledges(1, 100);
     story.pledges(2, 200);
@@ -56,7 +56,7 @@ describe('the facts of a funding', () => {
     expect(facts(story, 'tie')).toEqual([]);
   });
 
-  it('record the pledge, then the lower amount called, then the member’s part of the loss if the funding is cancelled', () => {
+  it('update a member’s committed amount when its pledge is charged and when the funding is cancelled', () => {
     const story = opened();
     for (const member of [1, 2]) story.pledges(member, 1000);
     story.does(CloseFunding, {});

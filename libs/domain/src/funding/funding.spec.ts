@@ -209,7 +209,7 @@ describe('the funding of a joint action', () => {
     expect(opens(etb(1))).toBe('FUNDING_OPEN');
   });
 
-  it('can be opened again only once all called contributions are paid', () => {
+  it('can be opened again only once the members have paid all contributions charged so far', () => {
     const story = called();
     const opens = () => story.tries(OpenFunding, { target: etb(5), closesAt }).refusal?.code;
     expect(opens()).toBe('CONTRIBUTIONS_OUTSTANDING');

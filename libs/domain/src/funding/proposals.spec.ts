@@ -1,7 +1,7 @@
 import { OpenFunding, Pledge } from '.';
 import { approvalsIn, AssetStory, coordinator, etb, memberId, paper, tomorrow } from '../testing';
 
-test('The approver of a pledge on paper sees the pledge that it replaces', () => {
+test('The approver of a pledge recorded from a signed form sees the earlier pledge that it replaces', () => {
   const story = new AssetStory();
   story.does(OpenFunding, { target: etb(1000), closesAt: tomorrow(12) });
   story.pledges(1, 400);

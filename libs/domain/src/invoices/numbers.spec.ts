@@ -12,7 +12,7 @@ describe('The numbers of members’ invoices', () => {
         .does(NumberInvoices, { action: { kind: 'bulkPurchase', id }, billingId, count }, systemActor)
         .events.map(({ data }) => printedNumber(data['series'] as string | undefined, data['first'] as number));
 
-  it('have no gaps within a book, and a repeated billing gets no new ones', () => {
+  it('run without gaps, in separate series for the association and for a consortium', () => {
     const number = numbering(new Story());
     expect(number('a', 600)).toEqual(['000001']);
     expect(number('a', 600)).toEqual([]);
@@ -20,7 +20,7 @@ describe('The numbers of members’ invoices', () => {
     expect(number('c', 1, 'purchase_3')).toEqual(['000601']);
   });
 
-  it('begin a new series after every restore', () => {
+  it('begin a new series after every restore from a backup', () => {
     const story = new Story();
     const number = numbering(story);
     const restore = (epoch: number) =>
@@ -32,7 +32,7 @@ describe('The numbers of members’ invoices', () => {
     expect(number('d', 1)).toEqual(['1B-000001']);
   });
 
-  it('advance by two when a treasurer replaces an invoice, which is possible only once', () => {
+  it('advance by two when a treasurer replaces an invoice', () => {
     const story = new Story();
     const invoice = { action: { kind: 'bulkPurchase', id: 'purchase_1' }, enterpriseId: memberId(1), invoiceId: 'one' };
     const replace = (by = treasurer) => story.tries(ReplaceMemberInvoice, invoice, by).refusal?.code;

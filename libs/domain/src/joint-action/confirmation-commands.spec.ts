@@ -163,7 +163,7 @@ it('A booking, a place on the waitlist and a pledge that are recorded from a sig
   ]);
 });
 
-describe('a pledge on paper', () => {
+describe('a pledge recorded from a signed paper', () => {
   const opened = () => {
     const story = new AssetStory();
     story.does(OpenFunding, { target: etb(300), closesAt: monday('20:00') });
@@ -198,7 +198,7 @@ describe('a pledge on paper', () => {
     expect(decides(story, 'ConfirmFundingWord', earlier, treasurer).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('can be rejected, but not confirmed, if it still waits after the funding closed', () => {
+  it('can only be rejected if it is still unconfirmed when the funding has closed', () => {
     const story = opened();
     const recorded = story.does(Pledge, onPaper, coordinator);
     const [{ type, data, stream }] = recorded.events as [(typeof recorded.events)[0]];

@@ -81,7 +81,7 @@ describe('A member that leaves during a purchase', () => {
 });
 
 describe('A member that leaves while it has booked a machine', () => {
-  it('loses its booking to the next on the waitlist and its own places there, without a fee or a bad mark', () => {
+  it('loses its booking to the next member on the waitlist, and pays no fee', () => {
     const story = new AssetStory();
     const own = story.book(1, tomorrow(8), tomorrow(10));
     const waiting = story.waits(2, tomorrow(8), tomorrow(10));
@@ -109,7 +109,7 @@ describe('A member that leaves while it has booked a machine', () => {
     expect([asMember, asOutsider].map((id) => story.booking(id)!.status)).toEqual(['LAPSED', 'CONFIRMED']);
   });
 
-  it('is removed from a joint run that is still open for joining', () => {
+  it('is removed from a shared run of the machine that is still open for joining', () => {
     const story = new AssetStory();
     const times = { start: tomorrow(14), end: tomorrow(18), joiningEndsAt: tomorrow(12) };
     const sizes = { capacity: kg('1000'), minimum: kg('300'), estimatedCost: etb(1_000) };
@@ -132,7 +132,7 @@ describe('A member that leaves during a sale', () => {
     expect(story.facts('saving').findLast(({ enterprise }) => enterprise === leaver)!.quantity).toEqual(kg('0'));
   });
 
-  it('stays bound to deliver what an approved contract covers, and is released from any other promise', () => {
+  it('stays bound to deliver only what an approved contract covers', () => {
     const bound = new SaleStory().contracts(100, 100);
     const free = new SaleStory();
     free.promises(2, 100, { leastPrice: { amount: '1', currency: 'ETB' } });
@@ -150,7 +150,7 @@ describe('A member that leaves while money is raised', () => {
     return story;
   };
 
-  it('is not asked for its pledge, even if its withdrawal on paper was waiting', () => {
+  it('is not charged its pledge, even if a withdrawal of the pledge still awaited confirmation', () => {
     const story = pledged();
     story.does(WithdrawPledge, { enterpriseId: leaver, evidence: paper });
     leaves(story);
@@ -158,7 +158,7 @@ describe('A member that leaves while money is raised', () => {
     expect([story.owes(leaver), story.owes(second)]).toEqual([0, 1_000_00]);
   });
 
-  it('still owes a contribution that was called before it left', () => {
+  it('still owes a contribution that was charged before it left', () => {
     const story = pledged();
     story.does(CloseFunding, {});
     leaves(story);

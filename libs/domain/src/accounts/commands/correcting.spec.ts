@@ -19,7 +19,7 @@ describe('A correction of a wrong entry in the books', () => {
     return { story, replaces, correct };
   };
 
-  it('takes one approval, which reverses the wrong entry with its own date and books the right one', () => {
+  it('reverses the wrong entry and records the right one in a single approval', () => {
     const { story, replaces, correct } = mistyped();
     const entered = correct();
     expect(story.balance('expense:rent')).toBe(1_000_00);
@@ -68,7 +68,7 @@ it('Reversing an expense that was entered as unpaid removes it from the expense 
   expect(story.balance('expense:rent')).toBe(0);
 });
 
-it('Repayments of a loan, including unconfirmed ones, can’t exceed what is owed, but repayments of capital have no limit', () => {
+it('A loan repayment is refused if, together with unconfirmed repayments, it exceeds what is owed', () => {
   const story = new Story();
   const repay = (amount: number, to: 'LOAN' | 'EQUITY' = 'LOAN') =>
     story.tries(EnterTransfer, { amount: etb(amount), from: 'BANK', to, reason: 'Back' }, treasurer);

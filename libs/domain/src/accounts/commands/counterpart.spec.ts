@@ -29,8 +29,8 @@ class TwoBooks extends ConsortiumStory {
   }
 }
 
-describe('A payment from one book to another', () => {
-  it('counts in the other book once one officer confirms the matching entry there, and causes no further entry', () => {
+describe('A payment from the association’s accounts to a consortium’s accounts', () => {
+  it('counts in the consortium’s accounts once an officer confirms the matching entry there', () => {
     const story = new TwoBooks();
     story.passesOn(80_000_00);
     expect(story.debts).toEqual([0, 80_000_00]);
@@ -38,7 +38,7 @@ describe('A payment from one book to another', () => {
     expect([story.debts, story.account(theCompany).entered.size]).toEqual([[0, 0], 0]);
   });
 
-  it('gets its own matching entry in the other book, even if an equal payment was made before', () => {
+  it('gets its own matching entry in the consortium’s accounts, even after an equal payment', () => {
     const story = new TwoBooks();
     story.passesOn(40_000_00);
     story.passesOn(40_000_00);
@@ -46,7 +46,7 @@ describe('A payment from one book to another', () => {
     expect(story.debts).toEqual([0, 0]);
   });
 
-  it('gets no matching entry in the other book if that book has recorded the payment itself', () => {
+  it('is not entered again in the consortium’s accounts if the consortium has recorded it already', () => {
     const story = new TwoBooks();
     const paidAt = later(story.world.now, -days(2));
     story.pay(association.id, 80_000_00, { party: association, book: story.id, direction: 'IN', paidAt } as never);
@@ -55,7 +55,7 @@ describe('A payment from one book to another', () => {
   });
 
   it.each(['confirmed', 'waiting'])(
-    'can be reversed in both books while its matching entry in the other book is %s',
+    'can be reversed on both sides while the consortium’s matching entry is %s',
     (status) => {
       const story = new TwoBooks();
       const paid = story.passesOn(80_000_00);

@@ -56,7 +56,7 @@ describe('A loan that a consortium took', () => {
     [{ subject: 'INVEST' }, 'NOT_APPROVED_BY_OWNER'],
     [{}, undefined],
   ] as const)(
-    'may be exceeded in lending to a member within the officers’ spending limit, unless that limit is for one subject: %j',
+    'is not needed for a small loan to a member if a general spending limit of the officers covers it (limit’s scope: %j)',
     (scope, code) => {
       const limit = { rule: 'OFFICERS_UP_TO', value: '5000', clause: 'art. 20', ...scope } as const;
       const rules = rulesWith({ SHARE_PRICE: '10000' }, limit);
@@ -65,7 +65,7 @@ describe('A loan that a consortium took', () => {
     },
   );
 
-  it('counts against a member that does not pay it back in time, and can then be written off', () => {
+  it('lowers the reliability of a member to whom it is lent on and who does not repay in time', () => {
     const story = borrows();
     const loan = idOf(lends(story, shoemaker, 500_000));
     story.world.now = later(story.world.now, days(400));

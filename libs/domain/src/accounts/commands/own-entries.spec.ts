@@ -9,8 +9,8 @@ import { EnterExpense, EnterIncome, EnterIncomeOrExpense } from './own-entries';
 const paidAt = later(morning, -days(6));
 const rent = { category: 'RENT', amount: etb(120), paidAt, reason: 'Store, December' } as const;
 
-describe('The book’s own income and expenses', () => {
-  it('count by category once a second person confirms them, on the day of the payment', () => {
+describe('The association’s own income and expenses', () => {
+  it('are posted to their category’s account once a second person confirms them', () => {
     const story = new Story();
     const entered = story.does(EnterExpense, { ...rent, through: 'CASH', evidence: paper }, treasurer);
     expect(story.entries).toEqual([]);
@@ -31,7 +31,7 @@ describe('The book’s own income and expenses', () => {
     expect([story.balance('expense:rent'), story.balance('bank')]).toEqual([0, 0]);
   });
 
-  it('need a receipt or a voucher, except a cash shortfall, which needs only a reason', () => {
+  it('are refused without a receipt or a voucher, except for a cash shortfall', () => {
     const story = new Story();
     expect(story.tries(EnterExpense, rent, treasurer).refusal?.code).toBe('RECEIPT_MISSING');
     story.confirm(story.does(EnterExpense, { ...rent, category: 'SHORTFALL', reason: 'Stolen.' }, treasurer));
@@ -69,7 +69,7 @@ describe('Income or an expense in any category', () => {
     }
   });
 
-  it('stays an open item of its own until it is paid, so that an unpaid expense is not set off against unpaid income', () => {
+  it('stays open until it is paid: an unpaid expense is not set off against unpaid income', () => {
     const story = new Story();
     enter(story, { isUnpaid: true, account: 'revenue:services', amount: etb(50) });
     const obligationId = idIn(enter(story, { isUnpaid: true }), 'itemId');

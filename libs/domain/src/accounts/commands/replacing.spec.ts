@@ -83,7 +83,7 @@ describe('A payment that was entered for the wrong member', () => {
   });
 });
 
-it('The correction of a payment with evidence counts as paid on the original date, but not on an earlier one', () => {
+it('Correcting a payment that had evidence can’t make it count as paid before its original date', () => {
   const story = new PurchaseStory().charge();
   const paidAt = story.world.now;
   const replaces = idIn(story.wait(40).pay(first, 900_00, { paidAt, evidence: paper }), 'itemId');

@@ -34,7 +34,7 @@ function withDues() {
 }
 
 describe('A charge or credit for chosen members', () => {
-  it('is refused in a period with dues unless it is marked isRepeated, and is then added to the dues on approval', () => {
+  it('is refused in a period that already has dues, unless the flag isRepeated is set', () => {
     const { story, books, propose, debts } = withDues();
     expect(propose({}).refusal).toMatchObject({
       code: 'CHARGED_ALREADY',
@@ -47,7 +47,7 @@ describe('A charge or credit for chosen members', () => {
     expect([story.balance('reserve'), story.world.startOver()]).toEqual([0, []]);
   });
 
-  it('can refund half of the dues as a credit, which is not given twice by mistake and can be reversed', () => {
+  it('can credit half of the dues back to those members', () => {
     const { story, books, propose, debts } = withDues();
     story.pay(first, 120_00);
     const half = { isCredit: true, amount: etb(60), account: 'revenue:dues' };
@@ -59,7 +59,7 @@ describe('A charge or credit for chosen members', () => {
     expect([debts(), story.balance('revenue:dues')]).toEqual([[0, 120_00, 120_00], -360_00]);
   });
 
-  it('is dated in the period that it is for, and does not prevent charging dues for that period', () => {
+  it('does not prevent charging dues later for the same period', () => {
     const { story, books, propose, debts } = withDues();
     const next = { periodStartsAt: year2026.periodEndsAt, periodEndsAt: instant('2028-01-01T00:00:00Z') };
     books.approve(propose(next));
@@ -130,7 +130,7 @@ describe('A charge or credit for chosen members', () => {
   });
 });
 
-describe('An officer whose firm is in a run of charges', () => {
+describe('An officer whose firm is among the members charged in one batch', () => {
   const [forSome, forAll] = [false, true].map((isForAll) => ({ memberIds: [first, second, memberId(3)], isForAll }));
   const lowering = { amounts: [{ kind: 'RECEIVABLE' as const, wrong: etb(50), right: etb(5) }] };
 
@@ -149,12 +149,12 @@ describe('An officer whose firm is in a run of charges', () => {
     return story.world.ask(definition, input, delegateOf(first)).refusal?.code;
   }
 
-  it('can approve the run’s withdrawal only if the run charges all members', () => {
+  it('can approve withdrawing the batch only if it charges all members', () => {
     const codes = [{ memberIds: [first] }, forSome, forAll].map((run) => refusalOfApproval(run));
     expect(codes).toEqual(['OWN_PAYMENT', 'OWN_PAYMENT', undefined]);
   });
 
-  it('can approve a lower amount only if the run charges all members', () => {
+  it('can approve a lower amount only if the batch charges all members', () => {
     expect([forSome, forAll].map((run) => refusalOfApproval(run, lowering))).toEqual(['OWN_PAYMENT', undefined]);
   });
 });

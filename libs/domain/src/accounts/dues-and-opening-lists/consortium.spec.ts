@@ -21,8 +21,8 @@ import { memberParty, supplierParty } from '../settlement/postings';
 const member = memberId(1);
 const rates = [{ amount: etb(100) }];
 
-describe('In a consortium’s book', () => {
-  it('its officers charge dues apart from the association’s, and a member can dispute them', () => {
+describe('In a consortium’s accounts', () => {
+  it('dues that its officers charge are kept apart from the association’s dues', () => {
     const story = new ConsortiumStory().seats();
     const own = new Bookkeepers(story, story.id);
     const association = new Bookkeepers(story);
@@ -44,7 +44,7 @@ describe('In a consortium’s book', () => {
     expect([owes(), story.balance('revenue:dues')]).toEqual([0, 0]);
   });
 
-  it('its officers enter an opening list, and the association’s treasurer can’t', () => {
+  it('opening balances are entered by its officers, and refused to the association’s treasurer', () => {
     const story = new ConsortiumStory();
     const books = new Bookkeepers(story, story.id);
     expect(books.proposeOpening({ kind: 'CASH', amount: etb(70) }).refusal?.code).toBe('NOT_PERMITTED');
@@ -54,7 +54,7 @@ describe('In a consortium’s book', () => {
     expect([story.balance('cash'), ...new Set(posted.map(({ data }) => data['book']))]).toEqual([70_00, story.id]);
   });
 
-  it('an opening list is refused if its payables or its overdraft exceed what the officers may spend alone', () => {
+  it('opening balances are refused if their debts exceed what the officers may spend alone', () => {
     const story = new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '500' }) }).seats();
     const books = new Bookkeepers(story, story.id);
     const owed = (birr: number, party = supplierParty(supplierId)) =>

@@ -41,7 +41,7 @@ describe('Dues', () => {
     expect(story.tries(ProposeDues, books.run({ rates }), delegateOf(first)).refusal?.code).toBe('NOT_PERMITTED');
   });
 
-  it('follow the first rate that fits a member, and a rate of zero exempts it', () => {
+  it('are charged to each member at the first listed rate that fits its size and kind', () => {
     const { books, debts } = started();
     books.payers = [
       books.payers[0]!,
@@ -64,7 +64,7 @@ describe('Dues', () => {
     expect(books.proposeDues({ rates, ...december, periodStartsAt: year2026.periodEndsAt }).refusal).toBeUndefined();
   });
 
-  it('are charged only to the new member if a run is repeated, and its joining fee is not charged again next year', () => {
+  it('are charged only to a newly joined member if they are charged again for the same period', () => {
     const { story, books, debts } = started();
     const newcomer = { ...books.payers.pop()!, joinedAt: morning };
     const terms = { rates, joiningFee: etb(30) };
@@ -111,7 +111,7 @@ describe('Dues', () => {
     expect([debts(), story.world.startOver()]).toEqual([[-20_00, 80_00, 80_00], []]);
   });
 
-  it('are taken back for one member, but not by a person who acts for it', () => {
+  it('can’t be cancelled for one member by a person who acts for that member', () => {
     const { story, books, debts } = started();
     const run = books.proposeDues({ rates });
     books.approve(run);
@@ -134,7 +134,7 @@ describe('Dues', () => {
     expect([story.owes(first), story.balance('loss'), story.balance('revenue:dues')]).toEqual([0, 0, 0]);
   });
 
-  it('have their write-off and its reversal dated in the next year if they are for that year', () => {
+  it('for next year get a write-off dated in that year, even if they are written off now', () => {
     const { story, books } = started();
     const nextYear = { periodStartsAt: year2026.periodEndsAt, periodEndsAt: instant('2028-01-01T00:00:00Z') };
     const run = books.proposeDues({ rates, ...nextYear });

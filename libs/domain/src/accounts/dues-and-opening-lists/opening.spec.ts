@@ -51,7 +51,7 @@ describe('A list of opening balances', () => {
     expect(reserve()).toBe(4_350_00);
   });
 
-  it('posts only to the balance sheet, records no trust facts, and keeps its own date and its items’ due dates', () => {
+  it('posts only to assets, liabilities and equity, never to income or expenses', () => {
     const { story, list } = opened();
     expect(new Set(story.entries.map(({ account }) => classOfAccount(account)))).toEqual(
       new Set(['ASSET', 'LIABILITY', 'EQUITY']),
@@ -65,7 +65,7 @@ describe('A list of opening balances', () => {
     });
   });
 
-  it('has items that are paid like any other, and a loan that is paid back by a transfer', () => {
+  it('creates debts and a loan that can be paid off like any others', () => {
     const { story } = opened();
     story.pay(first, 400_00);
     story.pay(supplierId, 2_000_00);
@@ -97,7 +97,7 @@ describe('A list of opening balances', () => {
     expect([story.owes(first), reserve(), story.balance('opening')]).toEqual([40_00, 3_990_00, 0]);
   });
 
-  it('can’t set the bank balance twice, and its lines can’t be reversed one by one', () => {
+  it('is refused if an earlier list has already set the bank balance', () => {
     const { story, books, list } = opened();
     expect(books.proposeOpening({ kind: 'BANK', amount: etb(1) }).refusal?.code).toBe('OPENED_ALREADY');
     expect(story.entersReversal(associationBook, itemsOfBatch(list)[1]!).refusal?.code).toBe('CORRECTED_ELSEWHERE');

@@ -71,7 +71,7 @@ describe('In a purchase that waives prepayment for members with a good payment r
     expect([story.owes(first), [...story.purchase.commitments.keys()]]).toEqual([0, [first]]);
   });
 
-  it('a member that commits on paper gets the same waiver as one that commits by phone', () => {
+  it('a member whose commitment is recorded from a signed form gets the same waiver as one that commits by phone', () => {
     const story = punctual().award();
     const said = { enterpriseId: first, quantity: story.kg('100'), maximumLandedUnitPrice: story.price('1000') };
     const { events } = story.does(MakeCommitment, { ...said, termsVersion: 1, evidence: paper }, coordinator);
@@ -124,7 +124,7 @@ describe('In a purchase that waives prepayment for members with a good payment r
 });
 
 describe('A member’s allowance for ordering without prepayment', () => {
-  it('is lowered by bills that are not due yet, and ends with one that is overdue, even if it is disputed', () => {
+  it('drops to zero once a bill is overdue, even a disputed one', () => {
     const story = punctual();
     bills(story, first, 1_000_00, 5, 'next');
     expect(allowance(story)).toBe(5_000_00);
@@ -145,7 +145,7 @@ describe('A member’s allowance for ordering without prepayment', () => {
     expect(allowance(story)).toBe(0);
   });
 
-  it('counts a prepayment only once its purchase is billed', () => {
+  it('grows through a prepayment only once the prepaid purchase is billed', () => {
     const story = withGoodRecord(
       purchase({ share: '1', waivedForGoodRecord: false }),
       first,
@@ -172,7 +172,7 @@ describe('In an order round that waives prepayment for members with a good payme
       story.round.waivers?.get(first) ?? 0,
     );
 
-  it('a member’s basket needs no prepayment up to its allowance, which is lowered by bills that are not due yet', () => {
+  it('a member’s order needs no prepayment up to its allowance less its open bills', () => {
     const story = round();
     bills(story, first, 150_00, 20);
     story.fill(first, { SALT: 4 });
@@ -183,7 +183,7 @@ describe('In an order round that waives prepayment for members with a good payme
     expect(allowance(story)).toBe(450_00);
   });
 
-  it('the allowance is free again when the basket is left out, or its bill is paid', () => {
+  it('a member gets its allowance back when its order is left out of the round, or its bill is paid', () => {
     const left = round().closedWith({ SALT: 4 }, { SALT: 1 });
     left.does(PlaceRoundOrder, { leftOut: [{ enterpriseId: first, reason: 'It asked for this.' }] });
     expect(allowance(left)).toBe(600_00);

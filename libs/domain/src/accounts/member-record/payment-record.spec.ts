@@ -41,7 +41,7 @@ describe('A payment that is entered late', () => {
     [22, '0.5'],
     [47, '0'],
   ])(
-    'gets, if entered after %d days without evidence, the reliability outcome %s, and keeps its date in the books',
+    'without evidence, %d days after it was made, gets the reliability outcome %s (1 means on time)',
     (dayCount, outcome) => {
       const { story, dueAt: paidAt } = dueSince(dayCount);
       const [posted] = story.pay(member, 100_00, { paidAt }).events;
@@ -107,7 +107,7 @@ describe('A disputed bill', () => {
     expect(outcomes(after(twice.story, 15))).toEqual(['0']);
   });
 
-  it('counts against the member until mediators excuse it, and stays overdue', () => {
+  it('stops lowering the member’s reliability once mediators excuse the delay', () => {
     const { story, disputes, opens } = disputed();
     const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
     const figure = () => computePaymentReliability(story.account(member), member, story.world.now, rules);

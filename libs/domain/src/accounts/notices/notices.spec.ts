@@ -22,7 +22,7 @@ function owing() {
 }
 
 describe('A member’s notice that it has paid', () => {
-  it('books nothing, and pauses reminders for 14 days', () => {
+  it('pauses reminders for 14 days, and leaves the bill open', () => {
     const { story, paidAt, reports } = owing();
     expect(reports().events).toMatchObject([
       { type: 'PaymentReported', data: { pauseEndsAt: later(paidAt, days(14)) } },
@@ -78,7 +78,7 @@ describe('A member’s notice that it has paid', () => {
     },
   );
 
-  it('keeps the date of a payment that the treasurer enters 20 days later, also after a rejected entry', () => {
+  it('makes the payment count from the reported date, even if the treasurer enters it 20 days later', () => {
     const { story, reports, entry } = owing();
     reports();
     story.wait(20);
@@ -92,24 +92,21 @@ describe('A member’s notice that it has paid', () => {
     [14, false],
     [15, true],
     [48, true],
-  ])(
-    'no longer backdates the payment, and can be given again, once it has lapsed without a receipt (after %d days, lapsed: %s)',
-    (dayCount, hasLapsed) => {
-      const { story, reports, entry } = owing();
-      reports(100_00, 'bill', delegate, false);
-      story.wait(dayCount);
-      const entered = entry(100_00);
-      expect(entered.events.at(-1)!.data['countsFrom']).toBe(hasLapsed ? later(story.world.now, days(-7)) : undefined);
-      story.reject(entered);
-      expect(reports().refusal?.code).toBe(hasLapsed ? undefined : 'PAYMENT_REPORTED');
-    },
-  );
+  ])('expires after 14 days if it has no receipt (after %d days, expired: %s)', (dayCount, hasLapsed) => {
+    const { story, reports, entry } = owing();
+    reports(100_00, 'bill', delegate, false);
+    story.wait(dayCount);
+    const entered = entry(100_00);
+    expect(entered.events.at(-1)!.data['countsFrom']).toBe(hasLapsed ? later(story.world.now, days(-7)) : undefined);
+    story.reject(entered);
+    expect(reports().refusal?.code).toBe(hasLapsed ? undefined : 'PAYMENT_REPORTED');
+  });
 
   it.each([
     [1_00, true],
     [1_000_00, false],
   ])(
-    'is not needed for a corrected payment to count as on time if the wrong entry was at least as high (wrong amount: %d, late: %s)',
+    'is not needed to keep a corrected payment on time, unless the correction raises it (first entered: %d, late: %s)',
     (minor, isLate) => {
       const { story, entry } = owing();
       const replaces = idIn(story.pay(member, minor), 'itemId');
@@ -118,7 +115,7 @@ describe('A member’s notice that it has paid', () => {
     },
   );
 
-  it('does not backdate a payment that is higher than the reported amount', () => {
+  it('does not make a payment count from the reported date if the payment exceeds the reported amount', () => {
     const { story, reports, entry } = owing();
     reports(1_00);
     story.wait(20);

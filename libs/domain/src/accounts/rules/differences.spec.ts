@@ -188,7 +188,7 @@ describe('A supplier’s bill of 1,000 USD for an offer that was awarded at a ra
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual(codes);
   });
 
-  it('is not paid twice while a payment waits', () => {
+  it('refuses a further payment while a full payment awaits confirmation', () => {
     const { enters } = billed();
     enters(1000, 127_000);
     expect(enters(20, 2_540).refusal?.code).toBe('ABOVE_CREDIT');

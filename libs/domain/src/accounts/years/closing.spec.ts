@@ -100,7 +100,7 @@ describe('Closing a financial year', () => {
     expect(years).toEqual([end2026, endOf('2027-06-30')]);
   });
 
-  it('is left to a consortium’s officers in its book, and refused to the association’s treasurer', () => {
+  it('of a consortium is allowed to its officers, and refused to the association’s treasurer', () => {
     const story = new ConsortiumStory().elects();
     const closing = {
       book: story.id,
@@ -112,7 +112,7 @@ describe('Closing a financial year', () => {
   });
 });
 
-it('Only the latest closed year can be reopened, by two people, and closing it again raises its statement number', () => {
+it('Reopening a financial year is refused unless it is the latest closed one', () => {
   const story = inFebruary(2028);
   expect(reopens(story, end2026).refusal?.code).toBe('NOT_LATEST_CLOSED_YEAR');
   for (const end of [end2026, end2027]) approve(story, closes(story, end));

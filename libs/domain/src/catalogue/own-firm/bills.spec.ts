@@ -54,7 +54,7 @@ describe('A supplier’s invoice below the agreed price', () => {
   });
 });
 
-describe('A joint run that the coordinator’s firm has joined', () => {
+describe('A shared run of a machine that the coordinator’s firm has joined', () => {
   function joinedRun() {
     const story = new cast.AssetStory();
     const when = { joiningEndsAt: monday('12:00'), start: monday('14:00'), end: monday('18:00') };
@@ -88,7 +88,7 @@ describe('A joint run that the coordinator’s firm has joined', () => {
   });
 });
 
-describe('A repeated billing of an order round that awaits approval', () => {
+describe('A corrected billing of an order round that awaits approval', () => {
   function waitingBilling() {
     const story = receivedRound().billed().handedOut(first, { MILK: 3 }).handedOut(second, { MILK: 1 });
     return { story, waiting: story.does(BillRound, {}, treasurer) };
@@ -103,7 +103,7 @@ describe('A repeated billing of an order round that awaits approval', () => {
     expect(decides(story, waiting, coordinator)).toBeUndefined();
   });
 
-  it('can’t be approved by somebody who has changed a hand-out meanwhile', () => {
+  it('can’t be approved if the quantities handed out to a member have changed meanwhile', () => {
     const { story, waiting } = waitingBilling();
     story.handedOut(second, { FLOUR: 0 });
     expect(decides(story, waiting, coordinator)).toBe('AMOUNTS_CHANGED');

@@ -98,7 +98,7 @@ describe('An officer whose firm would gain', () => {
     ['approve', true],
     ['reject', false],
   ])(
-    'can’t decide on a new deadline after her firm has missed the old one, but a delegate can %s it',
+    'can’t decide on extending a delivery deadline that her firm missed, so another member’s delegate may %s it',
     (_verdict, isFor) => {
       const story = new cast.SaleStory().contracts(100, 100).ends();
       appoint(story, committee, first);
@@ -116,7 +116,7 @@ describe('An officer whose firm would gain', () => {
     expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
   });
 
-  it('can’t approve a smaller hand-out to her firm, even before it is billed', () => {
+  it('can’t approve lowering the quantity recorded as handed out to her firm', () => {
     const story = purchaseOf(2).order().deliver('1000');
     const waiting = story.does(RecordHandOut, { members: [{ enterpriseId: first, quantity: cast.kg(100) }] });
     expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');

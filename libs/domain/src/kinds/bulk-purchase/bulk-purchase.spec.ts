@@ -22,7 +22,7 @@ describe('a bulk purchase', () => {
     expect(phases).toEqual(['DRAFT', 'ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED']);
   });
 
-  it('can be awarded directly under the default rules, but nobody awards or pays alone', () => {
+  it('needs a second person for a direct award and for each payment under the default rules', () => {
     const story = new PurchaseStory({ rules: {} });
     const offerId = story.close().baseline().offer();
     story.does(AwardDirectly, { offerId, reason: 'The only one with enough seed.' });

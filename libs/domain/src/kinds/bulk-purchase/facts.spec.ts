@@ -80,7 +80,7 @@ describe('the facts of a bulk purchase', () => {
     ]);
   });
 
-  it('record one tie of cooperation between the members who bought together, however many invoices there are', () => {
+  it('link the buyers in the members’ network only once, however many invoices there are', () => {
     const story = new PurchaseStory().order().deliver('600');
     for (const number of ['A-1', 'A-2']) {
       story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], number);
@@ -92,7 +92,7 @@ describe('the facts of a bulk purchase', () => {
     expect(new PurchaseStory().close().baseline().facts('baselineLocked')).toMatchObject([{ class: 'HARD' }]);
   });
 
-  it('measure estimated and contracted savings against the baseline tier of the member’s own quantity', () => {
+  it('measure a member’s saving against the baseline price for its own quantity', () => {
     const story = new PurchaseStory({ rules: { disclosure: 'OPEN' } }).close(['100', '200', '300']);
     story.baseline([
       { from: '0', unitPrice: story.price('120') },

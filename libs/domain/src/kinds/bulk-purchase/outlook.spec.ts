@@ -57,7 +57,7 @@ describe('orderPrices', () => {
     expect(held(story)).toEqual([false, false, false]);
   });
 
-  it('marks the members whose maximum price blocks an order that is large enough', () => {
+  it('flags the members whose maximum price is too low for an otherwise large enough order', () => {
     const story = new PurchaseStory({ charges }).award(['200', '200', '200']);
     story.commitmentOf(story.members[0]!, '150', '91');
     expect(held(story)).toEqual([false, false, false]);
@@ -82,7 +82,7 @@ describe('for any commitments and withdrawals, the calculated outlook of a purch
     );
   });
 
-  it('binds or releases every member, and counts only bound members towards the threshold', () => {
+  it('reaches the minimum quantity only with members who stay bound by their commitments', () => {
     fc.assert(
       fc.property(purchases, (scenario) => {
         const { purchase } = committed(scenario);

@@ -36,7 +36,7 @@ describe('a purchase of goods in bags of 25 kg', () => {
     expect(asks({ quantity: { value: '75', unit: 'kg' } })).toBeUndefined();
   });
 
-  it('refuses a commitment and a price for a part of a bag, and orders whole bags', () => {
+  it('refuses a commitment or a price quote for a fraction of a bag', () => {
     const story = inBags().award();
     const commitment = {
       enterpriseId: first,
@@ -97,13 +97,13 @@ describe('an offer in bags of 25 kg', () => {
     expect([...story.purchase.accepted!.values()].map(({ value }) => value).sort()).toEqual(['25', '25', '50']);
   });
 
-  it('still quotes the quantity that a member demanded before the award, but no other part of a bag', () => {
+  it('allows a price quote for a fraction of a bag only for the quantity that the member demanded earlier', () => {
     const story = awarded();
     expect(quoteRefusal(story.purchase, story.kg(30), first)).toBeUndefined();
     expect(quoteRefusal(story.purchase, story.kg(40), first)?.code).toBe('NOT_WHOLE_PACKS');
   });
 
-  it('makes the pack size 50 kg if the terms name bags of 10 kg', () => {
+  it('makes members order in multiples of 50 kg if the purchase’s terms name bags of 10 kg', () => {
     expect(calculatePackSize(new PurchaseStory({ offer, terms: { packSize: '10' } }).award().purchase)).toBe('50');
   });
 

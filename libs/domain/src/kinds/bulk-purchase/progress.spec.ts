@@ -23,7 +23,7 @@ const five = () => new PurchaseStory({ members: 5 }).invite();
 /** The 600 kg of three firms are twice the threshold. */
 const threeDemand = (story = five()) => story.demand(['200', '200', '250']);
 
-describe('The published progress of a purchase towards its threshold', () => {
+describe('The published progress of a purchase towards its minimum quantity', () => {
   it('first appears a day after three firms have taken part, and not before', () => {
     const story = threeDemand();
     expect([toldAfter(0.9, story), toldAfter(0.1, story)]).toEqual([0, 200]);
@@ -46,7 +46,7 @@ describe('The published progress of a purchase towards its threshold', () => {
     expect(toldAfter(1, story)).toBe(800);
   });
 
-  it('does not change for one delegate who acts for three firms', () => {
+  it('is not updated if one delegate enters the demands of three firms', () => {
     const story = five();
     for (const member of story.members.slice(0, 3)) {
       story.world.tell(
@@ -59,7 +59,7 @@ describe('The published progress of a purchase towards its threshold', () => {
     expect(toldAfter(5, story)).toBe(0);
   });
 
-  it('also counts signed papers that a coordinator recorded', () => {
+  it('includes demands that a coordinator recorded from signed forms', () => {
     const story = five();
     for (const enterpriseId of story.members.slice(0, 3)) {
       const demand = { enterpriseId, quantity: story.kg(60), termsVersion: 1, evidence: paper };
@@ -75,7 +75,7 @@ describe('The published progress of a purchase towards its threshold', () => {
     expect(toldAfter(5, story)).toBe(0);
   });
 
-  it('reaches each step only above a secret margin of up to 5 %', () => {
+  it('shows a step such as 50 % only once the quantity exceeds it by a secret margin of up to 5 %', () => {
     const reached = (pool: number, secret: string) =>
       calculateProgressStep(new Decimal(pool), new Decimal(1000), secret as EventId);
     expect(['00000000', 'ffffffff'].map((secret) => reached(500, secret))).toEqual([50, 25]);

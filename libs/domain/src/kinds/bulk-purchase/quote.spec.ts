@@ -103,7 +103,7 @@ describe('the price quote for a member', () => {
     expect(banded(() => story.commitmentOf(third, '250'))!.present).toEqual(before.present);
   });
 
-  it('does not reveal confidential quantities: it uses only the published progress, whatever one member changes or asks', () => {
+  it('does not reveal a change in another member’s confidential quantity', () => {
     const story = new PurchaseStory({ ...freight, members: 5 }).award().wait(1);
     story.world.tick(story.stream);
     const asked = (own: number) => {

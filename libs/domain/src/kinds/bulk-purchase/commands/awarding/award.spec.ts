@@ -35,7 +35,7 @@ describe('the baseline price of a purchase', () => {
     expect(story.tries(commands.VerifyBaseline, { baselineId }, verifier).refusal?.code).toBe('ALREADY_VERIFIED');
   });
 
-  it('must be verified before the first offer is recorded, and none can be declared afterwards', () => {
+  it('must be verified before the first offer is recorded', () => {
     const story = new PurchaseStory().close();
     expect(() => story.offer()).toThrow('NO_BASELINE');
     story.baseline().offer();
@@ -183,7 +183,7 @@ describe('a direct award of a purchase to a supplier’s offer', () => {
     expect(story.tries(commands.AwardDirectly, { offerId, reason }).refusal?.code).toBe('ALREADY_AWARDED');
   });
 
-  it('needs one approval if the landed cost of the demand is within the limit, and all approvals above it', () => {
+  it('needs only one approval up to the cost limit for direct awards, and the full number above it', () => {
     const at = (minor: number) => {
       const rules = { directAwardLimit: { minor, currency: 'ETB' }, awardApprovals: 3 };
       return proposed(new PurchaseStory({ rules })).story.purchase.award?.approvalsOutstanding;
@@ -249,7 +249,7 @@ describe('a direct award of a purchase to a supplier’s offer', () => {
     expect(story.tries(commands.AwardDirectly, { offerId: story.offer(), reason }).refusal).toBeUndefined();
   });
 
-  it('refuses a commitment that alone exceeds the limit of an award with one approval', () => {
+  it('refuses a member’s commitment whose value alone exceeds the cost limit for direct awards', () => {
     const rules = { directAwardLimit: { minor: 60_000_00, currency: 'ETB' }, awardApprovals: 2 };
     const story = new PurchaseStory({ rules }).award();
     const enterpriseId = memberId(1);

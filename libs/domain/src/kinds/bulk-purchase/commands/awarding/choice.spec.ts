@@ -72,7 +72,7 @@ describe('Withdrawing an award', () => {
     expect(derivePurchasePhase(story.state)).toBe('COMMITTING');
   });
 
-  it('releases only members whose maximum the new price exceeds', () => {
+  it('releases from their commitments only members whose maximum price is below the new price', () => {
     const { story } = awarded();
     story.does(commands.WithdrawAward, why);
     story.does(commands.ApproveAward, {}, committee);
@@ -87,7 +87,7 @@ describe('Withdrawing an award', () => {
     expect(changes()).toBe('MEMBERS_ARE_COMMITTED');
   });
 
-  it('allows new offers if no other one is valid, and is refused after the order', () => {
+  it('lets a new offer be recorded if no other offer is still valid', () => {
     const { story } = awarded();
     story.wait(18);
     expect(story.does(commands.WithdrawAward, why).events.at(-1)!.type).toBe('AwardWithdrawn');

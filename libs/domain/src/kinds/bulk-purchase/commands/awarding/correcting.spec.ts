@@ -48,7 +48,7 @@ describe('correcting the baseline price of a purchase', () => {
     expect([frozenPrice(story), [...story.purchase.baselines.keys()]]).toEqual(['120', [baselineId]]);
   });
 
-  it('marks the correction as late only if an offer is recorded already', () => {
+  it('flags the correction with isAfterOffer only if an offer is recorded already', () => {
     expect(correct(new PurchaseStory().close().baseline(), '120').events[0]?.data).not.toHaveProperty('isAfterOffer');
     expect(correct(new PurchaseStory().award(), '120').events[0]?.data).toHaveProperty('isAfterOffer', true);
   });
