@@ -38,13 +38,27 @@ const columns = ['key', 'sequence', sql<number>`since`.as('since'), 'status'] as
  */
 function toChanges(rows: readonly Row[], waitingStatus: string, keyPrefix: string, before: Bookmark): Changes {
   const changedRows = rows.filter(({ sequence }) => sequence > before.sequence);
-  const { since } = rows.find(({ status }) => status === waitingStatus) ?? rows.at(-1) ?? before;
+  const firstWaitingRow = rows.find(({ status }) => status === waitingStatus);
+  const { since } = firstWaitingRow ?? rows.at(-1) ?? before;
   const sequence = changedRows.reduce((last, row) => Math.max(last, row.sequence), before.sequence);
-  return { ids: changedRows.map(({ key }) => key.slice(keyPrefix.length)), bookmark: { ...before, sequence, since } };
+  // The key of a row is a prefix for the association, followed by the document's id.
+  const ids = changedRows.map(({ key }) => key.slice(keyPrefix.length));
+  return { ids, bookmark: { ...before, sequence, since } };
 }
 
 const isNewOrWaiting = ({ since, sequence }: Bookmark, waitingStatus: string) =>
   sql<boolean>`since >= ${since} AND (sequence > ${sequence} OR status = ${waitingStatus})`;
+
+/**
+ * Reopening a financial year moves the dates of items of any age. So after a change of the years, the bookmark goes
+ * back to the oldest item, and to an event before that change.
+ * @param lastChangeOfYears the number of the last event that changed the years
+ */
+function rewindIfYearsChanged(bookmark: Bookmark, lastChangeOfYears: number): Bookmark {
+  if (bookmark.years === lastChangeOfYears) return bookmark;
+  const sequence = Math.min(bookmark.sequence, lastChangeOfYears - 1);
+  return { ...bookmark, since: 0, sequence, years: lastChangeOfYears };
+}
 
 export class ItemChanges {
   constructor(private readonly reader: Reader<typeof accounts>) {}
@@ -55,10 +69,8 @@ export class ItemChanges {
    */
   async after(bookmark: Bookmark): Promise<Changes> {
     const lastChange = this.reader.from('years').select(sql<number>`coalesce(max(sequence), 0)`.as('years'));
-    const { years } = await lastChange.executeTakeFirstOrThrow();
-    // Reopening a year moves the dates of items of any age. So after a change of the years, old items are searched too.
-    const rewoundBookmark = { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
-    const start = years === bookmark.years ? bookmark : rewoundBookmark;
+    const { years: lastChangeOfYears } = await lastChange.executeTakeFirstOrThrow();
+    const start = rewindIfYearsChanged(bookmark, lastChangeOfYears);
     const items = this.reader.from('items').where(isNewOrWaiting(start, 'ENTERED'));
     const rows = await items.select(columns).orderBy('since').execute();
     return toChanges(rows, 'ENTERED', this.reader.key(''), start);

@@ -123,16 +123,18 @@ export class Reader<Model extends ReadModel> {
   from<Name extends Table<Model>>(table: Name, columns: Columns = {}): Select<Model, Name> {
     const { text, parameters } = this.conditions(columns);
     // `sql` is called as a tagged template would call it: with the texts between the parameters, and the parameters.
-    return this.wholeTable(table).where(
-      sql<boolean>(text.split('?') as unknown as TemplateStringsArray, ...parameters),
-    );
+    const textsBetweenParameters = text.split('?') as unknown as TemplateStringsArray;
+    const condition = sql<boolean>(textsBetweenParameters, ...parameters);
+    return this.wholeTable(table).where(condition);
   }
 
   /** Begins a query on all of the association's rows, ordered by key. It needs no index on `association`. */
   fromKeys<Name extends Table<Model>>(table: Name): Select<Model, Name> {
     // Keys begin with the association and "/", and "0" follows "/" in ASCII.
+    const beforeFirstKey = this.key('');
+    const afterLastKey = `${this.association}0`;
     return this.wholeTable(table)
-      .where(sql<boolean>`key > ${this.key('')} AND key < ${`${this.association}0`}`)
+      .where(sql<boolean>`key > ${beforeFirstKey} AND key < ${afterLastKey}`)
       .orderBy(sql`key`);
   }
 
@@ -174,9 +176,8 @@ function columnConditions(columns: Columns): { text: string; parameters: unknown
   for (const [column, value] of Object.entries(columns)) {
     if (value === undefined) continue;
     const allowedValues: readonly unknown[] = Array.isArray(value) ? value : [value];
-    conditions.push(
-      value === null ? `"${column}" IS ?` : `"${column}" IN (${allowedValues.map(() => '?').join(', ')})`,
-    );
+    const placeholders = allowedValues.map(() => '?').join(', ');
+    conditions.push(value === null ? `"${column}" IS ?` : `"${column}" IN (${placeholders})`);
     parameters.push(...allowedValues);
   }
   return { text: conditions.join(' AND '), parameters };
@@ -194,5 +195,7 @@ export function allOf(
   conditions: readonly (RawBuilder<unknown> | false | '' | null | undefined)[],
 ): RawBuilder<boolean> {
   const presentConditions = conditions.flatMap((condition) => condition || []);
-  return sql<boolean>`${sql.join([sql`1`, ...presentConditions], sql` AND `)}`;
+  // This keeps the SQL valid if no condition is present.
+  const alwaysTrue = sql`1`;
+  return sql<boolean>`${sql.join([alwaysTrue, ...presentConditions], sql` AND `)}`;
 }

@@ -38,7 +38,8 @@ function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
   if (standingAt(item, at) !== 'OVERDUE') return 'notDue';
   const overdueMs = millisecondsBetween(orThrow(item.dueAt, 'the due date of an overdue item'), at);
   // The number of begun periods of 30 days is the index in `ages`: 1 for the first 30 days.
-  return ages[Math.ceil(overdueMs / days(30))] ?? 'over90Days';
+  const begunPeriods = Math.ceil(overdueMs / days(30));
+  return ages[begunPeriods] ?? 'over90Days';
 }
 
 /** Adds up these open items of each party, by their age at a time. */

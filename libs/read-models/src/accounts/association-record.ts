@@ -26,7 +26,9 @@ const isReceived = ({ kind }: Item): boolean => kind === 'PAYMENT_IN' || kind ==
 /** Since when the association owes an item to a member. A payment becomes a refund when its bill is taken back. */
 function owedSince(item: Item): Instant | undefined {
   if (item.kind === 'CREDIT') return item.dueAt ?? item.datedAt;
-  const isRefund = isReceived(item) && !item.isReserved && item.openedAt > item.datedAt;
+  // `openedAt` is the latest date on which the open amount rose. A reserved payment is kept for its joint action.
+  const hasOpenedAgain = item.openedAt > item.datedAt;
+  const isRefund = isReceived(item) && !item.isReserved && hasOpenedAgain;
   return isRefund ? item.openedAt : undefined;
 }
 
@@ -36,12 +38,21 @@ function owedSince(item: Item): Instant | undefined {
  */
 function* listCases(item: Item, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
   const { kind, dueAt, settledAt, paidAt, recordedAt, disputeId } = item;
-  const caseDueAt = (at: Instant) => ({ at, counts: settledAt !== null && settledAt <= at && !isWrittenOff });
-  const owedSinceDate = owedSince(item);
-  if (owedSinceDate) yield { of: 'membersPaid', ...caseDueAt(daysAfter(owedSinceDate, daysToPay)) };
-  if (kind === 'INVOICE' && dueAt && !disputeId) yield { of: 'suppliersPaid', ...caseDueAt(dueAt) };
-  if (isReceived(item) && paidAt)
-    yield { of: 'recordedPromptly', at: recordedAt, counts: recordedAt <= daysAfter(paidAt, daysToRecord) };
+  const wasPaidBy = (deadline: Instant): boolean => settledAt !== null && settledAt <= deadline && !isWrittenOff;
+
+  const owedToMemberSince = owedSince(item);
+  if (owedToMemberSince) {
+    const deadline = daysAfter(owedToMemberSince, daysToPay);
+    yield { of: 'membersPaid', at: deadline, counts: wasPaidBy(deadline) };
+  }
+
+  const isUndisputedInvoice = kind === 'INVOICE' && !disputeId;
+  if (isUndisputedInvoice && dueAt) yield { of: 'suppliersPaid', at: dueAt, counts: wasPaidBy(dueAt) };
+
+  if (isReceived(item) && paidAt) {
+    const wasRecordedInTime = recordedAt <= daysAfter(paidAt, daysToRecord);
+    yield { of: 'recordedPromptly', at: recordedAt, counts: wasRecordedInTime };
+  }
 }
 
 /** Finds out what the association paid and recorded in time, in its own book. */
@@ -49,8 +60,9 @@ export class PromptnessQueries {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   async cases({ from, until }: Period): Promise<ObservedItem[]> {
+    const associationsOwnBook = null;
     const rows = await this.reader
-      .from('items', { book: null })
+      .from('items', { book: associationsOwnBook })
       .select(selectFields(selectedFields).as('fields'))
       .where('kind', 'in', ['CREDIT', 'INVOICE', 'PAYMENT_IN', 'DEPOSIT', 'WRITE_OFF'])
       .where('minor', '>', 0)

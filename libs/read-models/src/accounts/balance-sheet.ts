@@ -70,20 +70,25 @@ export const resultShape = defineDocument(
 );
 export type IncomeAndCosts = DocumentOf<typeof resultShape>;
 
+const noAction = '';
+
+/** The account of a joint action has a name such as `cost:<kind>:<id>`. The book's own accounts have no id. */
+function readActionId(account: string): string {
+  const [, , actionId = noAction] = account.split(':');
+  return actionId;
+}
+
 /** Returns income and costs for each joint action, from the changes of the accounts within a period. */
 export function sumResultsByAction(accounts: readonly LedgerDocument[]): IncomeAndCosts[] {
   const results = accounts.filter(({ account }) => ['INCOME', 'EXPENSE'].includes(classOfAccount(account)));
-  // The account of a joint action has a name such as `cost:<kind>:<id>`. The book's own accounts have no id.
-  const accountsByAction = groupBy(results, ({ account }) => account.split(':')[2] ?? '');
+  const accountsByAction = groupBy(results, ({ account }) => readActionId(account));
   return [...accountsByAction].map(([actionId, actionAccounts]) => {
     const { currency } = orThrow(actionAccounts[0], 'the first account of a group').balance;
-    const sumClass = (accountClass: string, sign: 1 | -1): number =>
-      sumBy(actionAccounts, ({ account, balance }) =>
-        classOfAccount(account) === accountClass ? sign * balance.minor : 0,
-      );
+    const sumClass = (accountClass: string): number =>
+      sumBy(actionAccounts, ({ account, balance }) => (classOfAccount(account) === accountClass ? balance.minor : 0));
     // Income has a negative balance.
-    const income = money(sumClass('INCOME', -1), currency);
-    const costs = money(sumClass('EXPENSE', 1), currency);
-    return { actionId: actionId || null, income, costs };
+    const income = money(-sumClass('INCOME'), currency);
+    const costs = money(sumClass('EXPENSE'), currency);
+    return { actionId: actionId === noAction ? null : actionId, income, costs };
   });
 }

@@ -1,4 +1,6 @@
 // The cash book: every posting that moved money in the bank, in the cash box or in a mobile money account.
+// A posting has one entry for each account that it changes, and makes one line of the cash book. Its entries share
+// their `sequence`, the number of the event that posted them. A request without a `book` is for the association's own.
 import { Type, type Static } from '@sinclair/typebox';
 import { sql } from 'kysely';
 import { getOrThrow, instantSchema, moneyPlaceSchema } from '@jointly/domain';
@@ -61,33 +63,34 @@ async function readBalances(
 ) {
   const sortedDays = entries.map(({ day }) => day).sort();
   const [firstDay = ''] = sortedDays;
-  const month = monthOf(firstDay);
+  const lastDay = sortedDays.at(-1) ?? '';
+  // As text, a month such as "2026-12" sorts just before its first day. `allTime` marks the total of all months.
+  const firstMonth = monthOf(firstDay);
   const earlierMonthTotals = reader
     .from('monthTotals', { book: request.book ?? null, account: namesOfAccounts(request) })
-    .where(sql<boolean>`month > ${allTime} AND month < ${month}`)
+    .where(sql<boolean>`month > ${allTime} AND month < ${firstMonth}`)
     .select(['account', sql<number>`sum(minor)`.as('minor')])
     .groupBy('account');
   const runningSums = selectMoneyEntries(reader, request)
-    .where(sql<boolean>`day BETWEEN ${month} AND ${sortedDays.at(-1) ?? ''}`)
+    .where(sql<boolean>`day BETWEEN ${firstMonth} AND ${lastDay}`)
     .select(['account', 'day', 'sequence'])
     .select(sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('minor'));
+  const wantedSequences = jsonList(entries.map(({ sequence }) => sequence));
   const rows = await reader
     .fromResult(runningSums.as('entries'))
     .leftJoin(earlierMonthTotals.as('earlier'), 'earlier.account', 'entries.account')
-    .where(unindexed(sql`sequence IN ${jsonList(entries.map(({ sequence }) => sequence))}`))
+    .where(unindexed(sql`sequence IN ${wantedSequences}`))
     .select(['entries.account', 'entries.sequence'])
     .select(sql<number>`entries.minor + coalesce(earlier.minor, 0)`.as('balance'))
     .execute();
-  const balances = new Map(rows.map(({ account, sequence, balance }) => [`${account} ${sequence}`, balance]));
-  return (account: string, sequence: number): number => getOrThrow(balances, `${account} ${sequence}`);
+  const keyOfEntry = (account: string, sequence: number): string => `${account} ${sequence}`;
+  const balances = new Map(rows.map(({ account, sequence, balance }) => [keyOfEntry(account, sequence), balance]));
+  return (account: string, sequence: number): number => getOrThrow(balances, keyOfEntry(account, sequence));
 }
 
-/** Reads a page of the cash book, ordered by accounting day. The lines of one day are in the order of posting. */
-export async function readCashBook(
-  reader: Reader<typeof accounts>,
-  page: PageRequest,
-  request: CashBookRequest,
-): Promise<Page<CashBookLine>> {
+/** Reads the entries that fill a page of the cash book. They may be more than the page needs. */
+function readEntries(reader: Reader<typeof accounts>, page: PageRequest, request: CashBookRequest) {
+  // `isWithin` checks the exact period, and `isEntryWithin` also narrows the search in the index of days.
   // With a cursor, the search in the index begins there and not at the edge of the period.
   const startingEdge = page.backward ? 'datedUntil' : 'datedFrom';
   const searchedPeriod = page.after === undefined ? request : omit(request, [startingEdge]);
@@ -96,19 +99,29 @@ export async function readCashBook(
     .where(isWithin(request))
     .where(isEntryWithin(searchedPeriod));
   // A line has two entries at most. Reading twice as many entries, and one more, shows whether another page follows.
-  const rowPage = { ...page, first: 2 * page.first + 1 };
+  const pageOfEntries = { ...page, first: 2 * page.first + 1 };
   // The cursor is an event's number. `readPage` looks up that event's day in `rows`, to know where the page begins.
   const sorted = { by: ['day'], rows: reader.from('entries', { book: request.book ?? null }).selectAll() };
-  const { entries } = await readPage(entriesInPeriod, rowPage, { by: 'sequence', sorted });
+  return readPage(entriesInPeriod, pageOfEntries, { by: 'sequence', sorted });
+}
+
+/** Reads a page of the cash book, ordered by accounting day. The lines of one day are in the order of posting. */
+export async function readCashBook(
+  reader: Reader<typeof accounts>,
+  page: PageRequest,
+  request: CashBookRequest,
+): Promise<Page<CashBookLine>> {
+  const { entries } = await readEntries(reader, page, request);
   const balanceAfter = await readBalances(reader, request, entries);
-  const lines = new Map<number, CashBookLine>();
-  for (const { sequence: since, account, minor, currency, ...line } of entries) {
-    const amounts = { amount: money(minor, currency), balance: money(balanceAfter(account, since), currency) };
-    const movement = { account: account.toUpperCase() as MoneyAccount, ...amounts };
+  const linesBySequence = new Map<number, CashBookLine>();
+  for (const { sequence, account, minor, currency, ...line } of entries) {
+    const amount = money(minor, currency);
+    const balance = money(balanceAfter(account, sequence), currency);
+    const movement = { account: account.toUpperCase() as MoneyAccount, amount, balance };
     // A transfer has two entries, which make one line. The money that went out comes first.
-    const earlierMovements = lines.get(since)?.movements ?? [];
-    const movements = sortBy([...earlierMovements, movement], [({ amount }) => amount.minor]);
-    lines.set(since, { ...line, since, movements });
+    const earlierMovements = linesBySequence.get(sequence)?.movements ?? [];
+    const movements = sortBy([...earlierMovements, movement], [(candidate) => candidate.amount.minor]);
+    linesBySequence.set(sequence, { ...line, since: sequence, movements });
   }
-  return firstPage([...lines.values()], page.first);
+  return firstPage([...linesBySequence.values()], page.first);
 }

@@ -1,4 +1,6 @@
 // The totals of a cash book. Every page and report that says how much money came in or went out takes it from here.
+// A line of the cash book consists of the entries with the same `sequence`, the number of the event that posted them.
+// The book null is the association's own. `unindexed` only keeps SQLite from choosing an index for a condition.
 import { sql } from 'kysely';
 import { unindexed, type Reader } from '../reader';
 import { namesOfAccounts, selectMoneyEntries, type CashBookRequest } from './cash-book';
@@ -14,13 +16,15 @@ import { YearQueries } from './years/queries';
 export async function findClosing(reader: Reader<typeof accounts>, { book, datedUntil }: CashBookRequest) {
   if (!datedUntil) return null;
   const years = await new YearQueries(reader, book ?? null).years();
-  return cutAt(datedUntil, years).sequence;
+  const { sequence: closingSequence } = cutAt(datedUntil, years);
+  return closingSequence;
 }
 
 /** Selects the ids of the items that were reversed and not restored. Only reversals have an `originalId`. */
 const selectReversed = (reader: Reader<typeof accounts>, request: CashBookRequest, closingSequence: number | null) =>
   reader
     .from('entries', { book: request.book ?? null })
+    // Every id sorts after the empty text, so this leaves out the entries without one.
     .where('originalId', '>', '')
     .where(unindexed(sql`account IN (${sql.join(namesOfAccounts(request))})`))
     .where(unindexed(sql`sequence < ${closingSequence ?? Number.MAX_SAFE_INTEGER}`))
@@ -50,7 +54,8 @@ const selectOpeningTransfers = (reader: Reader<typeof accounts>, request: CashBo
  * A transfer between two of the requested accounts adds up to zero, and so changes no total.
  */
 export async function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
-  const reversedItemIds = selectReversed(reader, request, await findClosing(reader, request));
+  const closingSequence = await findClosing(reader, request);
+  const reversedItemIds = selectReversed(reader, request, closingSequence);
   const lines = selectMoneyEntries(reader, request)
     .where(isEntryWithin(request))
     .select(sql<number>`sum(minor)`.as('net'))

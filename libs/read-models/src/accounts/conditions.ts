@@ -1,4 +1,5 @@
-// Filters for items and entries, and the SQL for them.
+// Filters for items and entries, and the SQL for them. An item is a debt, a payment, a write-off or a transfer. An
+// entry is one side of its posting in the books. `allOf` joins conditions with AND, and skips false or undefined ones.
 import { days, ifSet, type CommandId, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { allOf, unindexed } from '../reader';
@@ -82,17 +83,21 @@ export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.
 export const isOverdue = (at: Instant) =>
   sql`("isOpen" = 1 AND ${itemField('dueAt')} < ${at} AND ${itemField('disputeId')} IS NULL)`;
 
+function hasStatus(status: ItemStatus) {
+  const condition = sql`status = ${status}`;
+  // Nearly all items are posted, so the index of the status would not help to find them.
+  return status === 'POSTED' ? unindexed(condition) : condition;
+}
+
 /** The condition for items that pass a filter. */
 export function matchesFilter(filter: ItemFilter) {
-  // `allOf` skips the conditions that are false or undefined.
   const { party, book, open, inFavourOf, status, changedBy, kinds, actionId, overdueAt, datedFrom, datedUntil } =
     filter;
   return allOf([
     party && sql`party = ${party}`,
     book !== undefined && sql`book IS ${book}`,
     open !== undefined && sql`"isOpen" = ${open ? 1 : 0}`,
-    // Nearly all items are posted, so the index of the status would not help to find them.
-    status && (status === 'POSTED' ? unindexed(sql`status = ${status}`) : sql`status = ${status}`),
+    status && hasStatus(status),
     changedBy && sql`"changedBy" = ${changedBy}`,
     inFavourOf && sql`${itemField('inFavourOf')} = ${inFavourOf}`,
     kinds && sql`kind IN (${sql.join(kinds)})`,

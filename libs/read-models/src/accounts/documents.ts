@@ -275,12 +275,13 @@ export const isWriteOff = ({ kind }: ItemDocument): boolean => kind === 'WRITE_O
 
 /** Whether the member's notice that it has paid holds back the reminders of this bill. */
 export const areRemindersPaused = ({ paymentNotice }: ItemDocument, now: Instant): boolean =>
-  now < (paymentNotice?.pauseEndsAt ?? '');
+  paymentNotice?.pauseEndsAt ? now < paymentNotice.pauseEndsAt : false;
 
 /** The status of an item at a point in time. */
 export const standingAt = ({ open, dueAt, disputeId }: ItemDocument, asOf: Instant): ItemStanding => {
   if (open.minor === 0) return 'SETTLED';
-  return dueAt !== null && dueAt < asOf && disputeId === null ? 'OVERDUE' : 'DUE';
+  const isPastDue = dueAt !== null && dueAt < asOf;
+  return isPastDue && disputeId === null ? 'OVERDUE' : 'DUE';
 };
 
 /** What is open of a bill in another currency, at the rate at which it was recorded. */

@@ -17,9 +17,11 @@ type ItemData = EventOfType<'ItemEntered' | 'ItemPosted'>['data'];
 
 export function classifyItem(item: ItemData): AccountItemKind {
   const { kind, undoes } = item;
-  if (undoes !== undefined) return kind === 'OBLIGATION' ? 'CORRECTION' : 'REVERSAL';
+  const takesItemBack = undoes !== undefined;
+  if (takesItemBack) return kind === 'OBLIGATION' ? 'CORRECTION' : 'REVERSAL';
   // An item that evens out a difference has the id of its payment with a suffix, which `paymentOfDifference` detects.
-  if (paymentOfDifference(item.itemId)) return kind === 'PAYMENT' ? 'EXCHANGE_DIFFERENCE' : 'SMALL_DIFFERENCE';
+  const evensOutDifference = Boolean(paymentOfDifference(item.itemId));
+  if (evensOutDifference) return kind === 'PAYMENT' ? 'EXCHANGE_DIFFERENCE' : 'SMALL_DIFFERENCE';
   if (kind === 'WRITE_OFF') return kind;
   const ownKind = classifyOwnBusiness(item);
   if (ownKind) return ownKind;
@@ -54,6 +56,7 @@ function classifyOwnBusiness({
   if (action?.kind === openingKind) return 'OPENING';
   if (isDebit && counterAccount === incomeAccount('DUES')) return 'DUES';
   if (isDebit && counterAccount === incomeAccount('JOINING_FEES')) return 'JOINING_FEE';
+  // Only the accounts for the book's own income and expenses have a category, such as rent.
   if (!categoryOfAccount(targetAccount)) return undefined;
   if (classOfAccount(targetAccount) === 'INCOME') return isDebit ? 'INCOME_REFUND' : 'INCOME';
   return isDebit ? 'EXPENSE' : 'EXPENSE_REFUND';
@@ -70,6 +73,7 @@ type OwnFields = Pick<
  */
 export function describeOwnBusiness(item: ItemData): OwnFields {
   const { kind, action, purpose, amount, against: counterAccount, to: targetAccount } = item;
+  // An `action` that is no joint action is a batch: a run of dues or an opening list.
   if (action && !isJointAction(action)) return { batchId: action.id, ...(purpose && { purpose }) };
   if (action?.kind === 'consortium' && purpose) return { purpose };
   const categoryAccount = kind === 'OBLIGATION' ? counterAccount : targetAccount;

@@ -17,7 +17,13 @@ import { classifyItem, describeOwnBusiness } from './item-kind';
 export const changedBy = ({ metadata }: Recorded) => ({ changedBy: metadata.commandId ?? null });
 
 function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: AccountTables): ItemDocument {
-  const { itemId: id, party, book: bookId = null, amount, action, undoes, paidAt, dueAt, bound, document } = event.data;
+  const { itemId: id, party, payer, amount, foreignAmount, aboveLimit, action, undoes, paidAt, dueAt } = event.data;
+  // An event without a book is in the association's own.
+  const { book: bookId = null, bound: isPaidInAdvance, document: invoiceNumber = null } = event.data;
+  const isOwedByParty = amount.minor > 0;
+  const takesItemBack = undoes !== undefined;
+  // No money moves with a small difference or an exchange difference.
+  const evensOutDifference = Boolean(paymentOfDifference(id));
 
   return {
     id,
@@ -29,13 +35,13 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     ...describeMovement(event, tables),
     // The other parts of joint actions, such as joint runs, are not shown.
     ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
-    ...ifSet({ payerId: event.data.payer?.id, aboveLimit: event.data.aboveLimit }),
-    ...(event.data.payer?.kind === 'BOOK' && { payingBook: event.data.payer.id }),
+    ...ifSet({ payerId: payer?.id, aboveLimit }),
+    ...(payer?.kind === 'BOOK' && { payingBook: payer.id }),
     disputeId: null,
     undoesId: undoes ?? null,
     settlesId: null,
     furtherBillIds: [],
-    inFavourOf: amount.minor > 0 ? 'ASSOCIATION' : 'PARTY',
+    inFavourOf: isOwedByParty ? 'ASSOCIATION' : 'PARTY',
     amount: absoluteAmount(amount),
     originalAmount: absoluteAmount(amount),
     // `updateOpenAmounts` sets it as soon as the item is posted.
@@ -43,16 +49,15 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     writtenOff: money(0, amount.currency),
     settledAt: null,
     lapsedAt: null,
-    dueAt: undoes === undefined ? (dueAt ?? null) : null,
-    ...(event.data.foreignAmount && { foreignAmount: event.data.foreignAmount, worth: Math.abs(amount.minor) }),
-    // No money moves with a small difference or an exchange difference.
-    paidAt: paymentOfDifference(id) ? null : (paidAt ?? null),
+    dueAt: takesItemBack ? null : (dueAt ?? null),
+    ...(foreignAmount && { foreignAmount, worth: Math.abs(amount.minor) }),
+    paidAt: evensOutDifference ? null : (paidAt ?? null),
     datedAt: getAccountingDate(event),
     belongsAt: null,
     openedAt: getAccountingDate(event),
     recordedAt: event.recordedAt,
-    invoiceNumber: document ?? null,
-    isReserved: bound === true,
+    invoiceNumber,
+    isReserved: isPaidInAdvance === true,
     status: 'POSTED',
     reference: null,
     reason: null,
@@ -69,7 +74,9 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
   const { reference = null, reason = null, evidence, correctedFrom } = dataWithSealPlaces(event);
   // A correction inherits the evidence of the entry that it replaces, unless that entry was another party's.
   // Its own evidence is spread later, and so wins.
-  const inheritedEvidence = replaces && !event.data.movedFrom ? tables.items.getOrThrow(replaces).evidence : undefined;
+  const replacesOtherPartysEntry = event.data.movedFrom !== undefined;
+  const inheritedEvidence =
+    replaces && !replacesOtherPartysEntry ? tables.items.getOrThrow(replaces).evidence : undefined;
   tables.items.put(itemId, {
     ...newItem(event, tables),
     status: 'ENTERED',
@@ -91,14 +98,17 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   const enteredItem = tables.items.get(itemId);
   const date = getAccountingDate(event);
   // A date in a closed year moves to the first open day. A posting without lines changes no balance, so it stays.
-  const dates = lines.length > 0 ? moveToOpenYear(date, event, tables) : { datedAt: date };
+  const changesBalances = lines.length > 0;
+  const dates = changesBalances ? moveToOpenYear(date, event, tables) : { datedAt: date };
   const item: ItemDocument = enteredItem
     ? { ...enteredItem, status: 'POSTED', decidedById: event.metadata.actor }
     : newItem(event, tables);
   tables.items.put(itemId, { ...item, ...dates, recordedAt: event.recordedAt });
+  // If the item evens out a small difference or an exchange difference, this is the payment that it came with.
   const paymentId = paymentOfDifference(itemId);
   if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);
   else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
+  // A bill that is issued in place of an earlier one takes over its dispute.
   if (continues) continueBill(itemId, continues.billId, tables);
 }
 
@@ -127,6 +137,7 @@ export function updateOpenAmounts(
   tables: AccountTables,
 ): void {
   const { data, occurredAt } = event;
+  // This records the changes by their accounting dates. It needs the old open amounts, so it comes first.
   dateOpenAmounts(event, tables);
   const paidAt = 'paidAt' in data ? data.paidAt : undefined;
   const happenedAt = paidAt ?? occurredAt;

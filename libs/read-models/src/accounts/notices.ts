@@ -24,7 +24,8 @@ function changeNotice(event: Recorded<NoticeEvent>, tables: AccountTables, chang
 export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
   PaymentReported: (event, tables) => {
     const { itemId, amount, paidAt, through, isCorrection } = event.data;
-    const correctedNotice = isCorrection && tables.items.getOrThrow(itemId).paymentNotice;
+    // A notice can pause the bill's reminders. A correction without a pause of its own keeps that of the old notice.
+    const correctedNotice = isCorrection ? tables.items.getOrThrow(itemId).paymentNotice : undefined;
     const pauseEndsAt = event.data.pauseEndsAt ?? correctedNotice?.pauseEndsAt ?? null;
     const { reference = null, evidence } = dataWithSealPlaces(event);
     const paymentNotice: Notice = {

@@ -38,7 +38,8 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
     // `openedAt` is the latest date on which the open amount rose, but never a date after the event. For example, a
     // member pays next year's dues, and the dues are then taken back. The payment is free at once, not only next year.
     const openedAt = earliest(datedAt, event.occurredAt);
-    if (minor > 0 && openedAt > item.openedAt) tables.items.update(id, { openedAt });
+    const hasRisen = minor > 0;
+    if (hasRisen && openedAt > item.openedAt) tables.items.update(id, { openedAt });
   };
   const matchedMinorByItem = new Map<string, number>();
   for (const { debit, credit, minor } of matches) {
@@ -48,8 +49,10 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
   // The part of a change that no match explains comes from the posting itself, and has the event's date. For example,
   // a new bill of 100 that is matched with 30 at once has 70 open. It gets a row of +100 here, and one of -30 below.
   for (const { itemId, open } of standing) {
-    const change = open - tables.items.getOrThrow(itemId).open.minor;
-    addToOpen(itemId, change + (matchedMinorByItem.get(itemId) ?? 0), eventDate);
+    const totalChange = open - tables.items.getOrThrow(itemId).open.minor;
+    const matchedMinor = matchedMinorByItem.get(itemId) ?? 0;
+    const changeByPosting = totalChange + matchedMinor;
+    addToOpen(itemId, changeByPosting, eventDate);
   }
   for (const { debit, credit, minor } of matches) {
     const pair = [tables.items.getOrThrow(debit), tables.items.getOrThrow(credit)];
@@ -63,7 +66,9 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
 function findMatchDate(pair: readonly ItemDocument[], minor: number, eventDate: Instant): Instant {
   // A match with a write-off, or the undoing of one, is a line of this posting. So it has the posting's date.
   if (pair.some(isWriteOff)) return eventDate;
-  // Two items settle each other from the date on which both are open. Undoing a match counts from their own dates.
-  const dates = minor > 0 ? pair.map((item) => item.openedAt) : pair.map((item) => item.belongsAt ?? item.datedAt);
-  return dates.reduce(latest, eventDate);
+  // Undoing a match counts from the items' own dates. `belongsAt` has that date if it was moved out of a closed year.
+  const undoesMatch = minor <= 0;
+  if (undoesMatch) return pair.map((item) => item.belongsAt ?? item.datedAt).reduce(latest, eventDate);
+  // Two items settle each other from the date on which both are open.
+  return pair.map((item) => item.openedAt).reduce(latest, eventDate);
 }

@@ -1,4 +1,6 @@
 // Finds the items that were open at an earlier date or time, without reading those that had been settled before.
+// An item is a debt or a payment, and is open until it is settled. The table `openChanges` has a row for each change of
+// an open amount. `Counted` says which of these rows count. The book null is the association's own.
 import { sql } from 'kysely';
 import { money, type Instant } from '@jointly/kernel';
 import { parseDocument } from '../documents';
@@ -13,6 +15,9 @@ export interface OpenItemOptions {
   /** Whether the items have the due dates of that time, and not today's. */
   readonly hasPastDueDates?: boolean;
 }
+
+/** SQLite reads a negative limit as none. */
+const noLimit = -1;
 
 const otherSide = { ASSOCIATION: 'PARTY', PARTY: 'ASSOCIATION' } as const;
 
@@ -32,14 +37,16 @@ function withOpenAmount({ dueAt, ...row }: { document: string; open: number; due
  * today, or its open amount has changed after the period.
  */
 function selectCandidates(reader: Reader<typeof accounts>, counted: Counted) {
-  const { book = null, ownUntil, datedUntil = ownUntil, until, upTo } = counted;
+  // A period can end at an accounting date, at a time of recording, and at the number of an event.
+  const { book = null, until: recordedUntil, upTo: lastSequence } = counted;
+  const datedUntil = counted.datedUntil ?? counted.ownUntil;
   const changes = reader.from('openChanges', { book }).select('item');
-  const candidateQueries = [
-    reader.from('items', { book, isOpen: 1 }).select(itemField('id').as('item')),
-    ...(datedUntil ? [changes.where('datedAt', '>=', datedUntil)] : []),
-    ...(until ? [changes.where('at', '>=', until)] : []),
-    ...(upTo === undefined ? [] : [changes.where('sequence', '>', upTo)]),
-  ];
+  const laterChanges = [];
+  if (datedUntil) laterChanges.push(changes.where('datedAt', '>=', datedUntil));
+  if (recordedUntil) laterChanges.push(changes.where('at', '>=', recordedUntil));
+  if (lastSequence !== undefined) laterChanges.push(changes.where('sequence', '>', lastSequence));
+  const openToday = reader.from('items', { book, isOpen: 1 }).select(itemField('id').as('item'));
+  const candidateQueries = [openToday, ...laterChanges];
   const selects = candidateQueries.map((list) => sql`SELECT item FROM ${list}`);
   return sql<string>`(${sql.join(selects, sql` UNION ALL `)})`;
 }
@@ -47,12 +54,11 @@ function selectCandidates(reader: Reader<typeof accounts>, counted: Counted) {
 /**
  * Reads the items that were open at the end of a period, the earliest due date first.
  * @param counted a period without a start
- * @param options `maxItems` is -1 by default, which SQLite reads as no limit
  */
 export async function readOpenItems(
   reader: Reader<typeof accounts>,
   counted: Counted,
-  { maxItems = -1, hasPastDueDates }: OpenItemOptions = {},
+  { maxItems = noLimit, hasPastDueDates }: OpenItemOptions = {},
 ): Promise<ItemDocument[]> {
   const { book = null } = counted;
   const dueAt = hasPastDueDates ? sql<Instant | null>`past."dueAt"` : itemField<Instant | null>('dueAt');
@@ -64,9 +70,11 @@ export async function readOpenItems(
     .where('item', 'in', selectCandidates(reader, counted))
     .groupBy('item')
     .select(({ fn }) => ['item', 'dueAt', fn.sum<number>('minor').as('open'), fn.max('sequence').as('last')]);
+  // The key of an item's row is a prefix for the association, followed by the item's id.
+  const keyPrefix = reader.key('');
   const rows = await reader
     .fromResult(openAmounts.as('past'))
-    .innerJoin('items', (join) => join.on('items.key', '=', sql`${reader.key('')} || past.item`))
+    .innerJoin('items', (join) => join.on('items.key', '=', sql`${keyPrefix} || past.item`))
     .where('past.open', '!=', 0)
     .select(['items.document', 'past.open', dueAt.as('dueAt')])
     .orderBy(dueAt)

@@ -26,7 +26,8 @@ export async function readStatement(
   request: StatementRequest,
 ): Promise<Page<StatementLine>> {
   const { book = null, byDate, latestFirst, datedFrom, datedUntil } = request;
-  const isByDate = byDate === true || (datedFrom ?? datedUntil) !== undefined;
+  const hasPeriodOfDates = (datedFrom ?? datedUntil) !== undefined;
+  const isByDate = byDate === true || hasPeriodOfDates;
   const lineOrder = isByDate ? sql`day, sequence` : sql`sequence`;
   const entries = reader.from('entries', { book, account: `party:${party}` });
   const withBalances = entries

@@ -1,3 +1,6 @@
+// The association and each consortium have a book of accounts. The book null is the association's own. An item is a
+// debt, a payment, a write-off or a transfer. It is ENTERED by one person, and counts once it is POSTED. Its `since` is
+// the number of the first event about it, and its `moved` says how much money it moves in each money account.
 import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
@@ -30,6 +33,11 @@ interface ComparedEntry extends Pick<MovingItem, 'partyId' | 'bookId'> {
   /** The number of the event that entered it, if it waits for approval. Absent if it is not entered yet. */
   readonly since?: number;
 }
+
+/** The `moved` of an item that moves no money, as JSON. */
+const nothingMoved = '{}';
+
+const maxComparedItems = 500;
 
 const bySince = sql`ORDER BY since`;
 
@@ -149,12 +157,12 @@ export class AccountQueries {
       .execute();
   }
 
-  /** The entered or posted items that move money in a book: opening balances, and items dated from `since` on. */
-  movements(since: Instant, book?: string): Promise<MovingItem[]> {
+  /** The entered or posted items that move money in a book: opening balances, and items from `datedFrom` on. */
+  movements(datedFrom: Instant, book?: string): Promise<MovingItem[]> {
     const items = this.reader
       .from('items', { book: book ?? null, status: ['ENTERED', 'POSTED'] })
-      .where(itemField('moved'), '!=', '{}')
-      .where(sql<boolean>`(${itemField('datedAt')} >= ${since} OR ${itemField('kind')} = 'OPENING')`)
+      .where(itemField('moved'), '!=', nothingMoved)
+      .where(sql<boolean>`(${itemField('datedAt')} >= ${datedFrom} OR ${itemField('kind')} = 'OPENING')`)
       .orderBy('since');
     return readMovingItems(items);
   }
@@ -162,22 +170,26 @@ export class AccountQueries {
   /** The latest payments, income and expenses that have the same party, amount and direction as this entry. */
   paymentsLike(entry: ComparedEntry): Promise<MovingItem[]> {
     const { minor } = entry;
-    const items = this.itemsWhere({ party: entry.partyId, inFavourOf: minor > 0 ? 'PARTY' : 'ASSOCIATION' })
+    // A payment is in favour of the side that paid.
+    const payingSide = minor > 0 ? 'PARTY' : 'ASSOCIATION';
+    const items = this.itemsWhere({ party: entry.partyId, inFavourOf: payingSide })
       .where('minor', '=', Math.abs(minor))
       .where(sql<boolean>`${itemField('paidAt')} IS NOT NULL AND (status = 'POSTED' OR ${waitsBefore(entry)})`)
       .where('book', 'is', entry.bookId)
       .orderBy('since', 'desc')
-      .limit(500);
+      .limit(maxComparedItems);
     return readMovingItems(items);
   }
 
   /** The book's own unpaid bills and claims in a category that have the same amount and direction as this entry. */
   billsLike(entry: ComparedEntry, category: string): Promise<MovingItem[]> {
-    const items = this.itemsWhere({ book: entry.bookId, inFavourOf: entry.minor < 0 ? 'PARTY' : 'ASSOCIATION' })
+    // A bill is in favour of the side that will be paid.
+    const receivingSide = entry.minor < 0 ? 'PARTY' : 'ASSOCIATION';
+    const items = this.itemsWhere({ book: entry.bookId, inFavourOf: receivingSide })
       .where('minor', '=', Math.abs(entry.minor))
       .where(itemField('categoryAccount'), '=', category)
       .where(sql<boolean>`${itemField('moved')} = '{}' AND ("isOpen" = 1 OR ${waitsBefore(entry)})`)
-      .limit(500);
+      .limit(maxComparedItems);
     return readMovingItems(items);
   }
 
@@ -195,12 +207,15 @@ export class AccountQueries {
 
   /** The open or settled debts to a book that have these payment references, in the order in which they arose. */
   billsReferredTo(references: readonly string[], book?: string) {
-    return this.itemsWhere({ book: book ?? null })
-      .where('paymentReference', 'in', jsonList(references))
-      .select([itemField<string>('id').as('id'), sql<string>`party`.as('partyId')])
-      .select(sql<string>`"paymentReference"`.as('paymentReference'))
-      .orderBy(sql`+since`)
-      .execute();
+    return (
+      this.itemsWhere({ book: book ?? null })
+        .where('paymentReference', 'in', jsonList(references))
+        .select([itemField<string>('id').as('id'), sql<string>`party`.as('partyId')])
+        .select(sql<string>`"paymentReference"`.as('paymentReference'))
+        // The plus sign keeps SQLite from choosing the index of `since`.
+        .orderBy(sql`+since`)
+        .execute()
+    );
   }
 
   /** Returns the items with these ids, without those that do not exist. */
