@@ -55,8 +55,8 @@ export class Follower {
     const checkpoint = this.database.checkpoint(this.process.name);
     const { logId, restoreEpoch } = this.feed.identity;
     const isThisLog = checkpoint?.logId === logId && checkpoint.restoreEpoch === restoreEpoch;
-    if (isThisLog && (await this.feed.eventAt(checkpoint.position)) === checkpoint.eventId)
-      this.position = checkpoint.position;
+    const isCheckpointValid = isThisLog && (await this.feed.eventAt(checkpoint.position)) === checkpoint.eventId;
+    if (isCheckpointValid) this.position = checkpoint.position;
     else this.parking.clear();
   }
 
@@ -149,15 +149,19 @@ export class Follower {
       return;
     }
     const changedAssociations = new Set(events.map(({ association }) => association));
-    const shouldRetry = ([first]: readonly Parked[]): boolean =>
-      !this.hasRetriedParked ||
-      changedAssociations.has(orThrow(first, 'the first parked event of a stream').event.association);
-    for (const parkedEvents of this.parking.all.filter(shouldRetry))
-      for (const parked of parkedEvents) {
+    const shouldRetry = ([first]: readonly Parked[]): boolean => {
+      if (!this.hasRetriedParked) return true;
+      const { association } = orThrow(first, 'the first parked event of a stream').event;
+      return changedAssociations.has(association);
+    };
+    const streamsToRetry = this.parking.all.filter(shouldRetry);
+    for (const eventsOfStream of streamsToRetry) {
+      for (const parked of eventsOfStream) {
         const fault = await this.handleOnce(parked.event, signal);
         if (fault) break;
         await this.retryUntilDone(() => this.parking.release(parked), signal);
       }
+    }
     this.hasRetriedParked = true;
   }
 

@@ -29,7 +29,12 @@ export function leaving(database: ProcessDatabase, dispatch: Dispatch): Process 
   };
   return {
     name: 'leaving',
-    ignores: (event) => !isLeaving(event) && event.type !== 'MemberAdmitted' && !commandOnLeaving(event),
+    ignores(event) {
+      const changesMembership = isLeaving(event) || event.type === 'MemberAdmitted';
+      if (changesMembership) return false;
+      const showsTakingPart = commandOnLeaving(event) !== undefined;
+      return !showsTakingPart;
+    },
     flush: () => Promise.resolve(saveCommands()),
     async handle(event) {
       const enterprise = `${event.association} ${event.data['enterpriseId'] as string}`;

@@ -39,7 +39,9 @@ export class Folding {
     for (let index = 0; index < events.length; index++) {
       const { event, category, error, states = noStates, stateError } = orThrow(events[index], 'an event of the batch');
       if (!this.foldedCategories.has(category)) continue;
-      const preparationError = error ?? (this.categoriesWithStates.has(category) ? stateError : undefined);
+      // `error` says that the event can't be read, and `stateError` that the states of its stream are unknown.
+      const needsStates = this.categoriesWithStates.has(category);
+      const preparationError = needsStates ? (error ?? stateError) : error;
       if (preparationError) throw new FoldFailed(index, preparationError);
       try {
         this.place.association = event.association;

@@ -52,9 +52,10 @@ export class ReadModelFile implements DatabaseConnection {
 
   /** @throws ProjectionBehind, ProjectionFaulted */
   async executeQuery<Row>({ sql, parameters }: CompiledQuery): Promise<QueryResult<Row>> {
+    const anyPosition = 0n;
     // All queries pass here, so none reads a file that is still being prepared.
     if (this.repairs?.isReadable(this.projection) === false)
-      await this.repairs.waitFor([this.projection], 0n, maxWaitMs);
+      await this.repairs.waitFor([this.projection], anyPosition, maxWaitMs);
     this.openAgainIfRemade();
     try {
       // The version is read before the rows, so that no answer is older than its version.

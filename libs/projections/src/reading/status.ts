@@ -139,9 +139,12 @@ export class ProjectionStatus {
    */
   async waitFor(names: readonly string[], position: Position, withinMs: number, signal?: AbortSignal): Promise<void> {
     if (this.hasReached(names, position)) return;
-    if (signal?.aborted || !names.every((name) => this.isReadable(name))) {
+    if (signal?.aborted) throw this.behindError(names, position);
+    const isAnyBeingPrepared = names.some((name) => !this.isReadable(name));
+    if (isAnyBeingPrepared) {
       const behindError = this.behindError(names, position);
-      if (signal?.aborted || behindError.lagEvents > withinMs * mostEventsPerMs) throw behindError;
+      const takesTooLong = behindError.lagEvents > withinMs * mostEventsPerMs;
+      if (takesTooLong) throw behindError;
     }
     await new Promise<void>((resolve, reject) => {
       const settle = (error?: Error): void => {
@@ -162,12 +165,13 @@ export class ProjectionStatus {
 
   private noteProgress(progress: ProjectionProgress, wasReplaced: boolean): void {
     const { projection, position, state, hasLastGoodState } = progress;
-    // This report was sent before the projector knew of the damage.
-    if (this.damagedProjections.has(projection) && position > 0n) return;
+    // A file that is made again begins at 0. So another position was reported before the projector knew of the damage.
+    const isOutdatedReport = this.damagedProjections.has(projection) && position > 0n;
+    if (isOutdatedReport) return;
     const wasDamaged = this.damagedProjections.delete(projection);
     // A position that goes back also means that the file was made again.
-    if (wasDamaged || wasReplaced || position < this.position(projection))
-      this.remakeCounts.set(projection, this.timesRemade(projection) + 1);
+    const wasRemade = wasDamaged || wasReplaced || position < this.position(projection);
+    if (wasRemade) this.remakeCounts.set(projection, this.timesRemade(projection) + 1);
     this.progressByName.set(projection, progress);
     if (this.isReadable(projection) || hasLastGoodState) this.readableFrom.set(projection, position);
     if (this.isReadable(projection) || state === 'stopped') this.startingProjections.delete(projection);

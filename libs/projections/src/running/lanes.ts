@@ -31,9 +31,8 @@ export async function followInLanes(projectors: readonly Projector[], options: L
     signal,
   } = options;
   const highestPosition = listRunningPositions(projectors).reduce((a, b) => (a > b ? a : b));
-  const lateProjectors = projectors.filter(
-    ({ position }) => count(position, highestPosition) > nearBatches * batchSize,
-  );
+  const isFarBehind = ({ position }: Projector): boolean => count(position, highestPosition) > nearBatches * batchSize;
+  const lateProjectors = projectors.filter(isFarBehind);
   // The late ones catch up in two groups: first the projection that all readers need, and then the others.
   const urgent = lateProjectors.filter(({ projection }) => projection.name === firstNeededName);
   const lessUrgent = lateProjectors.filter(({ projection }) => projection.name !== firstNeededName);
@@ -41,8 +40,10 @@ export async function followInLanes(projectors: readonly Projector[], options: L
 
   const head = await options.feed.head();
   const end = head > endAtStart ? head : endAtStart;
-  // Deferred indexes are made in one go, which blocks the thread. That would hold up projectors that are up to date.
-  for (const projector of projectors) projector.aimAt(end, { defersIndexes: lateProjectors.length === 0 });
+  // A new file is folded faster if its indexes are deferred until `end`. They are then made in one go, which blocks the
+  // thread. That would hold up the other lane, so they are deferred only if there is a single lane.
+  const defersIndexes = lateProjectors.length === 0;
+  for (const projector of projectors) projector.aimAt(end, { defersIndexes });
 
   let upToDateProjectors = projectors.filter((projector) => !lateProjectors.includes(projector));
   for (const group of lateGroups) {
@@ -66,7 +67,9 @@ async function catchUpBeside(
   const ending = new AbortController();
   const until = AbortSignal.any([options.signal, ending.signal]);
   const lanes = [keepUp(upToDateProjectors, options, until), catchUp(lateProjectors, options, until)];
+  // The lane that ends first ends the other one too.
   await Promise.allSettled(lanes.map((lane) => lane.finally(() => ending.abort())));
+  // Both lanes have ended, so this only throws the error of one that has failed.
   await Promise.all(lanes);
 }
 
@@ -80,7 +83,8 @@ async function keepUp(projectors: readonly Projector[], options: LaneOptions, un
     const workedMs = performance.now() - startedAt;
     await options.onBatch(batch);
     // Timers and messages, such as the order to stop, need a turn while a long log is read.
-    await (batch.caughtUp ? options.rest?.take(workedMs, batch.events.length) : nextTurn());
+    const pause = batch.caughtUp ? options.rest?.take(workedMs, batch.events.length) : nextTurn();
+    await pause;
   }
 }
 

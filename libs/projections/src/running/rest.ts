@@ -24,7 +24,10 @@ export class Rest {
   async take(workedMs: number, eventCount: number): Promise<void> {
     this.readers = new AbortController();
     await sleep(Math.min(workedMs, maxShortRestMs));
-    if (eventCount >= manyEvents)
-      await sleep(maxLongRestMs, undefined, { signal: this.readers.signal }).catch(() => undefined);
+    if (eventCount < manyEvents) return;
+    const noResult = undefined;
+    const longRest = sleep(maxLongRestMs, noResult, { signal: this.readers.signal });
+    // An aborted sleep rejects, which is no fault here.
+    await longRest.catch(() => undefined);
   }
 }

@@ -46,10 +46,13 @@ export async function serveProjections(
   try {
     while (!isStopped) {
       currentRun = new AbortController();
-      const replaced = rebuiltFiles.take();
-      // `splice` empties the list, so that only the first report names the replaced files.
-      const onProgress = (report: ProgressReport): void =>
-        sendToMain({ report: { ...report, replaced: replaced.splice(0) } });
+      let unreportedReplacements = rebuiltFiles.take();
+      const onProgress = (report: ProgressReport): void => {
+        // Only the first report of a run names the replaced files.
+        const replaced = unreportedReplacements;
+        unreportedReplacements = [];
+        sendToMain({ report: { ...report, replaced } });
+      };
       const run = { ...options, damaged, signal: currentRun.signal, onProgress, rest };
       await runProjections(run).catch((error: unknown) => {
         if (!(error instanceof ReadModelDamaged)) throw error;
