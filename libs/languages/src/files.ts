@@ -28,9 +28,12 @@ export function findLanguage(tag: string | null | undefined): string | undefined
   const wantedTag = tag?.toLowerCase() ?? '';
   const tagsOfLanguage = languageTags().filter((fileTag) => fileTag.split('-')[0] === wantedTag.split('-')[0]);
   // The tags are sorted, so the last one that fits is the most specific: "pt-BR" comes after "pt".
-  const closestTag = tagsOfLanguage.findLast((fileTag) => `${wantedTag}-`.startsWith(`${fileTag.toLowerCase()}-`));
+  const closestTag = tagsOfLanguage.findLast((fileTag) => coversTag(fileTag.toLowerCase(), wantedTag));
   return closestTag ?? tagsOfLanguage[0];
 }
+
+/** A tag covers itself and its more specific forms: "pt" covers "pt" and "pt-br". */
+const coversTag = (generalTag: string, tag: string): boolean => tag === generalTag || tag.startsWith(`${generalTag}-`);
 
 /** Reads the file of a language. Editors on Windows put a byte-order mark before the text. */
 export function readLanguageFile(language: string): Texts {

@@ -16,7 +16,8 @@ export class Messages {
 
   /** The message as it is in the file. Translation tools write a missing one as "", so that gives undefined. */
   text(key: string): string | undefined {
-    return (Object.hasOwn(this.texts, key) && this.texts[key]) || undefined;
+    if (!Object.hasOwn(this.texts, key)) return undefined;
+    return this.texts[key] || undefined;
   }
 
   /**

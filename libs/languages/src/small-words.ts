@@ -32,7 +32,10 @@ export function fitSmallWords(message: string, language: string, values: object)
   const fit = (text: string, { word, nextSound, change }: Rule) =>
     text.replace(word, (whole, smallWord: string, name: string) => {
       const value: unknown = Reflect.get(values, name);
-      return typeof value === 'string' && nextSound.test(value.normalize('NFD')) ? change(smallWord) : whole;
+      if (typeof value !== 'string') return whole;
+      // The form NFD puts an accent behind its letter, so that "É" begins with "E".
+      const beginsWithSound = nextSound.test(value.normalize('NFD'));
+      return beginsWithSound ? change(smallWord) : whole;
     });
   return rulesByLanguage[language]?.reduce(fit, message) ?? message;
 }

@@ -79,8 +79,11 @@ const nameLanguage = (language: string): string =>
 function writeEvent(t: Translate['optional'], type: string, valueOf: (name: string) => string): string {
   // This handles the tag `<t>`, whose content is the key of another text.
   const insertText = ([key]: [string]): string => t(key, values) ?? '…';
-  const get = (_: Values, name: string) => (name === 't' ? insertText : valueOf(name) || 'none');
-  const values: Values = new Proxy({}, { has: () => true, get });
+  const readValue = (_: Values, name: string) => {
+    if (name === 't') return insertText;
+    return valueOf(name) || 'none';
+  };
+  const values: Values = new Proxy({}, { has: () => true, get: readValue });
   return insertText([`event.${type}`]);
 }
 
@@ -115,16 +118,16 @@ function createTranslator(language: string): Translate {
 function writeRefusal(refusal: Refusal, ownMessages: Messages): string {
   const findPageWording = (messages: Messages) =>
     messages.tryFormat(`formError.${refusal.code}`, indexValuesByName(refusal));
-  return (findPageWording(ownMessages) ??
-    translateApiRefusal(refusal, ownMessages) ??
-    findPageWording(english()) ??
-    refusal.message) as string;
+  const ownSentence = findPageWording(ownMessages) ?? translateApiRefusal(refusal, ownMessages);
+  const sentence = ownSentence ?? findPageWording(english()) ?? refusal.message;
+  return sentence as string;
 }
 
-const translateApiRefusal = (refusal: Refusal, ownMessages: Messages) =>
-  ownMessages === english()
-    ? undefined
-    : (ownMessages.tryFormat(`refusal.${refusal.code}`, indexValuesByName(refusal)) as string | undefined);
+/** Returns undefined if the language has no translation, or is English, in which the API writes. */
+function translateApiRefusal(refusal: Refusal, ownMessages: Messages): string | undefined {
+  if (ownMessages === english()) return undefined;
+  return ownMessages.tryFormat(`refusal.${refusal.code}`, indexValuesByName(refusal)) as string | undefined;
+}
 
 const indexValuesByName = ({ values = [] }: Refusal) =>
   Object.fromEntries(values.map(({ name, text }) => [name, text]));

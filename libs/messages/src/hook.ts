@@ -43,9 +43,12 @@ export function createHookChannel(address: string, secret: string): Channel {
  */
 function splitLogin(address: string) {
   const { origin, pathname, search, username, password } = new URL(address);
-  const [, decoded] = attempt(() => decodeURIComponent(`${username}:${password}`));
-  const authorization = `Basic ${Buffer.from(decoded ?? `${username}:${password}`).toString('base64')}`;
-  return { url: new URL(origin + pathname + search), login: username || password ? { authorization } : {} };
+  const encodedLogin = `${username}:${password}`;
+  // `attempt` returns an error or a result. A login that can't be decoded is sent as it is.
+  const [, decodedLogin] = attempt(() => decodeURIComponent(encodedLogin));
+  const authorization = `Basic ${Buffer.from(decodedLogin ?? encodedLogin).toString('base64')}`;
+  const hasLogin = username !== '' || password !== '';
+  return { url: new URL(origin + pathname + search), login: hasLogin ? { authorization } : {} };
 }
 
 /** Checks that the gateway accepts a connection. Nothing is sent, since a gateway takes every request for a message. */

@@ -48,7 +48,9 @@ const unicodeLimits = { single: 70, perPart: 67 };
 export function countSmsSegments(text: string): number {
   const usesGsm = isGsm(text);
   const limits = usesGsm ? gsmLimits : unicodeLimits;
-  const sizes = Array.from(text, (character) => (usesGsm && extendedCharacters.has(character) ? 2 : character.length));
+  // Outside GSM-7, a character such as an emoji has the length 2, and takes that much room.
+  const measure = (character: string): number => (usesGsm && extendedCharacters.has(character) ? 2 : character.length);
+  const sizes = Array.from(text, measure);
   if (sum(sizes) <= limits.single) return 1;
   // A character that takes the room of two is never split between segments.
   let segments = 1;

@@ -46,6 +46,12 @@ const maxTries = 5;
 /** 501 says that the store lacks a feature, so asking again won't help. */
 const isTransientStatus = (status: number): boolean => status === dropped || (status >= 500 && status !== 501);
 
+/** A bucket without versioning sends no version id, or the text "null". */
+function hasVersionId(headers: Headers): boolean {
+  const versionId = headers.get('x-amz-version-id');
+  return versionId !== null && versionId !== 'null';
+}
+
 /** Waits longer after each try, up to a second. The time is random, so that servers don't collide again. */
 export const pauseAfter = (tries: number): Promise<void> => sleep(Math.random() * Math.min(25 * 2 ** tries, 1_000));
 
@@ -116,13 +122,14 @@ export class BucketClient {
       .finally(() => clearTimeout(timer));
     const { ok, status, headers } = answer;
     this.fault = undefined;
-    if (ok && method === 'PUT') this.keepsVersions = (headers.get('x-amz-version-id') ?? 'null') !== 'null';
+    if (ok && method === 'PUT') this.keepsVersions = hasVersionId(headers);
     if (ok || options.expected?.includes(status)) return answer;
     const reason = describeFailure(method, answer);
     this.fault = reason;
     if (status === 429) throw new BucketUnreachable(reason, 'gets too many requests');
     // Only conditional writes have headers of their own.
-    if (status === 501 && options.headers)
+    const isConditionalWrite = options.headers !== undefined;
+    if (status === 501 && isConditionalWrite)
       throw this.refusal(`it lacks conditional writes, If-Match and If-None-Match (${reason})`);
     throw isTransientStatus(status) ? new BucketUnreachable(reason) : this.refusal(reason);
   }
@@ -148,7 +155,8 @@ export class BucketClient {
         await sleep(pauseMs);
         continue;
       }
-      if (isLast || !isTransientStatus(answer.status) || expected.includes(answer.status)) return answer;
+      const isWorthRetrying = isTransientStatus(answer.status) && !expected.includes(answer.status);
+      if (isLast || !isWorthRetrying) return answer;
       await pauseAfter(tries);
     }
   }

@@ -104,8 +104,8 @@ export class Bucket implements SharedFiles {
       await pauseAfter(tries);
       const before = current;
       current = await this.get(name);
-      // The write worked, and only its answer was lost.
-      if (current.headers.get(changeIdsHeader)?.includes(id)) return;
+      const wasOnlyAnswerLost = current.headers.get(changeIdsHeader)?.includes(id);
+      if (wasOnlyAnswerLost) return;
       if (performance.now() > giveUpAt) {
         this.client.fault = `a file could not be changed in ${tries} tries`;
         throw new BucketUnreachable(this.client.fault);
@@ -121,7 +121,9 @@ export class Bucket implements SharedFiles {
     if (current.ok && current.bytes.equals(body)) return true;
     const headers = { ...this.client.ifStill(current), [changeIdsHeader]: prependChangeId(id, current) };
     // MinIO drops connections when writes conflict. So the file is read before a dropped write is sent again.
-    const expected = [...conflicts, dropped, ...(current.ok ? [404] : [])];
+    const expected = [...conflicts, dropped];
+    // A file that existed may have been removed meanwhile.
+    if (current.ok) expected.push(404);
     return (await this.client.ask('PUT', this.prefix + name, { body, headers, expected })).ok;
   }
 }

@@ -51,6 +51,7 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   };
   const command = { ...draft, data: withFallback<Data>(draft.data, readMissingField) };
 
+  // Lookups are the other streams that the rules read. `lookups` names them by the data, and `lookupsOf` by the state.
   // For the lookups, a list that is still missing counts as empty, so that no streams are looked up for it.
   const dataForLookups = withFallback<Data>(draft.data, (name) =>
     input.properties[name]?.type === 'array' ? [] : readMissingField(name),
@@ -60,8 +61,9 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   const namedStates = await Promise.all(streams.map(async ([name, stream]) => [name, await load(stream)] as const));
   let loadedLookups: Record<string, StreamState> = Object.fromEntries(namedStates);
   // If the lookups need a missing field, their streams are not loaded, and rules that read them are skipped.
+  const lookupsNeedMissingField = streamsNamedByData === undefined;
   const readMissingLookup = (): void => {
-    if (!streamsNamedByData) throw missingField;
+    if (lookupsNeedMissingField) throw missingField;
   };
 
   // A rule may ask for further streams. They are loaded, and the rules run again.
@@ -70,7 +72,8 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
     const known = withFallback<Lookups>(loadedLookups as Partial<Lookups>, readMissingLookup);
     const answer = unlessLookupsAreMissing(() => firstRefusal(skippablePolicies, command, state, known));
     if (!(answer instanceof LookupsMissing)) return answer;
-    loadedLookups = withFurther(loadedLookups, await Promise.all(answer.streams.map((stream) => load(stream))));
+    const furtherStates = await Promise.all(answer.streams.map((stream) => load(stream)));
+    loadedLookups = withFurther(loadedLookups, furtherStates);
   }
 }
 

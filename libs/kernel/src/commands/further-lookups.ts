@@ -8,6 +8,7 @@ import type { StreamState } from './decision';
 /** The key under which `known` holds these further streams. Events don't record them, since they can be thousands. */
 const further = Symbol('further lookups');
 
+/** The streams that are loaded for a decision: the declared lookups by their names, and the further ones by stream. */
 type Known = Readonly<Record<string, StreamState>> & { readonly [further]?: ReadonlyMap<StreamId, StreamState> };
 
 /** Thrown by a rule or a decision that needs streams which are not loaded yet. */
@@ -18,10 +19,11 @@ export class LookupsMissing extends NamedError {
 }
 
 /** Adds loaded streams to the further lookups in `known`. */
-export const withFurther = <Lookups extends Known>(known: Lookups, loaded: readonly StreamState[]): Lookups => ({
-  ...known,
-  [further]: new Map([...(known[further] ?? []), ...loaded.map((lookup) => [lookup.stream, lookup] as const)]),
-});
+export const withFurther = <Lookups extends Known>(known: Lookups, loaded: readonly StreamState[]): Lookups => {
+  const lookupsByStream = new Map<StreamId, StreamState>(known[further]);
+  for (const lookup of loaded) lookupsByStream.set(lookup.stream, lookup);
+  return { ...known, [further]: lookupsByStream };
+};
 
 /**
  * Returns the states of these streams, under the same names as in `streams`.

@@ -28,7 +28,8 @@ const lastInstant = Date.parse('9999-12-31T23:59:59.999Z');
 export function instant(value: string | number | Date): Instant {
   const isReadable = typeof value !== 'string' || isCalendarDay(datePattern.exec(value)?.[1]);
   const time = isReadable ? new Date(value).getTime() : NaN;
-  if (!(time >= firstInstant && time <= lastInstant))
+  const isInRange = time >= firstInstant && time <= lastInstant;
+  if (!isInRange)
     throw new RangeError(`"${String(value).slice(0, 80)}" is not a point in time, such as 2025-03-01T08:30:00Z.`);
   return new Date(time).toISOString() as Instant;
 }
@@ -37,7 +38,8 @@ export function instant(value: string | number | Date): Instant {
  * Whether the text is an instant in the form that this system writes, exists in the calendar, and has a plausible year.
  */
 export function isInstant(text: string): text is Instant {
-  return text >= '1900' && text < '2201' && instantPattern.test(text) && isCalendarDay(text);
+  const hasPlausibleYear = text >= '1900' && text < '2201';
+  return hasPlausibleYear && instantPattern.test(text) && isCalendarDay(text);
 }
 
 // A pattern checks digits only: it would accept the 45th day of a 13th month.

@@ -97,7 +97,9 @@ function canonicalObject(value: object, path: string): string {
   let json = '{';
   let isFirst = true;
   for (const key of Object.keys(record).sort()) {
-    json += `${isFirst ? '' : ','}${canonicalString(key, `${path} (key)`)}:${canonicalJson(record[key], `${path}.${key}`)}`;
+    const keyJson = canonicalString(key, `${path} (key)`);
+    const valueJson = canonicalJson(record[key], `${path}.${key}`);
+    json += `${isFirst ? '' : ','}${keyJson}:${valueJson}`;
     isFirst = false;
   }
   return `${json}}`;

@@ -1,4 +1,6 @@
-// Reads the user and the password in the address of a server, whether or not they are percent-encoded.
+// Reads the user and the password in the address of a server, whether or not they are percent-encoded. Operators
+// type such addresses into the settings, and `new URL` would misread a password with a character such as "#" or "/".
+// The "login" is the user with the password, and the "authority" is the login with the hosts.
 
 /** Matches a name or an IPv6 address in brackets, with or without a port. */
 const host = String.raw`(?:\[[\da-f:.]+\]|[^\s,:/?#@]+)(?::\d+)?`;
@@ -30,8 +32,11 @@ export function withEncodedLogin(address: string, { hasPath = false } = {}): str
 
 /** Cuts off the options or the path, since an @ in them does not end the login. */
 function findAuthority(afterScheme: string, { hasPath }: { hasPath: boolean }): string {
-  const match = beforeOptions.exec(afterScheme) ?? (hasPath ? beforePath.exec(afterScheme) : null);
-  return match ? match[0] : afterScheme;
+  const matchBeforeOptions = beforeOptions.exec(afterScheme);
+  if (matchBeforeOptions) return matchBeforeOptions[0];
+  if (!hasPath) return afterScheme;
+  const matchBeforePath = beforePath.exec(afterScheme);
+  return matchBeforePath ? matchBeforePath[0] : afterScheme;
 }
 
 /** Decodes a user or a password. If it has a /, ? or #, or a stray %, it was not encoded and is returned as it is. */

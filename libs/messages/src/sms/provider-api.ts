@@ -54,7 +54,8 @@ export class ProviderApi {
       if (status >= 500) throw this.fault(`is out of service (${status})`, 'Wait until it is back.');
       if (status !== 429) return answer;
       // Unless the provider names a time, the pause is 0.5 to 1 s after the first try, and doubles with each try.
-      const pause = retryAfterMs || 250 * 2 ** tries * (1 + Math.random());
+      const shortestPause = 250 * 2 ** tries;
+      const pause = retryAfterMs || shortestPause * (1 + Math.random());
       if (tries === maxTries || pause > maxPauseMs) throw this.fault('gets too many requests (429)', 'Wait a minute.');
       await sleep(pause);
     }

@@ -30,7 +30,8 @@ const nextMasterKeyPath = (directory: string): string => join(directory, 'master
 export function openKeys(directory: string, masterKey?: Uint8Array, logSecret?: Uint8Array): Keys {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   chmodSync(directory, 0o700);
-  const store = openStore(directory, masterKey ?? readOrCreateMasterKey(directory), logSecret && { logSecret });
+  const storeOptions = logSecret ? { logSecret } : {};
+  const store = openStore(directory, masterKey ?? readOrCreateMasterKey(directory), storeOptions);
   // Changes in this directory can be found at once, so `settled` has nothing to wait for.
   return { store, secrets: deriveSecrets(store.logSecret), unused: store.isEmpty, settled: () => Promise.resolve() };
 }

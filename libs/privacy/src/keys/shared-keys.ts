@@ -1,5 +1,7 @@
 // The keys of servers that share one log. Each server has a copy of the keys in its own directory. The servers exchange
 // new and destroyed keys through records "beside the log": on the same EventStoreDB, but not in the log.
+// Each key is stored wrapped (encrypted) by the master key, which a record names in `by`. One record holds the log's
+// secret, from which the keyed hashes in the log are derived.
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { NamedError, type KeyPage, type KeyRecord, type KeyRecords } from '@jointly/kernel';
@@ -105,12 +107,18 @@ export class SharedKeys implements Keys {
   private async share(): Promise<void> {
     while (this.unsharedRecords.size > 0) {
       const batch = [...this.unsharedRecords.values()].slice(0, maxRecordsPerAppend);
-      if (await this.sharedRecords.append(this.next, batch)) {
-        this.next += batch.length;
-        // A key that was changed again during the append has a new record, which still has to be shared.
-        for (const record of batch)
-          if (this.unsharedRecords.get(record.id) === record) this.unsharedRecords.delete(record.id);
-      } else await this.catchUp();
+      const wasAppended = await this.sharedRecords.append(this.next, batch);
+      if (wasAppended) this.markShared(batch);
+      else await this.catchUp();
+    }
+  }
+
+  private markShared(batch: readonly KeyRecord[]): void {
+    this.next += batch.length;
+    for (const record of batch) {
+      // A key that was changed again during the append has a new record, which still has to be shared.
+      const isUnchanged = this.unsharedRecords.get(record.id) === record;
+      if (isUnchanged) this.unsharedRecords.delete(record.id);
     }
   }
 
@@ -122,9 +130,11 @@ export class SharedKeys implements Keys {
     const { records, next } = await readFrom(this.sharedRecords, this.next);
     this.next = next;
     this.store.take(records);
-    // The store keeps the log's secret apart from its keys, so `has` does not find it.
-    for (const id of this.unsharedRecords.keys())
-      if (!isLogSecret({ id }) && !this.store.has(id)) this.unsharedRecords.delete(id);
+    for (const id of this.unsharedRecords.keys()) {
+      // The store keeps the log's secret apart from its keys, so `has` does not find it.
+      const wasReplaced = !isLogSecret({ id }) && !this.store.has(id);
+      if (wasReplaced) this.unsharedRecords.delete(id);
+    }
   }
 }
 
@@ -162,8 +172,10 @@ export async function openSharedKeys(sharedRecords: KeyRecords, options: SharedK
   const { records } = existing;
   const logSecretEntry = records.findLast(isLogSecret);
   const hasLocalKeys = existsSync(keyDatabasePath(directory));
-  if (logSecretEntry && !options.masterKey && !existsSync(masterKeyPath(directory))) throw new MasterKeyMissing();
-  if (!logSecretEntry && !hasLocalKeys && !isNew) throw new KeysMissing();
+  const hasSharedKeys = logSecretEntry !== undefined;
+  const hasMasterKey = options.masterKey !== undefined || existsSync(masterKeyPath(directory));
+  if (hasSharedKeys && !hasMasterKey) throw new MasterKeyMissing();
+  if (!hasSharedKeys && !hasLocalKeys && !isNew) throw new KeysMissing();
   mkdirSync(directory, { recursive: true, mode: 0o700 });
   const masterKey = options.masterKey ?? readOrCreateMasterKey(directory);
   const masterKeyId = keyIdOf(wrappingKey(masterKey));
@@ -175,11 +187,11 @@ export async function openSharedKeys(sharedRecords: KeyRecords, options: SharedK
     const store = openStore(directory, masterKey);
     // The keys in this directory count if none are beside the log yet, or if the master key was changed here.
     const isNewMasterKey = !records.some((record) => isLogSecret(record) && record.by === masterKeyId);
-    const usesLocalKeys = !logSecretEntry || (isNewMasterKey && records.some(({ id }) => store.has(id)));
-    if (usesLocalKeys) return adoptLocalKeys(store, sharedRecords, existing, directory);
+    const wasMasterKeyChangedHere = isNewMasterKey && records.some(({ id }) => store.has(id));
+    if (!hasSharedKeys || wasMasterKeyChangedHere) return adoptLocalKeys(store, sharedRecords, existing, directory);
     store.close();
   }
-  if (logSecretEntry) throw new WrongMasterKey('The log on EventStoreDB');
+  if (hasSharedKeys) throw new WrongMasterKey('The log on EventStoreDB');
 
   // The log is new, so it gets a secret. If another server is first, its secret counts.
   await sharedRecords.append(0, [logSecretRecord(randomBytes(32), wrappingKey(masterKey))]);

@@ -98,9 +98,8 @@ export class SqliteKeyStore implements KeyStore {
   take(records: readonly KeyRecord[]): void {
     const masterKeyId = keyIdOf(this.wrapping);
     // Keys that another master key wraps can't be opened here.
-    const keys = records.filter(
-      (record) => !isLogSecret(record) && (record.wrapped === null || record.by === masterKeyId),
-    );
+    const isUsable = ({ wrapped, by }: KeyRecord): boolean => wrapped === null || by === masterKeyId;
+    const keys = records.filter((record) => !isLogSecret(record) && isUsable(record));
     const replaceAll = this.db.transaction(() => {
       for (const key of keys) this.replaceKey(key);
     });
@@ -202,8 +201,9 @@ export class SqliteKeyStore implements KeyStore {
 
   private replaceKey({ association, subject, id, wrapped }: KeyRecord): void {
     const before = this.bySubject.get(association as AssociationId, subject);
-    if (before && (wrapped === null || before.id !== id)) this.openedKeys.delete(before.id);
-    this.replace.run(association, subject, id, wrapped === null ? null : Buffer.from(wrapped, 'base64'));
+    const isDestroyed = wrapped === null;
+    if (before && (isDestroyed || before.id !== id)) this.openedKeys.delete(before.id);
+    this.replace.run(association, subject, id, isDestroyed ? null : Buffer.from(wrapped, 'base64'));
   }
 
   /** Passes the subject's stored key to `onChange`, and returns its row. */

@@ -71,6 +71,29 @@ function createGrantTokens<Grant>(key: KeyObject, purpose: string, { write, read
   };
 }
 
+/** Replaces the 32 hexadecimal digits of each id by a zero byte and 16 bytes. In latin1, a character is one byte. */
+function packIds(text: string): Buffer {
+  const packedText = text.replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
+  return Buffer.from(packedText, 'latin1');
+}
+
+/** Turns each zero byte and the 16 bytes behind it into the digits of an id again. */
+function unpackIds(bytes: Buffer): string {
+  const packedText = bytes.toString('latin1');
+  return packedText.replace(/\0([^]{16})/g, (_, id: string) => Buffer.from(id, 'latin1').toString('hex'));
+}
+
+/** The values of a feed's grant, in the order in which they are written. */
+type FeedGrantFields = [
+  association: AssociationId,
+  person: PersonId,
+  kind: FeedGrant['of']['kind'],
+  id: string,
+  expiryText: string,
+  enterpriseId?: EnterpriseId,
+  mandateId?: string,
+];
+
 /**
  * Writes a feed's grant as its values with spaces between them. Some calendar programs take addresses of 255 characters
  * at most, so the 32 hexadecimal digits of an id are packed into 16 bytes.
@@ -80,26 +103,14 @@ const asShortText: Codec<FeedGrant> = {
     const expiryText = Date.parse(expiresAt).toString(36);
     const fields = [association, person, of.kind, of.id, expiryText];
     if (under) fields.push(under.enterpriseId, under.mandateId);
-    // A zero byte marks the start of each packed id.
-    const text = fields.join(' ').replace(/[0-9a-f]{32}/g, (id) => `\0${Buffer.from(id, 'hex').toString('latin1')}`);
-    return Buffer.from(text, 'latin1');
+    return packIds(fields.join(' '));
   },
   read: (bytes) => {
     // Addresses that were issued earlier are JSON.
-    if (bytes.toString('latin1', 0, 1) === '{') return JSON.parse(bytes.toString()) as FeedGrant;
-    // Each zero byte and the 16 bytes behind it become the digits of an id again.
-    const text = bytes
-      .toString('latin1')
-      .replace(/\0([^]{16})/g, (_, id: string) => Buffer.from(id, 'latin1').toString('hex'));
-    const [association, person, kind, id, expiryText, enterpriseId, mandateId] = text.split(' ') as [
-      AssociationId,
-      PersonId,
-      FeedGrant['of']['kind'],
-      string,
-      string,
-      EnterpriseId?,
-      string?,
-    ];
+    const isJson = bytes.toString('latin1', 0, 1) === '{';
+    if (isJson) return JSON.parse(bytes.toString()) as FeedGrant;
+    const fields = unpackIds(bytes).split(' ') as FeedGrantFields;
+    const [association, person, kind, id, expiryText, enterpriseId, mandateId] = fields;
     return {
       association,
       person,
