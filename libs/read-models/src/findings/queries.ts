@@ -21,7 +21,8 @@ export class FindingQueries {
   /** Returns the findings by rule, the latest first. A finding with a note stays even if its rule stops finding it. */
   async all(limits: Limits = {}): Promise<Finding[]> {
     // A reader who sees only some purchases can't tell whether one supplier wins nearly all of them.
-    const rules = allRules.filter((rule) => !limits.actions || rule !== 'DOMINANT_SUPPLIER');
+    const seesAllActions = !limits.actions;
+    const rules = allRules.filter((rule) => seesAllActions || rule !== 'DOMINANT_SUPPLIER');
     const presentFindings = applyRules(rules, await this.observed(observedKinds, limits));
     const notedFindings = await this.reader.find('notes');
     const notedById = indexBy(notedFindings, 'id');
@@ -93,7 +94,7 @@ function listDatingSteps(observation: Exclude<Observation, { kind: 'paper' | 'me
 function isCovered({ parts, firstAt, lastAt, amount, price, quantity }: Finding, limits: Limits): boolean {
   if (!isWithin(limits, lastAt)) return false;
   // A figure must not come from another period.
-  const hasFigure = amount ?? price ?? quantity;
+  const hasFigure = Boolean(amount ?? price ?? quantity);
   if (hasFigure && !isWithin(limits, firstAt)) return false;
   if (parts.length === 0) return allowsAction(limits);
   return parts.every((part) => allowsAction(limits, part.actionId));

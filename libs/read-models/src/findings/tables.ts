@@ -27,7 +27,8 @@ function mayBeListed(entry: Entry): boolean {
   if (entry.isWaiting) return false;
   if (isCompared(entry) || entry.kind !== 'OTHER') return true;
   const isMarkedAmount = entry.amount && entry.marks.length > 0;
-  return Boolean(isMarkedAmount || entry.earlierId || entry.routine);
+  const resemblesEarlierPayment = Boolean(entry.earlierId);
+  return Boolean(isMarkedAmount || resemblesEarlierPayment || entry.routine);
 }
 
 /** Returns the value of the column `kind`. It is null for a paper without conflicting uses, so that queries skip it. */
@@ -108,11 +109,12 @@ export function observation<Kind extends Observation['kind']>(
  * days is kept. All other details are taken from the first event only.
  */
 export function tally(tables: Tables, rule: FindingRule, id: string, step: Step, details: Partial<Found>): void {
-  const { known, put } = observation(tables, 'tally', `${rule} ${id}`);
-  const { steps = [], count = 0, ...fields } = known ?? details;
-  const amount = details.amount && addUp(compact([known?.amount, details.amount]));
-  const personIds = details.personIds && union(known?.personIds ?? [], details.personIds).slice(0, mostSteps);
-  const days = details.days && Math.max(known?.days ?? 0, details.days);
+  const { known: storedFinding, put } = observation(tables, 'tally', `${rule} ${id}`);
+  const { steps = [], count = 0, ...firstDetails } = storedFinding ?? details;
+  // Each of these three is computed only if this event has it.
+  const amount = details.amount && addUp(compact([storedFinding?.amount, details.amount]));
+  const personIds = details.personIds && union(storedFinding?.personIds ?? [], details.personIds).slice(0, mostSteps);
+  const days = details.days && Math.max(storedFinding?.days ?? 0, details.days);
   const totals = { count: count + 1, ...ifSet({ amount, personIds, days }) };
-  put({ key: id, ...fields, rule, steps: withStep(steps, step), ...totals });
+  put({ key: id, ...firstDetails, rule, steps: withStep(steps, step), ...totals });
 }

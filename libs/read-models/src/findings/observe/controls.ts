@@ -84,7 +84,8 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
   // An approval is the id of a proposal, or `{ partly: id }` if more people still have to approve.
   const approvals = [lookUp(allProposals.approved, event) ?? []].flat();
   for (const approval of approvals) {
-    const proposal = tables.entries.get(typeof approval === 'string' ? approval : approval.partly);
+    const proposalId = typeof approval === 'string' ? approval : approval.partly;
+    const proposal = tables.entries.get(proposalId);
     if (!proposal?.isWaiting) continue;
     noteOwnMatter(event, proposal, tables);
     if (proposal.by !== actor) countApproval(event, [proposal.by, actor].sort(), tables);
@@ -101,10 +102,12 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
 function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Tables): void {
   const variant = event.metadata.lookups?.['withoutThirdOfficer'];
   if (variant !== 'INTERESTED_OFFICER' && variant !== 'DELEGATE') return;
-  if (!ownMatter) return tables.entries.update(id, { routine: 'OWN_PAYMENT' });
+  const isPaymentWithBankEvidence = !ownMatter;
+  if (isPaymentWithBankEvidence) return tables.entries.update(id, { routine: 'OWN_PAYMENT' });
   const { actor } = event.metadata;
   // An officer's first mandate is not marked, because every officer who is a member acts for their own enterprise.
-  if (event.type === 'MandateConfirmed' && tables.delegates.get(actor)?.enterpriseIds.length === 1) return;
+  const isFirstMandate = event.type === 'MandateConfirmed' && tables.delegates.get(actor)?.enterpriseIds.length === 1;
+  if (isFirstMandate) return;
   addMark(id, { mark: 'INTERESTED_OFFICER', ownMatter, isByDelegate: variant === 'DELEGATE' }, tables);
   const month = event.recordedAt.slice(0, 7);
   tally(tables, 'WITHOUT_THIRD_OFFICER', `${month} ${variant}`, toStep(event), { variant, personIds: [by, actor] });
@@ -118,7 +121,10 @@ function countApproval(event: Recorded, personIds: string[], tables: Tables): vo
     new Set<string>(grantsInForce.filter(({ role }) => roles.includes(role)).map(({ personId }) => personId));
   const officers = findHolders(approvingRoles);
   // Most approvals are of money. If only two people keep the books, they have to give them all. That is no finding.
-  if (findHolders(bookkeepingRoles).size < 3 || !personIds.every((id) => officers.has(id))) return;
+  const hasThirdBookkeeper = findHolders(bookkeepingRoles).size >= 3;
+  const areBothOfficers = personIds.every((id) => officers.has(id));
+  if (!hasThirdBookkeeper || !areBothOfficers) return;
   const year = event.recordedAt.slice(0, 4);
-  tally(tables, 'SAME_APPROVERS', [year, ...personIds].join(), toStep(event), { personIds });
+  const yearAndPair = [year, ...personIds].join();
+  tally(tables, 'SAME_APPROVERS', yearAndPair, toStep(event), { personIds });
 }

@@ -1,6 +1,6 @@
 // Keeps how far the meter of each asset ran during uses, and how far between them. The distance from one reading to the
 // next is a "stretch". A stretch without a use is a "gap", for which nobody was billed. If a tractor comes back at
-// 100 hours and is next handed over at 104, there is a gap of 4 hours.
+// 100 hours and is next handed over at 104, there is a gap of 4 hours. Auditors are shown large gaps as a finding.
 import type { SharedAssetEvent } from '@jointly/domain';
 import { Decimal } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
@@ -10,6 +10,12 @@ import { observation, type Tables } from '../tables';
 
 type EventOfType<Type extends SharedAssetEvent['type']> = RecordedOfType<SharedAssetEvent, Type>;
 type ReadingEvent = EventOfType<'AssetCommissioned' | 'AssetHandedOver' | 'AssetReturned' | 'MeterRead'>;
+
+/** Returns the asset's stored totals of the month of `at` as `known`, and a function `put` that stores new ones. */
+function openMonth(assetId: string, at: string, tables: Tables) {
+  const yearAndMonth = at.slice(0, 7);
+  return observation(tables, 'meter', `${assetId} ${yearAndMonth}`);
+}
 
 export function observeMeter(event: Recorded<SharedAssetEvent>, tables: Tables): void {
   switch (event.type) {
@@ -54,7 +60,8 @@ function noteUse(event: ReadingEvent, tables: Tables): void {
   const { type, stream, data } = event;
   const meter = tables.meters.get(stream);
   if (!meter?.unit) return;
-  const isOut = type === 'AssetHandedOver' || (type === 'MeterRead' && meter.isOut === true);
+  const isReadDuringUse = type === 'MeterRead' && meter.isOut === true;
+  const isOut = type === 'AssetHandedOver' || isReadDuringUse;
   if (data.reading === undefined) return tables.meters.update(stream, { isOut, wasUsed: meter.wasUsed || isOut });
   const readingId = 'readingId' in data ? data.readingId : undefined;
   const id = readingId || `reading_${event.eventId}`;
@@ -76,15 +83,21 @@ function noteEnteredUse(event: EventOfType<'UseEntered'>, tables: Tables): void 
   if (!readings) return tables.meters.update(event.stream, { wasUsed: true });
   const { first, last } = readings;
   const lastStretch = tables.stretches.get(meter.lastId ?? '');
-  if (!lastStretch || new Decimal(lastStretch.value).lte(first.value)) {
-    // The use follows the last reading, so it counts like a hand-over and a return.
+  const followsLastReading = !lastStretch || new Decimal(lastStretch.value).lte(first.value);
+  if (followsLastReading) {
+    // Such a use counts like a hand-over and a return.
     const toReadingEvent = (type: string, { readingId, value: reading }: typeof first) =>
       ({ ...event, type, data: { readingId, reading } }) as unknown as ReadingEvent;
     noteUse(toReadingEvent('AssetHandedOver', first), tables);
     return noteUse(toReadingEvent('AssetReturned', last), tables);
   }
-  const { known: storedMonth } = observation(tables, 'meter', `${meter.assetId} ${lastStretch.at.slice(0, 7)}`);
-  const gap = storedMonth?.gaps.find(({ at, from }) => at >= event.data.end && (from?.at ?? '') <= event.data.start);
+
+  const { start, end } = event.data;
+  const { known: storedMonth } = openMonth(meter.assetId, lastStretch.at, tables);
+  const gap = storedMonth?.gaps.find(({ at: gapEnd, from }) => {
+    const gapStart = from?.at ?? '';
+    return gapStart <= start && end <= gapEnd;
+  });
   if (!gap) return;
   // The use lies within this gap, so its units move from the gap to the used total.
   const units = new Decimal(last.value).minus(first.value);
@@ -110,7 +123,7 @@ function correctReading({ stream, data }: EventOfType<'MeterReadingCorrected'>, 
  */
 function addUnits({ sequence, at, from, isInUse }: Stretch, units: Decimal, meter: Meter, tables: Tables): void {
   const { assetId: id, title, unit = '' } = meter;
-  const { known: storedMonth, put } = observation(tables, 'meter', `${id} ${at.slice(0, 7)}`);
+  const { known: storedMonth, put } = openMonth(id, at, tables);
   const month = storedMonth ?? { id, title, unit, sequence, at, used: '0', gaps: [] };
   if (isInUse) return put({ ...month, used: units.plus(month.used).toFixed() });
   const knownGap = month.gaps.find((gap) => gap.sequence === sequence);

@@ -19,7 +19,7 @@ import type { Entry } from '../review/documents';
 import { daysBetween } from '../rules/rule';
 import { observation, tally, type Tables } from '../tables';
 
-/** After so many days, entering a payment is late. One with a paper has longer, since a bank's list comes monthly. */
+/** After so many days, entering a payment is late. One with evidence has longer, since a bank's list comes monthly. */
 const lateAfterDays = { withPaper: 60, withoutPaper: 14 };
 const daysAfterChange = 7;
 
@@ -38,16 +38,14 @@ export function observePayment(event: Recorded<AccountEvent>, tables: Tables): v
 }
 
 function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tables: Tables): void {
-  if (at <= daysAfter(datedAt, paper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper)) return;
+  const allowedDays = paper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper;
+  if (at <= daysAfter(datedAt, allowedDays)) return;
   const amount = absoluteAmount(event.data.amount);
   const variant = paper ? 'WITH_PAPER' : 'WITHOUT_PAPER';
-  tally(
-    tables,
-    'LATE_PAYMENTS',
-    [at.slice(0, 7), variant, amount.currency].join(),
-    { sequence, at },
-    { key: sequence, variant, amount, days: daysBetween(datedAt, at) },
-  );
+  const monthOfEntry = at.slice(0, 7);
+  const groupKey = [monthOfEntry, variant, amount.currency].join();
+  const details: Partial<Found> = { key: sequence, variant, amount, days: daysBetween(datedAt, at) };
+  tally(tables, 'LATE_PAYMENTS', groupKey, { sequence, at }, details);
 }
 
 /**
@@ -58,14 +56,14 @@ function noteIfAfterChange(event: Posted, { by, datedAt: paidAt }: Entry, tables
   const { amount } = event.data;
   const changes = compact(listConcernedIds(event, by).map((id) => tables.changes.get(id)?.change));
   // One event can change the contact of both a person and their enterprise. It counts only once.
-  for (const change of uniqBy(changes, (candidate) => readChangeEvent(candidate).sequence)) {
+  const distinctChanges = uniqBy(changes, (change) => readChangeEvent(change).sequence);
+  for (const change of distinctChanges) {
     const { sequence, at } = readChangeEvent(change);
     // People often give only the day of a payment, which is stored as its first moment.
-    if (paidAt <= daysBefore(at, 1) || paidAt > daysAfter(at, daysAfterChange)) continue;
-    tally(tables, 'CHANGE_BEFORE_PAYMENT', `${sequence} ${amount.currency}`, toStep(event), {
-      ...change,
-      amount: absoluteAmount(amount),
-    });
+    const isSoonAfterChange = paidAt > daysBefore(at, 1) && paidAt <= daysAfter(at, daysAfterChange);
+    if (!isSoonAfterChange) continue;
+    const groupKey = `${sequence} ${amount.currency}`;
+    tally(tables, 'CHANGE_BEFORE_PAYMENT', groupKey, toStep(event), { ...change, amount: absoluteAmount(amount) });
   }
 }
 
@@ -73,7 +71,8 @@ function noteIfAfterChange(event: Posted, { by, datedAt: paidAt }: Entry, tables
 function listConcernedIds({ data, metadata }: Posted, enteredBy: string): string[] {
   const goesOut = data.amount.minor > 0;
   if (goesOut) return [data.party.id, enteredBy, metadata.actor];
-  const isToAssociationAccount = data.against !== 'cash' && data.book === undefined;
+  const isForAssociation = data.book === undefined; // Otherwise `book` names a consortium.
+  const isToAssociationAccount = isForAssociation && data.against !== 'cash';
   return isToAssociationAccount ? [paymentAccountKey] : [];
 }
 
@@ -113,7 +112,9 @@ export function observeChanges(event: PartyEvent, { changes, delegates }: Tables
 function findSupplierWithNewContact({ type, data, stream }: PartyEvent): string | undefined {
   if (!stream.startsWith('supplier-')) return undefined;
   if (type === 'CorrectionConfirmed') return data.subjectId;
-  return type === 'EntryCorrected' && (data.phone ?? data.email) ? data.subjectId : undefined;
+  if (type !== 'EntryCorrected') return undefined;
+  const newContact = data.phone ?? data.email;
+  return newContact ? data.subjectId : undefined;
 }
 
 /** Stores each relief of a member, which is a write-off or an excuse, and notes when one is undone. */

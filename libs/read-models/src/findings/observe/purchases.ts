@@ -119,7 +119,10 @@ function listComparedOffers(offers: Purchase['offers'], state: PurchaseState) {
 
 type ComparedOffer = ReturnType<typeof listComparedOffers>[number];
 
-/** Finds offers of different suppliers that have the same total, or the same price list with other charges. */
+/**
+ * Finds offers of different suppliers that have the same total, or the same price list with other charges. Returns
+ * false if there are none.
+ */
 function findIdenticalPrices(comparedOffers: readonly ComparedOffer[], state: PurchaseState) {
   const byTotal = groupBy(comparedOffers, ({ total }) => `${total.minor}`);
   const byTiers = groupBy(comparedOffers, ({ offerId }) => canonicalJson(getOrThrow(state.offers, offerId).tiers));
@@ -161,9 +164,10 @@ function toAward(
   } as const;
 
   const rules = readRules(tables);
+  const hadSealedBids = Boolean(state.tender);
   // These are the limits that the award stays within. The rule on split purchases compares totals with them.
   const limits = ifSet({
-    SEALED_BIDS: state.tender ? undefined : findLimitsKept(value, rules).SEALED_BIDS,
+    SEALED_BIDS: hadSealedBids ? undefined : findLimitsKept(value, rules).SEALED_BIDS,
     APPROVALS: limit,
   });
   const awardedOffer = comparedOffers.find((offer) => offer.offerId === offerId);
@@ -198,7 +202,8 @@ export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, table
   if (event.type === 'OrderRoundOpened') {
     const { title, supplierId, priceListId, terms } = event.data;
     const limits = findLimitsKept(terms.ceiling, readRules(tables));
-    if (Object.keys(limits).length > 0) put({ id, title, supplierId, priceListId, limits });
+    const staysWithinALimit = Object.keys(limits).length > 0;
+    if (staysWithinALimit) put({ id, title, supplierId, priceListId, limits });
   }
   if (round && event.type === 'RoundPricesChanged') put({ ...round, priceListId: event.data.priceListId });
   if (round && event.type === 'OrderRoundCancelled') put({ ...round, order: undefined });

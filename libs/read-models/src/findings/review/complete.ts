@@ -37,7 +37,8 @@ function toReviewLine(
   const marks = union<ReviewMark>(entry.marks, misdirected ? ['NAMES_OTHER_MEMBER'] : []);
   const lineWithoutMoney = { ...entry, marks, group: entry.kind, book: null, moneyOut: 0, givenUp: 0 };
   const line = outflow ? withOutflow(lineWithoutMoney, outflow) : lineWithoutMoney;
-  const paymentText = misdirected && unseal?.(misdirected.correctedFrom ?? misdirected.reference ?? undefined);
+  const sealedPaymentText = misdirected?.correctedFrom ?? misdirected?.reference ?? undefined;
+  const paymentText = misdirected && unseal?.(sealedPaymentText);
   const markDetails = explainAll(line, {
     NAMES_OTHER_MEMBER: ifSet({ subject: paymentText, enterpriseId: misdirected?.namedId }),
     NO_BILL: ifSet({ difference: outflow?.uncovered }),

@@ -1,5 +1,5 @@
 // Turns an event of any type into an entry for the review of the money, which lists what people entered and marks what
-// deserves a look.
+// deserves a look. An entry's "paper" is its evidence, such as the photo of a receipt.
 import {
   absoluteAmount,
   categoryOfAccount,
@@ -28,7 +28,10 @@ type Lines = readonly (Partial<Record<'name' | 'kind', string>> & { readonly amo
 
 type Item = DataOfType<AccountEvent, 'ItemEntered'>;
 
-/** Classifies an item on an account. `comparedAs` says how its paper is compared with those of other entries. */
+/**
+ * Classifies an item on an account. `against` and `to` name accounts of the double entry. `comparedAs` says how the
+ * item's paper is compared with those of other entries.
+ */
 function classifyItem({ kind, amount, undoes, replaces, against = '', to = against }: Item): Partial<Entry> {
   if (undoes) return { kind: 'REVERSAL' };
   if (kind === 'WRITE_OFF') return { kind };
@@ -73,16 +76,20 @@ function classifyFigure({ eventId, data }: Recorded): Partial<Entry> {
   };
 }
 
+const costEventTypes = /Cost(Recorded|Stated)$/;
+const reversalEventTypes = /(Invoice|Cost)Voided$|BatchReversalProposed/;
+
 /** Returns the entry's kind and the fields that depend on it, or undefined if the review ignores the event. */
 function classify(event: Recorded, proposal: Proposal | undefined): Partial<Entry> | undefined {
   const { type, data } = event;
   if (type === 'RoundFigureAccepted') return classifyFigure(event);
   if (type === 'ItemEntered') return classifyItem(data as Item);
   if (type.endsWith('InvoiceRecorded')) return classifyInvoice(data as never);
-  if (/Cost(Recorded|Stated)$/.test(type)) return { kind: 'EXPENSE', comparedAs: 'BILL' };
-  if (/(Invoice|Cost)Voided$|BatchReversalProposed/.test(type)) return { kind: 'REVERSAL' };
+  if (costEventTypes.test(type)) return { kind: 'EXPENSE', comparedAs: 'BILL' };
+  if (reversalEventTypes.test(type)) return { kind: 'REVERSAL' };
   if (proposal?.kind === 'CREDITS') return { kind: 'CREDIT' };
-  if (data['byDispute'] && (data as Item).amount.minor < 0) return { kind: 'CREDIT' };
+  const isReductionByDispute = data['byDispute'] && (data as Item).amount.minor < 0;
+  if (isReductionByDispute) return { kind: 'CREDIT' };
   if (type === 'SupplyTermsProposed') return { kind: 'PURCHASE', amount: undefined };
   if (type === 'AwardProposed' || type === 'RoundOrderPlaced') return { kind: 'PURCHASE' };
   // Any other proposal becomes an entry of the default kind.
@@ -97,8 +104,11 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, {
   const classification = classify(event, proposal);
   if (!classification) return undefined;
   // Events have different names for the same thing. `readFirst` reads the first of these fields that has a value.
-  const readFirst = <Value = string>(...fields: string[]) =>
-    withSealPlaces(fields.map((field) => event.data[field]).find(Boolean), event) as Value | undefined;
+  const readFirst = <Value = string>(...fields: string[]) => {
+    const firstValue = fields.map((field) => event.data[field]).find(Boolean);
+    return withSealPlaces(firstValue, event) as Value | undefined;
+  };
+  const findCorrectedEntry = () => entries.get(`${readFirst('replaces', 'costId')}`);
   const ownId = readFirst('invoiceId', 'costId', 'itemId', 'roundId');
   const entry: Entry = {
     ...toStep(event),
@@ -111,7 +121,7 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, {
     partyId: readFirst('supplierId', 'partyId'),
     purpose: readFirst('reason', 'title', 'what', 'line'),
     // A correction keeps the paper of the wrong entry.
-    paper: readFirst<Entry['paper']>('evidence') ?? entries.get(`${readFirst('replaces', 'costId')}`)?.paper,
+    paper: readFirst<Entry['paper']>('evidence') ?? findCorrectedEntry()?.paper,
     reference: readFirst('reference', 'number'),
     undoes: readFirst('undoes'),
     priceListId: readFirst('priceListId'),
@@ -120,6 +130,7 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, {
     ...readMarkFacts(event),
     ...classification,
   };
+  // A voiding is an entry of its own, which undoes the invoice or the cost that the event names.
   if (event.type.endsWith('Voided')) return { ...entry, id: event.eventId, undoes: ownId, datedAt: entry.at };
   return { ...entry, marks: listFirstMarks(entry, event, proposal) };
 }
@@ -136,6 +147,8 @@ function listFirstMarks(entry: Entry, { data }: Recorded, proposal: Proposal | u
   if (isBackdated && !mayBeOld) marks.push('BACKDATED');
 
   if ('aboveLimit' in data) marks.push('ABOVE_LIMIT');
-  if (entry.kind === 'OWN_PRICE' && entry.partyId !== undefined) marks.push('OWN_FIRM');
+  // An OWN_PRICE is a price that is not on the approved list. It has a party if the officer's enterprise took goods.
+  const isForOfficersEnterprise = entry.kind === 'OWN_PRICE' && entry.partyId !== undefined;
+  if (isForOfficersEnterprise) marks.push('OWN_FIRM');
   return marks;
 }

@@ -33,14 +33,14 @@ export function findExtras(bills: readonly Entry[], unseal: Unseal): Marked[] {
 
 /** Marks the extras among the expenses of one party with one amount. `latestAt` is when the last bill was entered. */
 function markExtras(equalExpenses: readonly Entry[], latestAt: Instant, unseal: Unseal): Marked[] {
-  const contracts = [...groupBy(equalExpenses, ({ account = '' }) => account)].filter(([account]) =>
-    contractAccounts.test(account),
-  );
+  const byAccount = groupBy(equalExpenses, ({ account = '' }) => account);
+  const contracts = [...byAccount].filter(([account]) => contractAccounts.test(account));
   const allSeries = contracts.map(([, entries]) => findSeries(entries, latestAt));
   const longestSeries = maxBy(allSeries, ({ length }) => length) ?? [];
   const regularPayments = allSeries.filter(({ length }) => length >= regularPerExtra).flat();
   const extras = difference(equalExpenses, regularPayments);
-  if (longestSeries.length < regularPerExtra * extras.length) return [];
+  const areTooManyToMark = longestSeries.length < regularPerExtra * extras.length;
+  if (areTooManyToMark) return [];
   return extras.flatMap(({ sequence, datedAt }) => {
     const daysApart = (regularPayment: Entry) => Math.abs(daysBetween(regularPayment.datedAt, datedAt));
     const nearestPayment = minBy(longestSeries, daysApart);

@@ -37,7 +37,8 @@ export function putIntoEffect({ id, comparedAs, amount, partyId, priceListId }: 
 function undo(id: string | undefined, at: Instant, tables: Tables): void {
   const entry = id && tables.entries.get(id);
   if (!entry) return;
-  tables.entries.update(id, { undoneAt: entry.undoneAt ? undefined : at });
+  const countsAgain = Boolean(entry.undoneAt);
+  tables.entries.update(id, { undoneAt: countsAgain ? undefined : at });
   undo(entry.undoes, at, tables);
 }
 
@@ -46,5 +47,6 @@ export function followReversals({ type, data, recordedAt }: Recorded<AccountEven
   if (type !== 'ItemPosted') return;
   const { kind, undoes, action, datedAt = recordedAt } = data;
   // The obligations of a joint action are skipped. Its own events, such as a voiding, undo their entries.
-  if (kind !== 'OBLIGATION' || !action) undo(undoes, datedAt, tables);
+  const isObligationOfAction = kind === 'OBLIGATION' && Boolean(action);
+  if (!isObligationOfAction) undo(undoes, datedAt, tables);
 }

@@ -10,13 +10,16 @@ type Item = DataOfType<AccountEvent, 'ItemEntered'>;
 const hasStatement = (account: string | undefined): boolean => account === 'bank' || account === 'mobile';
 
 /**
- * Returns why the item deserves a look if an officer has an interest in it. A payment with the bank's evidence has
- * no such reason. A payout needs no further check here: an account pays out only what it owes, or an advance.
+ * An "own matter" is an entry in which an officer has an interest. This returns why the item would then deserve a look,
+ * or undefined for a payment with the bank's evidence. A payout needs no further check here: an account pays out only
+ * what it owes, or an advance.
  */
 function findOwnMatter(item: Item): MarkFacts['ownMatter'] {
-  if (item.undoes ?? item.replaces ?? item.correctedFrom) return 'CORRECTION';
+  const isCorrection = Boolean(item.undoes ?? item.replaces ?? item.correctedFrom);
+  if (isCorrection) return 'CORRECTION';
   if (item.kind !== 'PAYMENT') return 'OTHER';
-  if (item.amount.minor > 0 && item.action) return 'ADVANCE';
+  const isPayoutForJointAction = item.amount.minor > 0 && Boolean(item.action);
+  if (isPayoutForJointAction) return 'ADVANCE';
   if (!hasStatement(item.against ?? 'bank')) return 'CASH';
   return item.evidence ? undefined : 'NO_PAPER';
 }
@@ -28,10 +31,12 @@ export function readMarkFacts({ type, data }: Recorded): MarkFacts {
   const item = data as Item;
   const { kind, against = 'bank', to } = item;
   const isBill = kind === 'OBLIGATION';
+  const raisesCash = against === 'cash' && item.amount.minor < 0;
+  const isFromBank = hasStatement(to);
   return {
     account: isBill ? against : to,
     isOnStatement: !isBill && [against, to].some(hasStatement),
-    isCashIn: against === 'cash' && item.amount.minor < 0 && !item.undoes && !hasStatement(to),
+    isCashIn: raisesCash && !item.undoes && !isFromBank,
     billed: isBill ? billed : undefined,
     ownMatter: findOwnMatter(item),
   };

@@ -27,12 +27,15 @@ const cashMistakeDays = 7;
  */
 export function markCashTakenBack(entry: Entry, replacedId: string | undefined, tables: Tables): void {
   const receipt = tables.entries.get(entry.undoes ?? replacedId ?? '');
-  if (!receipt?.isCashIn || !receipt.amount || daysBetween(receipt.at, entry.at) <= cashMistakeDays) return;
+  if (!receipt?.isCashIn || !receipt.amount) return;
+  const days = daysBetween(receipt.at, entry.at);
+  if (days <= cashMistakeDays) return;
   const amount = absoluteAmount(receipt.amount);
   // A correction enters a new amount, below zero if it is received. Only the rest of the receipt is taken back.
-  const stillReceivedMinor = entry.undoes ? 0 : Math.max(0, -(entry.amount?.minor ?? 0));
+  const enteredMinor = entry.amount?.minor ?? 0;
+  const stillReceivedMinor = entry.undoes ? 0 : Math.max(0, -enteredMinor);
   if (stillReceivedMinor >= amount.minor) return;
-  const details = { earlier: receipt.sequence, comparedAt: receipt.datedAt, days: daysBetween(receipt.at, entry.at) };
+  const details = { earlier: receipt.sequence, comparedAt: receipt.datedAt, days };
   const difference = money(amount.minor - stillReceivedMinor, amount.currency);
   addMark(entry.id, { mark: 'CASH_TAKEN_BACK', ...details, amount, difference }, tables);
 }
@@ -55,9 +58,9 @@ export function replacePrices(priceListId: string, supplierId: string, { article
 export function followBills(event: Recorded<AccountEvent>, tables: Tables): void {
   if (event.type === 'PaymentReported') {
     const { itemId, amount } = event.data;
-    updateBill(itemId, { unentered: readUnentered(itemId, tables) + amount.minor }, tables);
+    storeDoubts(itemId, { unentered: readUnentered(itemId, tables) + amount.minor }, tables);
   }
-  if (event.type === 'PaymentNoticeWithdrawn') updateBill(event.data.itemId, { unentered: 0 }, tables);
+  if (event.type === 'PaymentNoticeWithdrawn') storeDoubts(event.data.itemId, { unentered: 0 }, tables);
   if (event.type !== 'ItemPosted') return;
   if (event.data.kind === 'PAYMENT') followPayment(event, tables);
   if (event.data.kind === 'WRITE_OFF' && !event.data.undoes) markWriteOff(event, tables);
@@ -66,7 +69,8 @@ export function followBills(event: Recorded<AccountEvent>, tables: Tables): void
 /** In this event, `standing` lists the bills that the posting changed, each with the amount that is still open. */
 type Posted = RecordedOfType<AccountEvent, 'ItemPosted'>;
 
-function updateBill(id: string, change: ReturnType<Tables['bills']['getOrThrow']>, { bills }: Tables): void {
+/** Stores doubts about the payment of a bill. With an account's stream as `id`, they concern the whole account. */
+function storeDoubts(id: string, change: ReturnType<Tables['bills']['getOrThrow']>, { bills }: Tables): void {
   bills.put(id, { ...bills.get(id), ...change });
 }
 
@@ -81,18 +85,20 @@ function followPayment({ data, stream, sequence, recordedAt }: Posted, tables: T
   // A payment that comes in is below zero.
   const unenteredRest = reportedAmount + amount.minor;
   for (const { itemId, open } of bills) {
-    if (undoes && open > 0) {
+    const isOpenAgain = Boolean(undoes) && open > 0;
+    if (isOpenAgain) {
       const reversal = { earlier: sequence, comparedAt: recordedAt, amount: absoluteAmount(amount) };
-      updateBill(itemId, { reversal }, tables);
+      storeDoubts(itemId, { reversal }, tables);
     } else if (reportedAmount > 0) {
-      updateBill(itemId, { unentered: open === 0 ? 0 : Math.max(0, unenteredRest) }, tables);
+      const isPaidInFull = open === 0;
+      storeDoubts(itemId, { unentered: isPaidInFull ? 0 : Math.max(0, unenteredRest) }, tables);
     }
   }
   if (reportedAmount > 0) {
     // An unentered amount beyond what these bills still owe was meant for other bills. It is stored for the whole
     // account, with the account's stream as the key.
     const openAmount = sumBy(bills, ({ open }) => open);
-    updateBill(stream, { unentered: Math.max(0, unenteredRest - openAmount) }, tables);
+    storeDoubts(stream, { unentered: Math.max(0, unenteredRest - openAmount) }, tables);
   }
 }
 

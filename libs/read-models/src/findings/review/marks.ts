@@ -16,30 +16,37 @@ import { findRepeats, type Repeat } from './repeats';
 /** The result of comparing an entry with others: a mark, or a repeat that is excused as routine. */
 type Comparison = Marked & Partial<Repeat>;
 
-/**
- * Compares the entries with each other and with those of other periods. Returns a function that gives an entry's marks.
- * @param stands whether an entry is still in the books at the end of the period
- */
+interface ReviewContext {
+  /** Whether an entry is still in the books at the end of the period. */
+  readonly stands: (entry: Entry) => boolean;
+  /** The stored summaries of purchases and order rounds. */
+  readonly observed: Observed;
+  /** Decrypts a text. */
+  readonly unseal: Unseal;
+}
+
+/** Compares the entries with each other and with those of other periods. The returned function gives their marks. */
 export async function markEntries(
   reader: Reader<typeof findings>,
   entries: readonly Entry[],
-  { stands, observed, unseal }: { stands: (entry: Entry) => boolean; observed: Observed; unseal: Unseal },
+  { stands: isStillInBooks, observed, unseal }: ReviewContext,
 ): Promise<(entry: Entry) => Marking> {
   const earlierIds = entries.flatMap(({ earlierId }) => earlierId ?? []);
   const earlierPayments = await reader.byIds('entries', earlierIds);
   const entriesOfAllYears = await reader.find('entries', { isCompared: 1 });
-  const repeats = findRepeats([...entries, ...earlierPayments, ...entriesOfAllYears].filter(stands), unseal);
+  const comparedEntries = [...entries, ...earlierPayments, ...entriesOfAllYears].filter(isStillInBooks);
+  const repeats = findRepeats(comparedEntries, unseal);
+
   // An extra is a regular expense that was paid once too often. It gets no second mark if it is marked as a repeat.
-  const repeatSequences = new Set(repeats.filter(({ routine }) => !routine).map(({ sequence }) => sequence));
-  const extras = findExtras(entriesOfAllYears.filter(stands), unseal).filter(
-    ({ sequence }) => !repeatSequences.has(sequence),
-  );
-  const comparisonsBySequence = groupBy<Comparison, string>(
-    [...repeats, ...extras, ...markPurchases(observed, entriesOfAllYears)],
-    ({ sequence }) => `${sequence}`,
-  );
+  const markedRepeats = repeats.filter(({ routine }) => !routine);
+  const repeatSequences = new Set(markedRepeats.map(({ sequence }) => sequence));
+  const allExtras = findExtras(entriesOfAllYears.filter(isStillInBooks), unseal);
+  const extras = allExtras.filter(({ sequence }) => !repeatSequences.has(sequence));
+
+  const comparisons = [...repeats, ...extras, ...markPurchases(observed, entriesOfAllYears)];
+  const comparisonsBySequence = groupBy<Comparison, string>(comparisons, ({ sequence }) => `${sequence}`);
   return (entry) => {
-    if (!stands(entry)) return noMarking;
+    if (!isStillInBooks(entry)) return noMarking;
     return toMarking(entry, comparisonsBySequence.get(`${entry.sequence}`) ?? [], unseal);
   };
 }
@@ -49,13 +56,16 @@ function toMarking(entry: Entry, comparisons: readonly Comparison[], unseal: Uns
   const [routineRepeats, comparisonMarks] = partition(comparisons, ({ routine }) => routine !== undefined);
   const details = [...entry.marks.map((mark) => explain(mark, entry, unseal)), ...comparisonMarks];
   // Each mark is explained once. A mark on prices is explained once for each price.
-  const toKey = ({ mark, priceAfter, subject, isPriceAlone }: MarkDetail) =>
-    [mark, priceAfter && subject, isPriceAlone].join();
+  const toKey = ({ mark, priceAfter, subject, isPriceAlone }: MarkDetail) => {
+    const pricedArticle = priceAfter ? subject : undefined;
+    return [mark, pricedArticle, isPriceAlone].join();
+  };
+  const reuseMark = comparisonMarks.find(({ mark }) => mark.endsWith('_REUSED'));
   const routine = entry.routine ?? routineRepeats[0]?.routine ?? null;
   return {
     marks: uniq(details.map(({ mark }) => mark)),
     markDetails: uniqBy(details, toKey),
-    repeats: comparisonMarks.find(({ mark }) => mark.endsWith('_REUSED'))?.earlier ?? null,
+    repeats: reuseMark?.earlier ?? null,
     routine: details.length > 0 ? null : routine,
   };
 }

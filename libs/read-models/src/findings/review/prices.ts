@@ -54,23 +54,26 @@ const markJumps = (rises: readonly PriceEvent[]): Marked[] =>
 
 /** Calculates by which factor other prices rose at about that time. Rises with the same `source` don't count. */
 function calculateUsualFactor({ source, at }: PriceEvent, rises: readonly PriceEvent[]): number | undefined {
-  const comparableRises = rises.filter(
-    (candidate) => candidate.source !== source && Math.abs(hoursBetween(candidate.at, at)) <= 24 * priceJump.days,
-  );
+  const isNearInTime = (candidate: PriceEvent) => Math.abs(hoursBetween(candidate.at, at)) <= 24 * priceJump.days;
+  const comparableRises = rises.filter((candidate) => candidate.source !== source && isNearInTime(candidate));
+  const medianFactor = median(comparableRises.map(({ rise }) => rise.usual));
   // The median of an empty list is NaN.
-  return median(comparableRises.map(({ rise }) => rise.usual)) || undefined;
+  return medianFactor || undefined;
 }
 
 /** Returns each award with the awards of the same goods in the two years before, and its rise since the last one. */
 function compareAwards(observed: Observed) {
-  const awards = listAwards(observed).map((award) => ({
-    ...award,
-    source: `${toSameGoodsKey(award.goods)}/${toSameGoodsKey(award.unit)}`,
-    prices: [award.unitPrice, Number(award.baselines.at(-1)?.price.amount ?? 0)],
-  }));
-  return [...groupBy(awards, ({ source }) => source).values()].flatMap((series) =>
+  const awards = listAwards(observed).map((award) => {
+    const goodsKey = `${toSameGoodsKey(award.goods)}/${toSameGoodsKey(award.unit)}`;
+    // The latest baseline is the price that a member would pay alone. Zero stands for an unknown price.
+    const priceAlone = Number(award.baselines.at(-1)?.price.amount ?? 0);
+    return { ...award, source: goodsKey, prices: [award.unitPrice, priceAlone] };
+  });
+  const awardsByGoods = groupBy(awards, ({ source }) => source);
+  return [...awardsByGoods.values()].flatMap((series) =>
     series.map((award, index) => {
-      const earlier = series.slice(0, index).filter(({ at }) => hoursBetween(at, award.at) <= 24 * soleSupplier.days);
+      const isRecent = ({ at }: Step) => hoursBetween(at, award.at) <= 24 * soleSupplier.days;
+      const earlier = series.slice(0, index).filter(isRecent);
       const last = earlier.at(-1);
       const rise = findRise([{ name: award.goods, before: last?.prices, after: award.prices }], award.value.currency);
       return { ...award, earlier, last, rise };
@@ -78,6 +81,7 @@ function compareAwards(observed: Observed) {
   );
 }
 
+/** Returns the mark for an award to a sole supplier whose price rose, or else an empty list. */
 function markSoleSupplier(award: ReturnType<typeof compareAwards>[number]): Marked | [] {
   const { sequence, supplierId, unitPrice, goods, value, earlier, last } = award;
   const [firstAward] = earlier;
@@ -101,7 +105,8 @@ const markSplits = (observed: Observed): Marked[] =>
 
 export function markPurchases(observed: Observed, entries: readonly Entry[]): Marked[] {
   const awards = compareAwards(observed);
-  const lists = entries.map((list) => ({ ...list, source: list.partyId }));
-  const rises = [...awards, ...lists].flatMap(({ rise, ...fields }) => (rise ? { ...fields, rise } : []));
+  // Among the entries, only price lists have a `rise`. Their party is the supplier.
+  const entriesWithSource = entries.map((entry) => ({ ...entry, source: entry.partyId }));
+  const rises = [...awards, ...entriesWithSource].flatMap(({ rise, ...fields }) => (rise ? { ...fields, rise } : []));
   return [...markJumps(rises), ...markSplits(observed), ...awards.flatMap(markSoleSupplier)];
 }

@@ -1,4 +1,5 @@
 // Finds entries that cite the same paper or reference as an earlier entry, since one bill may have been paid twice.
+// A paper is an attached photo or PDF. A reference is a text such as the number of an invoice.
 // Each entry is turned into several "uses", each with a key. Uses with the same key are then compared by their dates.
 // This runs when a review is read, because references are encrypted and the fold can't read them.
 import { absoluteAmount } from '@jointly/domain';
@@ -24,7 +25,7 @@ interface Use {
   /** Two uses are the same only if their dates are less than so many hours apart. */
   readonly hours: number;
   /** For a voucher's number: the party and the year within which it is unique. */
-  readonly series: string | false;
+  readonly series: string | undefined;
   /** If false, a later use can repeat this one, but this one is never a repeat itself. */
   readonly mayRepeat: boolean;
   readonly entry: Entry;
@@ -56,7 +57,7 @@ function listUses(entry: Entry, unseal: Unseal): Use[] {
   const { minor } = orThrow(entry.amount, 'the amount of a compared entry');
   const year = datedAt.slice(0, 4);
   const isBill = comparedAs === 'BILL';
-  const isOwnExpense = isBill && !isOfSupplier(entry);
+  const isExpenseWithoutSupplier = isBill && !isOfSupplier(entry);
   const isBankListRow = isFromList(entry, unseal);
   const goesOut = isBill || minor > 0;
   const usualDays = goesOut ? Infinity : monthlyAfterDays;
@@ -65,26 +66,34 @@ function listUses(entry: Entry, unseal: Unseal): Use[] {
   const reference = normalizeReference(unseal(entry.reference));
   // A reference is a code if it has a digit besides the year. "Cash" and "Rent 2026" identify no single payment.
   // Neither does the text of a row in a bank's list.
-  const isCode = !isBankListRow && /\d/.test(reference.replace(year, ''));
-  const series = isOwnExpense && voucherNumber.test(reference) && `${partyId} ${year}`;
+  const hasDigitBesidesYear = /\d/.test(reference.replace(year, ''));
+  const isCode = hasDigitBesidesYear && !isBankListRow;
+  const isVoucher = isExpenseWithoutSupplier && voucherNumber.test(reference);
+  const voucherSeries = isVoucher ? `${partyId} ${year}` : undefined;
 
   const uses: Use[] = [];
   const addUse = (mark: ReviewMark, cited: string, { scope, mayRepeat = true, days = usualDays }: UseOptions) => {
     const key = scope === undefined ? cited : `${scope},${cited}`;
-    uses.push({ mark, key, cited, hours: 24 * days, series: mark === 'REFERENCE_REUSED' && series, mayRepeat, entry });
+    const series = mark === 'REFERENCE_REUSED' ? voucherSeries : undefined;
+    uses.push({ mark, key, cited, hours: 24 * days, series, mayRepeat, entry });
   };
 
+  // First, bills are compared with bills, and payments with payments.
   const partyAndAmount = `${partyId} ${minor}`;
   if (fileHash) addUse('PAPER_REUSED', fileHash, { scope: isBill ? 'any bill' : partyAndAmount });
   if (reference) {
     // Two suppliers can give the same number to their invoices, so bills have to agree in their amount or party.
-    const scopes = isBill ? compact([minor, isCode && partyId]) : [partyAndAmount];
-    for (const scope of scopes) addUse('REFERENCE_REUSED', reference, { scope, days: isCode ? usualDays : 1 });
+    const scopesOfBill = isCode ? [minor, partyId] : [minor];
+    const scopes = isBill ? compact(scopesOfBill) : [partyAndAmount];
+    const days = isCode ? usualDays : 1;
+    for (const scope of scopes) addUse('REFERENCE_REUSED', reference, { scope, days });
   }
   if (!goesOut) return uses;
-  // An expense names no supplier, so it can repeat any bill, or any payment that went out.
-  if (fileHash) addUse('PAPER_REUSED', fileHash, { mayRepeat: isOwnExpense });
-  if (isCode && distinctiveCode.test(reference)) addUse('REFERENCE_REUSED', reference, { mayRepeat: isOwnExpense });
+
+  // An expense that names no supplier can also repeat any bill, or any payment that went out.
+  const withoutScope = { mayRepeat: isExpenseWithoutSupplier };
+  if (fileHash) addUse('PAPER_REUSED', fileHash, withoutScope);
+  if (isCode && distinctiveCode.test(reference)) addUse('REFERENCE_REUSED', reference, withoutScope);
   return uses;
 }
 
@@ -107,7 +116,8 @@ function isRepeat(use: Use, earlier: Use): boolean {
 export type Repeat = Marked & { readonly routine: Routine | undefined };
 
 function toRepeat({ mark, entry }: Use, earlier: Entry, findRoutine: Excuse, unseal: Unseal): Repeat {
-  const subject = unseal(mark === 'PAPER_REUSED' ? (earlier.purpose ?? earlier.reference) : entry.reference);
+  const earlierPurpose = earlier.purpose ?? earlier.reference;
+  const subject = unseal(mark === 'PAPER_REUSED' ? earlierPurpose : entry.reference);
   const amount = earlier.billed ?? (earlier.amount && absoluteAmount(earlier.amount));
   const details = {
     earlier: earlier.sequence,
@@ -128,11 +138,10 @@ export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[]
   const billsByCitation = groupBy(usesByBills, ({ cited }) => cited);
   const groups = [...groupBy(uses, ({ key }) => key).values()].filter(({ length }) => length > 1);
   return groups.flatMap((usesWithSameKey) => {
-    const bills = billsByCitation.get(usesWithSameKey[0]?.cited ?? '') ?? [];
-    const findRoutine = routines.among(
-      usesWithSameKey.map(({ entry }) => entry),
-      bills.map(({ entry }) => entry),
-    );
+    const cited = usesWithSameKey[0]?.cited ?? '';
+    const citingEntries = usesWithSameKey.map(({ entry }) => entry);
+    const citingBills = (billsByCitation.get(cited) ?? []).map(({ entry }) => entry);
+    const findRoutine = routines.among(citingEntries, citingBills);
     return usesWithSameKey.flatMap((use, index) => {
       if (!use.mayRepeat) return [];
       const earlier = usesWithSameKey.slice(0, index).findLast((candidate) => isRepeat(use, candidate));

@@ -1,4 +1,5 @@
-// Tells when it is routine that several entries cite one paper or reference. There are two harmless reasons: they are
+// The auditor's review marks entries that cite the same reference or the same paper, which is an attached photo or PDF.
+// This file tells when such a repeat is routine and needs no mark. There are two harmless reasons: the entries are
 // regular payments or instalments under one contract, or one bank statement shows them all.
 import { groupBy, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { memoize } from 'es-toolkit';
@@ -46,20 +47,22 @@ function listRegular(citingEntries: readonly Entry[], latestAt: Instant): Set<En
     [...byAmount.values()].flatMap((equalExpenses) => {
       const series = inOrder(findSeries(equalExpenses, latestAt));
       const isUnderContract = equalExpenses.every((entry) => hasAccount(contractAccounts, entry));
-      return series.slice(isUnderContract ? 1 : 2);
+      const unexcusedCount = isUnderContract ? 1 : 2;
+      return series.slice(unexcusedCount);
     }),
   );
 }
 
 /** Whether the entry is one of several payments that cite a bill and together stay within its amount. */
 function isInstalment(entry: Entry, earlier: Entry, bills: readonly Entry[], citingEntries: readonly Entry[]): boolean {
-  if (bills.length === 0 || entry.comparedAs !== 'PAYMENT' || daysApart(entry, earlier) < instalmentGapDays)
-    return false;
+  if (bills.length === 0 || entry.comparedAs !== 'PAYMENT') return false;
+  if (daysApart(entry, earlier) < instalmentGapDays) return false;
   const paymentsSoFar = citingEntries.filter(
     ({ comparedAs, sequence }) => comparedAs === 'PAYMENT' && sequence <= entry.sequence,
   );
   const total = sumMinor(paymentsSoFar.flatMap(({ amount }) => amount ?? []));
-  return bills.some(({ partyId, billed }) => partyId === entry.partyId && total > 0 && total <= (billed?.minor ?? 0));
+  const billsOfParty = bills.filter(({ partyId }) => partyId === entry.partyId);
+  return total > 0 && billsOfParty.some(({ billed }) => total <= (billed?.minor ?? 0));
 }
 
 /**
@@ -73,12 +76,15 @@ function isSameRow(entry: Entry, earlier: Entry, unseal: Unseal): boolean {
     isFromList(entry, unseal) &&
     entry.paper?.sha256 === earlier.paper?.sha256 &&
     daysBetween(earlier.at, entry.at) === 0;
-  return !areTwoRows && daysApart(entry, earlier) === 0 && unseal(entry.purpose) === unseal(earlier.purpose);
+  if (areTwoRows) return false;
+  return daysApart(entry, earlier) === 0 && unseal(entry.purpose) === unseal(earlier.purpose);
 }
 
 /** Decides which repeats are routine. It is given all compared entries, from which it learns the usual amounts. */
 export class Routines {
+  /** When the latest of the entries was entered. */
   private readonly latestAt: Instant;
+  /** Returns the median amount and the number of an account's entries. */
   private readonly usualOf: (account: string) => { readonly minor: number; readonly count: number };
 
   constructor(
@@ -103,9 +109,9 @@ export class Routines {
     const isStatement = citingEntries.some(isBankFeeOrTransfer);
     return (entry, earlier) => {
       if (isStatement && this.fitsStatement(entry, citingEntries)) return 'SAME_STATEMENT';
-      return regularExpenses.has(entry) || isInstalment(entry, earlier, bills, citingEntries)
-        ? 'SAME_CONTRACT'
-        : undefined;
+      if (regularExpenses.has(entry)) return 'SAME_CONTRACT';
+      if (isInstalment(entry, earlier, bills, citingEntries)) return 'SAME_CONTRACT';
+      return undefined;
     };
   }
 
@@ -122,10 +128,10 @@ export class Routines {
   private isUsual(entry: Entry): boolean {
     if (!entry.account) return false;
     if (hasAccount(moneyAccounts, entry)) return true;
-    const { minor, count } = this.usualOf(entry.account);
-    if (hasAccount(bankChargeAccounts, entry)) return readAbsoluteMinor(entry) <= mostTimesUsual.ofBank * minor;
-    return (
-      (count > 2 || hasAccount(contractAccounts, entry)) && readAbsoluteMinor(entry) <= mostTimesUsual.other * minor
-    );
+    const { minor: medianMinor, count } = this.usualOf(entry.account);
+    const entryMinor = readAbsoluteMinor(entry);
+    if (hasAccount(bankChargeAccounts, entry)) return entryMinor <= mostTimesUsual.ofBank * medianMinor;
+    const isMedianReliable = count > 2 || hasAccount(contractAccounts, entry);
+    return isMedianReliable && entryMinor <= mostTimesUsual.other * medianMinor;
   }
 }

@@ -28,7 +28,10 @@ export const lowerMedian = (values: readonly number[]): number | undefined =>
 
 /** The usual number of months from one payment to the next. */
 function findRhythm(dates: readonly Instant[]): number {
-  const gaps = dates.slice(1).map((at, index) => daysBetween(dates[index] ?? at, at));
+  const gaps = dates.slice(1).map((date, index) => {
+    const previousDate = dates[index] ?? date;
+    return daysBetween(previousDate, date);
+  });
   const usualGapDays = lowerMedian(gaps.filter((gap) => gap >= leastGapDays)) ?? 0;
   return Math.max(1, Math.round(usualGapDays / averageDaysInMonth));
 }
@@ -38,11 +41,13 @@ function isDue(at: Instant, paymentDates: readonly Instant[], rhythm: number): b
   const first = paymentDates[0];
   const last = paymentDates.at(-1);
   if (!first || !last) return true;
-  const hasNewPeriodBegun = (daysLater: number) =>
-    monthOfDay(at, daysLater) - monthOfDay(first, daysLater) > (paymentDates.length - 1) * rhythm;
-  return (
-    hasNewPeriodBegun(0) || (hasNewPeriodBegun(earlyPayment.days) && daysBetween(last, at) >= earlyPayment.leastGapDays)
-  );
+  const monthsCoveredAfterFirst = (paymentDates.length - 1) * rhythm;
+  const countMonthsSinceFirst = (daysLater: number) => monthOfDay(at, daysLater) - monthOfDay(first, daysLater);
+  if (countMonthsSinceFirst(0) > monthsCoveredAfterFirst) return true;
+
+  // A payment near the end of a month can be an early one for the next month. Moving both dates a week ahead shows it.
+  const isEarlyPayment = countMonthsSinceFirst(earlyPayment.days) > monthsCoveredAfterFirst;
+  return isEarlyPayment && daysBetween(last, at) >= earlyPayment.leastGapDays;
 }
 
 /**
@@ -60,6 +65,8 @@ export function findSeries(entries: readonly Entry[], latestAt: Instant): Entry[
     series.push(entry);
     paymentDates.push(entry.datedAt);
   }
-  const hasEnded = paymentDates.length === 2 && daysBetween(paymentDates[1] ?? latestAt, latestAt) > 31 * (rhythm + 1);
-  return hasEnded ? [] : series;
+  if (paymentDates.length !== 2) return series;
+  const daysSinceSecond = daysBetween(paymentDates[1] ?? latestAt, latestAt);
+  const isThirdOverdue = daysSinceSecond > 31 * (rhythm + 1);
+  return isThirdOverdue ? [] : series;
 }

@@ -43,8 +43,8 @@ export const dominantSupplier: Rule = (observed) =>
   findInPeriods(listAwards(observed), dominance.days, (awards, firstAward) => {
     const { supplierId, sequence: key } = firstAward;
     const wonAwards = awards.filter((award) => award.supplierId === supplierId);
-    if (wonAwards.length < dominance.leastAwards || wonAwards.length < dominance.share * awards.length)
-      return undefined;
+    if (wonAwards.length < dominance.leastAwards) return undefined;
+    if (wonAwards.length < dominance.share * awards.length) return undefined;
     return {
       key,
       steps: wonAwards,

@@ -8,26 +8,26 @@ const mostHoursUntilPutBack = 30 * 24;
 const pairThresholds = { leastApprovals: 20, share: 0.95 };
 
 /** Finds rules of the association that were loosened, and made stricter again within 30 days. */
-export const rulePutBack: Rule = ({ rule: changes = [] }) =>
-  [...groupBy(inOrder(changes), ({ name }) => name)].flatMap(([subject, changesOfRule]) =>
+export const rulePutBack: Rule = ({ rule: changes = [] }) => {
+  const changesByRule = groupBy(inOrder(changes), ({ name }) => name);
+  return [...changesByRule].flatMap(([ruleName, changesOfRule]) =>
     changesOfRule.flatMap((change, index) => {
       const nextChange = changesOfRule[index + 1];
-      if (!change.isLooser || !nextChange || nextChange.isLooser) return [];
+      if (!nextChange) return [];
+      const isPutBack = change.isLooser && !nextChange.isLooser;
+      if (!isPutBack) return [];
       const hours = hoursBetween(change.at, nextChange.at);
-      const finding = {
-        key: `${change.sequence} ${subject}`,
-        steps: [change, nextChange],
-        subject,
-        hours,
-        ...change.values,
-      };
-      return hours <= mostHoursUntilPutBack ? [finding] : [];
+      if (hours > mostHoursUntilPutBack) return [];
+      const key = `${change.sequence} ${ruleName}`;
+      return [{ key, steps: [change, nextChange], subject: ruleName, hours, ...change.values }];
     }),
   );
+};
 
 /** Finds two officers who gave nearly all approvals of a year. Each pair has a count whose key begins with the year. */
 export const sameApprovers: Rule = (observed, name) => {
-  const pairsByYear = groupBy(tallied(observed, name), ({ key }) => `${key}`.slice(0, 4));
+  const allPairs = tallied(observed, name);
+  const pairsByYear = groupBy(allPairs, ({ key }) => `${key}`.slice(0, 4));
   return [...pairsByYear.values()].flatMap((pairs) => {
     const outOf = sumBy(pairs, ({ count }) => count);
     return pairs

@@ -49,6 +49,7 @@ export const applyRules = (names: readonly FindingRule[], observed: Observed): F
 function toFinding(rule: FindingRule, { key, formerKeys = [], steps, parts = [], ...details }: Found): Finding {
   const toId = (findingKey: Found['key']) => partId('finding', rule, String(findingKey));
   const orderedSteps = inOrder(steps);
+  const latestSteps = orderedSteps.slice(-(mostSteps + 1));
   return {
     id: toId(key),
     formerIds: formerKeys.map(toId),
@@ -58,7 +59,7 @@ function toFinding(rule: FindingRule, { key, formerKeys = [], steps, parts = [],
     lastAt: orThrow(orderedSteps.at(-1), 'the last event of a finding').at,
     ...details,
     parts: parts.slice(-mostSteps),
-    sequences: orderedSteps.slice(-mostSteps - 1).map(({ sequence }) => sequence),
+    sequences: latestSteps.map(({ sequence }) => sequence),
     notes: [],
     isAnswered: false,
     isStillFound: true,

@@ -11,18 +11,25 @@ const addUpUnits = (values: readonly string[]): Decimal =>
   values.reduce((sum, units) => sum.plus(units), new Decimal(0));
 
 /** Finds each year in which an asset's meter ran too much in the gaps between uses. */
-export const unbookedUse: Rule = ({ meter: meterMonths = [] }) =>
-  [...groupBy(meterMonths, ({ id, at }) => `${id} ${at.slice(0, 4)}`)].flatMap(([key, months]) => {
+export const unbookedUse: Rule = ({ meter: meterMonths = [] }) => {
+  const byAssetAndYear = groupBy(meterMonths, ({ id, at }) => `${id} ${at.slice(0, 4)}`);
+  return [...byAssetAndYear].flatMap(([key, months]) => {
     const gaps = inOrder(months.flatMap((month) => month.gaps));
-    const unbookedUnits = addUpUnits(gaps.map(({ units }) => units));
-    const total = unbookedUnits.plus(addUpUnits(months.map(({ used }) => used)));
-    const month = months[0];
+    const [firstMonth] = months;
     const lastGap = gaps.at(-1);
-    if (!month || !lastGap || unbookedUnits.lt(total.times(leastShare))) return [];
-    const quantity = { value: unbookedUnits.toFixed(), unit: month.unit };
-    const steps = uniqBy(
-      gaps.flatMap((gap) => compact([gap.from, gap])),
-      ({ sequence }) => sequence,
-    );
-    return { key, steps, count: gaps.length, quantity, parts: [toPart({ ...month, ...lastGap })] };
+    if (!firstMonth || !lastGap) return [];
+
+    const unbookedUnits = addUpUnits(gaps.map(({ units }) => units));
+    const usedUnits = addUpUnits(months.map(({ used }) => used));
+    const leastUnits = unbookedUnits.plus(usedUnits).times(leastShare);
+    if (unbookedUnits.lt(leastUnits)) return [];
+
+    // The finding's `steps` are its events: the readings at the start and at the end of each gap.
+    const readings = gaps.flatMap((gap) => compact([gap.from, gap]));
+    const steps = uniqBy(readings, ({ sequence }) => sequence);
+    const quantity = { value: unbookedUnits.toFixed(), unit: firstMonth.unit };
+    // Each month has the asset's id and title. The last gap gives the time.
+    const asset = toPart({ ...firstMonth, ...lastGap });
+    return { key, steps, count: gaps.length, quantity, parts: [asset] };
   });
+};

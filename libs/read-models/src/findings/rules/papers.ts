@@ -7,10 +7,15 @@ import type { Rule } from './rule';
  * that an offer serves as the bill of its purchase, and that last year's bill or offer is this year's baseline.
  */
 function areInConflict(use: PaperUse, otherUse: PaperUse): boolean {
-  // The parts of one invoice for several rounds share their paper.
-  if (use.wholeId && use.wholeId === otherUse.wholeId) return false;
-  if (use.as === otherUse.as) return use.as !== 'BASELINE' && use.thing !== otherUse.thing;
-  return use.actionId === otherUse.actionId && [use.as, otherUse.as].includes('BASELINE');
+  // An invoice for several order rounds is recorded once for each round, always with the same `wholeId`.
+  const areOfOneInvoice = Boolean(use.wholeId) && use.wholeId === otherUse.wholeId;
+  if (areOfOneInvoice) return false;
+
+  // `as` is the paper's role: a bill, an offer or a baseline. `thing` names what it proves, such as which bill.
+  const haveSameRole = use.as === otherUse.as;
+  const isEitherBaseline = use.as === 'BASELINE' || otherUse.as === 'BASELINE';
+  if (haveSameRole) return !isEitherBaseline && use.thing !== otherUse.thing;
+  return isEitherBaseline && use.actionId === otherUse.actionId;
 }
 
 export const conflictingUses = ({ uses }: Paper): PaperUse[] =>
