@@ -37,10 +37,11 @@ export class AssociationRecordQueries {
 
   /** Returns the outcomes of the latest order rounds. A billed round has two: for its prices and for its delivery. */
   async latestRounds(count: number): Promise<OutcomeDocument[]> {
+    const isOfRound = sql<boolean>`document ->> 'supplierId' NOTNULL`;
     const rows = await this.reader
       .from('outcomes')
       .select('document')
-      .where(sql<boolean>`document ->> 'supplierId' NOTNULL`)
+      .where(isOfRound)
       .orderBy('at', 'desc')
       .limit(2 * count)
       .execute();
@@ -70,15 +71,16 @@ export class AssociationRecordQueries {
     const obligationId = sql`body ->> 'obligation'`;
     const allObligations = await this.latestFacts('obligationDue', noCondition, obligationId, 'betweenMembers');
     const obligationsInPeriod = allObligations.filter(({ dueAt }) => dueAt >= from && dueAt < until);
-    const parts = await flatMapAsync(uniq(obligationsInPeriod.map(({ action }) => action.id)), (actionId) =>
-      this.reader.find('participation', { actionId }),
-    );
-    const involvements = parts.flatMap(({ state }) => Object.values(state));
-    const duties = new Map(involvements.flatMap(({ obligations }) => Object.entries(obligations)));
+    // A fact says only when an obligation is due. The table `participation` says whether it was met.
+    const actionIds = uniq(obligationsInPeriod.map(({ action }) => action.id));
+    const participations = await flatMapAsync(actionIds, (actionId) => this.reader.find('participation', { actionId }));
+    const involvements = participations.flatMap(({ state }) => Object.values(state));
+    const statusByObligation = new Map(involvements.flatMap(({ obligations }) => Object.entries(obligations)));
     return obligationsInPeriod.flatMap(({ obligation, dueAt: at, enterprise, counterparty }) => {
-      const duty = duties.get(obligation);
-      if (!duty || isLeftOut(duty, until)) return [];
-      return { of: 'betweenMembers', at, counts: duty.metAt !== null, members: [enterprise, counterparty] };
+      const status = statusByObligation.get(obligation);
+      if (!status || isLeftOut(status, until)) return [];
+      const wasMet = status.metAt !== null;
+      return { of: 'betweenMembers', at, counts: wasMet, members: [enterprise, counterparty] };
     });
   }
 
@@ -101,11 +103,11 @@ export class AssociationRecordQueries {
       .map(({ enterprise: member, occurredAt: at, value }) => ({ member, at, minor: value?.minor ?? 0 }));
   }
 
-  /** Returns the last fact of a kind for each member, each joint action, and each value of the expression `part`. */
+  /** Returns the last fact of a kind for each member, each joint action, and each value of the expression `subject`. */
   private async latestFacts<Name extends Fact['fact']>(
     fact: Name,
     condition: RawBuilder<unknown>,
-    part: RawBuilder<unknown> = sql`body ->> '$.action.part'`,
+    subject: RawBuilder<unknown> = sql`body ->> '$.action.part'`,
     table: 'facts' | 'betweenMembers' = 'facts',
   ): Promise<FactNamed<Name>[]> {
     // With max(), SQLite takes the other columns from the row that has the maximum.
@@ -113,7 +115,7 @@ export class AssociationRecordQueries {
       .from(table as 'facts')
       .select(['body', sql`max(rowid)`.as('last')])
       .where(sql<boolean>`fact = ${fact} AND ${condition}`)
-      .groupBy(['actionId', 'enterprise', part])
+      .groupBy(['actionId', 'enterprise', subject])
       .execute();
     return rows.map(({ body }) => JSON.parse(body) as FactNamed<Name>);
   }

@@ -16,18 +16,24 @@ interface MemberVersion {
   readonly factCount: number;
 }
 
-/** The obligations of one enterprise, or of all that have any. */
+/** A member's obligations as they were last read. They are undefined if the member has none. */
+interface CachedMember extends MemberVersion {
+  readonly obligations: Obligations | undefined;
+}
+
+/** Returns the obligations of one enterprise, or of all that have any. Reliability is computed from them. */
 export async function readObligations(reader: Facts, onlyEnterprise?: EnterpriseId): Promise<ReliabilityState> {
   // One map for all members takes a single place in the reader's cache, so it doesn't push out every other answer.
   // The map's version is the constant 'always', so new events don't discard it.
-  const createCache = async () =>
-    new Map<EnterpriseId, MemberVersion & { readonly obligations: Obligations | undefined }>();
+  const createCache = async () => new Map<EnterpriseId, CachedMember>();
   const cache = await reader.cached(['obligations'], createCache, 'always');
+
   const members = onlyEnterprise ? [await countFacts(reader, onlyEnterprise)] : await countFactsOfAll(reader);
   const changedMembers = members.filter(({ enterprise, factCount }) => cache.get(enterprise)?.factCount !== factCount);
   const freshState = changedMembers.length > 0 ? await readStoredObligations(reader, changedMembers) : {};
   for (const member of changedMembers)
     cache.set(member.enterprise, { ...member, obligations: freshState[member.enterprise] });
+
   const state: Record<EnterpriseId, Obligations> = {};
   for (const { enterprise } of members) {
     const obligations = cache.get(enterprise)?.obligations;

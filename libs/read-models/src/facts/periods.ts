@@ -1,6 +1,7 @@
 // Queries on the participation and the savings of a period. They skip joint actions that had ended before the period
 // began. `await nextTurn()` lets the server answer other requests during a long calculation. The third argument of
 // `reader.cached` is a version: the answer stays cached until that text changes.
+// A fact is what an event means for these figures. A `Part` is the state of one member in one joint action.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   calculateActionResults,
@@ -57,7 +58,8 @@ export class PeriodQueries {
     return this.reader.cached(['results', scope, period, request], async () => {
       const { asOf: lastEventAt } = await this.indicators.time();
       const now = earliest(request.known?.asOf ?? lastEventAt, lastEventAt);
-      const knownUntil = request.known ? later(now, 1) : period.until;
+      const justAfterNow = later(now, 1);
+      const knownUntil = request.known ? justAfterNow : period.until;
       const periodCondition = sql`AND "lastAt" >= ${period.from} AND since < ${knownUntil} ORDER BY rowid`;
       const results: ActionResults[] = [];
       for (const action of await this.reader.find('actions', { actionId: scope.action }, periodCondition))
@@ -78,11 +80,12 @@ export class PeriodQueries {
   }
 
   private async savings(scope: Subject, period: Period, { monthEnds, currency, known }: PeriodRequest) {
+    const countsByDayOfHappening = known !== undefined;
     const addUp = async (changes: readonly SavingChange[]) => {
       await nextTurn();
       return { savings: periodSavings(changes, monthEnds), hardShare: hardShare(changes, currency) };
     };
-    if (known) {
+    if (countsByDayOfHappening) {
       const lines = await new ResultQueries(this.reader).lines(scope, { period, ...known });
       return addUp(savingsByBaseline(lines, currency));
     }
@@ -107,13 +110,8 @@ export class PeriodQueries {
       const involvements = participation
         .filter(({ asOf }) => asOf >= period.from)
         .flatMap(({ state }) => Object.values(state));
-      return calculateActionResults(
-        involvements,
-        reliability.flatMap(listPartObligations),
-        period,
-        now,
-        earliest(now, until),
-      );
+      const obligations = reliability.flatMap(listPartObligations);
+      return calculateActionResults(involvements, obligations, period, now, earliest(now, until));
     };
     const read = async () => {
       const results = await resultsKnownUntil(knownUntil);
@@ -124,7 +122,8 @@ export class PeriodQueries {
       return { ...results, steps, declines };
     };
     const version = cacheVersion(action, now);
-    const cacheKey = ['actionResults', action.actionId, scope.enterprise, period, knownUntil === period.until];
+    const isKnownUntilPeriodEnd = knownUntil === period.until;
+    const cacheKey = ['actionResults', action.actionId, scope.enterprise, period, isKnownUntilPeriodEnd];
     return this.reader.cached(cacheKey, read, version);
   }
 
@@ -133,7 +132,8 @@ export class PeriodQueries {
    * stored documents are used if the joint action has had no fact since. Otherwise its facts are folded again.
    */
   private async partsAtEnd({ actionId, asOf }: ActionTimes, scope: Subject, { from, until }: Period) {
-    if (asOf < until) {
+    const hasNoLaterFact = asOf < until;
+    if (hasNoLaterFact) {
       const columns = { actionId, enterprise: scope.enterprise };
       const periodCondition = sql`AND "lastAt" >= ${from} ORDER BY rowid`;
       const participation = await this.reader.find('participation', columns, periodCondition);
@@ -141,7 +141,8 @@ export class PeriodQueries {
     }
     const participation = new InMemory<Part<'participation'>>();
     const reliability = new InMemory<Part<'reliability'>>();
-    for await (const page of this.indicators.facts({ ...scope, action: actionId }, later(until, -1)))
+    const lastMoment = later(until, -1);
+    for await (const page of this.indicators.facts({ ...scope, action: actionId }, lastMoment))
       for (const fact of page) {
         if (!('enterprise' in fact)) continue;
         notePart(fact, fact.recordedAt, folds.participation, participation);

@@ -50,7 +50,7 @@ import { noteResultChange, resultTables, storeResultFact, timesNamedBy } from '.
 import { totalParticipation, totalSavings, totalSavingsOfAction } from './totals';
 
 /**
- * Defines a table that has one state for each enterprise in each joint action, or in each part of one.
+ * Defines a table with one state for each enterprise in each joint action, or in each piece of one, such as a booking.
  * @param lastAt gives the last moment for which a state matters. Queries on a later period skip it.
  */
 const definePartsTable = <State>(lastAt = ({ asOf }: PartDocument<State>) => asOf) =>
@@ -64,6 +64,16 @@ const definePartsTable = <State>(lastAt = ({ asOf }: PartDocument<State>) => asO
 
 export const listPartObligations = ({ state, enterprise }: PartDocument<IndicatorStates['reliability']>) =>
   Object.values(state[enterprise] ?? {});
+
+/** Returns when the part last changed, or when its last obligation was met if that is later. */
+function findLastParticipationAt({ state, asOf }: PartDocument<ParticipationState>): Instant {
+  const allObligations = Object.values(state).flatMap(({ obligations }) => Object.values(obligations));
+  return allObligations.reduce((last, { metAt }) => latest(last, metAt ?? last), asOf);
+}
+
+/** Returns when the part last changed, or when its last obligation is due if that is later. */
+const findLastDueAt = (part: PartDocument<IndicatorStates['reliability']>): Instant =>
+  listPartObligations(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf);
 
 const factTables = {
   facts: rows<FactRow>({
@@ -81,15 +91,9 @@ const factTables = {
     columns: ['fact', 'actionId', 'enterprise', 'asOf', 'body'],
     indexes: [['association']],
   }),
-  participation: definePartsTable<ParticipationState>(({ state, asOf }) =>
-    Object.values(state)
-      .flatMap(({ obligations }) => Object.values(obligations))
-      .reduce((last, { metAt }) => latest(last, metAt ?? last), asOf),
-  ),
+  participation: definePartsTable<ParticipationState>(findLastParticipationAt),
   savings: definePartsTable<IndicatorStates['savings']>(),
-  reliability: definePartsTable<IndicatorStates['reliability']>((part) =>
-    listPartObligations(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf),
-  ),
+  reliability: definePartsTable<IndicatorStates['reliability']>(findLastDueAt),
   /** Each body is a `SavingChange`. */
   savingChanges: rows<FactRow>({
     columns: ['actionId', 'enterprise', 'asOf', 'body'],

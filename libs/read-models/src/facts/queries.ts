@@ -100,10 +100,8 @@ export class IndicatorQueries {
   async memberships(upTo: number): Promise<IndicatorStates['memberships']> {
     const recorded = this.selectFacts({}).where('fact', '=', 'membership').where('sequence', '<=', upTo);
     const rows = await recorded.select('body').orderBy('sequence').execute();
-    return foldFacts(
-      folds.memberships,
-      rows.map(({ body }) => JSON.parse(body) as Fact),
-    );
+    const membershipFacts = rows.map(({ body }) => JSON.parse(body) as Fact);
+    return foldFacts(folds.memberships, membershipFacts);
   }
 
   /** The joint actions in which one of these enterprises had an obligation, or has a commitment that still binds. */
@@ -114,9 +112,10 @@ export class IndicatorQueries {
       .execute();
     const recorded = rows.map(({ body }) => JSON.parse(body) as Fact);
     const supersededIds = new Set(recorded.map(({ supersedes }) => supersedes));
-    const bindingFacts = recorded.filter(
-      (fact) => fact.fact !== 'committed' || (fact.binding && !supersededIds.has(fact.id)),
-    );
+    const bindingFacts = recorded.filter((fact) => {
+      if (fact.fact !== 'committed') return true;
+      return fact.binding && !supersededIds.has(fact.id);
+    });
     return new Set(bindingFacts.map(({ action }) => action.id));
   }
 
@@ -160,8 +159,8 @@ export class IndicatorQueries {
         foldedFigures ??= foldFiguresAt(moments, this.facts(scope, moments.at(-1)));
         return orThrow((await foldedFigures)[index], 'the figures at a moment');
       };
-      // No later event changes a figure of the past, so its version in the cache is the constant 'past'.
-      figures.push(await this.reader.cached(['figures', scope, asOf], read, asOf < now ? 'past' : `${sequence}`));
+      const cacheVersion = asOf < now ? 'past' : `${sequence}`; // No later event changes a figure of the past.
+      figures.push(await this.reader.cached(['figures', scope, asOf], read, cacheVersion));
     }
     return figures;
   }
@@ -193,9 +192,7 @@ export class IndicatorQueries {
     return withTime(time, { participation, savings, reliability: reliability.view(state, time.asOf, rules) });
   }
 
-  /**
-   * The numbers of the events that led to facts of these kinds, in the order of their recording. They explain a figure.
-   */
+  /** Explains a figure by the numbers of the events that led to facts of these kinds, the earliest first. */
   async sources(kinds: readonly string[], scope: Scope, page: PageRequest): Promise<Page<number>> {
     const events = this.selectFacts(scope).select('sequence').distinct().where('fact', 'in', kinds);
     return mapPage(await readPage(events, page, { by: 'sequence' }), ({ sequence }) => sequence);
@@ -254,11 +251,13 @@ export class IndicatorQueries {
    * enterprise or joint action are asked for. The caller then computes them from `currentState`.
    */
   private async figures(scope: Scope, asOf?: Instant): Promise<FiguresAt | undefined> {
-    if (asOf !== undefined || scope.start !== undefined) {
+    const dependsOnPast = asOf !== undefined || scope.start !== undefined;
+    if (dependsOnPast) {
       const [figures] = await this.overTime(scope, [asOf ?? (await this.time()).asOf]);
       return figures;
     }
-    return scope.enterprise === undefined && scope.action === undefined ? this.figuresOfAllMembers() : undefined;
+    const isOfAllMembers = scope.enterprise === undefined && scope.action === undefined;
+    return isOfAllMembers ? this.figuresOfAllMembers() : undefined;
   }
 
   private figuresOfAllMembers(): Promise<FiguresAt> {

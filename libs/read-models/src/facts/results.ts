@@ -38,6 +38,10 @@ type Times = KnowledgeLimit & { readonly period?: Period | undefined };
 
 const pageSize = 2_000;
 
+// Times are compared as texts.
+const beforeAllTimes = '';
+const afterAllTimes = 'Z';
+
 /** Joins lists of lines into one. `Array.flat` takes many times as long for long lists. */
 const concatLines = (lists: readonly (readonly ResultLine[])[]) => ([] as ResultLine[]).concat(...lists);
 
@@ -78,7 +82,7 @@ export class ResultQueries {
    * @param from leaves out joint actions whose results had stopped changing before this time
    */
   async actions(actionId?: Scope['action'], from?: Instant): Promise<ActionRef[]> {
-    const actions = await this.reader.find('resultTimes', { actionId }, sql`AND "lastAt" >= ${from ?? ''}`);
+    const actions = await this.reader.find('resultTimes', { actionId }, sql`AND "lastAt" >= ${from ?? beforeAllTimes}`);
     return actions.map(({ actionId: id, kind }) => ({ id, kind }));
   }
 
@@ -123,8 +127,9 @@ export class ResultQueries {
     { period, ...requestedLimit }: Times = {},
   ): Promise<(readonly ResultLine[])[]> {
     const knowledgeLimit = { ...requestedLimit, ...this.limit };
-    // "Z" sorts after every time.
-    const timeCondition = sql`AND "lastAt" >= ${period?.from ?? ''} AND since <= ${knowledgeLimit.asOf ?? 'Z'}`;
+    const periodStart = period?.from ?? beforeAllTimes;
+    const knownUntil = knowledgeLimit.asOf ?? afterAllTimes;
+    const timeCondition = sql`AND "lastAt" >= ${periodStart} AND since <= ${knownUntil}`;
     const actions = await this.reader.find('resultTimes', { actionId }, timeCondition);
     const now = await this.judgedAt(knowledgeLimit);
     const lines: ResultLine[][] = [];
@@ -138,15 +143,18 @@ export class ResultQueries {
     knowledgeLimit: KnowledgeLimit,
     now: Instant,
   ) {
-    const isAllKnown = asOf <= (knowledgeLimit.asOf ?? asOf) && sequence <= (knowledgeLimit.upTo ?? sequence);
+    const isWithinTimeLimit = asOf <= (knowledgeLimit.asOf ?? asOf);
+    const isWithinEventLimit = sequence <= (knowledgeLimit.upTo ?? sequence);
+    // A limit that excludes no fact of the joint action is dropped, so that such queries share one cached answer.
+    const isAllKnown = isWithinTimeLimit && isWithinEventLimit;
     const limit = isAllKnown ? {} : knowledgeLimit;
     const read = async () => {
       await nextTurn();
       const lines = await this.read({ action: actionId }, limit, now);
-      // If an event arrived during the reading, only some of the queries may have seen it. The lines are then read
-      // again without that event.
       const isUnchanged = (await this.reader.get('resultTimes', actionId))?.sequence === sequence;
-      return isUnchanged || !isAllKnown ? lines : this.read({ action: actionId }, { upTo: sequence }, now);
+      if (isUnchanged || !isAllKnown) return lines;
+      // An event arrived during the reading, and only some queries may have seen it. The lines are read without it.
+      return this.read({ action: actionId }, { upTo: sequence }, now);
     };
     return this.reader.cached(['resultLines', actionId, limit], read, cacheVersion({ sequence, lastAt }, now));
   }
@@ -187,7 +195,8 @@ export class ResultQueries {
 
   /** Returns the state of members' obligations. With a limit, the facts up to that limit are folded again. */
   private async obligations(subject: Subject, { asOf, upTo = Infinity }: KnowledgeLimit): Promise<ReliabilityState> {
-    if (!asOf && upTo === Infinity) return this.indicators.state('reliability', subject);
+    const hasNoLimit = !asOf && upTo === Infinity;
+    if (hasNoLimit) return this.indicators.state('reliability', subject);
     const reliabilityFold = new FoldInParts(folds.reliability);
     for await (const page of this.indicators.facts(subject, asOf))
       for (const fact of page) if (fact.since <= upTo) reliabilityFold.take(fact);

@@ -12,6 +12,22 @@ export interface Tie {
   readonly isHire: boolean;
 }
 
+/** A stored fact that links enterprises. An obligation here is the one to return a hired machine. */
+type TieFact = Extract<Fact, { fact: 'tie' | 'obligationDue' }>;
+
+/**
+ * Chooses the key under which a tie is collected. The first tie about a subject and its corrections share one key, so
+ * that a correction replaces that tie. Every other tie gets a new key.
+ * @param subject the joint action, or one piece of it, such as a booking
+ */
+function chooseKey(fact: TieFact, subject: string, earlierTies: ReadonlyMap<string, Tie>): string {
+  const newKey = String(earlierTies.size);
+  if (fact.fact !== 'tie') return newKey;
+  const isFirstAboutSubject = !earlierTies.has(subject);
+  const isKeyedBySubject = fact.isCorrection ?? isFirstAboutSubject;
+  return isKeyedBySubject ? subject : newKey;
+}
+
 /** Finds out who acted together with whom. */
 export class TieQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
@@ -33,15 +49,14 @@ export class TieQueries {
       .execute();
     const ties = new Map<string, Tie>();
     for (const { actionId, asOf, body } of rows) {
-      const fact = JSON.parse(body) as Extract<Fact, { fact: 'tie' | 'obligationDue' }>;
+      const fact = JSON.parse(body) as TieFact;
       const isHire = fact.fact !== 'tie';
       const subject = `${actionId} ${fact.action.part ?? ''}`;
-      // A correction replaces the first tie about the same subject, and keeps that tie's position and time. So the
-      // first tie and its corrections are stored under the subject. Every other tie gets a new key.
-      const isKeyedBySubject = !isHire && (fact.isCorrection ?? !ties.has(subject));
-      const key = isKeyedBySubject ? subject : String(ties.size);
+      const key = chooseKey(fact, subject, ties);
       const parties = isHire ? [fact.enterprise, fact.counterparty] : fact.parties;
-      ties.set(key, { actionId, recordedAt: ties.get(key)?.recordedAt ?? asOf, isHire, parties });
+      // A correction keeps the position and the time of the tie that it replaces.
+      const recordedAt = ties.get(key)?.recordedAt ?? asOf;
+      ties.set(key, { actionId, recordedAt, isHire, parties });
     }
     return [...ties.values()];
   }

@@ -38,24 +38,26 @@ export function totalParticipation(
   const earlierInvolvement = before && Object.values(before.state)[0];
   const involvement = orThrow(Object.values(after.state)[0], 'the involvement of a changed part');
   // A member can have several pieces in one joint action, such as bookings. First, the counts of these are added up.
-  const partId = [actionId, enterprise];
-  const earlierCourse = partTotals.get(partId)?.course ?? {};
-  const earlierCounts = earlierInvolvement ? timelineOfPiece(earlierInvolvement, asOf) : {};
-  const course = updatedTotal(earlierCourse, earlierCounts, timelineOfPiece(involvement, asOf), asOf);
-  partTotals.put(partId, { course });
+  const memberInAction = [actionId, enterprise];
+  const pieceBefore = earlierInvolvement ? timelineOfPiece(earlierInvolvement, asOf) : {};
+  const pieceAfter = timelineOfPiece(involvement, asOf);
+  const inActionBefore = partTotals.get(memberInAction)?.course ?? {};
+  const inActionAfter = updatedTotal(inActionBefore, pieceBefore, pieceAfter, asOf);
+  partTotals.put(memberInAction, { course: inActionAfter });
+
   // Then the member's total is updated. It counts each step, such as being invited, only once for each joint action.
-  const total = memberTotals.get(enterprise)?.course ?? {};
-  const newTotals = {
-    enterprise,
-    course: updatedTotal(total, timelineOfSteps(earlierCourse), timelineOfSteps(course), asOf),
-  };
+  const stepsBefore = timelineOfSteps(inActionBefore);
+  const stepsAfter = timelineOfSteps(inActionAfter);
+  const totalBefore = memberTotals.get(enterprise)?.course ?? {};
+  const newTotals = { enterprise, course: updatedTotal(totalBefore, stepsBefore, stepsAfter, asOf) };
   memberTotals.put(enterprise, newTotals);
   return newTotals;
 }
 
 function withSavingsChange(total: SavingsTotals | undefined, { before, after }: ChangedPart<'savings'>): SavingsTotals {
   const earlierSums = sumSavingLines(Object.values(before?.state ?? {}));
-  return { sums: changedSums(total?.sums ?? {}, earlierSums, sumSavingLines(Object.values(after.state))) };
+  const newSums = sumSavingLines(Object.values(after.state));
+  return { sums: changedSums(total?.sums ?? {}, earlierSums, newSums) };
 }
 
 /** Updates the association's totals when the savings of a part have changed, and returns them. */
@@ -71,8 +73,9 @@ export function totalSavingsOfAction(
   { actionSavings }: { readonly actionSavings: Table<ActionSavings> },
 ): void {
   const { actionId } = part.after;
-  const [line] = Object.values({ ...part.before?.state, ...part.after.state });
-  if (!line) return;
-  const id = [line.action.kind, actionId];
+  // Any line of savings, old or new, tells the kind of the joint action.
+  const [anyLine] = Object.values({ ...part.before?.state, ...part.after.state });
+  if (!anyLine) return;
+  const id = [anyLine.action.kind, actionId];
   actionSavings.put(id, { actionId, ...withSavingsChange(actionSavings.get(id), part) });
 }
