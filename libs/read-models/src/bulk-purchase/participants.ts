@@ -1,4 +1,6 @@
 // Keeps each member's own part of a purchase up to date: invitation, demand, commitment and costs.
+// `mended` records how officers last changed the member's order, so that the member can be notified. `isTakenOut` means
+// that its quantity was corrected to zero after the goods were ordered.
 import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/domain';
 import { money, type EnterpriseId, type EventMetadata, ifSet } from '@jointly/kernel';
 import { withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
@@ -105,11 +107,11 @@ export function updateWrongMember(
   { data, occurredAt: at }: RecordedOfType<BulkPurchaseEvent, 'PurchasePartMoved'>,
   { participants }: BulkPurchaseTables,
 ): void {
-  participants.update([data.purchaseId, data.fromEnterpriseId], ({ demand, commitment }) =>
-    demand || commitment?.status === 'BINDING'
-      ? { isTakenOut: false }
-      : { response: 'NONE', commitment: null, isTakenOut: false, mended: { how: 'REMOVED', at } },
-  );
+  participants.update([data.purchaseId, data.fromEnterpriseId], ({ demand, commitment }) => {
+    const stillTakesPart = Boolean(demand) || commitment?.status === 'BINDING';
+    if (stillTakesPart) return { isTakenOut: false };
+    return { response: 'NONE', commitment: null, isTakenOut: false, mended: { how: 'REMOVED', at } };
+  });
 }
 
 /** Applies an officer's correction to a commitment. A commitment that is corrected to zero counts as withdrawn. */

@@ -66,9 +66,10 @@ export const bulkPurchases = defineProjection({
     applyFold(folds, event, tables);
     // `before` and `after` are the purchase's states before and after the event.
     const purchaseId = parseStreamId(event.stream).id;
-    if (derivePurchasePhase(before) !== derivePurchasePhase(after))
-      tables.purchases.update(purchaseId, { phaseSince: event.occurredAt });
-    if (event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION' && derivePurchasePhase(after) !== 'DRAFT')
+    const phase = derivePurchasePhase(after);
+    if (derivePurchasePhase(before) !== phase) tables.purchases.update(purchaseId, { phaseSince: event.occurredAt });
+    const isQualityEdited = event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION';
+    if (isQualityEdited && phase !== 'DRAFT')
       tables.purchases.update(purchaseId, { qualityEditedAt: event.occurredAt });
     const purchase = tables.purchases.getOrThrow(purchaseId);
     tables.actions.putLazily(purchaseId, () => toAction(event.association, after, purchase));

@@ -49,7 +49,8 @@ export function editMeetingText(
 ): void {
   const { partId: meetingId = '', itemId, text } = data;
   // The title of a meeting names its place too, so members are told of a new title as they are of a move.
-  if (itemId === undefined) return meetings.update(meetingId, { title: text, movedAt: occurredAt });
+  const isTitleEdit = itemId === undefined;
+  if (isTitleEdit) return meetings.update(meetingId, { title: text, movedAt: occurredAt });
   meetings.update(meetingId, ({ items }) => ({
     items: items.map((item) => (item.id === itemId ? { ...item, motion: { ...item.motion, text } } : item)),
     editedQuestion: { at: occurredAt, text },
@@ -90,16 +91,21 @@ function toMeeting(consortium: Consortium, id: string, signedLists: ReturnType<t
     isSecondCall: secondCallOf !== undefined,
     ...ifSet({ secondCallOf }),
     isCalledAgain: isCalledAgain(consortium, id),
-    items: [...items].map(([itemId, item]) => ({
-      id: itemId,
-      motion: item.motion,
-      result: item.result ?? null,
-      reportId: isCounted(item) ? null : (item.report?.reportId ?? null),
-      signedList: item.report ? (signedLists.get(itemId) ?? null) : null,
-      ballots: opened ? listBallotsOnItem(consortium, meeting, item).map(toBallot) : [],
-      // `standing` tells who is present. It is shown only while voting is open.
-      standing: opened && !isCounted(item) ? calculateTurnout(consortium, meeting, item) : null,
-    })),
+    items: [...items].map(([itemId, item]) => {
+      const isVotingOpen = opened && !isCounted(item);
+      // A report is the tellers' count. It waits for another person's confirmation until the item is counted.
+      const waitingReport = isCounted(item) ? undefined : item.report;
+      return {
+        id: itemId,
+        motion: item.motion,
+        result: item.result ?? null,
+        reportId: waitingReport?.reportId ?? null,
+        signedList: item.report ? (signedLists.get(itemId) ?? null) : null,
+        ballots: opened ? listBallotsOnItem(consortium, meeting, item).map(toBallot) : [],
+        // `standing` tells who is present.
+        standing: isVotingOpen ? calculateTurnout(consortium, meeting, item) : null,
+      };
+    }),
     proxies: [...proxies].map(([enterpriseId, proxyId]) => ({ enterpriseId, proxyId })),
   };
 }

@@ -78,10 +78,14 @@ function countEvent({ type, topic, actor, isBookkeeping }: EventRow, counts: Doc
 function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   const { association, type, stream, revision, data, sequence: since, recordedAt: openedAt } = event;
   const title = data['title'] ?? data['name'];
-  if (typeof title !== 'string' || (revision > 0 && type !== 'TitleCorrected')) return;
+  const isFirstEvent = revision === 0;
+  const setsTitle = isFirstEvent || type === 'TitleCorrected';
+  if (!setsTitle || typeof title !== 'string') return;
   const { id } = parseStreamId(stream);
   // `titledStream` returns a stream only for the kinds of thing that have titles. Names of people are not stored.
-  if (titledStream({ association, data: { id } }) !== stream) return;
+  const isTitledThing = titledStream({ association, data: { id } }) === stream;
+  if (!isTitledThing) return;
+  // A correction changes only the title, so the stored fields replace those of this event.
   titled.put(id, { id, stream, topic: topicOf(stream), since, openedAt, ...titled.get(id), title });
 }
 

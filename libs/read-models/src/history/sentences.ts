@@ -51,7 +51,8 @@ export function writeSentence(event: RecordedEvent, surroundings: Surroundings) 
   const writeValue = memoize((name: string) => {
     const values = findValues(name, event, surroundings, readContent);
     usedValues.push(...values);
-    return values.map(({ value }) => formatFigure((value ?? t('event.erased')) as never)).join(', ');
+    const shownValues = values.map(({ value }) => value ?? t('event.erased'));
+    return shownValues.map((value) => formatFigure(value as never)).join(', ');
   });
   return { summary: t.event(event.type, writeValue), values: usedValues };
 }
@@ -60,7 +61,8 @@ export function writeSentence(event: RecordedEvent, surroundings: Surroundings) 
 export function describeEvent(event: RecordedEvent, surroundings: Surroundings): string {
   const { summary } = writeSentence(event, surroundings);
   const name = surroundings.nameOf(event.metadata.actor);
-  return name && !summary.includes(name) ? `${summary} Recorded by ${name}.` : summary;
+  if (!name || summary.includes(name)) return summary;
+  return `${summary} Recorded by ${name}.`;
 }
 
 /**
@@ -78,7 +80,8 @@ function findValues(
   const source = [event, proposal].find((candidate) => candidate && readValue(candidate) !== undefined);
   if (!source) return [];
 
-  const rawValue = field.startsWith('has_') ? true : readValue(source);
+  const asksIfSet = field.startsWith('has_');
+  const rawValue = asksIfSet ? true : readValue(source);
   const schemas = orThrow(eventSchemas.get(source.type), 'the schema of an event');
   const lastName = orThrow(path.at(-1), 'the name of a field');
   return listValues(field, rawValue, schemas).flatMap((typedValue) => {
@@ -116,8 +119,8 @@ function deriveFields({ type, stream, data, metadata }: RecordedEvent, { associa
       isDebit: amount.minor > 0,
     };
   }
-  if (stream.startsWith('batch-') && data['lines'])
-    return { total: absoluteAmount(totalOfLines(data['lines'] as never)) };
+  const hasBatchLines = stream.startsWith('batch-') && data['lines'];
+  if (hasBatchLines) return { total: absoluteAmount(totalOfLines(data['lines'] as never)) };
   if (type === 'RulesChanged' && association) return compareWithFormerRules(data['rules'] as never, association);
   if (type !== 'CommitmentWithdrawn') return {};
   // No event says that a commitment was changed: one command withdraws it and makes another.

@@ -54,8 +54,10 @@ function findEnteredTexts(
   if (type === 'DeliveryRecorded') return { subjectId: owner, texts: { COLLECTION: data['collection'] } };
   const partIdField = partIdFields[type];
   if (partIdField) return { subjectId: data[partIdField] as string, texts: { TITLE: data['title'] } };
-  const isOpening = revision === 0 && titledStream({ association, data: { id: owner } }) === stream;
-  return { subjectId: owner, texts: isOpening ? openingTexts(data) : {} };
+  const isFirstEvent = revision === 0;
+  // `titledStream` returns a stream only for the kinds of thing that have titles, such as joint actions.
+  const opensTitledThing = isFirstEvent && titledStream({ association, data: { id: owner } }) === stream;
+  return { subjectId: owner, texts: opensTitledThing ? openingTexts(data) : {} };
 }
 
 export function listTextVersions(event: Recorded): TextRow[] {

@@ -30,23 +30,27 @@ function addInvoice(billingId: string, invoice: UnissuedInvoice, { invoices, bil
 function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTables): void {
   const { invoices, billings, parties, items } = tables;
   const { action, billingId, series, first } = event.data;
-  const book = parties.get(bookOf(action.id));
+  // The seller is the owner of the joint action's book: the association or a consortium.
+  const bookOwner = parties.get(bookOf(action.id));
   // The name of a consortium is in its record among the enterprises.
-  const registerRecord = book?.registeredAs === undefined ? book : parties.get(book.registeredAs);
-  const seller = toBillingDetails(book, registerRecord);
+  const registerRecord = bookOwner?.registeredAs === undefined ? bookOwner : parties.get(bookOwner.registeredAs);
+  const seller = toBillingDetails(bookOwner, registerRecord);
   for (const [index, id] of billings.getOrThrow(billingId).invoiceIds.entries()) {
     const { replaces, ...content } = invoices.getOrThrow(id) as UnissuedInvoice;
     const number = printedNumber(series, first + index);
     const correctedInvoice = content.corrects === undefined ? undefined : invoices.get(content.corrects);
+    const keptDueDates = content.itemId ? tables.dueDates.get(content.itemId) : undefined;
+    const asksForPayment = Boolean(content.paymentReference);
+    const paymentAccount = asksForPayment ? bookOwner?.paymentAccount : undefined;
     invoices.put(id, {
       seller,
       buyer: toBillingDetails(parties.get(content.enterpriseId)),
       ...withPresentTexts(content, tables),
-      ...(content.itemId && tables.dueDates.get(content.itemId)),
+      ...keptDueDates,
       number,
       correctsNumber: correctedInvoice?.replacedByNumber ?? correctedInvoice?.number ?? null,
       issuedAt: event.recordedAt,
-      ...(content.paymentReference && book?.paymentAccount && { paymentAccount: book.paymentAccount }),
+      ...(paymentAccount && { paymentAccount }),
     });
     if (content.itemId) items.put(content.itemId, { invoiceId: id });
     if (replaces) invoices.update(replaces, { replacedByNumber: number });

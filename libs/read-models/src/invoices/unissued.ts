@@ -21,16 +21,17 @@ function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invo
     const { deliveredAt } = correctedInvoice ?? bill;
     return { actionKind: action.kind, actionId: action.id, itemId, corrects, deliveredAt };
   }
-  const { billingId, corrects, enterpriseId, total, prepaid } = bill;
+  const { billingId, corrects: correctedBillingId, enterpriseId, total, prepaid } = bill;
   const { category: actionKind, id: actionId } = parseStreamId(event.stream);
-  const itemId = partId(actionKind === 'orderRound' ? 'item' : 'charge', billingId, enterpriseId);
+  const itemIdPrefix = actionKind === 'orderRound' ? 'item' : 'charge';
+  const itemId = partId(itemIdPrefix, billingId, enterpriseId);
   const isLeftToPay = total.minor > (prepaid?.minor ?? 0);
   const paymentFields = isLeftToPay && { paymentReference: makePaymentReference(itemId) };
   return {
     actionKind,
     actionId,
     itemId,
-    corrects: corrects && memberInvoiceId(corrects, enterpriseId),
+    corrects: correctedBillingId && memberInvoiceId(correctedBillingId, enterpriseId),
     ...paymentFields,
   };
 }

@@ -1,6 +1,7 @@
-// An auditor reviews all outflows: money that left a book, and claims or values that it gave up. This file decides
-// whether a posting is an outflow, and in which group of the review it is listed. The accounts of the double entry
-// decide whether it is an outflow, so that a new kind of posting is found too. The posting's kind chooses the group.
+// A book is the accounts of the association or of a consortium. An auditor reviews all outflows: money that left a
+// book, and claims or values that it gave up. This file decides whether a posting is an outflow, and in which group of
+// the review it is listed. The accounts of the double entry decide whether it is an outflow, so that a new kind of
+// posting is found too. The posting's kind chooses the group.
 // All amounts are in minor units. In the lines of a posting, a debit is above zero and a credit below.
 import { sumBy } from 'es-toolkit';
 import { categoryOfAccount, isMoneyAccount, loanSettlementId, openingKind, type Posting } from '@jointly/domain';
@@ -14,6 +15,13 @@ interface Items {
   readonly find: (id: string) => ItemDocument;
 }
 
+const partyAccounts = /^party:/;
+const lossAccount = /^loss$/;
+const lossAndCostAccounts = /^(loss$|cost:|expense:)/;
+const reserveAccounts = /^reserve/;
+/** These accounts are debited when the book takes its fee, keeps a part of a surplus, or accounts for tax. */
+const routineAccounts = /^(action:|surplus:|tax$)/;
+
 /** Returns what the posting debits to the accounts that match the pattern, less what it credits to them. */
 const sumNetDebit = ({ lines }: Posting, accounts: RegExp): number =>
   sumMinor(lines.filter(({ account }) => accounts.test(account)));
@@ -22,7 +30,8 @@ const sumNetDebit = ({ lines }: Posting, accounts: RegExp): number =>
 function sumMatchedWith({ itemId, matches }: Posting, kinds: readonly AccountItemKind[], { find }: Items): number {
   return sumBy(matches, ({ debit, credit, minor }) => {
     if (debit !== itemId && credit !== itemId) return 0;
-    return kinds.includes(find(debit === itemId ? credit : debit).kind) ? minor : 0;
+    const matchedItem = find(debit === itemId ? credit : debit);
+    return kinds.includes(matchedItem.kind) ? minor : 0;
   });
 }
 
@@ -34,10 +43,12 @@ export function classifyPosting(posting: Posting, items: Items): Leaving | undef
   const moneyLines = posting.lines.filter(({ account }) => isMoneyAccount(account));
   const moneyIn = sumMinor(moneyLines);
   if (moneyIn < 0) return classifyMoneyOut(posting, -moneyIn, items);
-  if (moneyIn === 0 && moneyLines.length > 0) return listWithoutAmounts('MOVED');
+  const isBetweenMoneyAccounts = moneyIn === 0 && moneyLines.length > 0;
+  if (isBetweenMoneyAccounts) return listWithoutAmounts('MOVED');
   if (posting.kind === 'TRANSFER') return moneyIn > 0 ? undefined : classifyTransfer(posting);
-  const creditedWithoutPayment = -sumNetDebit(posting, /^party:/) - moneyIn;
-  const givenUp = Math.max(creditedWithoutPayment, sumNetDebit(posting, /^loss$/));
+  const creditedToParties = -sumNetDebit(posting, partyAccounts);
+  const creditedWithoutPayment = creditedToParties - moneyIn;
+  const givenUp = Math.max(creditedWithoutPayment, sumNetDebit(posting, lossAccount));
   return givenUp > 0 ? classifyCredit(posting, givenUp, items) : undefined;
 }
 
@@ -79,11 +90,11 @@ function classifyTransfer(posting: Posting): Leaving | undefined {
   const { action, undoes, lines } = posting;
   if (!action) return listWithoutAmounts('MOVED');
   if (action.kind === openingKind) return undoes ? listWithoutAmounts('OPENING') : undefined;
-  const givenUp = sumNetDebit(posting, /^(loss$|cost:|expense:)/) + Math.max(0, sumNetDebit(posting, /^reserve/));
+  const takenFromReserve = Math.max(0, sumNetDebit(posting, reserveAccounts));
+  const givenUp = sumNetDebit(posting, lossAndCostAccounts) + takenFromReserve;
   const isOfAsset = lines.some(({ account }) => account.startsWith('asset:'));
   if (givenUp !== 0) return { group: isOfAsset ? 'WRITE_DOWN' : 'BORNE', moneyOut: 0, givenUp };
-  // The book takes its fee, keeps a part of a surplus, or accounts for tax.
-  const isRoutine = sumNetDebit(posting, /^(action:|surplus:|tax$)/) > 0;
+  const isRoutine = sumNetDebit(posting, routineAccounts) > 0;
   return isRoutine || lines.length === 0 ? undefined : listWithoutAmounts('OTHER');
 }
 
@@ -103,7 +114,8 @@ function classifyCredit(posting: Posting, givenUp: number, items: Items): Leavin
   const { kind } = items.item;
   if (kind === 'OPENING') return listWithoutAmounts('OPENING');
   // Settling a loan gives up nothing, because the member owes instalments in place of the loan.
-  if (posting.matches.some(({ debit }) => loanSettlementId(debit) === posting.itemId)) return undefined;
+  const settlesLoan = posting.matches.some(({ debit }) => loanSettlementId(debit) === posting.itemId);
+  if (settlesLoan) return undefined;
   if (!supplierBills.includes(kind)) return { group: groupsOfCredits[kind] ?? 'OTHER', moneyOut: 0, givenUp };
   // An unpaid bill from a supplier is an outflow only as far as it is set off against a claim on that supplier.
   const setOffAmount = sumMatchedWith(posting, ['CHARGE', 'OPENING'], items);

@@ -62,7 +62,8 @@ async function readBook(
   period: ReviewPeriod,
 ) {
   const request = ifSet({ book, datedFrom: period.periodStartsAt, datedUntil: period.periodEndsAt });
-  const closingSequence = (await findClosing(reader, request)) ?? Infinity;
+  const notClosedYet = Infinity;
+  const closingSequence = (await findClosing(reader, request)) ?? notClosedYet;
   const uncovered = await findUncovered(reader, book, storedOutflows, period);
   const shortCounts = await listShortCounts(reader, book, period);
   const outflows = [...storedOutflows, ...shortCounts].map((outflow) => {
@@ -120,9 +121,10 @@ async function findUncovered(
     .execute();
   const advanceIds = idsOf(payments.filter(({ group }) => group === 'ADVANCE'));
   const advances = await reader.byIds('items', advanceIds);
-  const writtenOffAdvances = advances.filter(
-    ({ writtenOff, settledAt }) => writtenOff.minor > 0 && (settledAt ?? end) < end,
-  );
+  const writtenOffAdvances = advances.filter(({ writtenOff, settledAt }) => {
+    const wasSettledBeforeEnd = (settledAt ?? end) < end;
+    return writtenOff.minor > 0 && wasSettledBeforeEnd;
+  });
   const uncovered = new Map(openAmounts.map(({ item, minor }) => [item, minor]));
   for (const { id, writtenOff } of writtenOffAdvances) uncovered.set(id, (uncovered.get(id) ?? 0) + writtenOff.minor);
   return uncovered;

@@ -38,12 +38,17 @@ export const cutsOfClosing = ({ startsAt, endsAt, sequence, previousSequence }: 
 });
 
 /** Takes the cuts of an annual statement, and returns the previous year's cuts as they stood when it was made. */
-export function cutsBefore({ opening }: YearCuts, rule: YearRule, years: BookYears): YearCuts {
-  const closing = years.closings.find(
-    ({ sequence, endsAt }) => sequence === opening.sequence && endsAt === opening.until,
+export function cutsBefore(cuts: YearCuts, rule: YearRule, years: BookYears): YearCuts {
+  // The previous year ends where the statement's year begins.
+  const endCut = cuts.opening;
+  const previousClosing = years.closings.find(
+    ({ sequence, endsAt }) => sequence === endCut.sequence && endsAt === endCut.until,
   );
-  if (closing) return cutsOfClosing(closing);
-  const { startsAt } = findFinancialYear(momentBefore(opening.until), rule, standingClosings(years));
-  const start = opening.sequence === null ? cutAt(startsAt, years) : { until: startsAt, sequence: opening.sequence };
-  return { opening: start, closing: opening };
+  if (previousClosing) return cutsOfClosing(previousClosing);
+
+  // The previous year has no closing of its own. It is open, or was closed together with a later year.
+  const { startsAt } = findFinancialYear(momentBefore(endCut.until), rule, standingClosings(years));
+  const isOpen = endCut.sequence === null;
+  const startCut = isOpen ? cutAt(startsAt, years) : { until: startsAt, sequence: endCut.sequence };
+  return { opening: startCut, closing: endCut };
 }

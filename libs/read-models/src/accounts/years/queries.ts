@@ -50,21 +50,24 @@ type Line = [account: string, minor: number];
 /** The lines of a posting, with those that show a joint action's fee as income. Debits come first. */
 function withFeeLines(lines: readonly Line[]): Line[] {
   const isOfAction = lines.some(([account]) => account.startsWith('action:'));
-  const [, toReserve = 0] = lines.find(([account]) => account === 'reserve') ?? [];
+  const reserveLine = lines.find(([account]) => account === 'reserve');
+  const [, toReserve = 0] = reserveLine ?? [];
   const allLines = isOfAction ? [...lines, ...feeLines(toReserve)] : lines;
-  return orderBy(allLines, [([, minor]) => Math.sign(minor)], ['desc']);
+  const signOfAmount = ([, minor]: Line) => Math.sign(minor);
+  return orderBy(allLines, [signOfAmount], ['desc']);
 }
 
 /** Adds up what each party owes to the book. The keys are the parties' accounts. */
-function sumDebts(open: readonly ItemDocument[]): Balances {
-  const byParty = groupBy(
-    open.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION'),
-    ({ partyId }) => `party:${partyId}`,
-  );
+function sumDebts(openItems: readonly ItemDocument[]): Balances {
+  const owedToBook = openItems.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
+  const byParty = groupBy(owedToBook, ({ partyId }) => `party:${partyId}`);
   return new Map([...byParty].map(([account, debts]) => [account, sumBy(debts, ({ open }) => open.minor)]));
 }
 
-/** Queries on the financial years of one book. A `Cut` selects the postings up to the start or the end of a year. */
+/**
+ * Queries for the annual statements and the journal of one book, which is the accounts of the association or of a
+ * consortium. A `Cut` selects the postings up to the start or the end of a year.
+ */
 export class YearQueries {
   /** @param book null for the association's own */
   constructor(
@@ -110,7 +113,8 @@ export class YearQueries {
    */
   async debtsApart(cut: Cut): Promise<Balances> {
     const { closings } = await this.years();
-    if (closings.some(({ sequence, isGross }) => sequence === cut.sequence && !isGross)) return new Map();
+    const showsOnlyDifference = closings.some(({ sequence, isGross }) => sequence === cut.sequence && !isGross);
+    if (showsOnlyDifference) return new Map();
     return sumDebts(await this.openWhere(toEntryFilter(cut)));
   }
 
@@ -150,15 +154,16 @@ export class YearQueries {
 
   /** The part of a year's losses that mediators took off bills, in minor units. */
   async mediated({ opening, closing }: YearCuts): Promise<number> {
-    return (await sumMediated(this.reader, this.book, closing)) - (await sumMediated(this.reader, this.book, opening));
+    const untilYearEnd = await sumMediated(this.reader, this.book, closing);
+    const untilYearStart = await sumMediated(this.reader, this.book, opening);
+    return untilYearEnd - untilYearStart;
   }
 
   /** Counts the postings that were moved into this year because their own year was closed already. */
   async countLate({ opening, closing }: YearCuts): Promise<number> {
     if (opening.sequence === null) return 0;
-    return countPostings(
-      this.entries(closing.sequence).where('sequence', '>', opening.sequence).where(ownDate, '<', opening.until),
-    );
+    const recordedAfterPreviousClosing = this.entries(closing.sequence).where('sequence', '>', opening.sequence);
+    return countPostings(recordedAfterPreviousClosing.where(ownDate, '<', opening.until));
   }
 
   /** Returns a page of a period's postings, in the order of their recording. `byDay` sorts them by day first. */
@@ -216,14 +221,16 @@ export class YearQueries {
 
   /** Selects the entries to search for a page. The first page skips all entries before the period's first posting. */
   private fromFirstOfPage(from: Instant | null, until: Instant | null, { after }: PageRequest): Entries {
-    const first = this.datedBetween(from, until).select(sql<number>`min(+sequence)`.as('first'));
-    return this.entries().where('sequence', '>=', from && after === undefined ? first : 0);
+    const firstSequence = this.datedBetween(from, until).select(sql<number>`min(+sequence)`.as('first'));
+    const isFirstPage = after === undefined;
+    return this.entries().where('sequence', '>=', from && isFirstPage ? firstSequence : 0);
   }
 
   /** Selects the entries to search for a page by days. A cursor replaces one edge of the period, for a short search. */
   private fromDayOfPage(from: Instant | null, until: Instant | null, { after, backward }: PageRequest): Entries {
     if (after === undefined) return this.datedBetween(from, until);
-    return backward ? this.datedBetween(from, null) : this.datedBetween(null, until);
+    const noLimit = null;
+    return backward ? this.datedBetween(from, noLimit) : this.datedBetween(noLimit, until);
   }
 
   private datedBetween(datedFrom: Instant | null, datedUntil: Instant | null): Entries {
