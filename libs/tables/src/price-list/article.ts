@@ -131,7 +131,8 @@ function readSizes(line: PriceLine, sale: Sale, figures: Figures, { isPreview }:
   const { unit, piece } = sale;
   const unitDecimals = figures.in(line, 'decimals') ?? (isMeasured(unit) ? 3 : 0);
   if (!Number.isInteger(unitDecimals) || unitDecimals > mostUnitDecimals) throw line.refuse('NOT_A_FIGURE', 'decimals');
-  const step = figures.in(line, 'step', { unit }) || piece?.size || chooseStep(line, sale, unitDecimals, isPreview);
+  const listedStep = figures.in(line, 'step', { unit });
+  const step = listedStep || piece?.size || chooseStep(line, sale, unitDecimals, isPreview);
   const caseSize = sale.caseSize ?? step;
   const fitsDecimals = isWhole(step * 10 ** unitDecimals) && decimal(step) !== '0';
   if (!fitsDecimals || !isWhole(caseSize / step))
@@ -145,7 +146,8 @@ function readSizes(line: PriceLine, sale: Sale, figures: Figures, { isPreview }:
 function chooseStep(line: PriceLine, { unit, caseSize = 1 }: Sale, unitDecimals: number, isPreview = false): number {
   const isLoose = [measureOf('kg'), measureOf('l')].includes(measureOf(unit)) && unitDecimals > 0;
   if (isLoose && isWhole(caseSize * 10)) {
-    const answer = line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', isPreview ? 'TENTH' : 'WHOLE');
+    const proposedAnswer = isPreview ? 'TENTH' : 'WHOLE';
+    const answer = line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', proposedAnswer);
     if (answer === 'TENTH') return 0.1;
   }
   return isWhole(caseSize) ? 1 : caseSize;
@@ -153,15 +155,21 @@ function chooseStep(line: PriceLine, { unit, caseSize = 1 }: Sale, unitDecimals:
 
 /** Reads the weight in kilograms. Without a weight of its own, an article has that of its unit, such as "500 g". */
 function readWeight(line: PriceLine, { unit, piece }: Sale, figures: Figures): number | undefined {
-  const text = piece || isBlank(line.text('weight')) ? '' : line.text('weight');
-  if (!text || /\p{L}/u.test(text)) {
+  // A weighed piece is sold by its measure, so the weight of the piece is not that of one unit.
+  const hasOwnWeight = !piece && !isBlank(line.text('weight'));
+  const text = hasOwnWeight ? line.text('weight') : '';
+  const isBareFigure = hasOwnWeight && !/\p{L}/u.test(text);
+  if (!isBareFigure) {
     const amount = parseMeasuredAmount(text || unit, figures.inText);
     if (amount?.unit === 'kg') return amount.size;
     if (text && text !== unit) line.doubt('UNUSED_NOTE', 'weight');
     return undefined;
   }
   // A bare figure has its measure in the heading, as in "Weight (g)". Otherwise the person is asked.
-  const headingWords = wordsOf(line.table.headingOf(line.table.columns.weight?.[0] ?? -1)).split(' ');
-  const measure = headingWords.find(measureOf) ?? line.ask('WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', 'KG');
-  return (figures.in(line, 'weight') ?? 0) * (measureOf(measure)?.size ?? 1);
+  const heading = line.table.headingOf(line.table.columns.weight?.[0] ?? -1);
+  const measureInHeading = wordsOf(heading).split(' ').find(measureOf);
+  const proposedAnswer = 'KG';
+  const measure = measureInHeading ?? line.ask('WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', proposedAnswer);
+  const kilogramsPerMeasure = measureOf(measure)?.size ?? 1;
+  return (figures.in(line, 'weight') ?? 0) * kilogramsPerMeasure;
 }

@@ -24,6 +24,7 @@ export function offerChecker(table: PriceTable, known: PriceListKnown, codeColum
     if (!namesMeasure(line.text('currency'), known))
       throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
     const isClear = available ? saysAvailable(available) : !isEmptyUnclear;
+    // A list in the German format BNN has statuses of its own, which are checked elsewhere.
     if (!isClear && !isBnn(table)) line.doubt('AVAILABILITY_UNCLEAR', 'available');
     const noteColumn = unusedColumns.find((index) => changesOffer(line.text(index)));
     if (noteColumn !== undefined) line.doubt('UNUSED_NOTE', noteColumn);
@@ -44,7 +45,8 @@ function looksLikeArticle(line: PriceLine, codeColumn: number | undefined): bool
 function readStatus(line: PriceLine, { isPreview }: PriceListKnown): boolean {
   const status = line.text('available');
   if (/^[01]$/.test(status)) {
-    const offered = line.ask('STATUS_OFFERED', ['1', '0', 'BOTH'], 'available', isPreview ? undefined : '1');
+    const proposedAnswer = isPreview ? undefined : '1';
+    const offered = line.ask('STATUS_OFFERED', ['1', '0', 'BOTH'], 'available', proposedAnswer);
     return offered === status || offered === 'BOTH';
   }
   // Foodsoft marks an article that is no longer listed with an x.

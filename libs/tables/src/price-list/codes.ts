@@ -41,10 +41,12 @@ export function countsRows({ lines, leftOut }: PriceTable, column: number | unde
   const texts = sortBy([...lines, ...leftOut], ['row']).map((line) => line.text(column));
   const numbers = texts.filter((text) => /^[1-9]\d*\.?$/.test(text)).map(Number);
   if (numbers[0] !== 1 || !numbers.includes(2)) return false;
-  const inSequence = numbers.filter(
-    (number, index) => index > 0 && (number === 1 || numbers[index - 1] === number - 1),
-  );
-  return inSequence.length >= (numbers.length - 1) * 0.75;
+  const laterNumbers = numbers.slice(1);
+  const inSequence = laterNumbers.filter((number, previousIndex) => {
+    const startsAnew = number === 1;
+    return startsAnew || numbers[previousIndex] === number - 1;
+  });
+  return inSequence.length >= laterNumbers.length * 0.75;
 }
 
 /**
@@ -56,7 +58,8 @@ export function findCodeColumns(table: PriceTable) {
   const articleBesideName = name ? article : undefined;
   const numberColumn = (code ?? articleBesideName ?? number)?.[0];
   const isCounted = countsRows(table, numberColumn);
-  return { codeColumn: isCounted && !code ? undefined : numberColumn, numberColumn, isCounted };
+  const hasCodes = !isCounted || code !== undefined;
+  return { codeColumn: hasCodes ? numberColumn : undefined, numberColumn, isCounted };
 }
 
 /** Changes the codes of the lines, and skips or refuses lines, until each code is unique and stable. */
@@ -111,17 +114,22 @@ const toComparable = ({ value, table, cells }: ArticleLine, isCoded: boolean) =>
 /** Skips an article that is listed again, such as under "New", and refuses another article with the same code. */
 function refuseRepeated(lines: readonly ArticleLine[], hasCode: (line: ArticleLine) => boolean): void {
   const firstByCode = new Map<string, ArticleLine>();
+  const wholeRow = undefined;
   for (const line of lines) {
     const { code, caseSize, unit } = line.value;
     const isCoded = hasCode(line);
     // Without codes, one name can come in several cases. The second gets a code such as "Oats kg 25 x kg".
     const namesake = firstByCode.get(code)?.value;
-    if (namesake && !isCoded && (namesake.caseSize !== caseSize || namesake.unit !== unit))
-      line.value = { ...line.value, code: toCode(`${code} ${caseSize} x ${unit}`) };
+    const isPackedDifferently = namesake !== undefined && (namesake.caseSize !== caseSize || namesake.unit !== unit);
+    if (isPackedDifferently && !isCoded) line.value = { ...line.value, code: toCode(`${code} ${caseSize} x ${unit}`) };
+
     const first = firstByCode.get(line.value.code);
-    if (!first) firstByCode.set(line.value.code, line);
-    else if (isEqual(toComparable(first, isCoded), toComparable(line, isCoded)))
-      line.skip('SAME_ARTICLE', undefined, { first: first.place });
-    else line.refuse('CODE_REPEATED', undefined, { code, first: first.place, subject: isCoded ? 'code' : 'name' });
+    if (!first) {
+      firstByCode.set(line.value.code, line);
+      continue;
+    }
+    const isSameArticle = isEqual(toComparable(first, isCoded), toComparable(line, isCoded));
+    if (isSameArticle) line.skip('SAME_ARTICLE', wholeRow, { first: first.place });
+    else line.refuse('CODE_REPEATED', wholeRow, { code, first: first.place, subject: isCoded ? 'code' : 'name' });
   }
 }

@@ -88,7 +88,8 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
     ['weight'],
     (index, heading) => Boolean(table.proposed.weight?.includes(index)) && mentions(heading, 'case'),
   );
-  meanings.drop(['available'], (index) => index !== meanings.of('available')[0]);
+  const [firstAvailabilityColumn] = meanings.of('available');
+  meanings.drop(['available'], (index) => index !== firstAvailabilityColumn);
   // Beside a column of counts, "Packaging" only says what the pack is made of.
   meanings.dropWorse(['pack'], (index) => !table.hasMostly(index, (text) => /[1-9]/.test(text)));
 }
@@ -125,8 +126,9 @@ function decideNames(table: PriceTable, meanings: Meanings): void {
   // "Name 2" and "Description" give way to a column that has names.
   const isSideText = (_: number, heading: string) => mentions(heading, 'description') || /\D[2-9]$/.test(heading);
   const hasNames = (index: number) => !isSideText(index, table.headingOf(index)) && hasWords(index, /\p{L}{3}/u);
-  if (meanings.of('name').some(hasNames) || meanings.of('article').some((index) => hasWords(index, /\p{Ll}{3}/u)))
-    meanings.drop(['name'], isSideText);
+  const hasLowerCaseWords = (index: number) => hasWords(index, /\p{Ll}{3}/u);
+  const hasColumnOfNames = meanings.of('name').some(hasNames) || meanings.of('article').some(hasLowerCaseWords);
+  if (hasColumnOfNames) meanings.drop(['name'], isSideText);
 }
 
 /** Chooses the column with the articles' codes. */
@@ -154,10 +156,11 @@ function decideUnit(table: PriceTable, meanings: Meanings): void {
   const isUnit = (text: string) =>
     text.length <= 20 &&
     (means(text, 'piece') || isContainer(text) || parseMeasuredAmount(text, estimateFigure) !== undefined);
-  const isFree = (index: number) =>
-    (meanings.get(index) ?? 'priceUnit') === 'priceUnit' &&
-    !table.chosen.has(index) &&
-    !table.columns.name?.includes(index);
+  const isFree = (index: number) => {
+    const hasOtherMeaning = meanings.has(index) && meanings.get(index) !== 'priceUnit';
+    const isHeadedAsName = table.columns.name?.includes(index);
+    return !hasOtherMeaning && !isHeadedAsName && !table.chosen.has(index);
+  };
   const unitColumn = [...table.heading.cells.keys()].find((index) => isFree(index) && table.hasMostly(index, isUnit));
   if (unitColumn === undefined) return;
   // Beside a pack or a case, the column "Price unit" keeps its meaning.
@@ -189,8 +192,9 @@ function decidePrices(table: PriceTable, meanings: Meanings): void {
     if (meaning === 'priceUnit' && !hasPrices) continue;
     const byHeading = classifyPriceHeading(heading);
     const hasOnlyWords = table.isFilled(index) && !table.cells(index).some((cell) => /\d/.test(`${cell}`));
+    const hasMoreSpecificMeaning = byHeading === 'price' && specificPrices.includes(meaning);
     if (hasOnlyWords) meanings.set(index, 'other');
-    else if (byHeading !== 'price' || !specificPrices.includes(meaning)) meanings.set(index, byHeading);
+    else if (!hasMoreSpecificMeaning) meanings.set(index, byHeading);
   }
 }
 
@@ -227,7 +231,10 @@ function decideCasePrice(table: PriceTable, meanings: Meanings): void {
   const [unitPriceColumn] = meanings.of('unitPrice');
   const isOfCase = holdsMostly(table, (line) => {
     const ratio = estimateFigure(line.cell(priceColumn)) / estimateFigure(line.cell(unitPriceColumn));
-    return ratio > 0 && estimateCaseSize(line) > 1 ? Math.abs(ratio / estimateCaseSize(line) - 1) < 0.1 : undefined;
+    const isComparable = ratio > 0 && estimateCaseSize(line) > 1;
+    if (!isComparable) return undefined;
+    const deviationFromCaseSize = Math.abs(ratio / estimateCaseSize(line) - 1);
+    return deviationFromCaseSize < 0.1;
   });
   if (isOfCase && meanings.of('casePrice').length === 0) meanings.set(priceColumn ?? -1, 'casePrice');
 }
@@ -243,7 +250,9 @@ function keepOnePrice(table: PriceTable, meanings: Meanings): void {
   // Every column counts as worse here, so the others are dropped only if a person chose one of these prices.
   meanings.dropWorse(['unitPrice', 'price', 'grossPrice'], () => true);
   // Beside another price, "Price per kg" is only for comparison.
-  meanings.dropWorse(['unitPrice', 'price'], (index, text) => meanings.get(index) === 'price' && pricedPer.test(text));
+  const isForComparison = (index: number, heading: string) =>
+    meanings.get(index) === 'price' && pricedPer.test(heading);
+  meanings.dropWorse(['unitPrice', 'price'], isForComparison);
   decideCasePrice(table, meanings);
   const netColumns = meanings.of('unitPrice', 'price');
   if (netColumns.length > 1) meanings.setAll(netColumns, 'price');

@@ -21,10 +21,14 @@ export const roundingTolerance = 0.0051;
 export const isBlank = (text: string): boolean => /^(?:[-–—]*|n\/?a)$/i.test(text);
 
 /** Reads a cell's figure roughly, to compare columns by. It asks the person nothing, and returns NaN for no figure. */
-export const estimateFigure = (cell: Cell): number =>
-  /^\d+(?:[.,]\d+)?$/.test(`${cell}`)
-    ? Number(`${cell}`.replace(',', '.'))
-    : Number(writtenFigure(`${cell}`)?.values.at(-1)?.value);
+export function estimateFigure(cell: Cell): number {
+  const text = `${cell}`;
+  const isPlainFigure = /^\d+(?:[.,]\d+)?$/.test(text);
+  if (isPlainFigure) return Number(text.replace(',', '.'));
+  // If "1.250 €" can be 1250 or 1.25, the last value is the one with decimals.
+  const lastValue = writtenFigure(text)?.values.at(-1);
+  return Number(lastValue?.value);
+}
 
 /** Whether most lines pass the test. Lines for which it returns undefined are not counted. */
 export function holdsMostly({ lines }: PriceTable, test: (line: PriceLine) => boolean | undefined): boolean {
@@ -65,14 +69,18 @@ export class Figures {
   ) {
     const cells = uniq(table.cells(...meaningsWithFigures.flatMap((meaning) => table.columns[meaning] ?? [])));
     const { maximumFractionDigits } = new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions();
+    const unknownLanguage = undefined;
     // A price for one unit can have more decimals than its currency.
-    this.read = memoize(figureReader(cells, 3, undefined, table.report));
+    const usualDecimals = 3;
+    this.read = memoize(figureReader(cells, usualDecimals, unknownLanguage, table.report));
     // In a currency without decimals, "1.250" is 1250, unless the person or a cell such as "2.50" shows a mark.
     const isMoneyWhole =
       maximumFractionDigits === 0 &&
       !table.report.answerTo('DECIMAL_MARK') &&
       !cells.some((cell) => /[.,]\d\d?\b/.test(`${cell}`));
-    this.readMoney = isMoneyWhole ? figureReader([], 0, undefined, table.report) : this.read;
+    const noExampleCells: Cell[] = [];
+    const noDecimals = 0;
+    this.readMoney = isMoneyWhole ? figureReader(noExampleCells, noDecimals, unknownLanguage, table.report) : this.read;
   }
 
   /** A figure within a text, such as "1,5" of "1,5 kg". */
@@ -84,8 +92,10 @@ export class Figures {
     const isMoney = measure && 'currency' in measure;
     const text = isMoney ? withoutBasis(line.text(at)) : line.text(at).replace('%', '');
     // Spreadsheets show an amount of zero as "€ -".
-    if (isBlank(line.text(at)) || (isMoney && /^\p{Sc} ?-$/u.test(text))) return undefined;
-    const figure = (isMoney ? this.readMoney : this.read)(typeof cell === 'number' ? cell : text);
+    const isZeroAsDash = isMoney && /^\p{Sc} ?-$/u.test(text);
+    if (isBlank(line.text(at)) || isZeroAsDash) return undefined;
+    const readFigure = isMoney ? this.readMoney : this.read;
+    const figure = readFigure(typeof cell === 'number' ? cell : text);
     if (!figure || figure.isNegative || Number(figure.value) >= 1e12) throw line.refuse('NOT_A_FIGURE', at);
     if (isMoney && this.hasTwoPrices(line, at)) throw line.refuse('NOT_A_FIGURE', at);
     if (namesMeasure(figure.words, measure)) return Number(figure.value);
@@ -100,8 +110,12 @@ export class Figures {
    */
   private hasTwoPrices(line: PriceLine, at: At<Meaning>): boolean {
     const [, figureAfterSlash] = /\/ ?(\d+(?:[.,]\d+)*)$/.exec(line.text(at)) ?? [];
-    if (!figureAfterSlash || (!this.isPreview && /^1000?$/.test(figureAfterSlash))) return false;
-    return /\D/.test(figureAfterSlash) || line.ask('SLASH_IN_PRICE', ['PRICES', 'PER'], at) === 'PRICES';
+    if (!figureAfterSlash) return false;
+    const isUsualQuantity = figureAfterSlash === '100' || figureAfterSlash === '1000';
+    if (isUsualQuantity && !this.isPreview) return false;
+    const hasDotOrComma = /[.,]/.test(figureAfterSlash);
+    if (hasDotOrComma) return true;
+    return line.ask('SLASH_IN_PRICE', ['PRICES', 'PER'], at) === 'PRICES';
   }
 
   /** Reads an amount of money. Returns undefined for an empty cell, and for 0. */

@@ -29,8 +29,10 @@ const joinUnit = (unit: string, detail: string): string =>
   containsWords(detail, unit) ? detail : `${unit} ${detail}`.trim();
 
 /** Estimates the number of units in a row's case, to compare columns by. It asks nothing. */
-export const estimateCaseSize = (line: PriceLine): number =>
-  estimateFigure(parsePack(line.text('pack') || line.text('content') || line.text('unit'))?.count ?? 1);
+export function estimateCaseSize(line: PriceLine): number {
+  const packText = line.text('pack') || line.text('content') || line.text('unit');
+  return estimateFigure(parsePack(packText)?.count ?? 1);
+}
 
 /**
  * Reads a row's unit and the size of its case. The unit "bottle", the content "1 l" and the pack "12" give 12 times
@@ -48,8 +50,8 @@ export function readGoods(line: PriceLine, figures: Figures): Goods {
     return { unit: soldUnit, caseSize: caseSize || undefined, isMultipack };
   };
   // Nothing is sold by the single gram, so "450" beside "g" is the content of a packet.
-  if (!content && isFigure(pack) && isSmallMeasure(unit) && estimateFigure(pack) >= 20)
-    return { unit: `${pack} ${unit}` };
+  const isPackAnAmount = isFigure(pack) && isSmallMeasure(unit) && estimateFigure(pack) >= 20;
+  if (!content && isPackAnAmount) return { unit: `${pack} ${unit}` };
   // If the row has no pack, its content is read as the pack in two cases: the content is written as a pack ("6 x 1 l"),
   // or the unit already has a size ("500 g").
   const isContentPack = !pack && (/\d/.test(unit) || parsePack(content)?.unit);
@@ -110,8 +112,10 @@ function withPack(line: PriceLine, unit: string, packText: string, makeCase: Mak
   if (!measureOf(unit) && containsWords(wordsBeforeFigure, unit)) return { unit: packText };
 
   // The pack is a count, such as "12" or "24 tins".
-  if (pack && canCount(pack, unit))
-    return makeCase(pack.count, unit || toCountedUnit(pack.counted), { isMultipack: !unit && !isFigure(packText) });
+  if (pack && canCount(pack, unit)) {
+    const isUnitOnlyInPack = !unit && !isFigure(packText);
+    return makeCase(pack.count, unit || toCountedUnit(pack.counted), { isMultipack: isUnitOnlyInPack });
+  }
 
   return withUncountedPack(line, unit, packText, makeCase);
 }
@@ -148,7 +152,8 @@ function withUncountedPack(line: PriceLine, unit: string, packText: string, make
 function isSameCase(line: PriceLine, unit: string, packInUnit: Pack, pack: Pack | undefined): boolean {
   if (pack?.count === '0' || pack?.count === '1') return true;
   if (pack?.count !== packInUnit.count) return false;
-  return line.ask('SAME_COUNT', ['UNIT', 'CASE'], 'pack', undefined, { unit }) === 'CASE';
+  const noProposedAnswer = undefined;
+  return line.ask('SAME_COUNT', ['UNIT', 'CASE'], 'pack', noProposedAnswer, { unit }) === 'CASE';
 }
 
 /** Returns "tins" for "24 tins", and nothing for "12 pcs" and "6 pack". */

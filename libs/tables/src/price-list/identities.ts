@@ -114,9 +114,11 @@ function askAboutNumbers(rows: readonly ComparedRow[], report: Report): string |
   });
   const [example] = changes;
   if (!example) return undefined;
-  for (const { line, values } of changes.slice(0, mostRowsDoubted)) line.doubt('NUMBER_CHANGED', undefined, values);
+  const wholeRow = undefined;
+  for (const { line, values } of changes.slice(0, mostRowsDoubted)) line.doubt('NUMBER_CHANGED', wholeRow, values);
   // The question names these very changes, so that its answer is not used for another list.
-  const code = `NUMBER_CHANGED:${shortHash(JSON.stringify(changes.map(({ values }) => values)))}`;
+  const changesAsText = JSON.stringify(changes.map(({ values }) => values));
+  const code = `NUMBER_CHANGED:${shortHash(changesAsText)}`;
   const values = { ...example.values, row: example.line.place, count: changes.length };
   const proposedAnswer = changes.some(({ wasCode }) => wasCode) ? undefined : 'OTHER';
   return report.ask(code, ['OTHER', 'SAME'], values, proposedAnswer);

@@ -86,7 +86,8 @@ function reportPriceFault(table: PriceTable, currency: string): boolean {
   const foreignHeading = headings.find((text) => scaledPrices.test(text) || namesOtherCurrency(text, currency));
   const hasSeveralPrices = (columns.price?.length ?? 0) > 1;
   const hasSeveralNames = (columns.name ?? columns.article ?? []).length > 1;
-  if (hasSeveralPrices && hasSeveralNames && headings[0] === headings[1]) report.fail('SIDE_BY_SIDE', { place });
+  const areTablesSideBySide = hasSeveralPrices && hasSeveralNames && headings[0] === headings[1];
+  if (areTablesSideBySide) report.fail('SIDE_BY_SIDE', { place });
   else if (columns.price && columns.unitPrice) report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
   else if (foreignHeading && !hasSeveralPrices)
     report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreignHeading, currency });
@@ -117,10 +118,14 @@ const toPattern = (text: string): string =>
     .replace(/a+/g, 'a');
 
 /** Whether an article's name contains a pack, such as "6 x 1 kg". The price may then be for one unit of that pack. */
-const namesPack = (name: string): boolean =>
-  [...name.matchAll(/\d ?[x×*] ?[\d.,]+ ?(\p{L}+)|\d ?(\p{L}+?) ?[x×*] ?\d/giu)].some(([, behind, before]) =>
-    ['kg', 'l'].includes(measureOf(behind ?? before ?? '')?.unit ?? ''),
-  );
+function namesPack(name: string): boolean {
+  // The measure stands behind the count in "6 x 1 kg", and before it in "1 kg x 6".
+  const packs = [...name.matchAll(/\d ?[x×*] ?[\d.,]+ ?(\p{L}+)|\d ?(\p{L}+?) ?[x×*] ?\d/giu)];
+  return packs.some(([, wordBehind, wordBefore]) => {
+    const baseUnit = measureOf(wordBehind ?? wordBefore ?? '')?.unit;
+    return baseUnit === 'kg' || baseUnit === 'l';
+  });
+}
 
 /**
  * Returns the word that a pack counts together with the row's unit, such as "pcs box". Both belong to the shape, since
@@ -137,14 +142,20 @@ function describeShape(line: TakenLine<Meaning, ListedArticle>): string {
   const cellTexts = (['unit', 'content', 'pack', 'priceUnit', ...listPrices] as const).map((meaning) =>
     line.text(meaning),
   );
+  const isOrderedInWholeCases = caseSize === step;
+  const isCaseWithPackInName = isOrderedInWholeCases && namesPack(name);
+  const hasLowerPrices = tiers.length > 1;
+  const lacksDeposit = !deposit;
+  const lacksShopPrice = !priceAlone;
   return [
-    ...[...cellTexts, unit].map(toPattern),
+    ...cellTexts.map(toPattern),
+    toPattern(unit),
     describeCounted(line),
-    caseSize === step && namesPack(name),
-    caseSize === step,
+    isCaseWithPackInName,
+    isOrderedInWholeCases,
     taxRate,
-    tiers.length > 1,
-    !deposit,
-    !priceAlone,
+    hasLowerPrices,
+    lacksDeposit,
+    lacksShopPrice,
   ].join('|');
 }

@@ -20,6 +20,8 @@ interface Tier {
 
 const mostTiers = 5;
 
+const withoutTax = (amount: number, taxRate: number): number => amount / (1 + taxRate);
+
 /** Whether each tier begins at a higher quantity than the one before, and is not dearer. */
 const doPricesFall = (tiers: readonly Tier[]): boolean =>
   tiers.every((tier, index) => {
@@ -32,27 +34,57 @@ const doPricesFall = (tiers: readonly Tier[]): boolean =>
  * list whose prices include tax, the tax is taken off the deposit too.
  */
 function describeDeposit(line: PriceLine, deposit: number, taxRate: number, hasTax: boolean) {
-  const isTaxed = taxRate > 0 && line.ask('DEPOSIT_TAX', ['NONE', 'AS_GOODS'], undefined, 'NONE') === 'AS_GOODS';
-  if (!isTaxed) return { deposit: decimal(deposit) };
-  return { deposit: decimal(hasTax ? deposit / (1 + taxRate) : deposit), depositTaxRate: decimal(taxRate) };
+  const untaxedDeposit = { deposit: decimal(deposit) };
+  const areGoodsTaxed = taxRate > 0;
+  if (!areGoodsTaxed) return untaxedDeposit;
+
+  const noExampleCell = undefined;
+  const proposedAnswer = 'NONE';
+  const answer = line.ask('DEPOSIT_TAX', ['NONE', 'AS_GOODS'], noExampleCell, proposedAnswer);
+  if (answer !== 'AS_GOODS') return untaxedDeposit;
+
+  const netDeposit = hasTax ? withoutTax(deposit, taxRate) : deposit;
+  return { deposit: decimal(netDeposit), depositTaxRate: decimal(taxRate) };
 }
 
 /** What a shop price may be for, other than one unit: the case, or the same amount as the list's own price. */
 interface ShopBasis {
   readonly basis: 'CASE' | 'SAME';
   /** Turns a price with this basis into that of one unit. */
-  readonly factor: number;
+  readonly toUnitPrice: number;
+  /** Whether this basis is proposed as the answer. Otherwise one unit is proposed. */
   readonly isLikely: boolean;
 }
 
 /** Asks what the shop price is for, and returns the factor that turns it into the price of one unit. */
-function askForShopFactor(line: PriceLine, { basis, factor, isLikely }: ShopBasis): number {
-  if (factor === 1) return 1;
+function askForShopFactor(line: PriceLine, { basis, toUnitPrice, isLikely }: ShopBasis): number {
+  const doesAnswerMatter = toUnitPrice !== 1;
+  if (!doesAnswerMatter) return 1;
   const code = isLikely ? `SHOP_PRICE_PER:${basis}` : `SHOP_PRICE_PER:UNIT_OR_${basis}`;
-  const answer = line.ask(code, ['UNIT', basis], 'priceAlone', isLikely ? basis : 'UNIT');
-  return answer === basis ? factor : 1;
+  const proposedAnswer = isLikely ? basis : 'UNIT';
+  const answer = line.ask(code, ['UNIT', basis], 'priceAlone', proposedAnswer);
+  return answer === basis ? toUnitPrice : 1;
 }
 
+/**
+ * Whether most shop prices of a table reach the price of the case. They are then likely to be for the case, since a
+ * shop is rarely cheaper than the supplier. Only the rows that seem to have a case are compared.
+ */
+function doShopPricesReachCasePrices(table: PriceTable, priceColumn: number): boolean {
+  const notComparable = undefined;
+  return holdsMostly(table, (line) => {
+    const shopPrice = estimateFigure(line.cell('priceAlone'));
+    const casePrice = estimateFigure(line.cell('casePrice') || line.cell(priceColumn));
+    const ratio = shopPrice / casePrice;
+    const hasPrices = ratio > 0;
+    if (!hasPrices) return notComparable;
+    const seemsToHaveCase = estimateCaseSize(line) > 1 || Boolean(line.cell('unitPrice'));
+    if (!seemsToHaveCase) return notComparable;
+    return ratio >= 1;
+  });
+}
+
+/** Reads the prices in the rows of one table. */
 export class Prices {
   private readonly shopHeading;
   private readonly isShopPriceOfCase;
@@ -61,33 +93,38 @@ export class Prices {
     private readonly table: PriceTable,
     private readonly figures: Figures,
     private readonly known: PriceListKnown,
-    column: number,
+    priceColumn: number,
   ) {
-    this.shopHeading = table.headingOf(table.columns.priceAlone?.[0] ?? -1);
-    // A shop price is rarely below the list's price. So if it reaches the price of the case, it is for the case.
-    this.isShopPriceOfCase = holdsMostly(table, (line) => {
-      const ratio =
-        estimateFigure(line.cell('priceAlone')) / estimateFigure(line.cell('casePrice') || line.cell(column));
-      return ratio > 0 && (estimateCaseSize(line) > 1 || line.cell('unitPrice')) ? ratio >= 1 : undefined;
-    });
+    const shopColumn = table.columns.priceAlone?.[0];
+    this.shopHeading = shopColumn === undefined ? '' : table.headingOf(shopColumn);
+    this.isShopPriceOfCase = doShopPricesReachCasePrices(table, priceColumn);
   }
 
-  /** Reads the tiers, the shop price and the deposit of a row. `listedPrice` is the price as the list has it. */
+  /**
+   * Reads the tiers, the shop price and the deposit of a row.
+   * @param listedPrice is the price as the list has it
+   * @param sale has the goods, and the `factor` that turns the listed price into that of one unit
+   * @param hasTax says whether the listed price includes tax
+   */
   read(line: PriceLine, listedPrice: number, sale: Sale, taxRate: number, hasTax: boolean): ArticlePrices {
-    const factor = (sale.factor / (hasTax ? 1 + taxRate : 1)) * this.shareAfterDiscount(line);
-    const price = listedPrice * factor;
-    if (price < smallestFigure) throw line.refuse('NOT_A_FIGURE', undefined, { text: decimal(listedPrice) });
+    const factorWithoutTax = hasTax ? withoutTax(sale.factor, taxRate) : sale.factor;
+    const toNetUnitPrice = factorWithoutTax * this.shareAfterDiscount(line);
+    const netUnitPrice = listedPrice * toNetUnitPrice;
+    const wholeRow = undefined;
+    if (netUnitPrice < smallestFigure) throw line.refuse('NOT_A_FIGURE', wholeRow, { text: decimal(listedPrice) });
+
     const unitsPriced = sale.isOfCase ? (sale.caseSize ?? 1) : 1;
-    const tiers = [{ from: 0, price }, ...this.lowerPrices(line, factor, unitsPriced)];
+    const tiers = [{ from: 0, price: netUnitPrice }, ...this.readTiers(line, toNetUnitPrice, unitsPriced)];
     if (!doPricesFall(tiers) || tiers.length > mostTiers)
       throw line.refuse('TIERS_DO_NOT_FALL', 'tierPrice', { code: line.text('code') || line.text('name') });
-    const listedShopPrice = this.shopPrice(line, sale, price);
-    const netShopPrice =
-      listedShopPrice > 0 && taxRate > 0 && this.hasShopTax(line, hasTax)
-        ? listedShopPrice / (1 + taxRate)
-        : listedShopPrice;
-    if (netShopPrice > 0 && netShopPrice < price) line.doubt('SHOP_PRICE_LOW', 'priceAlone');
-    const deposit = this.deposit(line, unitsPriced, sale);
+
+    const shopPrice = this.readShopPrice(line, sale, netUnitPrice);
+    const isShopPriceTaxed = shopPrice > 0 && taxRate > 0 && this.askAboutShopTax(line, hasTax);
+    const netShopPrice = isShopPriceTaxed ? withoutTax(shopPrice, taxRate) : shopPrice;
+    const isShopCheaper = netShopPrice > 0 && netShopPrice < netUnitPrice;
+    if (isShopCheaper) line.doubt('SHOP_PRICE_LOW', 'priceAlone');
+
+    const deposit = this.readDeposit(line, unitsPriced, sale);
     return {
       tiers: tiers.map((tier) => ({ from: decimal(tier.from), price: decimal(tier.price) })),
       ...(netShopPrice >= smallestFigure && { priceAlone: decimal(netShopPrice) }),
@@ -98,7 +135,9 @@ export class Prices {
   /** Returns the share of the price that is left after the row's discount, such as 0.95 for 5 %. */
   private shareAfterDiscount(line: PriceLine): number {
     const discount = this.figures.in(line, 'discount');
-    if (!discount || line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount') === 'IGNORE') return 1;
+    if (!discount) return 1;
+    const answer = line.ask('DISCOUNT', ['TAKE_OFF', 'IGNORE'], 'discount');
+    if (answer === 'IGNORE') return 1;
     // "5 %", "5" and 0.05 are the same discount.
     const isFraction = discount < 1 && !line.text('discount').includes('%');
     return 1 - (isFraction ? discount : discount / 100);
@@ -106,69 +145,85 @@ export class Prices {
 
   /**
    * Reads the row's tiers. Each has its quantity in its heading, or in the column before its price.
-   * @param factor turns a listed price into the price of one unit without tax
-   * @param unitsCounted the units that a listed quantity of 1 stands for. A list that prices cases counts in cases.
+   * @param toNetUnitPrice turns a listed price into the price of one unit without tax
+   * @param unitsPriced the units that a listed quantity of 1 stands for. A list that prices cases counts in cases.
    */
-  private lowerPrices(line: PriceLine, factor: number, unitsCounted: number): Tier[] {
-    const { tierPrice = [], from: quantities } = this.table.columns;
-    return tierPrice
-      .toSorted((left, right) => left - right)
-      .flatMap((column) => {
-        const quantityInHeading = Number(findTierQuantity(this.table.headingOf(column)));
-        const from =
-          quantityInHeading || (quantities?.includes(column - 1) ? this.figures.in(line, column - 1) : undefined);
-        const price = this.figures.moneyIn(line, column);
-        if (!price && (quantityInHeading || !from)) return [];
-        if (!price || !from) throw line.refuse('NOT_FILLED', price ? column - 1 : column);
-        return { from: from * unitsCounted, price: price * factor };
-      });
+  private readTiers(line: PriceLine, toNetUnitPrice: number, unitsPriced: number): Tier[] {
+    const { tierPrice: priceColumns = [], from: quantityColumns = [] } = this.table.columns;
+    const tiers: Tier[] = [];
+    for (const priceColumn of priceColumns.toSorted((left, right) => left - right)) {
+      const columnBefore = priceColumn - 1;
+      const quantityInHeading = Number(findTierQuantity(this.table.headingOf(priceColumn)));
+      const isQuantityInRow = !quantityInHeading && quantityColumns.includes(columnBefore);
+      const quantityInRow = isQuantityInRow ? this.figures.in(line, columnBefore) : undefined;
+      const price = this.figures.moneyIn(line, priceColumn);
+      const isTierEmpty = !price && !quantityInRow;
+      if (isTierEmpty) continue;
+
+      const quantity = quantityInHeading || quantityInRow;
+      const emptyColumn = price ? columnBefore : priceColumn;
+      if (!price || !quantity) throw line.refuse('NOT_FILLED', emptyColumn);
+      tiers.push({ from: quantity * unitsPriced, price: price * toNetUnitPrice });
+    }
+    return tiers;
   }
 
   /** Reads the shop price of one unit. Returns 0 if the row has none. */
-  private shopPrice(line: PriceLine, { unit, caseSize = 1, factor, isOfCase }: Sale, price: number): number {
+  private readShopPrice(line: PriceLine, sale: Sale, netUnitPrice: number): number {
     const hasOnlyWords = /^[\p{L} .]+$/u.test(line.text('priceAlone'));
-    const listedPrice = hasOnlyWords ? 0 : (this.figures.moneyIn(line, 'priceAlone') ?? 0);
-    if (listedPrice === 0) return 0;
-    const namesCase = mentions(this.shopHeading, 'case');
-    if (isOfCase || namesCase || line.cell('casePrice')) {
-      const seemsOfCase = measureOf(unit) ? listedPrice >= price * caseSize : this.isShopPriceOfCase;
-      return (
-        listedPrice *
-        askForShopFactor(line, { basis: 'CASE', factor: 1 / caseSize, isLikely: namesCase || seemsOfCase })
-      );
+    if (hasOnlyWords) return 0;
+    const listedShopPrice = this.figures.moneyIn(line, 'priceAlone');
+    if (!listedShopPrice) return 0;
+    const basis = this.findShopBasis(line, sale, listedShopPrice, netUnitPrice);
+    return listedShopPrice * askForShopFactor(line, basis);
+  }
+
+  private findShopBasis(line: PriceLine, sale: Sale, listedShopPrice: number, netUnitPrice: number): ShopBasis {
+    const { unit, caseSize = 1 } = sale;
+    const headingNamesCase = mentions(this.shopHeading, 'case');
+    const rowHasCasePrice = sale.isOfCase || Boolean(line.cell('casePrice'));
+    if (headingNamesCase || rowHasCasePrice) {
+      // Goods that are sold by a measure, such as "kg", are judged by their own row. Others follow the whole table.
+      const reachesCasePrice = measureOf(unit) ? listedShopPrice >= netUnitPrice * caseSize : this.isShopPriceOfCase;
+      return { basis: 'CASE', toUnitPrice: 1 / caseSize, isLikely: headingNamesCase || reachesCasePrice };
     }
     // Beside a price for 100 g, the shop price can be for 100 g too, or for one unit. The reading is proposed that
     // brings the shop price nearer to the list's price of one unit.
-    const distanceTo = (shopPrice: number) => Math.abs(Math.log(shopPrice / price));
-    const isLikely = distanceTo(listedPrice * factor) < distanceTo(listedPrice);
-    return listedPrice * askForShopFactor(line, { basis: 'SAME', factor, isLikely });
+    const distanceTo = (shopPrice: number) => Math.abs(Math.log(shopPrice / netUnitPrice));
+    const isLikely = distanceTo(listedShopPrice * sale.factor) < distanceTo(listedShopPrice);
+    return { basis: 'SAME', toUnitPrice: sale.factor, isLikely };
   }
 
   /**
    * Asks whether the shop prices include tax. The heading and the list's own prices propose the answer. Recommended
-   * prices mostly include tax, so a preview does not propose "no" for them.
+   * prices mostly include tax, so "no" is not proposed for them if a person previews the import.
    */
-  private hasShopTax(line: PriceLine, hasTax: boolean): boolean {
-    const likelyAnswer = includesTax(this.shopHeading) || (hasTax && !mentions(this.shopHeading, 'net')) ? 'YES' : 'NO';
+  private askAboutShopTax(line: PriceLine, hasTax: boolean): boolean {
+    const isTaxedLikeListedPrice = hasTax && !mentions(this.shopHeading, 'net');
+    const likelyAnswer = includesTax(this.shopHeading) || isTaxedLikeListedPrice ? 'YES' : 'NO';
     const needsAnswer = likelyAnswer === 'NO' && this.known.isPreview && mentions(this.shopHeading, 'recommended');
-    return (
-      line.ask(`SHOP_TAX:${likelyAnswer}`, ['YES', 'NO'], 'priceAlone', needsAnswer ? undefined : likelyAnswer) ===
-      'YES'
-    );
+    const proposedAnswer = needsAnswer ? undefined : likelyAnswer;
+    const answer = line.ask(`SHOP_TAX:${likelyAnswer}`, ['YES', 'NO'], 'priceAlone', proposedAnswer);
+    return answer === 'YES';
   }
 
   /** Reads the deposit of one unit, with its share of the case's deposit. Returns 0 if the row has none. */
-  private deposit(line: PriceLine, unitsPriced: number, { caseSize = 1 }: Sale): number {
-    const deposit = this.readDepositCell(line, 'deposit');
+  private readDeposit(line: PriceLine, unitsPriced: number, { caseSize = 1 }: Sale): number {
+    const listedDeposit = this.readDepositCell(line, 'deposit');
     const caseDeposit = this.readDepositCell(line, 'caseDeposit');
-    const isOfCase =
-      deposit > 0 && unitsPriced !== 1 && line.ask('DEPOSIT_PER', ['UNIT', 'CASE'], 'deposit') === 'CASE';
-    const isShared =
-      caseDeposit > 0 && line.ask('CASE_DEPOSIT', ['SHARE', 'IGNORE'], 'caseDeposit', 'SHARE') === 'SHARE';
-    return (isOfCase ? deposit / unitsPriced : deposit) + (isShared ? caseDeposit / caseSize : 0);
+
+    const mayBeForCase = listedDeposit > 0 && unitsPriced !== 1;
+    const isForCase = mayBeForCase && line.ask('DEPOSIT_PER', ['UNIT', 'CASE'], 'deposit') === 'CASE';
+    const unitDeposit = isForCase ? listedDeposit / unitsPriced : listedDeposit;
+    const hasCaseDeposit = caseDeposit > 0;
+    if (!hasCaseDeposit) return unitDeposit;
+
+    const proposedAnswer = 'SHARE';
+    const answer = line.ask('CASE_DEPOSIT', ['SHARE', 'IGNORE'], 'caseDeposit', proposedAnswer);
+    return answer === 'SHARE' ? unitDeposit + caseDeposit / caseSize : unitDeposit;
   }
 
-  /** Words such as "yes" name no amount, so they count as 0 and the row gets a doubt. */
+  /** Words such as "yes" name no amount, so they count as 0 and the row gets a warning. */
   private readDepositCell(line: PriceLine, meaning: 'deposit' | 'caseDeposit'): number {
     const text = line.text(meaning);
     if (means(text, 'no')) return 0;

@@ -64,26 +64,31 @@ function findWeighedPiece(line: PriceLine, unit: string, pricedAmount: Amount, f
   // A bare figure counts kilograms.
   const weight = line.text('weight').replace(/^[\d.,]+$/, '$& kg');
   const name = isApproximate(line.text('name')) ? line.text('name') : '';
-  const source =
-    [unit, weight, name].find((text) => parseMeasuredAmount(text, figures.inText)?.unit === pricedAmount.unit) ?? '';
+  const hasPricedMeasure = (text: string) => parseMeasuredAmount(text, figures.inText)?.unit === pricedAmount.unit;
+  const source = [unit, weight, name].find(hasPricedMeasure) ?? '';
   const size = parseMeasuredAmount(source, figures.inText)?.size;
   if (!size) return undefined;
   if (source === weight) return { size, words: `${unit} ~${weight}`.trim() };
-  return { size, words: source === unit ? unit : '' };
+  if (source === unit) return { size, words: unit };
+  // The name has the weight already, so it needs no further words.
+  return { size, words: '' };
 }
 
 /** Reconciles the price of a unit with that of its case. If they differ by more than rounding, the person is asked. */
 export function withCasePrice(line: PriceLine, sale: Sale, price: number, casePrice: number): Sale {
   const expectedCasePrice = calculateCaseCost(price, sale);
   if (Math.abs(expectedCasePrice - casePrice) < 0.005) return sale;
-  const pricedByCase = (basis: Sale) => ({ ...basis, factor: casePrice / price / (basis.caseSize ?? 1) });
+  // This changes the factor so that the units of a case add up to exactly the price of the case.
+  const pricedByCase = (goods: Sale) => ({ ...goods, factor: casePrice / price / (goods.caseSize ?? 1) });
   if (matchesCasePrice(price, sale, casePrice)) return pricedByCase(sale);
 
   // The prices may show a case that the list does not name: 2.00 beside 24.00 is a case of 12.
   const inferredSale = inferCase(casePrice / price / sale.factor, sale, line);
   const isNewCase = (!sale.caseSize || inferredSale.unit !== sale.unit) && inferredSale.caseSize > 1;
   if (isNewCase && matchesCasePrice(price, inferredSale, casePrice)) {
-    const answer = line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', 'YES', describeExample(line, inferredSale));
+    const proposedAnswer = 'YES';
+    const example = describeExample(line, inferredSale);
+    const answer = line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', proposedAnswer, example);
     return pricedByCase(answer === 'YES' ? inferredSale : sale);
   }
 
@@ -92,15 +97,16 @@ export function withCasePrice(line: PriceLine, sale: Sale, price: number, casePr
   // If the prices differ by a quarter at most, that of the case is proposed.
   const isNear = Math.abs(casePrice / expectedCasePrice - 1) <= 0.25;
   const code = isNear ? 'TWO_PRICES:NEAR' : 'TWO_PRICES';
-  const answer = line.ask(code, ['CASE', 'UNIT'], 'casePrice', isNear ? 'CASE' : undefined, values);
+  const proposedAnswer = isNear ? 'CASE' : undefined;
+  const answer = line.ask(code, ['CASE', 'UNIT'], 'casePrice', proposedAnswer, values);
   return answer === 'CASE' ? pricedByCase(sale) : sale;
 }
 
 /** Infers a case from the ratio of its price to that of a unit. Measured goods come in tenths, others in whole units. */
 function inferCase(priceRatio: number, sale: Sale, line: PriceLine) {
   const namedCase = findNamedCase(sale, line);
-  if (namedCase && Math.abs(namedCase.size / priceRatio - 1) < 0.02)
-    return { ...sale, unit: namedCase.unit, caseSize: namedCase.size };
+  const fitsPrices = namedCase !== undefined && Math.abs(namedCase.size / priceRatio - 1) < 0.02;
+  if (fitsPrices) return { ...sale, unit: namedCase.unit, caseSize: namedCase.size };
   const partsOfUnit = measureOf(sale.unit) ? 10 : 1;
   return { ...sale, caseSize: Math.round(priceRatio * partsOfUnit) / partsOfUnit };
 }

@@ -1,7 +1,7 @@
 // Finds out what a listed price is for, which is called its "basis". Beside "6 x 500 g", 12.00 can be for one unit, the
 // case or a kilogram. If the row does not state its basis, the person is asked, and headings and figures only propose
 // the answer. The result is a `Sale`: the goods, with the factor that turns the listed price into the price of one
-// unit.
+// unit. "The person" is whoever imports the list. In a "preview", that person sees the result before the import.
 // `line.ask` returns the person's answer, or else the proposed answer in its fourth argument. If there is neither, it
 // throws, and the row waits.
 import { wordsOf } from '../headings';
@@ -41,7 +41,7 @@ type Group = keyof typeof answersByGroup | 'MULTIPACK' | 'WEIGHED';
 const groupsWithoutProposal: readonly Group[] = ['COUNT', 'SACK', 'SACKS'];
 
 /** Returns the size of a unit in kilograms or litres, and 0 for any other unit. */
-function measureUnit(unit: string): number {
+function sizeInKilogramsOrLitres(unit: string): number {
   const amount = parseMeasuredAmount(unit, estimateFigure);
   return amount?.unit === 'kg' || amount?.unit === 'l' ? amount.size : 0;
 }
@@ -49,7 +49,8 @@ function measureUnit(unit: string): number {
 /** Returns "100 g" for "Price per 100 g" and "Price (100 g)", and nothing for "Price/EUR". */
 function findBasisInHeading(heading: string): string {
   const inBrackets = /\(([^()]+)\)/.exec(heading)?.[1] ?? '';
-  const basis = pricedPer.exec(heading)?.[1] ?? (parseMeasuredAmount(inBrackets, estimateFigure) ? inBrackets : '');
+  const amountInBrackets = parseMeasuredAmount(inBrackets, estimateFigure) ? inBrackets : '';
+  const basis = pricedPer.exec(heading)?.[1] ?? amountInBrackets;
   const saysNothing = isCurrencyCode(basis.toUpperCase()) || means(basis, 'noUnit') || means(basis, 'net');
   return saysNothing ? '' : basis;
 }
@@ -129,7 +130,8 @@ export class Sales {
     const basis = pricedPer.exec(line.text(column))?.[1] ?? withUnitsInWords(priceUnit);
     if (!basis || !this.isClearBasis(basis, line, column, goods)) return undefined;
     // For the price of a case, a price unit counts only if it has a figure or is "kg".
-    if (this.isCaseColumn(column) && priceUnit && !/\d|^kg$/i.test(basis)) return undefined;
+    const isAmountOrKilogram = /\d|^kg$/i.test(basis);
+    if (this.isCaseColumn(column) && priceUnit && !isAmountOrKilogram) return undefined;
     return basis;
   }
 
@@ -137,10 +139,12 @@ export class Sales {
   private askAboutStatedBasis(line: PriceLine, column: number, goods: Goods): string | undefined {
     // "Prices per 100 g" is for all rows. "Prices per kg" is only for those without an exact unit.
     const noteApplies = /\d/.test(this.basisInNotes ?? '') || !goods.unit || isApproximate(goods.unit);
-    const basis = findBasisInHeading(this.table.headingOf(column)) || (noteApplies ? this.basisInNotes : undefined);
+    const applicableBasisInNotes = noteApplies ? this.basisInNotes : undefined;
+    const basis = findBasisInHeading(this.table.headingOf(column)) || applicableBasisInNotes;
     if (!basis || !this.isClearBasis(basis, line, column, goods)) return undefined;
     const values = { ...describeExample(line, goods), per: basis };
-    const answer = line.ask('PRICE_PER:STATED', ['STATED', 'UNIT', 'CASE'], column, 'STATED', values);
+    const proposedAnswer = 'STATED';
+    const answer = line.ask('PRICE_PER:STATED', ['STATED', 'UNIT', 'CASE'], column, proposedAnswer, values);
     return answer === 'STATED' ? basis : answer;
   }
 
@@ -148,8 +152,8 @@ export class Sales {
   private chooseGroup(line: PriceLine, column: number, goods: Goods, casePrice: number | undefined): Group {
     const { unit, caseSize = 1, isMultipack } = goods;
     const listedUnit = line.text('unit');
-    if (isApproximate(unit) && parseMeasuredAmount(unit, estimateFigure)?.unit === 'kg')
-      return measureOf(listedUnit) ? 'KILOGRAM' : 'WEIGHED';
+    const hasApproximateWeight = isApproximate(unit) && parseMeasuredAmount(unit, estimateFigure)?.unit === 'kg';
+    if (hasApproximateWeight) return measureOf(listedUnit) ? 'KILOGRAM' : 'WEIGHED';
     const hasCase = caseSize !== 1;
     if (casePrice) {
       const explainsCasePrice = (basis: string) =>
@@ -158,10 +162,15 @@ export class Sales {
       return hasCase ? 'UNIT' : 'SINGLE';
     }
     if (hasCase && means(listedUnit, 'wholeCase')) return 'CASE';
-    const mayBeForCase = hasCase && !this.table.columns.unitPrice?.includes(column) && !isBnn(this.table);
+
+    // BNN is the format of German organic wholesalers. Its prices are for one unit, unless a row says otherwise.
+    const isBnnList = isBnn(this.table);
+    const isUnitPriceColumn = this.table.columns.unitPrice?.includes(column);
+    const mayBeForCase = hasCase && !isUnitPriceColumn && !isBnnList;
     if (mayBeForCase && this.isAboveShop) return 'CASE';
     if (mayBeForCase && isMultipack) return 'MULTIPACK';
-    const isSack = !measureOf(unit) && measureUnit(unit) >= 2 && !isBnn(this.table);
+
+    const isSack = !measureOf(unit) && sizeInKilogramsOrLitres(unit) >= 2 && !isBnnList;
     if (isSack) return hasCase ? 'SACKS' : 'SACK';
     if (!hasCase) return unit ? 'SINGLE' : 'NO_UNIT';
     if (!mayBeForCase || this.isBelowShop) return 'UNIT';
@@ -176,14 +185,18 @@ export class Sales {
   private askAboutGroup(line: PriceLine, column: number, goods: Goods, group: Group): string {
     const ask = (code: string, options: readonly string[], proposedAnswer?: string) =>
       line.ask(code, options, column, proposedAnswer, describeExample(line, goods));
-    if (group === 'WEIGHED') return ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], this.isPreview ? undefined : 'PIECE');
+    if (group === 'WEIGHED') {
+      const proposedAnswer = this.isPreview ? undefined : 'PIECE';
+      return ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], proposedAnswer);
+    }
     if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
     const options = answersByGroup[group];
     const hasCase = (goods.caseSize ?? 1) !== 1;
     const proposedAnswer = this.isPreview && groupsWithoutProposal.includes(group) ? undefined : options[0];
     // A price for "kg" or "1 l" is that of a kilogram or a litre already.
-    const isUnitKilogram = measureUnit(goods.unit) === 1 && group !== 'KILOGRAM';
-    if (!hasCase && (isUnitKilogram || group === 'CASE')) return 'UNIT';
+    const isUnitKilogram = sizeInKilogramsOrLitres(goods.unit) === 1 && group !== 'KILOGRAM';
+    const isUnitTheOnlyAnswer = !hasCase && (isUnitKilogram || group === 'CASE');
+    if (isUnitTheOnlyAnswer) return 'UNIT';
     if (isUnitKilogram) return ask(`PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], proposedAnswer);
     return ask(`PRICE_PER:${group}`, options, proposedAnswer);
   }
@@ -191,10 +204,8 @@ export class Sales {
   /** Makes the sale for a basis. Undefined if the basis does not fit the unit, as "kg" does not fit "1 l". */
   private toSale(basis: string, goods: Goods, line: PriceLine): Sale | undefined {
     const { unit, caseSize = 1 } = goods;
-    const pricedAmount = parseMeasuredAmount(
-      basis === 'KILOGRAM' ? chooseKilogramOrLitre(unit) : basis,
-      this.figures.inText,
-    );
+    const amountText = basis === 'KILOGRAM' ? chooseKilogramOrLitre(unit) : basis;
+    const pricedAmount = parseMeasuredAmount(amountText, this.figures.inText);
     if (pricedAmount) return saleByMeasure(pricedAmount, goods, line, this.figures);
     // The price is for a number of units, such as "100" or "100 pcs".
     if (/^[1-9]\d*( ?\p{L}+\.?)?$/u.test(basis)) return { ...goods, factor: 1 / parseInt(basis) };
@@ -204,8 +215,8 @@ export class Sales {
     if (basis === 'WHOLE') return { unit: `${unit || 'piece'} (${decimal(caseSize)})`, factor: 1 };
     // The answer `WRITTEN` says that the text is no multipack and stays as written: "600 x 1200 matt" is a size.
     if (basis === 'WRITTEN') return { unit: `${decimal(caseSize)} x ${unit}`, factor: 1 };
-    if (basis === 'CASE' || (namesCase(line, basis) && wordsOf(basis) !== wordsOf(unit)))
-      return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };
+    const isWordForCase = namesCase(line, basis) && wordsOf(basis) !== wordsOf(unit);
+    if (basis === 'CASE' || isWordForCase) return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };
     // Goods without a unit take it from a price such as "2.00/bunch".
     const unitInBasis = basis === 'UNIT' || basis === 'PIECE' ? '' : basis;
     return { ...goods, unit: unit || unitInBasis, factor: 1 };

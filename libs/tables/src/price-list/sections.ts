@@ -29,10 +29,10 @@ export function findLoneText(line: PriceLine): string | undefined {
   );
   const [text, secondText] = listDistinctTexts(articleColumns.map((index) => line.cells[index]));
   if (secondText) return undefined;
-  // A heading may also stand in any other column. A link is no heading.
-  return (
-    text ?? listDistinctTexts(line.cells).find((cellText) => /\p{L}/u.test(cellText) && !cellText.includes('://')) ?? ''
-  );
+  if (text) return text;
+  // A heading may also stand in any other column.
+  const hasWordsAndNoLink = (cellText: string) => /\p{L}/u.test(cellText) && !cellText.includes('://');
+  return listDistinctTexts(line.cells).find(hasWordsAndNoLink) ?? '';
 }
 
 /**
@@ -42,16 +42,19 @@ export function findLoneText(line: PriceLine): string | undefined {
 function isHeading(line: PriceLine, text: string, isPreview: boolean): boolean {
   if (line.table.report.given('CATEGORIES') === 'NONE') return false;
   const isName = text === (line.text('name') || line.text('article'));
-  const otherTexts = listDistinctTexts(line.cells).filter((cellText) => isName && cellText !== text);
-  if (otherTexts.some((cellText) => /\p{L}/u.test(cellText)) || /\d[.,]\d\d\b/.test(text)) return false;
-  if (!hasFigure(line) && otherTexts.every((cellText) => cellText === line.text('section'))) return true;
+  const textsBesideName = isName ? listDistinctTexts(line.cells).filter((cellText) => cellText !== text) : [];
+  const hasWordsBesideName = textsBesideName.some((cellText) => /\p{L}/u.test(cellText));
+  const containsPrice = /\d[.,]\d\d\b/.test(text);
+  if (hasWordsBesideName || containsPrice) return false;
+  const standsAlone = !hasPriceOrZero(line) && textsBesideName.every((cellText) => cellText === line.text('section'));
+  if (standsAlone) return true;
   if (line.isTotal) return false;
   const values = { row: line.place, name: cut(text, 60) };
   const proposedAnswer = isPreview ? undefined : 'ARTICLE';
   return line.table.report.ask('NAME_ONLY', ['HEADING', 'ARTICLE'], values, proposedAnswer) === 'HEADING';
 }
 
-const hasFigure = (line: PriceLine): boolean =>
+const hasPriceOrZero = (line: PriceLine): boolean =>
   listPrices.some((listPrice) => estimateFigure(line.cell(listPrice)) >= 0);
 
 interface Heading {
@@ -95,15 +98,19 @@ function findLevels({ lines, report }: PriceTable, isPreview: boolean): Map<numb
   let levels: Heading[] = [];
   for (const line of lines) {
     const text = findLoneText(line);
-    if (text === '') continue;
+    const isEmptyRow = text === '';
+    const isArticleRow = text === undefined;
+    if (isEmptyRow) continue;
     if (text && isHeading(line, text, isPreview)) {
       const column = line.cells.findIndex((cell) => textIn(cell) === text);
-      newHeadings.push({ row: line.row, text, column, style: `${column} ${text === text.toUpperCase()}` });
+      const isInCapitals = text === text.toUpperCase();
+      newHeadings.push({ row: line.row, text, column, style: `${column} ${isInCapitals}` });
       continue;
     }
     const isFirst = levels.length === 0 && levelsByRow.size === 0;
     if (newHeadings.length > 0) levels = nextLevels(levels, withoutNotes(newHeadings), { isFirst });
-    if (!text) levelsByRow.set(line.row, report.given('LEVELS') === 'ONE' ? levels.slice(-1) : levels);
+    const keepsOnlyLowestLevel = report.given('LEVELS') === 'ONE';
+    if (isArticleRow) levelsByRow.set(line.row, keepsOnlyLowestLevel ? levels.slice(-1) : levels);
     newHeadings = [];
   }
   return levelsByRow;
@@ -144,11 +151,15 @@ function showLevels({ report }: PriceTable, sections: readonly Heading[][], unus
     .filter(Boolean)
     .join('; ');
   const shortenNote = (whole: string) => shortened(whole, longestNote);
-  if (text || report.given('CATEGORIES')) report.ask('CATEGORIES', ['HEADINGS', 'NONE'], {}, 'HEADINGS');
+  const noValues = {};
+  const proposedUse = 'HEADINGS';
+  if (text || report.given('CATEGORIES')) report.ask('CATEGORIES', ['HEADINGS', 'NONE'], noValues, proposedUse);
   if (!text) return;
   report.note('SECTIONS', { text: shortenNote(text) });
   if (!report.given('LEVELS') && sections.every(({ length }) => length < 2)) return;
-  report.ask('LEVELS', ['ALL', 'ONE'], {}, text === shortenNote(text) ? 'ALL' : undefined);
+  const isShownInFull = text === shortenNote(text);
+  const proposedLevels = isShownInFull ? 'ALL' : undefined;
+  report.ask('LEVELS', ['ALL', 'ONE'], noValues, proposedLevels);
   if (unusedTexts.length > 0) report.note('UNUSED_HEADINGS', { text: shortenNote(uniq(unusedTexts).join('; ')) });
 }
 
@@ -176,7 +187,7 @@ export function sectionReader(table: PriceTable, isPreview = false) {
   const sections = uniq([...levelsByRow.values()]);
   const nameSection = sectionNamer(sections);
   const headingRows = new Set(sections.flat().map(({ row }) => row));
-  const otherLines = table.lines.filter((line) => !headingRows.has(line.row) && !line.isTotal && !hasFigure(line));
+  const otherLines = table.lines.filter((line) => !headingRows.has(line.row) && !line.isTotal && !hasPriceOrZero(line));
   const lastArticleRow = [...levelsByRow.keys()].at(-1) ?? 0;
   const [linesBelow, linesAbove] = partition(otherLines, ({ row }) => row > lastArticleRow);
   // What stands below the last article may concern all of them.
@@ -187,8 +198,12 @@ export function sectionReader(table: PriceTable, isPreview = false) {
   const sparseColumns = findUnusedColumns(table).filter((index) => table.cells(index).length * 2 <= table.lines.length);
   return (line: PriceLine): string | undefined => {
     const levels = levelsByRow.get(line.row);
-    if (!levels && findLoneText(line) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
-    if (levels && !line.text('section')) doubtOtherSection(line, levels, sparseColumns);
-    return levels && nameSection(levels);
+    const isArticleRow = levels !== undefined;
+    if (!isArticleRow) {
+      if (findLoneText(line) && !headingRows.has(line.row)) throw line.skip('NO_PRICE');
+      return undefined;
+    }
+    if (!line.text('section')) doubtOtherSection(line, levels, sparseColumns);
+    return nameSection(levels);
   };
 }

@@ -1,11 +1,15 @@
 // Finds out whether the prices of a list include tax, and at which rate. The column for tax can have rates ("7 %"),
-// keys that stand for rates ("1" and "2"), or amounts ("0.14" beside a price of 2.00).
+// keys that stand for rates ("1" and "2"), or amounts ("0.14" beside a price of 2.00). An "implied" rate is one that
+// follows from such amounts. `line.ask` returns the answer of the person who imports the list, or else the proposed
+// answer. If there is neither, it throws, and the row waits.
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { bnnTaxRates, isBnn } from './bnn';
 import { decimal, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { includesTax, means, mentions } from './words';
+
+const noProposedAnswer = undefined;
 
 /** A rate of 50 % or more is taken for a mistake. */
 const impossibleRate = 0.5;
@@ -23,21 +27,30 @@ const toleranceOfTwoPrices = 0.011;
 export function inclusionAsker(table: PriceTable, priceColumn: number, notes: readonly string[]) {
   const { columns, chosen } = table;
   const heading = table.headingOf(priceColumn);
-  const isGross =
-    columns.grossPrice?.includes(priceColumn) || (includesTax(heading) && chosen.get(priceColumn) !== 'price');
-  // A note on shop prices does not count. Against the heading "Net price", only a note that speaks of prices does.
-  const saysTaxIsIncluded = (text: string) =>
-    includesTax(text) && !mentions(text, 'shop') && (mentions(text, 'price') || !mentions(heading, 'net'));
-  const note = [heading, table.headingOf(columns.tax?.[0] ?? -1), ...notes].find(saysTaxIsIncluded);
-  const byHeading = isGross ? 'YES' : 'NO';
+  const isChosenAsPlainPrice = chosen.get(priceColumn) === 'price';
+  const isGross = columns.grossPrice?.includes(priceColumn) || (includesTax(heading) && !isChosenAsPlainPrice);
+  const note = findNoteOnIncludedTax(table, heading, notes);
+  const answerByHeading = isGross ? 'YES' : 'NO';
   // If a note in the last list said that its prices include tax, this list may only lack the note. So "no" is not
   // proposed.
-  const proposed = !isGross && table.report.earlier('WITH_TAX') === 'YES' ? undefined : byHeading;
+  const mayLackNote = !isGross && table.report.earlier('WITH_TAX') === 'YES';
+  const proposedAnswer = mayLackNote ? noProposedAnswer : answerByHeading;
   return (line: PriceLine, column: number): boolean => {
     if (note && !isGross)
-      return line.ask('WITH_TAX', ['YES', 'NO'], column, undefined, { text: note.slice(0, 120) }) === 'YES';
-    return line.ask(`TAX_INCLUDED:${byHeading}`, ['YES', 'NO'], column, proposed) === 'YES';
+      return line.ask('WITH_TAX', ['YES', 'NO'], column, noProposedAnswer, { text: note.slice(0, 120) }) === 'YES';
+    return line.ask(`TAX_INCLUDED:${answerByHeading}`, ['YES', 'NO'], column, proposedAnswer) === 'YES';
   };
+}
+
+/** Finds a heading or a note that says that the supplier's prices include tax. */
+function findNoteOnIncludedTax(table: PriceTable, priceHeading: string, notes: readonly string[]): string | undefined {
+  const taxColumn = table.columns.tax?.[0];
+  const taxHeading = taxColumn === undefined ? '' : table.headingOf(taxColumn);
+  return [priceHeading, taxHeading, ...notes].find((text) => {
+    if (!includesTax(text) || mentions(text, 'shop')) return false;
+    // Against the heading "Net price", only a note that speaks of prices counts.
+    return mentions(text, 'price') || !mentions(priceHeading, 'net');
+  });
 }
 
 /** Compares amounts of tax with the prices. An amount is the price with tax less the price, or else the tax cell. */
@@ -76,7 +89,8 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   const taxTexts = listTaxTexts(table);
   const grossColumn = table.columns.grossPrice?.find((index) => index !== priceColumn);
   const amounts = new TaxAmounts(priceColumn, grossColumn);
-  const impliedRates = taxTexts.some((text) => text.includes('%')) ? [] : findImpliedRates(table, amounts);
+  const hasPercentages = taxTexts.some((text) => text.includes('%'));
+  const impliedRates = hasPercentages ? [] : findImpliedRates(table, amounts);
   const hasAmounts = grossColumn === undefined && taxTexts.length > 0 && areAmounts(table, amounts, impliedRates);
   const keys = hasAmounts ? [] : findKeys(table, taxTexts);
   const areImpliedRatesPlausible =
@@ -93,10 +107,16 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   function readRate(line: PriceLine): number | undefined {
     const text = line.text('tax');
     if (means(text, 'exempt')) return 0;
-    if (keys.includes(text))
-      return askRate(line, `TAX_KEY:${text}`, 'tax', isBnn(table) ? bnnTaxRates[text] : undefined);
-    if (!isBlank(text))
-      return hasAmounts ? askAboutImpliedRate(line, 'tax') : asFraction(figures.in(line, 'tax') ?? 0, text);
+    if (keys.includes(text)) {
+      // BNN is the format of German organic wholesalers, whose keys have known rates.
+      const proposedPercent = isBnn(table) ? bnnTaxRates[text] : noProposedAnswer;
+      return askRate(line, `TAX_KEY:${text}`, 'tax', proposedPercent);
+    }
+    if (!isBlank(text)) {
+      if (hasAmounts) return askAboutImpliedRate(line, 'tax');
+      const listedRate = figures.in(line, 'tax') ?? 0;
+      return asFraction(listedRate, text);
+    }
     // The row names no tax. A price of 2.00 beside 2.14 with tax still shows a rate of 7 %.
     const followsFromPrices = grossColumn !== undefined && areImpliedRatesPlausible;
     const impliedRate = followsFromPrices ? askAboutImpliedRate(line, grossColumn) : undefined;
@@ -124,9 +144,11 @@ const asFraction = (figure: number, text: string): number =>
 
 /** Asks for a rate, which the person types in percent, and returns it as a fraction. */
 function askRate(line: PriceLine, question: string, column: number | 'tax', proposed?: string): number {
-  const text = line.ask<string>(question, [], column, proposed);
+  const noOptions: string[] = [];
+  const wholeRow = undefined;
+  const text = line.ask(question, noOptions, column, proposed);
   const rate = estimateFigure(text.replace('%', '')) / 100;
-  if (Number.isNaN(rate) || rate >= impossibleRate) throw line.refuse('NOT_A_RATE', undefined, { text });
+  if (Number.isNaN(rate) || rate >= impossibleRate) throw line.refuse('NOT_A_RATE', wholeRow, { text });
   return rate;
 }
 
@@ -139,9 +161,9 @@ function findKeys(table: PriceTable, texts: readonly string[]): string[] {
   const digits = texts.filter((text) => /^[1-9]$/.test(text));
   // Beside 10 or 20, a 1 is a rate: those of Turkey are 1, 10 and 20.
   const hasTenOrTwenty = texts.includes('10') || texts.includes('20');
-  const areDigitsKeys =
-    (digits.includes('1') && digits.includes('2')) ||
-    (table.hasMostly('tax', (text) => /^[012]$/.test(text)) && !hasTenOrTwenty);
+  const hasOneAndTwo = digits.includes('1') && digits.includes('2');
+  const hasMostlyLowDigits = table.hasMostly('tax', (text) => /^[012]$/.test(text));
+  const areDigitsKeys = hasOneAndTwo || (hasMostlyLowDigits && !hasTenOrTwenty);
   const keys = areDigitsKeys ? [...words, ...digits] : words;
   return keys.length <= mostRates ? keys : [];
 }

@@ -36,8 +36,11 @@ export const means = (text: string, word: Word): boolean => getPatterns(word).wh
 export const mentions = (text: string, word: Word): boolean => getPatterns(word).part.test(wordsOf(text));
 
 /** Whether a heading or a sentence says that tax is included. */
-export const includesTax = (text: string): boolean =>
-  (mentions(text, 'gross') || (mentions(text, 'including') && mentions(text, 'tax'))) && !mentions(text, 'net');
+export function includesTax(text: string): boolean {
+  if (mentions(text, 'net')) return false;
+  const saysIncludingTax = mentions(text, 'including') && mentions(text, 'tax');
+  return saysIncludingTax || mentions(text, 'gross');
+}
 
 /** Matches "/" or "per" with what a price is for. It captures "kg" in "4.00 €/kg", and "100 g" in "Price per 100 g". */
 export const pricedPer =
