@@ -125,15 +125,15 @@ function readWithMonthName(text: string, names: MonthNames): WrittenDay | undefi
 function findMonthInWords(words: readonly string[], names: MonthNames): number | undefined {
   const months = words.filter((word) => findMonthByName(word, names));
   const [month, secondMonth] = months.length > 1 ? months.filter((word) => !weekdays.has(word)) : months;
-  const isDay = words.every((word) => months.includes(word) || fillers.has(word) || weekdays.has(word));
-  return month && !secondMonth && isDay ? findMonthByName(month, names) : undefined;
+  const belongsInDate = (word: string) => months.includes(word) || fillers.has(word) || weekdays.has(word);
+  if (!month || secondMonth || !words.every(belongsInDate)) return undefined;
+  return findMonthByName(month, names);
 }
 
 /** Finds a month by its name or by its first letters, at least three: "janv", "sept", "dic". */
 function findMonthByName(word: string, names: MonthNames): number | undefined {
-  const months = new Set(
-    names.filter(([name]) => name === word || (word.length > 2 && name.startsWith(word))).map(([, month]) => month),
-  );
+  const fitsWord = (name: string) => (word.length > 2 ? name.startsWith(word) : name === word);
+  const months = new Set(names.filter(([name]) => fitsWord(name)).map(([, month]) => month));
   return months.size === 1 ? [...months][0] : undefined;
 }
 

@@ -17,9 +17,13 @@ const innerXml = (xml: string, name: string): string =>
 function isGrey(color: string): boolean {
   const theme = attribute(color, 'theme');
   const tint = Number(attribute(color, 'tint'));
-  if (theme) return (theme === '0' && tint < -0.2) || (theme === '1' && tint > 0.4);
+  const isDarkenedWhite = theme === '0' && tint < -0.2;
+  const isLightenedBlack = theme === '1' && tint > 0.4;
+  if (theme) return isDarkenedWhite || isLightenedBlack;
   // A middle grey has equal parts of red, green and blue, as in "FF808080", or is one of three colours of the palette.
-  return /^(?:..)?([7-9a-c].)\1\1$/i.test(attribute(color, 'rgb')) || /^(22|23|55)$/.test(attribute(color, 'indexed'));
+  const isRgbGrey = /^(?:..)?([7-9a-c].)\1\1$/i.test(attribute(color, 'rgb'));
+  const isPaletteGrey = /^(22|23|55)$/.test(attribute(color, 'indexed'));
+  return isRgbGrey || isPaletteGrey;
 }
 
 const isFaded = (font: string): boolean =>
@@ -34,14 +38,14 @@ const listChildren = (xml: string, name: string): string[] =>
 
 /** Returns the numbers of the cell styles that have a struck-through or grey font, or a grey background. */
 export function findFadedStyles(styles = ''): Set<string> {
-  const fonts = listChildren(styles, 'font').map(isFaded);
-  const fills = listChildren(styles, 'fill').map(
+  const isFontFaded = listChildren(styles, 'font').map(isFaded);
+  const isFillGrey = listChildren(styles, 'fill').map(
     (fill) => /["']solid["']/.test(fill) && findXmlTags(fill, 'fgColor').some(isGrey),
   );
-  const fades = (tag: string) => fonts[Number(attribute(tag, 'fontId'))] || fills[Number(attribute(tag, 'fillId'))];
-  return new Set(
-    findXmlTags(innerXml(styles, 'cellXfs'), 'xf').flatMap((tag, index) => (fades(tag) ? `${index}` : [])),
-  );
+  const fades = (tag: string) =>
+    isFontFaded[Number(attribute(tag, 'fontId'))] || isFillGrey[Number(attribute(tag, 'fillId'))];
+  const cellStyles = findXmlTags(innerXml(styles, 'cellXfs'), 'xf');
+  return new Set(cellStyles.flatMap((tag, index) => (fades(tag) ? `${index}` : [])));
 }
 
 export function findFadedCells(sheet: string | undefined, styles: ReadonlySet<string>): Faded {

@@ -68,9 +68,10 @@ function possibleValues(body: string): FigureValue[] {
   const grouping = marks[0] === ' ' ? {} : { groupedBy: marks[0] as '.' | ',' };
   const values: FigureValue[] = [];
   if (isGrouped(parts, marks)) values.push({ value: trimZeros(parts.join('')), ...grouping });
-  if (lastMark === ' ' || earlierMarks.includes(lastMark) || !isGrouped(parts.slice(0, -1), earlierMarks))
-    return values;
-  const value = trimZeros(`${parts.slice(0, -1).join('')}.${parts.at(-1)}`);
+  const canBeDecimalMark = lastMark !== ' ' && !earlierMarks.includes(lastMark);
+  const wholeParts = parts.slice(0, -1);
+  if (!canBeDecimalMark || !isGrouped(wholeParts, earlierMarks)) return values;
+  const value = trimZeros(`${wholeParts.join('')}.${parts.at(-1)}`);
   return [...values, { value, mark: lastMark as '.' | ',', ...(earlierMarks.length > 0 && grouping) }];
 }
 

@@ -19,7 +19,11 @@ function looseLength(rest: string, delimiter: string): number {
     quote = line.indexOf('"', quote + 1);
   }
   // In "Inn "Oaks", Ltd", the first quote before a comma only closes the inner pair.
-  return ends.find((end) => line.slice(0, end).split('"').length % 2 === 1) ?? ends[0] ?? 0;
+  const closesAllQuotes = (end: number) => {
+    const quoteCount = line.slice(0, end).split('"').length - 1;
+    return quoteCount % 2 === 0;
+  };
+  return ends.find(closesAllQuotes) ?? ends[0] ?? 0;
 }
 
 /**
@@ -36,9 +40,11 @@ export function splitLoosely(text: string, delimiter: string): string[][] {
     plainCell.lastIndex = start;
     const [quoted, content = ''] = properCell.exec(text) ?? [];
     if (quoted) return [content.replaceAll('""', '"'), quoted.length];
-    const length = text[start] === '"' ? looseLength(text.slice(start, start + longestCell), delimiter) : 0;
-    const cell = length > 0 ? text.slice(start + 1, start + length - 1) : (plainCell.exec(text)?.[0] ?? '');
-    return [cell, length || cell.length];
+    const beginsWithQuote = text[start] === '"';
+    const quotedLength = beginsWithQuote ? looseLength(text.slice(start, start + longestCell), delimiter) : 0;
+    if (quotedLength > 0) return [text.slice(start + 1, start + quotedLength - 1), quotedLength];
+    const plainText = plainCell.exec(text)?.[0] ?? '';
+    return [plainText, plainText.length];
   };
   const rows: string[][] = [];
   let position = 0;
@@ -59,6 +65,7 @@ export function withoutQuotesAroundLines(text: string): string | undefined {
   const lines = text.split('\n');
   const isWrapped = (line: string) => /^".*"$/.test(line) && !line.slice(1, -1).replaceAll('""', '').includes('"');
   const withQuotes = lines.filter((line) => line.includes('"'));
-  if (!withQuotes.every(isWrapped) || withQuotes.length * 2 <= lines.filter(Boolean).length) return undefined;
+  const doMostLinesHaveQuotes = withQuotes.length * 2 > lines.filter(Boolean).length;
+  if (!doMostLinesHaveQuotes || !withQuotes.every(isWrapped)) return undefined;
   return lines.map((line) => (isWrapped(line) ? line.slice(1, -1).replaceAll('""', '"') : line)).join('\n');
 }

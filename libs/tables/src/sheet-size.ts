@@ -38,7 +38,7 @@ function parseAddress(text: string | undefined): { readonly row: number; readonl
   if (text === undefined) return undefined;
   const [, letters = '', digits] = /^([A-Z]{0,3})(\d{1,7})$/.exec(text) ?? [];
   const row = Number(digits);
-  if (!(row <= lastRowOfSpreadsheets)) throw new UnreadableTable('DAMAGED');
+  if (Number.isNaN(row) || row > lastRowOfSpreadsheets) throw new UnreadableTable('DAMAGED');
   let column = 0;
   for (const letter of letters) column = column * 26 + letter.charCodeAt(0) - 64;
   return { row, column };

@@ -24,9 +24,7 @@ export function rowsOfText(text: string, merged?: Map<string, number>): Cell[][]
   // For Excel, the first line can name the separator, as in "sep=;".
   const [declaration = '', separator] = /^sep=(.)\n/i.exec(lines) ?? [];
   const rest = lines.slice(declaration.length);
-  const rows = separator
-    ? split(rest, separator)
-    : (rowsOfHtml(rest, merged) ?? splitCopiedBookings(rest) ?? splitBySeparator(rest));
+  const rows = separator ? split(rest, separator) : splitUnknownFormat(rest, merged);
   return rows.map((row) => row.map(cellText));
 }
 
@@ -40,13 +38,20 @@ export function withoutPaddingTabs(text: string): string | undefined {
   return unpadded.includes('\t') ? undefined : unpadded;
 }
 
+/** Takes the first format that fits the text. */
+function splitUnknownFormat(text: string, merged: Map<string, number> | undefined): string[][] {
+  return rowsOfHtml(text, merged) ?? splitCopiedBookings(text) ?? splitBySeparator(text);
+}
+
 function splitBySeparator(text: string): string[][] {
   const unwrappedText = withoutQuotesAroundLines(text);
-  const innerSeparator = unwrappedText && findSeparator(unwrappedText);
-  // The lines may also be single quoted names with commas in them. Their heading then has no comma, so the lines are
-  // split only if the first one has the separator.
-  if (unwrappedText && innerSeparator && unwrappedText.trimStart().split('\n', 1)[0]?.includes(innerSeparator))
-    return split(unwrappedText, innerSeparator);
+  if (unwrappedText) {
+    const innerSeparator = findSeparator(unwrappedText);
+    // The lines may also be single quoted names with commas in them. Their heading then has no comma, so the lines are
+    // split only if the first one has the separator.
+    const [firstLine = ''] = unwrappedText.trimStart().split('\n', 1);
+    if (innerSeparator && firstLine.includes(innerSeparator)) return split(unwrappedText, innerSeparator);
+  }
   const separator = findSeparator(text);
   return separator ? split(text, separator) : columnsBySpaces(text.split('\n'));
 }
@@ -83,12 +88,18 @@ function findSeparator(text: string): string | undefined {
   const mostHave = (pattern: RegExp) =>
     filledLines.filter((line) => pattern.test(line)).length >= filledLines.length * 0.7;
   // Commas that only stand between digits are decimal marks, if another separator makes a table too.
-  const neededShare = /(?<!\d),|,(?!\d)/.test(start) ? 0.7 : 0.5;
-  const clearSeparator = candidates.find(({ separator, share }) => share >= (separator === ',' ? 0.7 : neededShare));
-  const isSure = clearSeparator && (clearSeparator.separator !== ',' || mostHave(/,["\p{L}]/u));
+  const areCommasOnlyInFigures = !/(?<!\d),|,(?!\d)/.test(start);
+  const neededShare = (separator: string) => (separator !== ',' && areCommasOnlyInFigures ? 0.5 : 0.7);
+  const clearSeparator = candidates.find(({ separator, share }) => share >= neededShare(separator))?.separator;
+
+  // A comma is a sure separator only if a quote or a letter follows it in most lines.
+  const isSure = clearSeparator === ',' ? mostHave(/,["\p{L}]/u) : clearSeparator !== undefined;
   if (!isSure && mostHave(alignedColumnsPattern)) return undefined;
+  if (clearSeparator) return clearSeparator;
+
   const frequentCandidates = candidates.filter(({ share }) => share >= 0.2);
-  return (clearSeparator ?? orderBy(frequentCandidates, ['share'], ['desc'])[0])?.separator;
+  const [bestCandidate] = orderBy(frequentCandidates, ['share'], ['desc']);
+  return bestCandidate?.separator;
 }
 
 /** The share of non-empty rows that have the most frequent number of cells; 0 if that number is 1. */

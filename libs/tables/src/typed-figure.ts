@@ -28,19 +28,25 @@ export type TypedFigure =
  */
 export function typedFigure(text: string, field: FigureField): TypedFigure {
   const { of: measure, language } = field;
+  const unit = measure && 'unit' in measure ? measure.unit : undefined;
   // A number without a unit is read like a measured quantity, which usually has three decimals.
-  const decimals = field.decimals ?? (measure && 'unit' in measure ? usualDecimals(measure.unit) : 3);
+  const decimalsOfUnit = unit === undefined ? 3 : usualDecimals(unit);
+  const decimals = field.decimals ?? decimalsOfUnit;
   const figure = writtenFigure(text);
   if (!figure || !namesMeasure(figure.words, measure)) return { wrong: 'NOT_A_FIGURE' };
   if (figure.isNegative) return { wrong: 'NEGATIVE' };
   // The unit guides the reading only if the field does not state its decimals. "1.250" bags are 1250 bags.
-  const unit = field.decimals === undefined && measure && 'unit' in measure ? measure.unit : undefined;
-  const value = intendedValue(figure, unit && isContainer(unit) ? 0 : decimals, language);
+  const guidingUnit = field.decimals === undefined ? unit : undefined;
+  const countsContainers = guidingUnit && isContainer(guidingUnit);
+  const expectedDecimals = countsContainers ? 0 : decimals;
+  const value = intendedValue(figure, expectedDecimals, language);
   // "1.250" has two values: `grouped` is 1250, and `fraction` is 1.25.
   const [grouped, fraction] = figure.values;
   // The person is also asked if all three decimals are zeros. Few people mean 2 kg by "2.000", and many mean 2000 kg.
-  const isWholeWithZeros = unit && value && value === fraction && countFigureDecimals(value) === 0;
-  if (fraction && (!value || isWholeWithZeros)) return { either: [grouped.value, fraction.value] };
+  const hasOnlyZerosAsDecimals = value !== undefined && value === fraction && countFigureDecimals(value) === 0;
+  const isDoubtfulQuantity = Boolean(guidingUnit) && hasOnlyZerosAsDecimals;
+  const isUnclear = value === undefined || isDoubtfulQuantity;
+  if (fraction && isUnclear) return { either: [grouped.value, fraction.value] };
   // A figure that can be read in one way only has just the first value.
   const clearValue = value ?? grouped;
   const mostDecimals = field.mostDecimals ?? decimals;

@@ -55,8 +55,10 @@ export const isMeasured = (unit: string): boolean =>
 
 /** Whether the text beside a figure names the expected unit or currency, or is empty. */
 export function namesMeasure(words: string, measure: Measure): boolean {
-  if (!/[^\s.:/=]/.test(words)) return true;
-  if (!measure || /[^\p{L}\p{M}\p{Sc}\s.:/=]/u.test(words)) return false;
+  const hasOnlyPunctuation = /^[\s.:/=]*$/.test(words);
+  if (hasOnlyPunctuation) return true;
+  const hasDigitsOrOtherSigns = /[^\p{L}\p{M}\p{Sc}\s.:/=]/u.test(words);
+  if (!measure || hasDigitsOrOtherSigns) return false;
   const text = plainLetters(words);
   if ('unit' in measure) {
     const expectedUnit = plainLetters(measure.unit);
@@ -75,10 +77,11 @@ const withoutOwnSign = (text: string, currency: string): string =>
   text.replace(/\p{Lu}{1,2}\p{Sc}/gu, (sign) => (namesMeasure(sign, { currency }) ? '' : sign));
 
 /** Whether a text has the sign or the code of another currency. @param pattern finds the words that may be one */
-export const namesOtherCurrency = (text: string, currency: string, pattern = /\p{Sc}|\b[A-Z]{3}\b/gu): boolean =>
-  (withoutOwnSign(text, currency).match(pattern) ?? []).some(
-    (word) => (word.length < 3 || currencyCodes.has(word)) && !namesMeasure(word, { currency }),
-  );
+export function namesOtherCurrency(text: string, currency: string, pattern = /\p{Sc}|\b[A-Z]{3}\b/gu): boolean {
+  const candidates = withoutOwnSign(text, currency).match(pattern) ?? [];
+  const isSignOrCode = (word: string) => word.length < 3 || currencyCodes.has(word);
+  return candidates.some((word) => isSignOrCode(word) && !namesMeasure(word, { currency }));
+}
 
 /** Common abbreviations that `Intl` does not know. */
 const alsoWritten: Readonly<Record<string, string>> = {

@@ -27,8 +27,12 @@ export function withProposed<Meaning extends string>(kind: Kind<Meaning>, table:
   const hasRoomFor = (meaning: Meaning) => several.includes(meaning) || !columns[meaning];
   const isStillNeeded = (meaning: Meaning) =>
     needs.some((group) => group.includes(meaning) && !group.some((alternative) => columns[alternative]));
-  const acceptsProposal = (meaning: Meaning) =>
-    !meanings.includes(meaning) || (takesProposed.includes(meaning) && hasRoomFor(meaning)) || isStillNeeded(meaning);
+  const acceptsProposal = (meaning: Meaning) => {
+    const canBeChosen = meanings.includes(meaning);
+    if (!canBeChosen) return true;
+    if (takesProposed.includes(meaning) && hasRoomFor(meaning)) return true;
+    return isStillNeeded(meaning);
+  };
   const indexesByMeaning = mapValues({ ...columns, ...proposed }, (_, meaning: Meaning) => {
     const proposedIndexes = acceptsProposal(meaning) ? proposed[meaning] : undefined;
     return [...(columns[meaning] ?? []), ...(proposedIndexes ?? [])];

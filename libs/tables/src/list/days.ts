@@ -13,20 +13,25 @@ export function dayReader(cells: readonly Cell[], title: string, report: Report)
   const answeredOrder = ['DAY_FIRST', 'MONTH_FIRST', 'YEAR_FIRST'].find(
     (option) => option === report.answerTo('DAY_ORDER'),
   );
-  const order = answeredOrder ?? (orders.size === 1 ? [...orders][0] : undefined);
-  const answeredYear = answeredOrder === 'YEAR_FIRST' ? 'FIRST' : 'LAST';
-  const yearPlace = answeredOrder ? answeredYear : placeOfYear(cells.map(String));
+  const provenOrder = orders.size === 1 ? [...orders][0] : undefined;
+  const order = answeredOrder ?? provenOrder;
+  const yearPlaceByAnswer = answeredOrder === 'YEAR_FIRST' ? 'FIRST' : 'LAST';
+  const yearPlace = answeredOrder ? yearPlaceByAnswer : placeOfYear(cells.map(String));
   return (cell: Cell): string | undefined => {
     const text = String(withDayForNumber(cell));
     // The possible readings of the text. `day` has the day first, or is the only one.
     const { day, monthFirst, yearFirst } = writtenDay(yearPlace === 'FIRST' ? withCentury(text) : text) ?? {};
     const readings = { DAY_FIRST: day, MONTH_FIRST: monthFirst, YEAR_FIRST: yearFirst };
     const options = (Object.keys(readings) as (keyof typeof readings)[]).filter((option) => readings[option]);
-    // If the column does not settle the order, the person is asked. Without an answer, `require` throws and the row
-    // waits.
-    if ((yearFirst && yearPlace === 'UNCLEAR') || (day && monthFirst && !order))
-      return readings[report.require('DAY_ORDER', options, { text })];
-    return order === 'MONTH_FIRST' ? (monthFirst ?? day) : (day ?? monthFirst);
+    const isYearUnclear = yearFirst !== undefined && yearPlace === 'UNCLEAR';
+    const isOrderUnclear = day !== undefined && monthFirst !== undefined && order === undefined;
+    if (isYearUnclear || isOrderUnclear) {
+      // The person who imports the list is asked. Without an answer, `require` throws and the row waits.
+      const answer = report.require('DAY_ORDER', options, { text });
+      return readings[answer];
+    }
+    if (order === 'MONTH_FIRST') return monthFirst ?? day;
+    return day ?? monthFirst;
   };
 }
 

@@ -21,21 +21,23 @@ export function fillMerged<Meaning extends string>(kind: Kind<Meaning>, table: L
   const usedColumns = listUsedColumns(kind, table);
   const columnsCountedOnce = columnsFor(kind.countsOnce);
   const neededColumns = columnsFor(kind.needs.flat());
-  const isEntry = (line: ListLine<Meaning>) =>
-    !line.isTotal &&
-    (columnsCountedOnce.length > 0 ? columnsCountedOnce : usedColumns).some((index) => line.text(index) !== '');
+  const entryColumns = columnsCountedOnce.length > 0 ? columnsCountedOnce : usedColumns;
+  const isEntry = (line: ListLine<Meaning>) => !line.isTotal && entryColumns.some((index) => line.text(index) !== '');
   const lines = sortBy([...table.lines, ...table.leftOut], ['row']);
   const entries = new Set(lines.filter(isEntry));
   for (const index of usedColumns.filter((column) => !columnsCountedOnce.includes(column))) {
     let mergedAbove: { readonly cell: Cell; readonly lastRow: number } = { cell: '', lastRow: 0 };
     for (const line of lines) {
       const lastRow = merged.get(`${line.row} ${index}`);
-      if (lastRow) mergedAbove = { cell: line.cell(index), lastRow };
-      else if (line.row <= mergedAbove.lastRow && entries.has(line) && line.text(index) === '') {
-        line.cells = withCell(line.cells, index, mergedAbove.cell);
-        // One price may be for both rows together, such as for a name with its description below.
-        if (neededColumns.includes(index) && isFigure(mergedAbove.cell)) line.doubt('MERGED_FIGURE', index);
+      if (lastRow) {
+        mergedAbove = { cell: line.cell(index), lastRow };
+        continue;
       }
+      const isCovered = line.row <= mergedAbove.lastRow && line.text(index) === '';
+      if (!isCovered || !entries.has(line)) continue;
+      line.cells = withCell(line.cells, index, mergedAbove.cell);
+      // One price may be for both rows together, such as for a name with its description below. So it gets a warning.
+      if (neededColumns.includes(index) && isFigure(mergedAbove.cell)) line.doubt('MERGED_FIGURE', index);
     }
   }
 }

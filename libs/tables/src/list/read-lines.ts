@@ -49,21 +49,22 @@ function widthChecker<Meaning extends string>(table: ListTable<Meaning>, usedCol
   const { heading, lines, chosen } = table;
   const lengths = lines.map(({ cells }) => cells.length).sort((left, right) => left - right);
   // Without headings, the table is as wide as its median line. It may have no lines either.
-  const width = heading.cells.length || (lengths[Math.floor((lengths.length - 1) / 2)] ?? 0);
-  const lastColumn = Math.max(
-    heading.row > 0 ? heading.cells.findLastIndex(textIn) : width - 1,
-    ...usedColumns,
-    ...chosen.keys(),
-  );
+  const medianLength = lengths[Math.floor((lengths.length - 1) / 2)] ?? 0;
+  const width = heading.cells.length || medianLength;
+  const hasHeadings = heading.row > 0;
+  const lastExpectedColumn = hasHeadings ? heading.cells.findLastIndex(textIn) : width - 1;
+  const lastColumn = Math.max(lastExpectedColumn, ...usedColumns, ...chosen.keys());
   const findExtraCell = ({ cells }: ListLine<Meaning>) =>
     cells.findIndex((cell, index) => index > lastColumn && cell !== '');
   const areExtraCellsRare = lines.filter((line) => findExtraCell(line) >= 0).length * 2 <= lines.length;
   return (line: ListLine<Meaning>): void => {
     const extraColumn = findExtraCell(line);
     if (extraColumn < 0) return;
-    const mayBeSplit = line.cells.length > width || (areExtraCellsRare && /^[\d.,]+$/.test(line.text(extraColumn)));
+    const isTooLong = line.cells.length > width;
+    const isExtraCellFigure = /^[\d.,]+$/.test(line.text(extraColumn));
+    const mayBeSplit = isTooLong || (areExtraCellsRare && isExtraCellFigure);
     if (mayBeSplit && line.ask('EXTRA_CELL', ['IGNORE', 'CORRECT'], extraColumn) !== 'IGNORE')
       throw line.refuse('EXTRA_CELL', extraColumn);
-    if (areExtraCellsRare || line.cells.length > width) line.doubt('UNUSED_CELL', extraColumn);
+    if (areExtraCellsRare || isTooLong) line.doubt('UNUSED_CELL', extraColumn);
   };
 }

@@ -40,7 +40,9 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
   // A kind can have formats of its own that are no tables. If reading one raises a question, the list has no rows yet.
   const readOwnFormat = (text: string) => {
     const ownReading = unlessUnanswered(() => kind.ownFormat?.(text, known, report));
-    return ownReading ?? (report.questions.length > 0 ? { rows: [], summary: undefined } : undefined);
+    if (ownReading) return ownReading;
+    const hasQuestions = report.questions.length > 0;
+    return hasQuestions ? { rows: [], summary: undefined } : undefined;
   };
   const sheets = await readSheets(content, readOwnFormat, {
     keepsTabs: report.answerTo('TABS') === 'SEPARATOR',
@@ -50,9 +52,9 @@ async function readInEncoding<Meaning extends string, Value, Known, Summary>(
   if ('sheets' in sheets) return readTables(kind, list, sheets);
   // The list is in one of the kind's own formats, so its rows are read already.
   const leftOut = new Set(choices.leftOut);
-  // The list is in one of the kind's own formats, so its rows are read already.
   const lines = sheets.rows.map(({ cells }) => ({ text: (index: number) => textIn(cells[index]) }));
-  const shapes = calculateShapes(lines, range(10));
+  const firstColumns = range(10);
+  const shapes = calculateShapes(lines, firstColumns);
   const rows = sheets.rows.map((row, index) => ({
     ...row,
     ...(leftOut.has(row.place) ? asLeftOut : { shape: withRemarks(shapes[index], row) }),

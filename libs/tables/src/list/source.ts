@@ -32,13 +32,11 @@ const mostRowsSearched = 200;
  * Returns the numbers of a sheet's first rows, by their "layout": the hash by which headings are recognised. Of rows
  * with the same layout, the topmost is kept.
  */
-export const rowsByLayout = ({ rows }: NamedRows): Map<string | undefined, number> =>
-  new Map(
-    rows
-      .slice(0, mostRowsSearched)
-      .map((cells, index) => [layoutOfCells(cells), index + 1] as const)
-      .reverse(),
-  );
+export function rowsByLayout({ rows }: NamedRows): Map<string | undefined, number> {
+  const entries = rows.slice(0, mostRowsSearched).map((cells, index) => [layoutOfCells(cells), index + 1] as const);
+  // A map keeps the last of several entries with one key.
+  return new Map(entries.toReversed());
+}
 
 /**
  * Completes the person's answers with the sheet and the row that were chosen for the latest earlier list with the same
@@ -51,22 +49,29 @@ export function withRecalled(
   sheets: readonly NamedRows[],
   usualSheet: () => NamedRows,
 ): Start {
-  if (answeredStart.row || !remembered.map(readChosenStart).some(({ sheet, row }) => sheet ?? row))
-    return answeredStart;
+  if (answeredStart.row) return answeredStart;
+  const wasEverChosen = remembered.map(readChosenStart).some(({ sheet, row }) => sheet || row);
+  if (!wasEverChosen) return answeredStart;
   const indexRows = memoize(rowsByLayout);
   for (const earlier of remembered) {
     const earlierStart = readChosenStart(earlier);
     const key = answeredStart.sheet ?? earlierStart.sheet;
     const sheet = key ? findSheet(sheets, key) : usualSheet();
     const row = sheet && indexRows(sheet).get(earlier.layout);
-    if (row) return { sheet: key, row: earlierStart.row && `${row}` };
+    if (!row) continue;
+    const wasRowChosen = earlierStart.row !== undefined;
+    return { sheet: key, row: wasRowChosen ? `${row}` : undefined };
   }
   return answeredStart;
 }
 
 /** The number of the chosen row, or 0 for a table without headings. Undefined if the sheet has no such filled row. */
 export function findChosenRow({ rows }: NamedRows, { row = '' }: Start): number | undefined {
-  return /^\d+$/.test(row) && (row === '0' || rows[Number(row) - 1]?.some(isFilled)) ? Number(row) : undefined;
+  if (!/^\d+$/.test(row)) return undefined;
+  if (row === '0') return 0;
+  const rowNumber = Number(row);
+  const hasContent = rows[rowNumber - 1]?.some(isFilled);
+  return hasContent ? rowNumber : undefined;
 }
 
 const mostSheetsOffered = 200;

@@ -118,7 +118,7 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
 /** A line's reader throws this to stop reading the line. `refuse` and `skip` set the line's status and return it. */
 export const endOfLine = new Error('The line is not taken.');
 
-/** A meaning, or the index of a column. */
+/** Points to a cell of a line, by a meaning or by the index of a column. Undefined points to no cell. */
 export type At<Meaning> = Meaning | number | undefined;
 
 /** One line of a table while it is read. */
@@ -141,6 +141,7 @@ export class ListLine<Meaning extends string, Value = unknown> {
     this.isTotal = looksLikeTotal(cells);
   }
 
+  /** The row's number as the person sees it: "6", or "Seed!6" outside the main sheet. */
   get place(): string {
     return this.table.prefix + this.row;
   }
@@ -171,7 +172,8 @@ export class ListLine<Meaning extends string, Value = unknown> {
   /** Marks the row as waiting: it can't be read until a question about the whole list is answered. */
   wait(question?: Remark): void {
     this.drop('WAITING');
-    if (question) this.doubt(question.code, undefined, question.values);
+    const wholeRow = undefined;
+    if (question) this.doubt(question.code, wholeRow, question.values);
   }
 
   /** Marks the row as no entry, and lists it with this reason. A row's reader throws the result. */
@@ -207,7 +209,10 @@ export class ListLine<Meaning extends string, Value = unknown> {
    */
   private constantFor(meaning: Meaning): string | undefined {
     const { constants, report } = this.table;
-    return constants[meaning] && (report.answerTo(`ROW:${meaning}:${this.place}`)?.trim() || constants[meaning]);
+    const valueForAllRows = constants[meaning];
+    if (!valueForAllRows) return valueForAllRows;
+    const valueForThisRow = report.answerTo(`ROW:${meaning}:${this.place}`)?.trim();
+    return valueForThisRow || valueForAllRows;
   }
 
   private indexOf(at: At<Meaning>): number | undefined {

@@ -26,7 +26,7 @@ type Kind<Meaning extends string, Known> = Omit<
   'rowReader' | 'shapeOf' | 'check'
 >;
 
-/** The rows that the person corrected, by their places. */
+/** The rows that the person corrected, by their places, such as "6" or "Seed!6" outside the main sheet. */
 export type Corrections = Map<string, Pick<ListRow<never>, 'cells' | 'original'>>;
 
 /** A meaning for which the table needs a column, and has none. */
@@ -56,7 +56,8 @@ function findStart<Meaning extends string, Known>(
   const sheets = sheetsInFile.map(({ name, rows }) => ({ name, rows: kind.reshape?.(rows) ?? rows, asInFile: rows }));
   const usualSheet = once(() => {
     const foundTables = sheets.length > 1 ? sheets.flatMap(({ name, rows }) => findTables(name, rows)) : [];
-    const name = foundTables.length > 0 && findMain(kind, known, foundTables).sheet;
+    if (foundTables.length === 0) return requireFirst(sheets);
+    const name = findMain(kind, known, foundTables).sheet;
     return sheets.find((sheet) => sheet.name === name) ?? requireFirst(sheets);
   });
   const chosen = withRecalled(readChosenStart(choices), remembered, sheets, usualSheet);
@@ -88,8 +89,12 @@ export function prepareTables<Meaning extends string, Known>(
   const foundTables = sheets.flatMap((sheet) => {
     const { name, rows } = sheet;
     const correctedRows = applyCellCorrections(rows, choices, choosePrefix(name));
-    for (const [index, cells] of correctedRows.entries())
-      if (cells !== rows[index]) corrections.set(choosePrefix(name) + (index + 1), { cells, original: rows[index] });
+    for (const [index, cells] of correctedRows.entries()) {
+      const original = rows[index];
+      if (cells === original) continue;
+      const place = `${choosePrefix(name)}${index + 1}`;
+      corrections.set(place, { cells, original });
+    }
     return findTables(name, correctedRows, findHeadingRow(sheet));
   });
   const tablesOfMainSheet = foundTables.filter(({ sheet }) => sheet === mainSheet);
@@ -115,10 +120,14 @@ function findMain<Meaning extends string, Known>(
   known: Known,
   foundTables: readonly FoundTable<Meaning>[],
 ) {
-  const hasNeededColumns = (table: FoundTable<Meaning>) =>
-    table.heading.row > 0 &&
-    table.lines.length > 0 &&
-    !findMissingMeaning(kind, settleColumns(kind, known, new ListTable(table, '', new Report())));
+  const hasNeededColumns = (table: FoundTable<Meaning>) => {
+    const hasHeadings = table.heading.row > 0;
+    if (!hasHeadings || table.lines.length === 0) return false;
+    // The columns are settled on a copy with a report of its own, so that the person is asked nothing.
+    const noPrefix = '';
+    const copy = settleColumns(kind, known, new ListTable(table, noPrefix, new Report()));
+    return !findMissingMeaning(kind, copy);
+  };
   if (foundTables.length <= 1) return requireFirst(foundTables);
   return (
     foundTables.find(hasNeededColumns) ?? foundTables.find(({ lines }) => lines.length > 1) ?? requireFirst(foundTables)

@@ -17,8 +17,9 @@ import { findMissingMeaning } from './tables';
 export function noteHidden(hiddenInFile: Hidden, report: Report): Hidden {
   const count = sumBy(hiddenInFile, ({ rows }) => rows.length);
   if (count > 0) report.ask('HIDDEN_ROWS', ['LEAVE_OUT', 'TAKE'], { count }, 'LEAVE_OUT');
-  const hidden =
-    report.answerTo('HIDDEN_ROWS') === 'TAKE' ? hiddenInFile.filter(({ rows }) => rows.length === 0) : hiddenInFile;
+  const takesHiddenRows = report.answerTo('HIDDEN_ROWS') === 'TAKE';
+  const hiddenSheets = hiddenInFile.filter(({ rows }) => rows.length === 0);
+  const hidden = takesHiddenRows ? hiddenSheets : hiddenInFile;
   for (const { sheet, rows } of hidden)
     report.note('HIDDEN', { sheet, count: rows.length, rows: rows.slice(0, 20).join(', ') });
   return hidden;
@@ -76,9 +77,9 @@ export function tablesToRead<Meaning extends string, Value, Known>(
   const inOtherSheets = kind.readsAllSheets ? readableTables.filter(({ prefix }) => prefix !== '') : [];
   const otherSheets = uniq(inOtherSheets.map(({ sheet }) => sheet));
   const values = { count: otherSheets.length, text: otherSheets.join(', ').slice(0, 300) };
-  const readsOthers =
-    otherSheets.length > 0 &&
-    (!chosen.sheet || report.ask('OTHER_SHEETS', ['LEAVE_OUT', 'TAKE'], values, 'LEAVE_OUT') === 'TAKE');
+  const askWhetherToRead = () => report.ask('OTHER_SHEETS', ['LEAVE_OUT', 'TAKE'], values, 'LEAVE_OUT') === 'TAKE';
+  const needsAgreement = Boolean(chosen.sheet);
+  const readsOthers = otherSheets.length > 0 && (!needsAgreement || askWhetherToRead());
   const selectedTables = new Set(readableTables.filter(({ prefix }) => prefix === '' || readsOthers));
   for (const { prefix, sheet, heading } of tables.filter((table) => table !== main && !selectedTables.has(table)))
     report.note(prefix ? 'OTHER_SHEET' : 'OTHER_TABLE', { sheet, row: heading.row });
