@@ -44,10 +44,12 @@ function storeChoice(
   const members = placeChoices.get(id)?.members ?? {};
   const earlier = members[enterpriseId];
   // A member is told if an officer chose another place for it. It is not told of its own delegate's choice.
-  const changeByOfficer =
-    earlier?.placeId === placeId ? earlier.changed : { at: event.occurredAt, sequence: event.sequence };
-  const changed = consent?.how === 'DELEGATE' ? undefined : changeByOfficer;
-  const choice: PlaceChoice = { placeId, name, ...ifSet({ changed }), ...(id !== roundId && { isCarried: true }) };
+  const isSamePlace = earlier?.placeId === placeId;
+  const changeByOfficer = isSamePlace ? earlier.changed : { at: event.occurredAt, sequence: event.sequence };
+  const isChosenByDelegate = consent?.how === 'DELEGATE';
+  const changed = isChosenByDelegate ? undefined : changeByOfficer;
+  const isLaterRound = id !== roundId;
+  const choice: PlaceChoice = { placeId, name, ...ifSet({ changed }), ...(isLaterRound && { isCarried: true }) };
   placeChoices.put(id, { id, since, members: { ...members, [enterpriseId]: choice } });
 }
 
@@ -60,7 +62,8 @@ export function choosePlace(event: Event<'RoundPlaceChosen'>, tables: RoundTable
   const inheritsChoice = ({ id, receivedAt, places }: OrderRoundDocument): boolean => {
     const choice = tables.placeChoices.get(id)?.members[enterpriseId];
     const isOffered = places.length === 0 || findPlace(places, placeId) !== undefined;
-    return !receivedAt && isOffered && (!choice || choice.isCarried === true);
+    const hasOwnChoice = choice !== undefined && !choice.isCarried;
+    return !receivedAt && isOffered && !hasOwnChoice;
   };
   let round: OrderRoundDocument | undefined = tables.rounds.getOrThrow(roundId);
   do {

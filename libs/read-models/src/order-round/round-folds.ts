@@ -62,7 +62,8 @@ function repriceBasket(event: Event<'BasketRepriced'>, tables: RoundTables): voi
 function takeNewerPrices({ data }: Event<'RoundPricesChanged'>, { rounds }: RoundTables): void {
   const { roundId, repriced: _members, progress: newProgress, ...prices } = data;
   const { unprovenArticles: _former, ...round } = rounds.getOrThrow(roundId);
-  const progress = prices.terms.minimumOrder?.minor ? (newProgress ?? round.progress) : null;
+  const hasMinimumOrder = Boolean(prices.terms.minimumOrder?.minor);
+  const progress = hasMinimumOrder ? (newProgress ?? round.progress) : null;
   rounds.put(roundId, { ...round, ...prices, progress });
 }
 

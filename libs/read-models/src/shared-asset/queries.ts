@@ -83,16 +83,19 @@ export class SharedAssetQueries {
    */
   private async schedule(id: string, search: FreeSpanSearch): Promise<Schedule | undefined> {
     const [asset, details] = await Promise.all([this.asset(id), this.file(id)]);
-    if (!asset?.commissionedAt || !details || asset.phase === 'RETIRED' || asset.maintenancePlan?.due) return undefined;
+    if (!asset || !details) return undefined;
+    const isInService = Boolean(asset.commissionedAt) && asset.phase !== 'RETIRED';
+    if (!isInService || asset.maintenancePlan?.due) return undefined;
     const { rules, timeZone, downtime, dueBackAt } = asset;
     const { now } = search;
     const takenTimes = await takenTime(this.reader, questionAbout(details, search, now));
     // An overdue asset is not offered for the rest of the day.
+    const isOverdue = dueBackAt !== null && dueBackAt < now;
     const overdueBlock = { id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone) } as const;
     return {
       rules,
       timeZone,
-      calendar: dueBackAt && dueBackAt < now ? withBlock(takenTimes, overdueBlock) : takenTimes,
+      calendar: isOverdue ? withBlock(takenTimes, overdueBlock) : takenTimes,
       ...ifSet({ downtime }),
     };
   }

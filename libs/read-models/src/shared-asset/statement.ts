@@ -87,10 +87,11 @@ function openingTimes(asset: AssetDocument, { openings: versions }: AssetDetails
 
 /** Counts the bookings that began within the period and were used or missed (`due`), and the missed ones among them. */
 function countDueBookings(bookings: readonly BookedTime[], { from, until }: Period): { due: number; missed: number } {
-  const dueBookings = bookings.filter(
-    ({ start, status, used, wasBooked }) =>
-      wasBooked && start >= from && start < until && (used !== undefined || status === 'NO_SHOW'),
-  );
+  const dueBookings = bookings.filter(({ start, status, used, wasBooked }) => {
+    const beganInPeriod = start >= from && start < until;
+    const wasUsedOrMissed = used !== undefined || status === 'NO_SHOW';
+    return wasBooked && beganInPeriod && wasUsedOrMissed;
+  });
   return { due: dueBookings.length, missed: dueBookings.filter(({ status }) => status === 'NO_SHOW').length };
 }
 

@@ -15,9 +15,10 @@ export const ownershipFolds = {
   },
   ShareTransferred: (event, tables) => {
     const { enterpriseId, to, shares } = event.data;
-    updateAssetDetails(event, tables, (file) => ({
-      shares: withShares(withShares(file.shares, enterpriseId, -shares), to, shares),
-    }));
+    updateAssetDetails(event, tables, (file) => {
+      const withoutGivenShares = withShares(file.shares, enterpriseId, -shares);
+      return { shares: withShares(withoutGivenShares, to, shares) };
+    });
   },
   AssetCostRecorded: (event, tables) => {
     const { sequence } = event;

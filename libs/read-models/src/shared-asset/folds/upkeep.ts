@@ -84,10 +84,12 @@ function asCompleted(
   event: EventOfType<'MaintenanceCompleted'>,
 ) {
   const { at, note } = event.data;
+  const hasBegun = at > start;
+  const endsEarly = hasBegun && at < end;
   return {
     status: 'COMPLETED',
-    takesTime: at > start,
-    end: at < end && at > start ? at : end,
+    takesTime: hasBegun,
+    end: endsEarly ? at : end,
     completedAt: at,
     ...(note !== undefined && { note: sealedAt(note, event) }),
   } as const;

@@ -1,5 +1,5 @@
 // Keeps bookings up to date from the hand-over of the asset to the bill.
-import { Decimal, earliest, latest } from '@jointly/kernel';
+import { Decimal, earliest, latest, type Instant } from '@jointly/kernel';
 import { dataWithSealPlaces, documentsUnchanged } from '../../documents';
 import type { BillDocument } from '../booking-documents';
 import type { LedgerRow } from '../documents';
@@ -27,8 +27,7 @@ export const usageFolds = {
     const returned = { ...dataWithSealPlaces(event), recordedById: event.metadata.actor };
     updateBooking(event, tables, ({ end, overdueAt }) => ({
       status: 'RETURNED',
-      // The booking is not overdue if the asset was back in time and only the record was late.
-      overdueAt: overdueAt !== null && returned.at <= overdueAt ? null : overdueAt,
+      overdueAt: overdueAfterReturn(overdueAt, returned.at),
       takenUntil: earliest(end, returned.at),
       return: returned,
     }));
@@ -50,20 +49,21 @@ export const usageFolds = {
     });
     // Only the difference is entered, at the time of the correction. So the sums of past periods do not change.
     const units = countUnits(billed.interval).minus(countUnits(billBefore?.interval));
-    appendToLedger(event, 'USE', billed.amount.minor - (replaces?.amount.minor ?? 0), units, tables);
+    const addedAmount = billed.amount.minor - (replaces?.amount.minor ?? 0);
+    appendToLedger(event, 'USE', addedAmount, units, tables);
   },
   UseComparedAgain: (event, tables) =>
     updateBooking(event, tables, ({ bill }) => ({ bill: bill && { ...bill, comparisons: event.data.baselines } })),
   UsesInvoiced: documentsUnchanged,
   BookingFeeCharged: (event, tables) => {
     updateBooking(event, tables, { fee: { ...event.data, waivedAt: null } });
-    appendToLedger(event, 'FEE', event.data.amount.minor, null, tables);
+    appendToLedger(event, 'FEE', event.data.amount.minor, noUnits, tables);
   },
   BookingFeeWaived: (event, tables) => {
     // The fee is returned when the hand-over is recorded, even if the hand-over itself was earlier.
     const waivedAt = event.recordedAt;
     updateBooking(event, tables, ({ fee }) => ({ fee: fee && { ...fee, waivedAt } }));
-    appendToLedger({ ...event, occurredAt: waivedAt }, 'FEE', -event.data.amount.minor, null, tables);
+    appendToLedger({ ...event, occurredAt: waivedAt }, 'FEE', -event.data.amount.minor, noUnits, tables);
   },
   DamageReported: (event, tables) => {
     const { assetId: _, damageId: id, reportedBy: reportedById, ...damage } = dataWithSealPlaces(event);
@@ -91,6 +91,15 @@ function noteReadingAndLength(
   const { takenFrom, end } = tables.bookings.getOrThrow(event.data.bookingId);
   noteLength(event, takenFrom, latest(end, at), tables);
 }
+
+/** Returns a booking's new `overdueAt`. It is null if the asset was back in time and only the record was late. */
+function overdueAfterReturn(overdueAt: Instant | null, returnedAt: Instant): Instant | null {
+  const wasBackInTime = overdueAt === null || returnedAt <= overdueAt;
+  return wasBackInTime ? null : overdueAt;
+}
+
+/** A use is billed with the units of the meter that it took. A fee has none. */
+const noUnits = null;
 
 type Charged = EventOfType<'UsageBilled' | 'BookingFeeCharged' | 'BookingFeeWaived'>;
 
@@ -127,7 +136,7 @@ function correctTimes(event: EventOfType<'UseCorrected' | 'UseCorrectedFromLogbo
     // A use from the logbook has no booked time of its own.
     ...(enteredAt && { start: handedOverAt, end: at, takenFrom: handedOverAt, takenUntil: at }),
     dispute: null,
-    overdueAt: overdueAt !== null && at <= overdueAt ? null : overdueAt,
+    overdueAt: overdueAfterReturn(overdueAt, at),
     handOver: handOver && { ...handOver, at: handedOverAt },
     return: returned && { ...returned, at, usedMinutes, lateMinutes },
   }));
