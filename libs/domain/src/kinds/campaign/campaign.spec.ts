@@ -36,7 +36,7 @@ function settled(story: CampaignStory): CampaignStory {
 }
 
 describe('A campaign', () => {
-  it('that was called off can’t be ended again without a reason', () => {
+  it('that was called off refuses a second ending unless a reason is given again', () => {
     const story = atTheFair();
     story.ends('The fair was cancelled.');
     expect(story.ends().refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'reason' });
@@ -92,7 +92,7 @@ describe('A campaign', () => {
     expect([story.left, story.balance('bank')]).toEqual([0, 0]);
   });
 
-  it('records a loss for a contributor without a stand, whose money is no subsidy', () => {
+  it('records a contributor that got no stand as having paid its share for no saving', () => {
     const story = atTheFair();
     story.spends(1_400);
     expect(story.ends(undefined, [memberId(9)]).refusal).toMatchObject({ code: 'NOT_FOUND', field: 'enterpriseIds.0' });
@@ -128,7 +128,7 @@ describe('A campaign', () => {
     expect(code(story.tries(OpenFunding, { target: etb(50), closesAt: story.world.now }))).toBe('NOTHING_TO_FUND');
   });
 
-  it('releases advances once it is over, also those that are confirmed later', () => {
+  it('frees payments made in advance for refund or other debts once it is over', () => {
     const story = atTheFair();
     const advanceFor = { kind: 'campaign', id: story.id };
     story.pay(supplierId, 500_00, { advanceFor });
@@ -141,7 +141,7 @@ describe('A campaign', () => {
     expect([story.owes(supplierId), story.owes(first)]).toEqual([500_00, -700_00]);
   });
 
-  it('shares a lost advance among its contributors, also after it was called off', () => {
+  it('charges its contributors for an advance to a supplier that is written off after it was called off', () => {
     const story = settled(atTheFair());
     const advanceFor = { kind: 'campaign', id: story.id };
     const paid = idIn(story.pay(supplierId, 300_00, { advanceFor }), 'itemId');
@@ -173,7 +173,7 @@ describe('A campaign', () => {
     expect(owed(story)).toEqual([30, 30, 30, 0]);
   });
 
-  it('never charges more than was spent, and nothing for a funding that failed', () => {
+  it('bills nothing more at its end if the money raised equals the costs, despite a further funding that failed', () => {
     const story = settled(atTheFair());
     story.does(OpenFunding, { target: etb(900), closesAt: later(story.world.now, days(9)) });
     story.grants(400);
@@ -227,7 +227,7 @@ describe('A grant that is paid late', () => {
     expect([story.owes(first), story.owes(second)]).toEqual([1_500_00, -1_200_00]);
   });
 
-  it('puts no member in debt without its consent', () => {
+  it('can be advanced by a member only with that member’s consent', () => {
     const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
     for (const another of [coordinator, delegateOf(first)])
       expect(code(story.bridges(second, another))).toBe('NO_MANDATE');
@@ -243,7 +243,7 @@ describe('A grant that is paid late', () => {
     expect(code(story.bridges('supplier_nobody'))).toBe('NOT_FOUND');
   });
 
-  it('can be withdrawn: the grantor gets its part payment back, and members pay no more than was called', () => {
+  it('can be withdrawn after a part payment, which is then owed back to the grantor', () => {
     const story = paysLate();
     story.pay(second, 1_500_00);
     story.pay(municipality, 500_00, { direction: 'IN' });

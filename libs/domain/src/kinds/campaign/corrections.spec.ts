@@ -71,7 +71,7 @@ describe('A corrected cost of a campaign', () => {
   });
 });
 
-it('Correcting a budget line’s price for acting alone after spending is flagged, and changes an ended campaign’s savings', () => {
+it('Correcting what a stand would cost a member alone, after money was spent, is recorded as a late correction', () => {
   const story = funded();
   story.spends(1_200);
   story.ends();

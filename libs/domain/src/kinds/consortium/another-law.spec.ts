@@ -24,7 +24,7 @@ describe('The law of a proposed consortium', () => {
     expect(listFounders(story.consortium)).toEqual([]);
   });
 
-  it('can be set to none, and setting it to none again keeps the founders’ signatures', () => {
+  it('keeps the founders’ signatures if it is set to "none" a second time', () => {
     const { story, drafts } = signed();
     drafts('none');
     story.signs(memberId(2), 1, { statutesVersion: story.consortium.version });

@@ -59,7 +59,7 @@ describe('The capital that the founders of a consortium paid', () => {
     ]);
   });
 
-  it('reaches the legal person’s bank by a payment that is in both books', () => {
+  it('is no longer owed by the association once both sides have recorded its transfer to the consortium', () => {
     const story = new ConsortiumStory();
     const book = story.id;
     story.pay(theCompany, 80_000_00, { direction: 'OUT' });
@@ -69,7 +69,7 @@ describe('The capital that the founders of a consortium paid', () => {
     expect([story.owes(theCompany), ownBooks(story, 'association')]).toEqual([0, 0]);
   });
 
-  it('is moved within the company’s book only by its own officers', () => {
+  it('can be moved from the consortium’s bank to its cash only by the consortium’s own officers', () => {
     const story = new ConsortiumStory();
     const moves = () => {
       const moved = { amount: money(1_000_00, 'ETB'), from: 'BANK', to: 'CASH', reason: 'Change.' } as const;
@@ -131,7 +131,7 @@ describe('Capital that founders pay to the consortium itself', () => {
 });
 
 describe('A member’s dispute of a company’s bill', () => {
-  it('is answered by the company’s officers, and decided by none of them', () => {
+  it('can be answered only by the company’s officers, who may not mediate it', () => {
     const story = new ConsortiumStory().seats();
     const refinery = new AssetStory({ until: 'REGISTERED', book: story.id }, story.world);
     story.decides({ subject: 'INVEST', assetId: refinery.id, amount: etb(600_000) });

@@ -153,7 +153,7 @@ describe('An expense above the officers’ limit that the bank has already debit
   });
 });
 
-it('Officers handle the account of their consortium in its own book, but not in the association’s', () => {
+it('An officer of a consortium can enter its payment in the consortium’s accounts, but not in the association’s', () => {
   const story = new ConsortiumStory().seats();
   const paid = { direction: 'IN', amount: etb(10), paidAt: story.world.now, reference: 'Refund' } as const;
   const payment = { ...paid, party: { kind: 'MEMBER', id: theCompany } } as const;
@@ -163,7 +163,7 @@ it('Officers handle the account of their consortium in its own book, but not in 
   expect(codes).toEqual([undefined, 'OWN_PAYMENT']);
 });
 
-it('A meeting approves the costs of a campaign only if it is in the consortium’s book', () => {
+it('A consortium’s meeting can approve the costs of a campaign only if the campaign is the consortium’s own', () => {
   const story = new ConsortiumStory().seats();
   const fair = { clusterId: oilCluster, title: 'Fair', purpose: 'To find buyers.', salesRule: 'Ordered there.' };
   const [own = '', other = ''] = [{ book: story.id }, {}].map((book) =>

@@ -14,7 +14,7 @@ const pledges = (story: ConsortiumStory, enterpriseId: typeof first, birr: numbe
   story.does(Pledge, { enterpriseId, amount: etb(birr) }, delegateOf(enterpriseId));
 
 describe('The capital of a consortium', () => {
-  it('is called by a decision, raised by a funding, and gives shares to those who pledged', () => {
+  it('is raised by a call for pledges, after which members owe what they pledged and get shares for it', () => {
     const story = new ConsortiumStory();
     const target = { actionId: story.id, target: etb(60_000), closesAt: later(story.world.now, days(30)) };
     expect(story.tries(OpenFunding, target).refusal?.code).toBe('DECIDED_BY_CONSORTIUM');
@@ -40,7 +40,7 @@ describe('The capital of a consortium', () => {
     expect(story.consortium.shares.toObject()).toMatchObject({ [first]: 2, [second]: 2 });
   });
 
-  it('can have only one open call at a time, and a call creates no tie between members', () => {
+  it('can’t be called for again while an earlier call for capital is open', () => {
     const story = new ConsortiumStory();
     const closesAt = called(story, 40_000);
     const again = { subject: 'CALL_CAPITAL', amount: etb(1), closesAt: later(closesAt, days(30)) } as const;

@@ -32,7 +32,7 @@ describe('A decision of a consortium’s members', () => {
     expect(story.consortium.officers.isEmpty()).toBe(true);
   });
 
-  it('can be a free resolution, which needs a text and which officers can’t decide alone', () => {
+  it('can be a resolution in free text, which only a meeting can pass', () => {
     const story = new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '5000' }) }).elects();
     const motion: Motion = { subject: 'RESOLUTION', text: 'Shall we open on Sundays?' };
     expect(story.calls([{ subject: 'RESOLUTION' }]).refusal?.code).toBe('WRONG_MOTION');
@@ -55,7 +55,7 @@ describe('A decision of a consortium’s members', () => {
     expect(story.decides(excluded, excluded)).toEqual(['PASSED', 'MOOT']);
   });
 
-  it('gives officers a mandate for the consortium, up to the spending limit in the statutes', () => {
+  it('to elect officers lets them act for the consortium, up to the spending limit in the statutes', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED', rules: rulesWith({ OFFICERS_UP_TO: '5000' }) });
     story.elects().registers();
     expect(mandate(story)?.most).toEqual(etb(5_000));

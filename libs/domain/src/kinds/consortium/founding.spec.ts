@@ -130,7 +130,7 @@ describe('Founding a consortium', () => {
     expect(story.signs(third).refusal?.code).toBe('CONSORTIUM_OVER');
   });
 
-  it('lets no founder leave before registration, but lets the founding be given up', () => {
+  it('refuses a founder’s leaving before the consortium is registered', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' });
     for (const member of story.members) story.pay(member, 20_000_00);
     const accounts = { subject: 'APPROVE_ACCOUNTS', amount: { minor: 1, currency: 'ETB' } } as const;
@@ -149,7 +149,7 @@ describe('Founding a consortium', () => {
     expect(story.consortium.signatures.size).toBe(0);
   });
 
-  it('is completed by registering its legal person, only once and not with an ordinary enterprise', () => {
+  it('refuses to register an ordinary enterprise as its legal person, or to register twice', () => {
     const story = new ConsortiumStory({ until: 'FOUNDED' });
     const record = { enterpriseId: first, evidence: paper };
     expect(story.tries(RegisterConsortium, record).refusal?.code).toBe('NOT_A_LEGAL_PERSON');
@@ -168,7 +168,7 @@ describe('Founding a consortium', () => {
     expect(story.tries(FoundConsortium, {}).refusal).toBeUndefined();
   });
 
-  it('applies the limits on holdings to related enterprises together, and to each kind of outsider', () => {
+  it('is refused if related enterprises, or outsiders of one kind, together hold more shares than the statutes allow', () => {
     const story = proposed(rulesWith({ LARGEST_HOLDING: '1/2', OUTSIDERS_HOLDING: '1/4' }));
     const relates = (enterpriseId: typeof first, more: object = {}) =>
       story.tries(RecordRelation, { enterpriseId, ...more, evidence: paper }).refusal?.code;
@@ -182,7 +182,7 @@ describe('Founding a consortium', () => {
     expect(founds()).toBeUndefined();
   });
 
-  it('gives no more shares to a group above its limit, and still admits others', () => {
+  it('refuses more shares to a member whose group of related enterprises is above the limit on holdings', () => {
     const story = new ConsortiumStory({ rules: rulesWith({ LARGEST_HOLDING: '1/2' }) });
     for (const enterpriseId of [second, third])
       story.does(RecordRelation, { enterpriseId, relatedId: first, evidence: paper });

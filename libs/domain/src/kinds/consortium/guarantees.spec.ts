@@ -59,7 +59,7 @@ describe('A guarantee company', () => {
     expect(story.tries(CallGuarantee, called).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('covers only the debt that the bank last listed, and restores the fund as the member repays', () => {
+  it('covers a default on the debt that the bank last reported, and is whole again once the member repays', () => {
     const story = medina();
     story.decides(guarantees(shoemaker, 900_000));
     const listed = (debt: number) =>
@@ -115,7 +115,7 @@ describe('A guarantee company', () => {
     expect(ownBooks(story, second)).toBe(-8 * Math.floor(152_000 / 17));
   });
 
-  it('pays the association 63,000 of a default of 90,000, which the member then owes and which counts against it', () => {
+  it('pays the association 70 % of a member’s unpaid fee of 90,000 that it guaranteed', () => {
     const story = medina();
     story.world.tell(enterpriseStream(testAssociation, theCompany), memberAdmitted(theCompany));
     const action = { kind: 'membership', id: 'fee_2026' };

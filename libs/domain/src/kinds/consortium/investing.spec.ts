@@ -66,7 +66,7 @@ describe('The refinery of a company', () => {
     expect(buys(refinery, 900_000)).toBeUndefined();
   });
 
-  it('is refused if its price and the costs since then exceed what members approved', () => {
+  it('can’t have its price for use approved while its purchase and repairs exceed what members approved', () => {
     const story = new ConsortiumStory().seats();
     const refinery = owned(story);
     story.decides(invests(refinery, 900_000));
@@ -80,7 +80,7 @@ describe('The refinery of a company', () => {
     expect(approves()).toBeUndefined();
   });
 
-  it('is recorded only in the company’s book, with all income and costs', () => {
+  it('has its cost and income recorded in the company’s accounts, not in the association’s', () => {
     const story = new ConsortiumStory().seats();
     const refinery = owned(story);
     story.decides(invests(refinery, 900_000));
@@ -137,7 +137,7 @@ describe('A company that is dissolved', () => {
 describe('A purchase that a company opens', () => {
   const opened = (story: ConsortiumStory) => new PurchaseStory({ members: 4, book: story.id }, story.world).open();
 
-  it('is awarded for what its members approved, and settled in its own book to the end', () => {
+  it('can be awarded only once its members approve the amount, and is billed in the company’s accounts', () => {
     const story = new ConsortiumStory().seats();
     const purchase = opened(story).close().baseline();
     const award = { offerId: purchase.offer(), reason: 'The only one.' };

@@ -123,7 +123,7 @@ describe('A member that leaves a consortium', () => {
     expect(story.wait(100).consortium.shares.has(first)).toBe(true);
   });
 
-  it('can hand its share over to another with the consortium’s consent, on which neither of them votes', () => {
+  it('can transfer its share to another member once the seller agrees and the other members vote for it', () => {
     const story = new ConsortiumStory({ members: 5 });
     story.signs(second, 1, { sellerId: first });
     const handsOver: Motion = { subject: 'TRANSFER', enterpriseId: second };
@@ -169,7 +169,7 @@ describe('A share of which a founder paid any part', () => {
     fc.assert(fc.property(anyPart, isWorthIt));
   });
 
-  it('does not lower the other shares’ value when the founder’s own guarantee is lost', () => {
+  it('does not lower the other shares’ value when the founder defaults on a guaranteed debt', () => {
     const staysAsItIs = (minor: number) => {
       const guarantee = { enterpriseId: first, debt: etb(900_000), part: '7/10' };
       expect(coverLoss(paid(minor, 'NOTHING'), guarantee).perShare).toEqual(price);
@@ -178,7 +178,7 @@ describe('A share of which a founder paid any part', () => {
   });
 });
 
-it('A member is not erased as long as it holds a share, or is owed for one in whatever book', () => {
+it('Erasing a former member’s data is refused while it holds a consortium’s share or is still owed its refund', () => {
   const story = new ConsortiumStory();
   story.does(EndMembership, { enterpriseId: first, reason: 'Moved.' });
   const erases = () => story.tries(EraseEntry, { id: first, reason: 'OBJECTION', books: [story.id] }).refusal?.code;

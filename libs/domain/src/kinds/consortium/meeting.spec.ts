@@ -134,7 +134,7 @@ describe('A meeting of a consortium', () => {
     expect(story.votes(next!, 'FOR', 3)[0]!.refusal?.code).toBe('NO_VOTE');
   });
 
-  it('lets members vote for others within the limit, and counts their own ballots first', () => {
+  it('counts the votes of a proxy holder for absent members, up to the limit on proxies', () => {
     const story = new ConsortiumStory({ members: 7 });
     const called = story.calls([accounts]);
     const proxy = (from: number, to?: number) =>

@@ -81,14 +81,14 @@ describe('A meeting that is moved', () => {
     expect(moves(0, { endsAt }).refusal?.code).toBe('SHORT_NOTICE');
   });
 
-  it('can get another place or a later hour without the notice period, and records no event if nothing changes', () => {
+  it('can get another place or a later hour without a new notice period', () => {
     const { story, meetingId, moves } = called();
     expect(moves(0).events).toEqual([]);
     moves(hour, { title: 'General meeting, town hall' });
     expect(story.consortium.meetings.get(meetingId)?.title).toBe('General meeting, town hall');
   });
 
-  it('keeps its proxies, begins at the new time, and can’t be moved once it has begun', () => {
+  it('begins at the new time, with the proxies that were already given', () => {
     const { story, meetingId, moves } = called();
     story.does(consortia.GiveProxy, { meetingId, enterpriseId: first, holderId: memberId(2) }, delegateOf(first));
     moves(days(7));

@@ -104,7 +104,7 @@ describe('A wrong decision of an officer', () => {
   const loan = { ...spending, subject: 'BORROW', dueAt: '2030-01-01T00:00:00.000Z' } as consortia.Motion;
 
   it.each([spending, loan])(
-    'can be withdrawn only once and only by an officer, which cancels the debt that it created ($subject)',
+    'is withdrawn by an officer, which cancels the debt that it created ($subject)',
     (motion) => {
       const { story, withdraws } = decided(motion);
       expect(Math.abs(owesInOwnBook(story, supplierId))).toBe(800);

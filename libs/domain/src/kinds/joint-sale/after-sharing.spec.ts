@@ -1,7 +1,7 @@
 import { coordinator, kg, memberId, paper, SaleStory } from '../../testing';
 import { CorrectSalePromise, ExcuseSalePromise } from './commands';
 
-it('Once a sale’s proceeds are shared, promises can’t be corrected or excused, but correcting a delivery changes the shares', () => {
+it('Once a sale’s proceeds are shared, correcting a promise is refused, while correcting a delivery changes the payouts', () => {
   const story = new SaleStory().contracts(100, 100);
   const wrong = story.delivers(1, 150);
   story.judges(story.sends(wrong, story.delivers(2, 100)), 200);

@@ -123,7 +123,7 @@ describe('A corrected contract of a joint sale', () => {
     expect([story.owes(first), story.owes(exporter)]).toEqual([-26_00, 0]);
   });
 
-  it('does not bill a lot again until a third person records its result, if neither proposer nor approver may record it', () => {
+  it('leaves a lot’s bill unchanged until its result is recorded again, if neither proposer nor approver may record it', () => {
     const story = new SaleStory().contracts(100);
     const lot = { reference: '17', deliveries: [{ deliveryId: story.delivers(1, 100) }] };
     const result = {

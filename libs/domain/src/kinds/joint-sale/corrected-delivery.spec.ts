@@ -29,7 +29,7 @@ describe('A corrected delivery to a joint sale', () => {
     expect([listLots(story), story.owes(first)]).toEqual([[['ordinary', '100', '50']], 78_00]);
   });
 
-  it('reopens a member’s bill that had been settled with the advance for the wrong quantity', () => {
+  it('makes the member owe more of a bill again if the advance that paid it off shrinks', () => {
     const story = new SaleStory({ terms: { advance: '0.6' } }).contracts(100);
     const bill = { party: { kind: 'MEMBER', id: first }, itemId: 'bill_1', amount: etb(200) } as const;
     story.does(PostObligation, { ...bill, action: { kind: 'dues', id: 'batch_1' } }, systemActor);
@@ -57,7 +57,7 @@ describe('A corrected delivery to a joint sale', () => {
     expect(listLots(story)).toEqual([['ordinary', '49']]);
   });
 
-  it('becomes a lot of its own if it has another grade, and leaves its lot if it is removed', () => {
+  it('moves to a lot of its own if its grade changes, and leaves its lot if its quantity becomes zero', () => {
     const { story, wrong, other } = sent();
     story.delivers(1, 100, { corrects: wrong, grade: 'fermented' });
     expect(listLots(story).sort()).toEqual([

@@ -36,7 +36,7 @@ describe('A promise under a contract', () => {
   const outcome = (story: SaleStory) =>
     story.facts('obligationDischarged').findLast(({ enterprise }) => enterprise === first)?.outcome;
 
-  it('is corrected by two people who do not act for the member, and then counts as kept', () => {
+  it('counts as kept once two officers have corrected it to the delivered quantity', () => {
     const story = new SaleStory().contracts(400);
     story.delivers(1, 40);
     const correction = corrects(story.ends(), 40);
@@ -45,7 +45,7 @@ describe('A promise under a contract', () => {
     expect([outcome(story), contractedGain(story)?.jointCost]).toEqual(['1', etb(104)]);
   });
 
-  it('is added by two people if it was left out, and then counts as kept', () => {
+  it('that was never entered can be added by two officers, and counts as kept by its delivery', () => {
     const story = new SaleStory();
     story.promises(2, 100);
     story.contracts().delivers(1, 40);
@@ -61,7 +61,7 @@ describe('A promise under a contract', () => {
   });
 });
 
-it('An empty promise on paper can be confirmed, which records no promise and leaves nothing waiting', () => {
+it('Confirming a member’s paper form that promises no goods to a sale records no promise', () => {
   const story = new SaleStory();
   story.confirms(story.does(PromiseToSell, { enterpriseId: first, promised: [], evidence: paper }));
   expect([story.sale.words.size, story.sale.promises.size]).toEqual([0, 0]);
@@ -107,7 +107,7 @@ describe('A sale’s contract whose last day for deliveries has passed', () => {
     expect([story.sale.contract?.prices[0]?.unitPrice, story.sale.ended]).toEqual([price('2.9'), true]);
   });
 
-  it('can’t be corrected to a price that binds another member without a new last day', () => {
+  it('can’t be corrected to a price that reaches another member’s minimum, unless the last day is moved too', () => {
     const story = new SaleStory().gate();
     story.promises(1, 100);
     story.promises(2, 100, { leastPrice: price('2.8') });
@@ -125,11 +125,11 @@ describe('Corrected gate prices (what traders pay members who sell alone)', () =
     return story.sale.gatePrices.map(({ isCorrectedAfterOffer }) => isCorrectedAfterOffer);
   };
 
-  it('replace the wrong prices, and are not flagged if no buyer has made an offer yet', () => {
+  it('are not marked as a late correction if no buyer has made an offer yet', () => {
     expect(corrects(new SaleStory().gate())).toEqual([undefined]);
   });
 
-  it('are flagged if a buyer has already made an offer, and change the expected gain', () => {
+  it('are marked as a late correction if a buyer has already made an offer', () => {
     const story = new SaleStory().contracts(100);
     expect([corrects(story), contractedGain(story)?.baselineCost]).toEqual([[true], etb(200)]);
   });

@@ -50,7 +50,7 @@ describe('The last day for deliveries', () => {
     expect([answers(story, 2, false), outcomes(story.ends())]).toEqual(['DATE_NOT_MOVED', ['NEUTRAL', '0']]);
   });
 
-  it('can be extended after it has passed, so that members can still deliver but can’t withdraw a broken promise', () => {
+  it('can be extended after it has passed, so that a member can still deliver and keep its promise', () => {
     const story = new SaleStory().contracts(100, 100).ends();
     moves(story, 5)();
     story.wait(1).delivers(1, 100);

@@ -31,7 +31,7 @@ describe('A member’s delivery to a joint sale', () => {
     expect([story.phase, story.owes(first)]).toEqual(['COLLECTING', -748_80]);
   });
 
-  it('needs a weighing slip, and can’t be weighed by a person who acts for the member', () => {
+  it('is refused without a weighing slip, or if the person who weighed it acts for the member', () => {
     const story = new SaleStory().contracts(500);
     const delivery = { enterpriseId: first, grade: 'ordinary', quantity: kg(900), weighedAt: story.world.now };
     const weighs = (actor: PersonId, more = {}) => story.weighsBy(actor, { ...delivery, ...more }).refusal?.code;
@@ -109,7 +109,7 @@ describe('A lot that is sent to the buyer', () => {
     expect(sends('delivery_nowhere')?.code).toBe('NOT_FOUND');
   });
 
-  it('has one grade, and is dissolved by emptying it', () => {
+  it('is refused if it mixes deliveries of different grades', () => {
     const { story, deliveries } = two();
     const fermented = { deliveryId: story.delivers(1, 50, { grade: 'fermented' }) };
     const mixed = { reference: 'B', deliveries: [{ deliveryId: deliveries[0] }, fermented] };
@@ -120,7 +120,7 @@ describe('A lot that is sent to the buyer', () => {
     expect(story.tries(SendSaleLot, { reference: 'B', deliveries: [] }, inspector).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('is billed to the buyer for the accepted quantity, which another person records and can correct', () => {
+  it('is billed to the buyer by the accepted quantity, and billed anew when that is corrected', () => {
     const { story, deliveries } = two();
     const lotId = story.sends(...deliveries);
     const judged = (...judgement: [number | null, object?]) => story.judges(lotId, ...judgement).refusal?.code;
@@ -147,7 +147,7 @@ describe('A lot that is sent to the buyer', () => {
 });
 
 describe('A harvest that was lost', () => {
-  it('counts as neutral for the member once two uninvolved people excuse it, which they can undo', () => {
+  it('no longer counts as a broken promise once two uninvolved officers excuse it', () => {
     const story = new SaleStory().contracts(100, 100).ends();
     const outcome = () =>
       story.facts('obligationDischarged').findLast(({ enterprise }) => enterprise === first)?.outcome;

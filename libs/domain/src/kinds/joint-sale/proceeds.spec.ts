@@ -58,7 +58,7 @@ describe('The proceeds of a sale', () => {
     expect(story.balance(clearing)).toBe(0);
   });
 
-  it('give a realised gain over selling alone that also counts the rejected goods', () => {
+  it('show a lower gain over selling alone than the contract promised if goods were rejected', () => {
     const story = harvest();
     expect([gainOf(story, 'CONTRACTED'), gainOf(story, 'REALISED')]).toEqual([20_000_00, 10_400_00]);
   });
@@ -131,7 +131,7 @@ describe('The proceeds of a sale', () => {
     expect([sends({ quantity: kg(9_900) }), sends({})]).toEqual(['OWN_MATTER', undefined]);
   });
 
-  it('can come in several payments, and nobody repays an advance before the end', () => {
+  it('are shared among the members payment by payment if the buyer pays in parts', () => {
     const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(100, 100);
     const lots = [1, 2].map((member) => story.sends(story.delivers(member, 100)));
     for (const lotId of lots) story.judges(lotId, 100);
@@ -144,7 +144,7 @@ describe('The proceeds of a sale', () => {
     expect(story.shares().refusal?.code).toBe('NOTHING_TO_SHARE');
   });
 
-  it('can be paid from the buyer’s advance, whose rest is refundable after the sharing', () => {
+  it('can be paid from the buyer’s advance, whose excess can be refunded only after the sharing', () => {
     const story = new SaleStory().contracts(100, 100);
     story.pay(exporter, 600_00, { direction: 'IN', advanceFor: { kind: 'jointSale', id: story.id } });
     const lotId = story.sends(story.delivers(1, 100), story.delivers(2, 100));
@@ -155,7 +155,7 @@ describe('The proceeds of a sale', () => {
     expect(story.enter(exporter, 80_00).refusal).toBeUndefined();
   });
 
-  it('share costs by kilograms delivered, and a penalty by kilograms missing', () => {
+  it('are reduced by costs in proportion to kilograms delivered, and by a penalty in proportion to kilograms missing', () => {
     const story = new SaleStory().contracts(100, 100, 100);
     const cost = (amount: number, more: object = {}) =>
       story.does(
@@ -240,14 +240,14 @@ describe('The members’ gain from a joint sale', () => {
     expect(story.shares().refusal?.code).toBe('NOTHING_TO_SHARE');
   });
 
-  it('ends the sale when it is verified, which releases an advance to the carrier', () => {
+  it('ends the sale once it is verified, so that an unused advance to the carrier is no longer reserved for it', () => {
     const story = harvest();
     story.pay(supplierId, 50_00, { advanceFor: { kind: 'jointSale', id: story.id } });
     story.does(VerifySaleGain, { shareId: story.sale.shared!.shareId! }, verifier);
     expect(story.account(supplierId).items.some(({ bound }) => bound === true)).toBe(false);
   });
 
-  it('is net of costs: 900 kg sold at 1,200, not 950, less 100 a kg, gain 135,000', () => {
+  it('is the buyer’s price less the traders’ price and the sale’s costs: 900 kg × (1,200 − 950 − 100) = 135,000', () => {
     const story = new SaleStory({ members: 2 });
     story.promises(1, 600);
     story.promises(2, 300);
@@ -292,7 +292,7 @@ describe('A member’s promise', () => {
     expect(story.facts('obligationDue').findLast(({ enterprise }) => enterprise === third)!.value).toEqual(etb(0));
   });
 
-  it('creates a tie between those who sold together', () => {
+  it('links the member, in the members’ network, with those who sold together with it', () => {
     const story = harvest();
     expect(story.facts('tie').map(({ parties }) => parties)).toEqual([[first, second, third]]);
   });

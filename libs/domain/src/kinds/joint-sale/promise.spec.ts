@@ -67,7 +67,7 @@ describe('A promise to sell', () => {
     expect(story.promises(2, 100).refusal).toBeUndefined();
   });
 
-  it('is shown to others only in coarse steps, a day after three members promised', () => {
+  it('appears in the sale’s published progress only rounded, and a day after three members have promised', () => {
     const story = new SaleStory();
     for (const member of [1, 2, 3]) story.promises(member, 3_600);
     expect([0.9, 0.1].map((count) => story.wait(count).sale.progress.told)).toEqual([0, 50]);
@@ -91,7 +91,7 @@ describe('A buyer’s contract', () => {
     return { story, contractId: idIn(story.proposes(), 'contractId') };
   };
 
-  it('is valued by what its offer would bring, and binds the members once a second person has approved it', () => {
+  it('takes effect only once a second authorised officer approves it', () => {
     const { story, contractId } = proposed();
     expect(story.sale.proposed!.estimatedValue).toEqual({ minor: 1_300_00, currency: 'ETB' });
     const approves = (actor = committee) => story.tries(ApproveSaleContract, { contractId }, actor).refusal?.code;
@@ -110,7 +110,7 @@ describe('A buyer’s contract', () => {
     expect(story.tries(NoteGatePrices, note, delegateOf(first)).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('can rest on traders’ prices noted by an officer who sells, but only if every possible verifier sells too', () => {
+  it('accepts traders’ prices from an officer who sells in the sale only if every possible verifier sells too', () => {
     const story = new SaleStory();
     const prices = ['ordinary', 'fermented'].map((grade) => ({ grade, unitPrice: price('2') }));
     const note = () => story.tries(NoteGatePrices, { prices, notedAt: story.world.now, evidence: paper }, verifier);

@@ -43,7 +43,7 @@ describe('The terms of a sale', () => {
     expect(corrects(story.gate(), { target: kg(20) }).refusal?.code).toBe('UNIT_IN_USE');
   });
 
-  it('can’t drop a grade that was promised, and a new grade needs a gate price before a contract is proposed', () => {
+  it('can’t drop a grade that a member has promised to deliver', () => {
     const story = new SaleStory().gate();
     story.promises(1, 100);
     story.offers();
@@ -52,7 +52,7 @@ describe('The terms of a sale', () => {
     expect(story.proposes().refusal?.code).toBe('NO_GATE_PRICE');
   });
 
-  it('need a second person to rename a grade under a contract, and the grade keeps its promises and deliveries', () => {
+  it('can have a grade renamed under a contract only with a second person’s approval', () => {
     const story = new SaleStory().contracts(100);
     const deliveryId = story.delivers(1, 60);
     expect(corrects(story, { grades: [same('ordinary')] }).refusal?.code).toBe('GRADES_AGREED');
@@ -90,7 +90,7 @@ test('A corrected offer with an earlier deadline binds only members that agree',
 describe('The terms for sharing a sale’s proceeds', () => {
   const others = { advancesFrom: 'RESERVE', overpaid: 'KEPT', rejectsBorneBy: 'GRADE', countedWeight: 'SECOND' };
 
-  it('need a second person to change under a contract, and are kept by a later correction that omits them', () => {
+  it('change under a contract only once a second person approves', () => {
     const story = new SaleStory().contracts(100);
     const waiting = corrects(story, others);
     expect(story.sale.terms.overpaid).toBe('OWED');

@@ -84,7 +84,7 @@ describe('billing a round', () => {
     expect(sums(received('0', { freightBy: 'WEIGHT' }).billed())?.freight).toBe(20_27);
   });
 
-  it('charges no more than list prices and agreed freight. The reserve pays the rest, and then it is a loss', () => {
+  it('charges members no more than list prices and agreed freight, and the association bears an invoice’s excess', () => {
     const story = received().saves(50_00);
     const recorded = story.invoice({ lines: flourAt('110'), freight: etb(40), total: etb(941) });
     expect(billing(story)).toBe('INVOICE_WAITS');
@@ -99,7 +99,7 @@ describe('billing a round', () => {
     expect(ownAccounts(story).slice(1)).toEqual([30_00, expect.any(Number), 0]);
   });
 
-  it('allows handing out up to 5 % more weighed goods than were received, but no more counted goods than were received', () => {
+  it('is refused if more was handed out than received, with a tolerance of 5 % for weighed goods', () => {
     const story = received().received({ FLOUR: 7, CHEESE: 10 });
     story.invoice();
     expect(billing(story.handedOut(ama, { CHEESE: 10.501 }))).toBe('MORE_THAN_RECEIVED');
@@ -108,7 +108,7 @@ describe('billing a round', () => {
     expect(sums(story)?.goods).toBe(875_00);
   });
 
-  it('needs a signed slip for goods that a member did not order, and a biller who did not record the hand-out', () => {
+  it('is refused to the treasurer who recorded the hand-out to members', () => {
     const story = received();
     const members = [{ enterpriseId: ama, lines: [{ article: 'SALT', quantity: '1' }] }];
     expect(story.tries(rounds.RecordRoundHandOut, { members }).refusal?.code).toBe('SLIP_NEEDED');
@@ -166,7 +166,7 @@ describe('the supplier’s invoice for a round', () => {
     });
   });
 
-  it('is checked again if the receipt is corrected, and whoever recorded the invoice can’t correct the receipt', () => {
+  it('blocks the billing if the receipt is then corrected to less than was invoiced', () => {
     const story = received();
     story.grant(treasurer, 'INSPECTOR');
     story.invoice();
@@ -212,7 +212,7 @@ describe('billing a round again', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('lets the association bear the freight of a member that now takes nothing, and takes back its saving', () => {
+  it('charges no freight to a member whose hand-out is corrected to nothing, and the association bears it', () => {
     const story = received().billed().handedOut(ama, { FLOUR: 0 }).handedOut(bekele, { FLOUR: 7 }).billed();
     expect([story.owes(ama), story.round.billing!.borne]).toEqual([0, etb(19.85)]);
     expect(story.facts('saving').findLast(({ enterprise }) => enterprise === ama)).toMatchObject({
@@ -221,7 +221,7 @@ describe('billing a round again', () => {
     });
   });
 
-  it('refuses a credit note that lowers nothing, and needs approval for one that raises a price', () => {
+  it('refuses a supplier’s credit note that lowers nothing, and needs approval for one that raises a price', () => {
     const story = received().billed();
     expect(credited(story, { total: etb(1) }).refusal?.code).toBe('CREDIT_NOT_LOWER');
     const shifted = credited(story, {

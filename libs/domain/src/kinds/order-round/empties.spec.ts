@@ -41,7 +41,7 @@ describe('Returning empties', () => {
     ['with', milk, 15],
     ['without', article('MILK', '2'), 3],
   ])(
-    'is limited by the member’s invoice for goods that an earlier price list had %s a deposit',
+    'is limited to the deposits that the member was billed, for goods that an earlier price list had %s a deposit',
     (_how, bottled, most) => {
       const story = nextRound(firstRound(bottled).agreed([milk, article('RICE', '10')]));
       expect([returns(story, most + 1)?.code, returns(story, most)]).toEqual(['MORE_EMPTIES_THAN_HELD', undefined]);

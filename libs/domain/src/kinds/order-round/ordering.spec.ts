@@ -52,7 +52,7 @@ describe('a member’s basket in an order round', () => {
     expect([fill(3).refusal?.code, fill(4).refusal?.code]).toEqual([undefined, 'ABOVE_MANDATE']);
   });
 
-  it('keeps its number when it is emptied and filled again, and commits the member only while it has lines', () => {
+  it('keeps its place in the sequence of baskets when it is emptied and filled again', () => {
     const story = open();
     story.fill(chaltu, {});
     for (const [member, wanted] of [
@@ -80,7 +80,7 @@ describe('a member’s basket in an order round', () => {
     expect(story.tries(rounds.PlaceRoundOrder, {}).refusal?.code).toBe('BASKETS_STILL_OPEN');
   });
 
-  it('blocks the order if it is on paper, until another person confirms it, also after the deadline', () => {
+  it('that an officer entered from a paper form blocks the order until another person confirms it', () => {
     const story = open();
     const paper = story.does(rounds.SetBasket, {
       enterpriseId: ama,
@@ -127,7 +127,7 @@ describe('the order of a round', () => {
     expect([allotted(story), story.round.order!.lines.get('SOAP')]).toMatchObject([shares, { quantity: '10', rest }]);
   });
 
-  it('uses the price tier of the total quantity, and has no freight from the agreed order value on', () => {
+  it('uses the price tier of the total quantity, and has no freight once it reaches the value for free delivery', () => {
     const order = (pieces: number) =>
       open({ freight: etb(15), freeFrom: etb(180) })
         .closedWith({ SOAP: pieces })

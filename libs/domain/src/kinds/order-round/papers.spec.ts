@@ -68,7 +68,7 @@ describe.each(['0', '0.1'])('Deposits on bottles, with a sales tax of %s,', (sal
     story.tries(rounds.RecordRoundEmpties, { enterpriseId, lines: [{ article: 'MILK', quantity }], ...more }).refusal
       ?.code;
 
-  it('are part of the order, of the invoice, of members’ bills and of a basket’s limit', () => {
+  it('are included in the totals of the order, of the supplier’s invoice and of members’ bills', () => {
     const story = bottles();
     expect(groundsOf(story.invoice({ total: etb(44.1) }))).toEqual([]);
     const most = rounds.limitWithTax(story.round, story.articles, story.round.baskets.get(ama)!.lines);
@@ -134,7 +134,7 @@ describe('An invoice for a round from another supplier, such as a driver,', () =
     expectSettled(story);
   });
 
-  it('prevents voiding an earlier discount without which it would have needed approval', () => {
+  it('blocks the voiding of an earlier discount that offset its cost and so spared it an approval', () => {
     const story = rice();
     const discount = story.invoice({ freeLines: free('Bonus', etb(-100)), total: etb(20) });
     const charge = { supplierId: addDriver(story), freeLines: free('Transport', etb(100), 'ASSOCIATION') };
@@ -143,7 +143,7 @@ describe('An invoice for a round from another supplier, such as a driver,', () =
     expect(refusals).toEqual(['RELIED_ON', undefined, undefined]);
   });
 
-  it('uses up the agreed freight, so that a later credit note of the main supplier needs no approval', () => {
+  it('does not make a later credit note of the main supplier need approval', () => {
     const story = rice({ freight: etb(30) });
     story.invoice({ freight: etb(0), total: etb(120) });
     story.invoice({ supplierId: addDriver(story), freeLines: free('Transport', etb(30)), total: etb(30) });
@@ -164,7 +164,7 @@ describe('Free lines on a supplier’s invoice (discounts and surcharges)', () =
     expectSettled(story);
   });
 
-  it('do not change other members’ bills when one member takes less, and can be reversed by a credit note', () => {
+  it('keep the discount on other members’ bills unchanged when one member takes less', () => {
     const story = discounted().handedOut(ama, { RICE: 1 }).billed();
     expect([owed(story), story.round.billing!.members.length]).toEqual([[97, 388], 1]);
     const credits = story.round.invoices[0]!.owed.invoiceId;
@@ -193,7 +193,7 @@ describe('Free lines on a supplier’s invoice (discounts and surcharges)', () =
     expect(papers.map(groundsOf)).toEqual([[], ['DISCOUNT_ABOVE_GOODS']]);
   });
 
-  it('count towards the tolerance and the ceiling, even if a discount that the association keeps offsets them', () => {
+  it('make the invoice need approval if a surcharge exceeds the agreed price or the spending ceiling', () => {
     const story = rice({ ceiling: etb(121) });
     const paper = story.invoice({ freeLines: free('Boxes', etb(2)), total: etb(122) });
     const counted = () =>
@@ -283,7 +283,7 @@ describe('One invoice for two rounds', () => {
     expect([story.round.billing!.members, story.balance('loss'), story.balance(/^action/)]).toEqual([[], 0, 0]);
   });
 
-  it('can’t be anticipated with isBeforeInvoice by a treasurer who recorded the round’s receipt', () => {
+  it('does not let the treasurer who recorded a round’s receipt bill that round before the invoice comes', () => {
     const story = rice();
     story.grant(treasurer, 'INSPECTOR');
     story.received({}, treasurer);

@@ -36,7 +36,7 @@ describe('the plan for sharing weighed goods among members', () => {
     expect(planOf(weighed('HAM', step), wanted, arrived)).toEqual(plan);
   });
 
-  it('shares all that arrived, up to 110 % of the order, and gives nobody more than 110 %, rounded up', () => {
+  it('shares out all that arrived, up to 110 % of what each member ordered', () => {
     const orders = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 3 });
     const holds = (steps: number[], percent: number): void => {
       const wanted = steps.map((count) => count / 4);
@@ -97,7 +97,7 @@ describe('a slip that a member signs for taking more than it ordered', () => {
     expect([6, 4, 5].map((SALT) => unsigned(story, ama, { SALT }))).toEqual([undefined, undefined, 'SLIP_NEEDED']);
   });
 
-  it('is asked for at the line that needs it in a hand-out to several members, and counts only for that member', () => {
+  it('is asked for only from the member that took too much, in a hand-out to several members', () => {
     const story = delivered();
     const members = [takes(ama, { LEEK: 1.05 }), takes(bekele, { LEEK: 1, SALT: 3 })];
     expect(story.tries(rounds.RecordRoundHandOut, { members }).refusal?.field).toBe('members.1.lines.1.quantity');
@@ -130,7 +130,7 @@ describe('goods beyond its order that a member did not sign for', () => {
     [15_00, 5_00],
     [0, 20_00],
   ])(
-    'are owed, but only the unpaid order of 2000 counts as a broken obligation: paying %d leaves %d broken',
+    'do not count against its reliability if unpaid, unlike its order of 2000: paying %d leaves %d counted as unpaid',
     (paid, broken) => {
       const atOnce = withExcess();
       const afterwards = withExcess(delivered({ slipFrom: etb(20) }).billed());
@@ -165,7 +165,7 @@ describe('leftover goods of a round', () => {
     expect(rounds.getTakenQuantity(story.round, ama, 'SALT')).toBe('8');
   });
 
-  it('go only to members, and need a slip from one whose basket was left out', () => {
+  it('are refused to a non-member, and to a member left out of the order unless it signs a slip', () => {
     const story = new RoundStory().agreed(list).opened().closedWith({ SALT: 2 }, { SALT: 2 });
     story.does(rounds.PlaceRoundOrder, { leftOut: [{ enterpriseId: ama, reason: 'Not paid.' }] });
     story.received({ SALT: 3 });

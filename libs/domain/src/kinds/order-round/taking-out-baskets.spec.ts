@@ -71,14 +71,14 @@ describe('A basket that its member never ordered', () => {
     expect(story.round.baskets.get(wrong)?.lines).toHaveLength(1);
   });
 
-  it('can’t be taken out by the member itself, or changed in another way', () => {
+  it('can’t be emptied by the member itself, or merely reduced, once the round is ordered', () => {
     const story = ordered();
     const smaller = { ...emptied, lines: [{ article: 'MILK', quantity: '1' }] };
     const answers = [story.tries(SetBasket, emptied, delegateOf(wrong)), story.tries(SetBasket, smaller)];
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual(['BASKETS_CLOSED', 'BASKETS_CLOSED']);
   });
 
-  it('can be taken out after the delivery only once an empty hand-out is recorded, and is then credited', () => {
+  it('can be taken out after the delivery only once it is recorded that the member took nothing', () => {
     const story = ordered().received().billed();
     expect(story.tries(SetBasket, emptied).refusal?.code).toBe('BASKET_HAS_GOODS');
     takesOut(story.handedOut(wrong, { MILK: 0 })).billed();

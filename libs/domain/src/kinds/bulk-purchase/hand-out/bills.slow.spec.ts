@@ -4,7 +4,7 @@ import { AbsorbExcessCost, InviteEnterprises, VoidInvoice } from '../commands';
 import { CheeseStory } from './cheese.fixture';
 
 describe('Recording the quantities that were handed out to members', () => {
-  it('bills 400 members over several appends, with one block of numbers for each billing', () => {
+  it('corrects the bills of 400 members, with consecutive invoice numbers', () => {
     const wants = Array.from({ length: 400 }, () => '5');
     const story = new (class extends CheeseStory {
       override invite(): this {
@@ -23,7 +23,7 @@ describe('Recording the quantities that were handed out to members', () => {
     ]);
   }, 180_000);
 
-  it('gives the same bills before or after the invoice, and voiding the invoice clears them', () => {
+  it('gives the same bills whether it is done before or after the supplier’s invoice', () => {
     const handOut = fc.array(fc.integer({ min: 0, max: 5_200 }), { minLength: 3, maxLength: 3 });
     const play = (before: number[][], after: number[][]) => {
       const story = new CheeseStory({ wants: ['5', '5', '5'], rules: { salesTax: '0.15', purchaseFee: '0.02' } }, [

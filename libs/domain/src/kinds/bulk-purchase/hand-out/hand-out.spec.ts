@@ -28,7 +28,7 @@ describe('Recording the quantities that were handed out to members', () => {
     ]);
   });
 
-  it('keeps a mediator’s decision, and the member’s invoices and credit notes add up to what it owes', () => {
+  it('keeps the reduction that a mediator granted on a member’s bill, however often the quantity changes', () => {
     const property = fc.property(fc.array(fc.integer({ min: 0, max: 14 }), { maxLength: 4 }), (quantities) => {
       const story = new CheeseStory({ wants: ['10', '10'] });
       story.bill();
@@ -129,7 +129,7 @@ describe('Recording the quantities that were handed out to members', () => {
     expect(story.owed).toEqual([50_00, 50_00]);
   });
 
-  it('stays valid if a new inspection accepts the same quantity, and is dropped otherwise', () => {
+  it('still decides the bills after a repeated inspection, unless that accepts another quantity', () => {
     const story = new CheeseStory().handsOut(weighed);
     story.bill();
     const deliveryId = story.purchase.deliveries.keySeq().first()!;
@@ -147,7 +147,7 @@ describe('Recording the quantities that were handed out to members', () => {
     expect(inspectAgain(8)).toEqual([50_00, 50_00]);
   });
 
-  it('needs a second person, who can approve only the latest record and not their own quantity', () => {
+  it('can be approved only by a second officer who does not act for a member in the record', () => {
     const story = new CheeseStory();
     story.grant(delegateOf(ana), 'TREASURER');
     const replaced = idIn(story.records({ [ana]: '4' }), 'handOutId');

@@ -39,7 +39,7 @@ describe('A confirmed bid on paper', () => {
     expect(validPrices(story)).toEqual(['80']);
   });
 
-  it('can be corrected after the opening only with the same paper as evidence, which cancels its award', () => {
+  it('can be corrected after the bids are opened only with the original document as evidence', () => {
     const { story, corrects, opens } = mistyped();
     opens();
     story.does(commands.AwardDirectly, { offerId: corrects });

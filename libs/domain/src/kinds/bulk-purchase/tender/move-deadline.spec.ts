@@ -71,14 +71,17 @@ describe('moving the deadline for bids', () => {
   it.each([
     [0, [supplierId]],
     [9.5, []],
-  ])('leaves a reminder to send only if suppliers were told before the last day (day %d)', (day, reminded) => {
-    const story = tendered();
-    proposed(story, 10)();
-    story.wait(day).does(RecordBidDeadlineTold, told(10));
-    expect(listSuppliersToRemind(story.purchase.tender, daysAfter(morning, 9.5))).toEqual(reminded);
-  });
+  ])(
+    'lists suppliers for a reminder only if they were told of the new deadline before its last day (day %d)',
+    (day, reminded) => {
+      const story = tendered();
+      proposed(story, 10)();
+      story.wait(day).does(RecordBidDeadlineTold, told(10));
+      expect(listSuppliersToRemind(story.purchase.tender, daysAfter(morning, 9.5))).toEqual(reminded);
+    },
+  );
 
-  it('does not require sending the bidding links again, but suppliers count as told of it if they are sent again', () => {
+  it('does not ask officers to send the bidding links again', () => {
     const story = tendered();
     const sendLinks = () => [coordinator, committee].map((officer) => story.does(RecordLinksSent, {}, officer));
     sendLinks();

@@ -130,7 +130,7 @@ describe('Invited suppliers', () => {
 });
 
 describe('The opening of the bids', () => {
-  it('takes two people after the deadline, and records one event for each supplier', () => {
+  it('is refused until the deadline has passed and two different officers have asked for it', () => {
     const { story, suppliers } = tendered();
     const opens = (actor: PersonId) => story.tries(commands.OpenBids, {}, actor).refusal?.code;
     const records = () => story.tries(commands.RecordBids, { bids: [bidOf(story, suppliers[1]!, '90')] });

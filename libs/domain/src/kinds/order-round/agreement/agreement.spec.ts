@@ -93,14 +93,14 @@ describe('a supply agreement', () => {
     expect(story.tries(rounds.ProposeSupplyTerms, { ...proposal, reason: 'The only mill.' }).refusal).toBeUndefined();
   });
 
-  it('treats the prices for buying alone as a benchmark if their evidence is older than 30 days', () => {
+  it('marks the prices for buying alone as a mere benchmark if their evidence is older than 30 days', () => {
     const story = new RoundStory();
     const pricesAlone = { quotedAt: later(story.world.now, -days(31)), evidence: story.paper };
     story.does(rounds.ProposeSupplyTerms, { ...story.proposal([salt]), pricesAlone });
     expect(agreementIn(story).proposed?.basis).toBe('BENCHMARK');
   });
 
-  it('is not approved by an officer with an interest in the supplier, until another officer ends it', () => {
+  it('can’t be approved by an officer who declared an interest in the supplier, until another officer records its end', () => {
     const story = new RoundStory();
     story.does(rounds.ProposeSupplyTerms, story.proposal([salt]));
     story.does(rounds.StateSupplierInterest, { reason: 'My uncle owns it.' }, committee);
@@ -126,7 +126,7 @@ describe('a supply agreement', () => {
     expect(codes).toEqual(['NOT_THE_NEXT_ROUND', undefined, 'NOT_THE_NEXT_ROUND', undefined]);
   });
 
-  it('refuses an order above the ceiling, and counts neither cancelled orders nor those of over a year ago', () => {
+  it('refuses an order that takes the last year’s uncancelled orders above its spending ceiling', () => {
     const terms = { ceiling: etb(100), freight: etb(10) };
     const story = new RoundStory().agreed([salt], terms).opened().closedWith({ SALT: 10 }).ordered();
     const next = (pieces: number) => story.opened().closedWith({ SALT: pieces }).tries(rounds.PlaceRoundOrder, {});

@@ -48,11 +48,11 @@ describe('The prices for buying alone in a new version without new evidence', ()
       12_00,
     ],
     ['an article gets another unit', [[flour, { ...salt, unit: 'pinch' }]], 12_00],
-  ])('keep the basis STANDALONE for the articles that were proven if %s', (_change, lists, alone) => {
+  ])('still count as proven for the articles that had evidence if %s', (_change, lists, alone) => {
     expect(comparison(afterLists(lists))).toEqual(['STANDALONE', alone]);
   });
 
-  it('count only as a benchmark if none of them was proven', () => {
+  it('count only as a benchmark if the earlier evidence covers none of the new prices', () => {
     expect(comparison(afterLists([[dearSalt]]))).toEqual(['BENCHMARK', 11_00]);
   });
 
@@ -60,7 +60,7 @@ describe('The prices for buying alone in a new version without new evidence', ()
     expect(comparison(afterLists([[flour], [flour]], 200))).toEqual(['BENCHMARK', 12_00]);
   });
 
-  it('all count again after new evidence', () => {
+  it('all count as proven again once new evidence is given', () => {
     expect(comparison(afterLists([[flour, dearSalt]]).agreed([flour, dearSalt]))).toEqual(['STANDALONE', 23_00]);
   });
 });

@@ -20,7 +20,7 @@ function billedTo(story: RoundStory, member = bekele) {
 }
 
 describe('Goods that a member takes without signing a slip', () => {
-  it('are refused if their value reaches the limit slipFrom, and are billed as unsigned below it', () => {
+  it('are refused from the value at which a signed slip is required, and are billed below it', () => {
     expect(withoutSlip(received()).refusal).toMatchObject({ code: 'SLIP_NEEDED', field: 'evidence' });
     const story = received(20);
     withoutSlip(story, { asksMember: true });
@@ -43,7 +43,7 @@ describe('Goods that a member takes without signing a slip', () => {
     },
   );
 
-  it('are not billed until the member confirms them, if they are listed goods beyond its basket', () => {
+  it('are billed only once the member confirms them, if they are on the price list but it did not order them', () => {
     const story = received();
     const members = [{ enterpriseId: ama, lines: [{ article: 'RICE', quantity: '5' }] }];
     story.does(rounds.RecordRoundHandOut, { members, asksMember: true });
@@ -91,7 +91,7 @@ describe.each([
     expect(billedTo(raised(received(), { evidence: story.paper }))).toEqual({ total, unsigned: 0 });
   });
 
-  it('are billed as unsigned if they are worth less than the limit slipFrom', () => {
+  it('are billed without a new signature if they are worth less than the value that requires a slip', () => {
     expect(billedTo(raised(received(20)))).toEqual({ total, unsigned: total });
   });
 });

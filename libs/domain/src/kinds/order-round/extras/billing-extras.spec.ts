@@ -31,7 +31,7 @@ describe('Goods from the association’s own shelf', () => {
     expect([story.round.extras?.size, story.round.billing?.borne]).toEqual([1, etb(-30)]);
   });
 
-  it('do not affect how a short delivery is shared, and can’t be on the supplier’s receipt or invoice', () => {
+  it('are refused on the supplier’s receipt and invoice', () => {
     const story = received();
     takeExtra(story, chala, honey);
     expect(rounds.plannedFor(story.received({ MILK: 5 }).round, ama, 'MILK')).toBe('3');
@@ -71,7 +71,7 @@ describe('Goods that the supplier delivered although they are not on the price l
   });
 });
 
-it('Leftovers sold at a lower price count as taken from the listed article, and their empties earn its deposit back', () => {
+it('Leftovers sold at a lower price count as handed out from the original article, with its bottle deposit', () => {
   const story = received(12).billed();
   takeExtra(story, chala, { source: 'LEFTOVERS', basedOn: 'MILK', unitPrice: price('5'), quantity: '2' });
   expect(rounds.sumTakenQuantities(story.round).get('MILK')?.toFixed()).toBe('12');

@@ -39,7 +39,7 @@ describe('a commitment to a bulk purchase', () => {
     expect(commits(new PurchaseStory().award(), change).refusal?.code).toBe(code);
   });
 
-  it('can be changed in one step, withdrawn before the cut-off, and made again', () => {
+  it('is changed by withdrawing the old one and making the new one in one step', () => {
     const story = new PurchaseStory().award();
     expect(withdraws(story).refusal?.code).toBe('NOT_COMMITTED');
     commits(story);
@@ -74,7 +74,7 @@ describe('the threshold of a purchase (its minimum quantity and number of member
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
 
-  it('counts commitments, never demands', () => {
+  it('is not met by members’ demands, which are not binding', () => {
     const story = new PurchaseStory().award(['500', '500', '500']);
     expect(story.tries(commands.ConfirmPurchase, {}).refusal?.code).toBe('THRESHOLD_NOT_MET');
   });
@@ -118,7 +118,7 @@ describe('a purchase that can go ahead and is not confirmed', () => {
 });
 
 describe('confirming a purchase', () => {
-  it('releases a member whose rounded share exceeds its maximum', () => {
+  it('leaves out a member whose rounded cost would exceed its maximum price', () => {
     const story = new PurchaseStory({
       currency: 'XOF',
       tiers: [{ from: '0', unitPrice: { amount: '43.4', currency: 'XOF' } }],
@@ -139,7 +139,7 @@ describe('confirming a purchase', () => {
     expect(confirmed(story)[0]?.data).toMatchObject({ unitPrice: story.price('95'), quantity: story.kg(400) });
   });
 
-  it('releases members who would pay above their maximum, and prices the remaining quantity', () => {
+  it('leaves out a member whose maximum price is too low, and prices the order by the remaining quantity', () => {
     const story = new PurchaseStory().commit(['200', '200', '200'], ['95', '95', '89']);
     expect(confirmed(story)).toMatchObject([
       { type: 'PurchaseConfirmed', data: { unitPrice: story.price('95'), members: 2, released: 1 } },

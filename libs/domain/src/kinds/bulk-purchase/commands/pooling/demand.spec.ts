@@ -18,7 +18,7 @@ describe('a member’s demand in a bulk purchase', () => {
     ]);
   });
 
-  it('is recorded on behalf by a coordinator with evidence, which the event keeps', () => {
+  it('can be entered for the member by a coordinator, whose evidence is recorded as the member’s consent', () => {
     const { events } = registers(new PurchaseStory().invite(), { evidence: paper }, coordinator);
     expect(events).toMatchObject([{ data: { consent: { how: 'RECORDED_ON_BEHALF', evidence: paper } } }]);
     expect(events[0]!.data).not.toHaveProperty('evidence');
@@ -60,7 +60,7 @@ describe('a member’s demand in a bulk purchase', () => {
     expect(registers(new PurchaseStory().open()).refusal?.code).toBe('NOT_INVITED');
   });
 
-  it('is changed by stating it again, under the same rules', () => {
+  it('gets a new quantity when the member registers it again', () => {
     const story = new PurchaseStory().invite();
     registers(story);
     expect(registers(story, { termsVersion: 2 }).refusal?.code).toBe('STALE_TERMS');

@@ -8,7 +8,7 @@ const third = memberId(3);
 describe('a commitment with a maximum below the present price', () => {
   const counts = ({ purchase }: PurchaseStory, banded = false) => commitmentCounts(purchase, first, { banded });
 
-  it('does not count until the pool reaches a tier that is cheap enough', () => {
+  it('counts only once other members’ commitments bring the price down to that maximum', () => {
     const story = new PurchaseStory().award();
     story.commitmentOf(first, '100', '85');
     expect(counts(story)).toBe(false);
@@ -16,7 +16,7 @@ describe('a commitment with a maximum below the present price', () => {
     expect(counts(story)).toBe(true);
   });
 
-  it('is shown as counting only by the published progress, so that it does not reveal other members’ quantities', () => {
+  it('is not yet shown as counting when others lower the price, which would reveal their quantities', () => {
     const story = new PurchaseStory().award();
     story.commitmentOf(first, '100', '85');
     story.commitmentOf(second, '700');

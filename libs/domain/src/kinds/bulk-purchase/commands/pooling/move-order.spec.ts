@@ -74,7 +74,7 @@ describe('An order that was entered for the wrong member', () => {
     expect(story.purchase.committedQuantity).toEqual(kg(300));
   });
 
-  it('moves in part, if a member without an order took some of the goods', () => {
+  it('can be moved in part to a member that took some of the goods, and each pays for its quantity', () => {
     const story = handsOut(mistaken().charge(), 150);
     expect(refusalOf(story, { quantity: kg(100) })).toBe('HANDED_OUT_TO_OTHERS');
     expect(debts(moves(story, { ...ofOrder, quantity: kg(50) }))).toEqual([9_500, 14_250, 4_750]);
@@ -91,7 +91,7 @@ describe('An order that was entered for the wrong member', () => {
     });
   });
 
-  it('can’t be moved to a member that has an order, with too low a maximum price, or with more than was ordered', () => {
+  it('can’t be moved if the quantity, the maximum price or the new member does not fit the order', () => {
     const story = mistaken().commit();
     expect(refusalOf(story, { quantity: kg(50) })).toBe('ONLY_WHOLE_ORDER_MOVES');
     story.order();
@@ -101,7 +101,7 @@ describe('An order that was entered for the wrong member', () => {
     expect(story.tries(MovePurchaseOrder, ofDemand).refusal?.field).toBe('maximumLandedUnitPrice');
   });
 
-  it('can’t be moved by the right member itself, and a new move replaces one that still waits', () => {
+  it('can’t be moved, or have its move confirmed, by the member that would get it', () => {
     const story = mistaken().order();
     expect(story.tries(MovePurchaseOrder, ofOrder, delegateOf(right)).refusal?.code).toBe('NOT_PERMITTED');
     story.does(MovePurchaseOrder, { ...ofOrder, quantity: kg(20) });
@@ -122,7 +122,7 @@ describe('An order that is corrected to zero', () => {
     return story;
   }
 
-  it('is taken out of the purchase, but is refused if it is the last order left', () => {
+  it('is taken out of the purchase, unless it is the last order left', () => {
     const story = removes(mistaken().order());
     expect(story.purchase.confirmation?.quantity).toEqual(kg(100));
     const last = story.tries(CorrectCommitment, { enterpriseId: first, quantity: kg(0), evidence: paper });

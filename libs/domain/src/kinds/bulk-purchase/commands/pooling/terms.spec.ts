@@ -98,7 +98,7 @@ describe('inviting members to a purchase', () => {
     expect(story.does(commands.InviteEnterprises, { enterpriseIds: [first] }).events).toEqual([]);
   });
 
-  it('is only for members, and names those that are not', () => {
+  it('is refused for an enterprise that is not a member', () => {
     const story = new PurchaseStory().open();
     const { refusal } = story.tries(commands.InviteEnterprises, { enterpriseIds: [first, memberId(99)] });
     expect(refusal).toMatchObject({ code: 'NOT_A_MEMBER', field: 'enterpriseIds.1' });
@@ -109,7 +109,7 @@ describe('inviting members to a purchase', () => {
     expect(story.tries(commands.InviteEnterprises, { enterpriseIds: [first] }, cda).refusal).toBeUndefined();
   });
 
-  it('is refused once commitments are closed, and so is declining', () => {
+  it('is refused after the commitment deadline, as is declining an invitation', () => {
     const story = new PurchaseStory({ members: 4 }).commit(['100', '200', '300']).wait(60);
     const late = memberId(4);
     expect(story.tries(commands.InviteEnterprises, { enterpriseIds: [late] }).refusal?.code).toBe('COMMITMENTS_CLOSED');

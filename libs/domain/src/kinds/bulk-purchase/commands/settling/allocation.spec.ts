@@ -187,7 +187,7 @@ describe('closing a purchase', () => {
     expect(derivePurchasePhase(story.state)).toBe('CLOSED');
   });
 
-  it('counts a charge as paid only if the system reports it, and ignores unknown charges', () => {
+  it('does not let a treasurer mark a member’s charge as paid by hand', () => {
     const story = delivered();
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const { chargeId } = shared(story).members[0]!;

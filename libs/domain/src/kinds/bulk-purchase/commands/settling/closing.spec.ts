@@ -18,7 +18,7 @@ describe('a member of the commission', () => {
   const callOff = (story: PurchaseStory) =>
     story.tries(CancelBulkPurchase, { reason: 'Twice.' }, commissioner).refusal?.code;
 
-  it('can cancel a purchase that they opened, but only while no member is committed', () => {
+  it('can cancel a purchase that they opened, but only until a member commits to buy', () => {
     expect(callOff(proposed().demand())).toBeUndefined();
     expect(callOff(proposed().commit())).toBe('NOT_PERMITTED');
   });

@@ -44,7 +44,7 @@ describe('an invoice whose cost was already allocated to members', () => {
     expect(story.members.map((id) => story.openOn(id))).toEqual(before);
   });
 
-  it('can have its excess cost absorbed beyond the reserve only with asLoss', () => {
+  it('can have an excess cost that the reserve can’t cover written off only if the treasurer declares a loss', () => {
     const story = delivered().saves(600_00);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const bears = (data: object) => story.tries(AbsorbExcessCost, data, secondTreasurer).refusal;
@@ -53,7 +53,7 @@ describe('an invoice whose cost was already allocated to members', () => {
     expect([story.balance('reserve'), story.balance('loss')]).toEqual([0, 400_00]);
   });
 
-  it('has its excess cost paid by the reserve after a refusal’s suggested transfer tops that up', () => {
+  it('can have its excess cost paid from the reserve after the top-up that the refusal suggests', () => {
     const story = delivered().saves(600_00);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     const bears = () => story.tries(AbsorbExcessCost, {}, secondTreasurer).refusal;
@@ -63,7 +63,7 @@ describe('an invoice whose cost was already allocated to members', () => {
     expect(bears()).toBeUndefined();
   });
 
-  it('is voided and replaced, and each member gets the difference, also after it has paid', () => {
+  it('can be voided and replaced by a lower one, and a member that already paid is owed the difference', () => {
     const story = delivered();
     const wrong = story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
     story.bear();
@@ -98,7 +98,7 @@ describe('a bulk purchase', () => {
     expect(derivePurchasePhase(story.state)).toBe('CLOSED');
   });
 
-  it('sets an advance against the supplier’s invoice, and makes the rest due when it closes', () => {
+  it('deducts an advance from the supplier’s invoice, and the supplier owes back the rest at the closing', () => {
     const story = delivered();
     const advanceFor = { kind: 'bulkPurchase', id: story.id };
     const paid = idIn(story.pay(supplierId, 60_000_00, { advanceFor }), 'itemId');
@@ -120,7 +120,7 @@ describe('a bulk purchase', () => {
     expect(Object.values(first.openOn(member))).toEqual([14_000_00]);
   });
 
-  it('still shares a late invoice after its closing, and the association bears what exceeds maximum prices', () => {
+  it('bills members for an invoice that comes after its closing, up to their maximum prices', () => {
     const story = settled();
     story.pay(supplierId, 51_000_00);
     story.invoice([{ kind: 'DUTY', minor: 3_000_00 }], 'D-1');
@@ -130,7 +130,7 @@ describe('a bulk purchase', () => {
 });
 
 describe('the association’s own fee', () => {
-  it('needs a second person, is shared among the members, and goes into the reserve', () => {
+  it('is billed to the members only once a second person approves it', () => {
     const story = delivered();
     story.invoice([{ kind: 'GOODS', minor: 48_000_00 }]);
     const fee = { supplierId: 'association', number: 'Fee', evidence: { uri: 'file:rules', sha256: 'c'.repeat(64) } };
@@ -145,7 +145,7 @@ describe('the association’s own fee', () => {
 });
 
 describe('a fee by the association’s rules', () => {
-  it('is included in quotes and shares, goes into the reserve, and follows every correction', () => {
+  it('is added to members’ quotes and bills, and falls when a credit note lowers the cost', () => {
     const story = new PurchaseStory({
       wants: ['200', '200', '200'],
       tiers: [{ from: '1', unitPrice: price('85') }],
@@ -263,7 +263,7 @@ describe('a supplier’s invoice', () => {
     expect(story.owes(supplierId)).toBe(-54_000_00);
   });
 
-  it('is compared with the accepted quantity when it is shared, if it came before the goods', () => {
+  it('can’t be billed to members if it came before the goods and charges for more than was then accepted', () => {
     const story = new PurchaseStory({ wants: ['300', '300'] }).order();
     const invoiceId = idIn(records(story, 54_000_00), 'invoiceId');
     expect(story.owes(supplierId)).toBe(-54_000_00);
@@ -286,7 +286,7 @@ describe('a supplier’s invoice', () => {
     expect(story.owes(supplierId)).toBe(-54_001_00);
   });
 
-  it('can’t be for goods and needs a second person if it comes from another supplier', () => {
+  it('is refused if it charges for goods and is not from the awarded supplier', () => {
     const story = delivered();
     const other = 'supplier_customs';
     story.world.tell(supplierStream(testAssociation, other), supplierRegistered(other));

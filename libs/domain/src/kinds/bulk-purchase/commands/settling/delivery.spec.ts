@@ -39,7 +39,7 @@ describe('a delivery for a bulk purchase', () => {
     expect([came(later(orderedAt, -1)), came(orderedAt)]).toEqual(['TOLD_OUT_OF_ORDER', undefined]);
   });
 
-  it('may come in parts, together no more than the order and its tolerance', () => {
+  it('is refused if all deliveries together would exceed the order by more than the tolerance', () => {
     const story = new PurchaseStory().order();
     recorded(story, '400');
     recorded(story, '230');

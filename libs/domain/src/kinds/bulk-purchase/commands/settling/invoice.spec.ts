@@ -22,7 +22,7 @@ describe('an invoice that is voided', () => {
     expect([story.owes(supplierId), story.balance('bank')]).toEqual([0, -900_00]);
   });
 
-  it('lets the supplier’s refund be booked against the payment that was made for it', () => {
+  it('lets a refund from the supplier be recorded against the payment of that invoice', () => {
     const { story, invoiceId } = invoiced();
     const paid = idIn(story.pay(supplierId, 1000_00), 'itemId');
     voids(story, invoiceId);

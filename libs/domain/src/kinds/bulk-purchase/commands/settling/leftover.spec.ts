@@ -67,7 +67,7 @@ describe('Goods that are left over', () => {
     expect(debts(gives(story, { ...given, quantity: kg(140) }))).toEqual([15_200, 0, 13_300]);
   });
 
-  it('are given to a member only once a second person confirms, and can’t be given twice', () => {
+  it('are billed to the member who takes them only once a second person confirms', () => {
     const story = withLeftover();
     const one = proposes(story);
     const other = proposes(story, { ...given, enterpriseId: second });
@@ -89,7 +89,7 @@ describe('Goods that are left over', () => {
     expect(refusalOf(withLeftover(), changes)).toBe(code);
   });
 
-  it('can’t be given away before the delivery is complete, or if a member ordered them and has yet to collect them', () => {
+  it('can’t be given to another member while the delivery is incomplete or the goods await collection', () => {
     expect(refusalOf(ordered())).toBe('DELIVERY_INCOMPLETE');
     expect(refusalOf(handsOut(ordered().charge(), 40), { quantity: kg(60) })).toBe('MORE_THAN_LEFT_OVER');
   });

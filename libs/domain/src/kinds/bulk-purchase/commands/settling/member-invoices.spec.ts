@@ -70,7 +70,7 @@ describe('A member’s invoice for a bulk purchase', () => {
     expect(story.world.startOver()).toEqual([]);
   });
 
-  it('is not issued for a purchase that an earlier version billed, also when processes start over', () => {
+  it('is not issued afterwards for a purchase that an earlier version of the software billed without invoices', () => {
     const today = delivered();
     const invoiceId = today.invoice(goods(28_500_00));
     const world = new World(today.world.now);

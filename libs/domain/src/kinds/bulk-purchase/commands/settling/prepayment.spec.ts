@@ -54,7 +54,7 @@ describe('a member’s prepayment for a purchase', () => {
     expect(story.members.map((id) => story.owes(id))).toEqual([4_250_00, 8_500_00, 12_750_00]);
   });
 
-  it('is set against each bill, until the whole agreed amount is invoiced', () => {
+  it('is deducted from successive bills if the supplier invoices the order in parts', () => {
     const charges = [{ kind: 'FREIGHT' as const, amount: { minor: 6_000_00, currency: 'ETB' as const } }];
     const story = new PurchaseStory({ charges, terms: { prepayment: { share: '1', dueAt: payBy } } }).commit();
     const asked = story.members.map((id) => story.owes(id));
@@ -96,7 +96,7 @@ describe('a member’s prepayment for a purchase', () => {
     });
   });
 
-  it('lets the purchase close once the remaining bills are paid, and reopens it if the prepayment bounces', () => {
+  it('reopens the closed purchase if it bounces, and the member owes it again', () => {
     const story = half().commit();
     for (const id of story.members) story.pay(id, story.owes(id));
     story.charge();

@@ -59,7 +59,7 @@ describe('An approved invoice', () => {
     expect(tryFreight(5, 'C-1', { credits: invoiceId }).refusal?.code).toBe('CORRECTION_WAITS');
   });
 
-  it('is lowered by a credit note only after approval, and withdrawing that note needs a second person', () => {
+  it('is lowered by a credit note only once that note is approved', () => {
     const { invoiceId, freight, approve, withdraw, owed } = withApprovedFreight();
     const note = freight(7_000, 'C-1', { credits: invoiceId });
     expect(owed()).toEqual([9_000, 9_000]);
