@@ -32,13 +32,13 @@ describe('A correction of a failed audit for a quality mark', () => {
     expect(story.licence(1)).toMatchObject({ standing: 'VALID', products: ['Sandals'] });
   });
 
-  it('can move the failure to another member, which reopens the first member’s application', () => {
+  it('reopens a member’s application if the failure belonged to another member', () => {
     const { story, corrects } = failed();
     story.audits(2, 'APPLICATION', false, { corrects });
     expect([1, 2].map((member) => story.holder(member).application?.products)).toEqual([['Sandals'], undefined]);
   });
 
-  it('can be recorded only by the same auditor, and only before a decision', () => {
+  it('is refused unless the same auditor records it before the audit is decided on', () => {
     const { story, corrects } = failed();
     expect(story.audits(1, 'APPLICATION', true, { corrects }, verifier).refusal?.code).toBe('AUDIT_SETTLED');
     const passed = story.audits(2, 'APPLICATION', true);
@@ -52,7 +52,7 @@ describe('A correction of a failed audit for a quality mark', () => {
 describe('The product names on a quality mark’s licence', () => {
   const edit = { enterpriseId: memberId(1), products: ['Leather sandals'] };
 
-  it('are edited by two people, and the licence keeps its code, its end and its earlier names', () => {
+  it('change once a second person approves the edit', () => {
     const story = new MarkStory().licenses(1).wait(10);
     story.approvesChanges = false;
     const { code, licences } = story.holder(1);
@@ -69,7 +69,7 @@ describe('The product names on a quality mark’s licence', () => {
     expect([story.holder(1).code, story.licence(1, -1)?.products]).toEqual([code, ['Sandals']]);
   });
 
-  it('can’t be extended by an unaudited product, or edited without a licence or by the licence holder', () => {
+  it('can’t be edited to add a product that was not audited', () => {
     const story = new MarkStory().licenses(1);
     expect([
       story.tries(EditMarkProducts, { ...edit, products: ['Sandals', 'Belts'] }).refusal?.code,
@@ -89,7 +89,7 @@ describe('The end date of a quality mark’s licence', () => {
     return (refusal ?? (approval && story.world.ask(approval, { changeId, said }, verifier).refusal))?.code;
   }
 
-  it('is shown as edited even when an earlier day is looked up, while the date of the decision stays', () => {
+  it('shows its edited value even when the licence is looked up for a day before the edit', () => {
     const story = new MarkStory().licenses(1);
     const decidedAt = story.licence(1)?.decidedAt;
     moves(story.wait(5), 10);

@@ -28,7 +28,7 @@ describe('A quality mark', () => {
     expect(code(story.decides(story.audits(1, 'APPLICATION', true), own))).toBe('OWN_MATTER');
   });
 
-  it('is suspended once the member has answered or after 14 days, and at once for dangerous products', () => {
+  it('is suspended after a failed audit only once the member has answered or 14 days have passed, unless products are dangerous', () => {
     const story = new MarkStory().licenses(1).licenses(2).licenses(3);
     const first = story.audits(1, 'LICENCE', false);
     const second = story.audits(2, 'LICENCE', false);
@@ -45,7 +45,7 @@ describe('A quality mark', () => {
     expect(code(story.answers(2))).toBe('NO_NOTICE');
   });
 
-  it('is restored with its old end date once another person finds the fault mended', () => {
+  it('becomes valid again after a suspension once a different auditor finds the fault mended', () => {
     const story = new MarkStory().licenses(1);
     const { endsAt } = story.licence(1)!;
     story.decides(story.audits(1, 'LICENCE', false, { endangers: true }));
@@ -57,7 +57,7 @@ describe('A quality mark', () => {
     expect(story.licence(1)).toMatchObject({ standing: 'VALID', endsAt });
   });
 
-  it('is revoked if a suspended member fails another audit, and restored after a passed one', () => {
+  it('is revoked if a suspended member fails another audit', () => {
     const story = new MarkStory().licenses(1);
     for (const _ of ['suspended', 'revoked']) story.decides(story.audits(1, 'LICENCE', false, { endangers: true }));
     expect(story.licence(1)?.standing).toBe('REVOKED');
@@ -73,7 +73,7 @@ describe('A quality mark', () => {
     expect(stood).toEqual([undefined, 'VALID', 'VALID', 'SUSPENDED', 'SUSPENDED', 'VALID', 'VALID', 'EXPIRED']);
   });
 
-  it('keeps a licence under its old criteria until a new application passes the latest ones, and keeps its code', () => {
+  it('leaves a member’s licence under the old criteria until the member passes an audit under the new ones', () => {
     const story = new MarkStory().licenses(1).renews(1);
     const before = story.holder(1);
     expect(code(story.applies(1, ['Boots']))).toBe('STALE_CRITERIA');
@@ -85,7 +85,7 @@ describe('A quality mark', () => {
     expect(story.holder(1).code).toBe(before.code);
   });
 
-  it('closes an application that is withdrawn, rejected or failed, and lets a holder give up its licence', () => {
+  it('closes a member’s application when it is withdrawn, is rejected or fails its audit', () => {
     const story = new MarkStory().licenses(1);
     story.applies(2);
     const audit = story.audits(2, 'APPLICATION', true);
@@ -102,7 +102,7 @@ describe('A quality mark', () => {
     expect(story.applies(1, []).events).toEqual([]);
   });
 
-  it('can be given up by a former member, but a former member can’t apply for it', () => {
+  it('lets a former member give up its licence, but refuses its application for a new one', () => {
     const story = new MarkStory().licenses(1);
     for (const member of [1, 2])
       story.world.tell(enterpriseStream(testAssociation, memberId(member)), {

@@ -34,7 +34,7 @@ describe('The withdrawal of a quality mark’s licence that was given by mistake
     expect(story.tries(CallOffQualityMark, { reason: 'Not needed.' }).refusal).toBeUndefined();
   });
 
-  it('needs the member’s signed paper, which is stored as evidence apart from the other input', () => {
+  it('needs a document signed by the member, which is stored as evidence', () => {
     const story = licensed();
     const { data } = story.does(WithdrawMarkLicence, input).events[0] ?? {};
     expect(data?.['said']).toEqual({ markId: story.id, enterpriseId: memberId(1) });

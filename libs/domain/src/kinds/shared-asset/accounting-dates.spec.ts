@@ -21,7 +21,7 @@ describe.each([
 ])('An amount for a shared asset that %s', (_title, birr) => {
   const waitDays = (story: AssetStory, count: number) => story.at(daysAfter(story.world.now, count));
 
-  it('is booked on the day the cost was incurred if it is a cost, and is reversed on that day if voided', () => {
+  it('is entered in the accounts on the day it was incurred, if it is a cost', () => {
     const story = new AssetStory();
     const incurredAt = story.world.now;
     const cost = { category: 'MAINTENANCE', variable: false, amount: etb(birr), supplierId } as const;
@@ -32,7 +32,7 @@ describe.each([
     expect(owedByDate(story)).toEqual({ [incurredAt]: 0 });
   });
 
-  it('is booked on the day of the acquisition if it is the purchase price, even after a correction', () => {
+  it('is entered in the accounts on the day of purchase, if it is the asset’s price', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     const acquiredAt = story.world.now;
     for (const price of [birr, birr + 100]) {

@@ -9,7 +9,7 @@ describe('A corrected tariff', () => {
   const right = { ...hourlyTariff, member: price('250') };
   const idOfTariff = ({ asset }: AssetStory) => asset.tariffs.first()?.tariffId ?? '';
 
-  it('bills its past uses again by the previewed difference, and does not change bills under a later tariff', () => {
+  it('bills the uses under the wrong tariff again, by the difference that the preview showed', () => {
     const story = new AssetStory();
     const corrects = idOfTariff(story);
     story.uses(1, tomorrow(8), tomorrow(10));
@@ -30,7 +30,7 @@ describe('A corrected tariff', () => {
     expect(story.owes(first)).toBe(0);
   });
 
-  it('must name a tariff of the asset', () => {
+  it('is refused if the tariff that it corrects does not exist', () => {
     expect(new AssetStory().tries(SetTariff, { ...right, corrects: 'tariff_none' }).refusal?.code).toBe('NOT_FOUND');
   });
 });

@@ -88,7 +88,7 @@ describe('A corrected baseline price for hiring an asset elsewhere', () => {
     return { baselineId, events: story.does(commands.VerifyHireBaseline, { baselineId }, verifier).events };
   }
 
-  it('changes the saving of a billed use but not its bill, and is flagged with isAfterUse', () => {
+  it('changes the saving calculated for a past use, but not its bill', () => {
     const story = new AssetStory();
     const { baselineId: corrects } = verifies(story, '3500');
     story.uses(1, tomorrow(8), tomorrow(12));
@@ -101,7 +101,7 @@ describe('A corrected baseline price for hiring an asset elsewhere', () => {
     expect(story.owes(first)).toBe(800_00);
   });
 
-  it('is not flagged with isAfterUse if no use was compared with the wrong price', () => {
+  it('is not flagged as made after a use (isAfterUse) if the asset has not been used', () => {
     const story = new AssetStory();
     const { events } = verifies(story, '350', { corrects: verifies(story, '3500').baselineId });
     expect(events.map(({ data }) => data['isAfterUse'])).toEqual([undefined]);
@@ -161,7 +161,7 @@ describe('A joint run that is moved to another time', () => {
     return { story: story.at(tomorrow(9)), runId };
   }
 
-  it('keeps its members, lets them leave again, and frees its old time', () => {
+  it('lets the members who had joined leave again', () => {
     const { story, runId } = ready();
     const leaves = () =>
       story.tries(commands.LeaveRun, { runId, enterpriseId: first }, delegateOf(first)).refusal?.code;
@@ -171,7 +171,7 @@ describe('A joint run that is moved to another time', () => {
     expect(leaves()).toBeUndefined();
   });
 
-  it('is refused if members get less than a day to leave, even when it is postponed shortly before its start', () => {
+  it('is refused shortly before its start too, if members would get less than a day to leave it', () => {
     const { story, runId } = ready();
     const { start } = inDays(3);
     story.at(daysAfter(start, -0.25));
@@ -196,7 +196,7 @@ it('Issued shares can be withdrawn, unless their holder has passed them on', () 
   expect(story.tries(commands.WithdrawShare, passedOn).refusal?.code).toBe('NOT_ENOUGH_SHARES');
 });
 
-it('A report of damage is withdrawn once, and not by somebody who acts for the user', () => {
+it('Withdrawing a damage report is refused to a person who acts for the enterprise that used the asset', () => {
   const story = new AssetStory();
   const bookingId = story.uses(1, tomorrow(8), tomorrow(12));
   const damageId = idIn(story.does(commands.ReportDamage, { bookingId, summary: 'A dent' }, custodian), 'damageId');

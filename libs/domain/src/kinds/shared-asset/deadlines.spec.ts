@@ -157,7 +157,7 @@ describe('the return of an asset', () => {
     story.book(2, monday('11:00'), monday('14:00'));
   });
 
-  it('is billed after the review period that applied at the time', () => {
+  it('is billed after the review period that was in force at the return, even if the rules change later', () => {
     const { story, id } = used(2);
     const { rules } = story.asset;
     const changed = { assetId: filterPressId, rules: { ...rules, reviewDays: 9 }, rulesVersion: 2 };

@@ -90,7 +90,7 @@ describe('a shared asset, from its funding to its surplus', () => {
     expect(story.members.map((member) => story.owes(member) / 100)).toEqual([-8_000, 20_000 - 8_000, -4_000]);
   });
 
-  it('leaves balanced books, with income less costs on the asset’s accounts', () => {
+  it('leaves the accounts balanced, with the asset’s accounts showing its income less its costs', () => {
     const events = story.of(/^account-/).map(({ data }) => (data as { lines?: EntryLine[] }).lines ?? []);
     for (const lines of events) expect(lines.reduce((sum, { minor }) => sum + minor, 0)).toBe(0);
     const contributed = 600_000_00;
@@ -216,7 +216,7 @@ describe('a machine that one enterprise owns', () => {
   const owned = () => new AssetStory({ owner, meterUnit: 'h', tariff, rules: { associationFee: '0.1' } });
   const owed = (story: AssetStory) => [first, third].map((id) => story.owes(id) / 100);
 
-  it('earns money for that enterprise, less the association’s part for its reserve', () => {
+  it('earns the price of each use for that enterprise, less a share for the association’s reserve', () => {
     const story = owned();
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     expect([...owed(story), story.balance('reserve')]).toEqual([20_000, -18_000, -2_000_00]);
@@ -226,7 +226,7 @@ describe('a machine that one enterprise owns', () => {
     expect(owed(story)).toEqual([20_000, -18_000]);
   });
 
-  it('leaves the association’s share as a loss if the user’s bill and the owner’s claim are written off', () => {
+  it('causes the association a loss of its own share if both the user’s bill and the owner’s earnings are written off', () => {
     const story = owned();
     story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);
     story.wait(24 * 31);

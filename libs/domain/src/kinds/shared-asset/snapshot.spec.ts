@@ -88,11 +88,11 @@ describe('the version number of an asset’s snapshot', () => {
 
   // Red? Then snapshots that installations keep are not what this build would fold. Raise the version in snapshot.ts, and
   // write version and states into the file anew; its events stay.
-  it('changes when the state’s shape or its fold changes', () => {
+  it('must be raised when the same events produce a different state', () => {
     expect({ version, states: digestOf(golden.events) }).toEqual({ version: golden.version, states: golden.states });
   });
 
-  it('is checked on a history with every event type', () => {
+  it('is checked against a sample history that contains every event type', () => {
     const types = new Set(golden.events.map(({ type }) => type));
     expect([...types].sort()).toEqual(sharedAssetEvents.map(({ type }) => type).sort());
   });

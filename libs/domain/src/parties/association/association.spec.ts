@@ -192,7 +192,7 @@ describe('a role', () => {
     },
   );
 
-  it('can be given up by its holder, and can’t be revoked from a person who does not hold it', () => {
+  it('can be given up by its holder', () => {
     const revocation = { personId: hawi, role: 'TREASURER' as const, reason: 'Term is over.' };
     given(...associationWith(roleGranted(hawi, 'TREASURER')))
       .when(RevokeRole, revocation, { actor: hawi })
@@ -260,7 +260,7 @@ describe('an auditor', () => {
       .known({ person: [personRegistered(hawi)] })
       .when(GrantRole, { personId: hawi, role, ...more });
 
-  it('is given a scope and an end', () => {
+  it('is appointed with a scope to audit and an end date', () => {
     const given = { scope, end: tomorrow, awaitsConfirmation: true };
     grant({ scope, end: tomorrow }).then(roleGranted(hawi, 'AUDITOR', given));
   });

@@ -16,14 +16,14 @@ describe('an auditor', () => {
       .then({ type: 'LogInspected', data: { personId: hawi, ...look } });
   });
 
-  it('may look only at the joint actions that the permit names', () => {
+  it('is refused access to any joint action that the audit permit does not name', () => {
     const start = given().known(under({ actions: ['purchase_seed'] }));
     start.when(InspectLog, look, { actor: hawi }).then({ type: 'LogInspected', data: { personId: hawi, ...look } });
     start.when(InspectLog, { ...look, about: 'purchase_press' }, { actor: hawi }).refuses('OUTSIDE_PERMIT');
     start.when(InspectLog, { at: 'FIGURES' }, { actor: hawi }).refuses('OUTSIDE_PERMIT');
   });
 
-  it('may fetch a checkpoint even if the permit is limited to some joint actions', () => {
+  it('may fetch a checkpoint of the event log even if the permit is limited to some joint actions', () => {
     given()
       .known(under({ actions: ['purchase_seed'] }))
       .when(InspectLog, { at: 'CHECKPOINT' }, { actor: hawi })

@@ -91,7 +91,7 @@ describe('a telephone number for sign-in codes', () => {
     expect(beforeRemoval()).toBe('CODE_NOT_GOOD');
   });
 
-  it('gets five codes a day at most, and e-mail is used only after the number is removed', () => {
+  it('is sent at most five codes a day, with no fallback to e-mail', () => {
     const { story, personId, proposes } = enters();
     story.does(ConfirmFirstContacts, { personId }, treasurer);
     const contactId = proposes({ email: 'hawi@example.org' });

@@ -51,7 +51,7 @@ describe('A telephone number that a person entered for themselves', () => {
     story.does(RejectContact, decision(enters()), coordinator);
   });
 
-  it('can be confirmed by an officer who handed out only half of their sign-in code', () => {
+  it('can be confirmed by an officer who gave the person only one half of their sign-in code', () => {
     const { enters, confirms } = registered();
     expect(confirms(enters(treasurer), treasurer)).toBeUndefined();
   });

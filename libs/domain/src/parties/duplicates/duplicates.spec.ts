@@ -65,7 +65,7 @@ describe('Duplicate entries of one enterprise', () => {
     expect(story.tries(ConfirmJoin, { joinId, ...back }, treasurer).refusal?.code).toBe('ENTRY_IS_DUPLICATE');
   });
 
-  it('can’t be merged with themselves, with a person, or so that a membership is lost', () => {
+  it('are refused a merge if the target is the same entry, a person, or an enterprise whose membership has ended', () => {
     const { story } = register();
     story.does(EndMembership, { enterpriseId: originalId, reason: 'Expelled.' });
     const codes = [duplicateId, treasurer, originalId].map(

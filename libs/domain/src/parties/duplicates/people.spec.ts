@@ -44,14 +44,14 @@ describe('The mandates of a person who was entered twice', () => {
     expect(originalActs()).toBe(true);
   });
 
-  it('pass to the original entry at once if it is an officer’s, whose login was confirmed with the role', () => {
+  it('pass to the original entry without a further check of its login if that entry is an officer’s', () => {
     const { story, terms, join, originalActs } = enteredTwice({ identity });
     story.grant(terms.originalId, 'INSPECTOR');
     join();
     expect(originalActs()).toBe(true);
   });
 
-  it('do not pass to a cluster agent, even if the role came while the proposal waited', () => {
+  it('do not pass to an entry that became a cluster development agent while the merge waited for approval', () => {
     const { story, terms, propose } = enteredTwice();
     const join = propose();
     story.grant(terms.originalId, 'CDA');

@@ -39,7 +39,7 @@ describe('registering an enterprise', () => {
   const reserved = { type: 'LegalIdentityReserved', data: { enterpriseId: press } };
   const known = { association, cluster: [clusterCreated], legalIdentity: [reserved] };
 
-  it('enters it under its reserved legal identity', () => {
+  it('records the enterprise once its legal identity has been reserved', () => {
     given().known(known).when(RegisterEnterprise, registration).then(enterpriseRegistered());
   });
 
@@ -101,7 +101,7 @@ describe('a membership', () => {
       .refuses('ALREADY_A_MEMBER');
   });
 
-  it('is not ended at once: EndMembership records a proposal, and needs a reason', () => {
+  it('is only proposed for ending, not ended at once, when a coordinator sends EndMembership', () => {
     const { events } = given(...memberPress())
       .known(known)
       .when(EndMembership, leaving);
@@ -219,7 +219,7 @@ describe('erasing an enterprise', () => {
     expect(everMandated(after.state(), hawi)).toBe(true);
   });
 
-  it('does not let it register again without its history', () => {
+  it('does not allow the same enterprise to be registered again as new', () => {
     const reserved = { type: 'LegalIdentityReserved', data: { enterpriseId: press } };
     given(enterpriseRegistered(), erased)
       .known({ association, cluster: [clusterCreated], legalIdentity: [reserved] })

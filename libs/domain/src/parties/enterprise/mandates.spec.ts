@@ -35,7 +35,7 @@ describe('a delegate', () => {
   const mandateId = expect.stringMatching(/^mandate_[0-9a-f]{32}$/) as string;
   const start = given(...memberPress()).known(known);
 
-  it('is appointed only with a paper that the enterprise signed, and starts now by default', () => {
+  it('is appointed by a coordinator only with a document that the enterprise signed', () => {
     const consent = { how: 'RECORDED_ON_BEHALF', evidence: paper };
     start
       .when(AppointDelegate, appointment)
@@ -80,7 +80,7 @@ describe('a delegate', () => {
     start.when(AppointDelegate, { ...appointment, ...period }).refuses('ENDS_IN_THE_PAST');
   });
 
-  it('has at least one scope', () => {
+  it('is refused if the mandate permits nothing (no scopes)', () => {
     start.when(AppointDelegate, { ...appointment, scopes: [] }).refuses('INVALID_INPUT');
   });
 
@@ -106,7 +106,7 @@ describe('a delegate', () => {
         .refuses('NOT_FOUND');
     });
 
-    it('is confirmed only with their own login, unless it was already checked for an officer’s role', () => {
+    it('is not confirmed if the second person states the wrong login, unless the delegate is already an officer', () => {
       const other = { ...confirmation, identity: identityOf(coordinator) };
       waiting.when(ConfirmMandate, other, { actor: treasurer }).refuses('SIGNS_IN_OTHERWISE');
       // Two people have checked the login of an officer already.

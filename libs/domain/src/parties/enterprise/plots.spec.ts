@@ -31,7 +31,7 @@ describe('The coordinates of a plot', () => {
     });
   });
 
-  it('are removed by leaving them out, and can’t be set by another enterprise’s delegate', () => {
+  it('can be removed, but not by another enterprise’s delegate', () => {
     const story = new Story();
     expect(story.does(LocatePlot, plot).events).toMatchObject([{ data: plot }]);
     expect(story.tries(LocatePlot, plot, delegateOf(second)).refusal?.code).toBe('NOT_PERMITTED');

@@ -30,7 +30,7 @@ describe('a wrong entry in the register', () => {
   const correctionId = expect.stringMatching(/^correction_/) as string;
   const erased = { type: 'EntryErased', data: { subjectId: hawi, reason: 'OBJECTION' } };
 
-  it('is corrected by a coordinator, and a person’s new name and number wait for confirmation', () => {
+  it('waits for confirmation when a coordinator corrects a person’s name and phone number', () => {
     const { id: subjectId, name, phone } = correction;
     const corrected = { type: 'CorrectionProposed', data: { subjectId, detail: 'NAME', correctionId, name } };
     const contactId = expect.stringMatching(/^contact_/) as string;
@@ -60,7 +60,7 @@ describe('a wrong entry in the register', () => {
     supplier.when(CorrectEntry, { id: supplierId, yearOfBirth: '1980' }).refuses('NO_CONTACT');
   });
 
-  it('is corrected only if another officer confirms exactly the proposed change, and that officer can also reject it', () => {
+  it('is corrected only once another officer confirms exactly the proposed change', () => {
     const story = new AssetStory().knows(hawi);
     const proposes = (name: string) => {
       const id = idIn(story.does(CorrectEntry, { id: hawi, name }), 'correctionId');
@@ -80,7 +80,7 @@ describe('a wrong entry in the register', () => {
     expect(confirms(rejected, treasurer)).toBe('NOT_FOUND');
   });
 
-  it('can have its title corrected, but can’t be erased, if it is a joint action', () => {
+  it('gets a corrected title at once if it is a joint action, a cluster or the association', () => {
     const title = 'Niger seed for the rainy season';
     const story = new PurchaseStory().open();
     const { world } = story;
@@ -120,7 +120,7 @@ describe('a login that was entered wrong', () => {
     expect([confirms(treasurer), whose(right)]).toEqual([undefined, hawi]);
   });
 
-  it('becomes free for its real owner, and can’t be changed to one that is in use', () => {
+  it('is no longer linked to the person once it is corrected', () => {
     corrects(identityOf(hawi));
     confirms(treasurer, identityOf(hawi));
     expect([whose(right), whose(identityOf(hawi))]).toEqual([undefined, hawi]);

@@ -41,7 +41,7 @@ describe('The wording of a question on a meeting’s agenda', () => {
     expect(changes).toMatchObject([{ before: [{ value: 'Open on Sundys?' }], after: [{ value: 'Open on Sundays?' }] }]);
   });
 
-  it('can’t be edited after the meeting has ended, and needs a second person’s approval if the meeting is called again', () => {
+  it('can be edited after the meeting has ended only for a second call of the meeting, and with approval', () => {
     const { story, called, partId, itemId, edits } = calledMeeting();
     story.begins(called);
     story.ends(itemId);
@@ -61,7 +61,7 @@ describe('The wording of a question on a meeting’s agenda', () => {
     expect(question()).toBe('Open on Sundys?');
   });
 
-  it('can’t be edited while a ballot on paper waits, or once tellers may be counting', () => {
+  it('can’t be edited while a paper ballot awaits confirmation, or once a vote counted by tellers may have begun', () => {
     const online = calledMeeting();
     const inRoom = calledMeeting({ byTellers: true });
     for (const { story, called } of [online, inRoom]) story.begins(called);

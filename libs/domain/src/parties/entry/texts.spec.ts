@@ -68,7 +68,7 @@ describe('Editing the texts of a register entry or a joint action', () => {
     ]);
   });
 
-  it('lets a consortium’s chair edit its title and its meetings, and nothing of the association', () => {
+  it('is allowed to a consortium’s chair only for the consortium’s own title and meetings', () => {
     const story = new ConsortiumStory().elects().knows(hawi);
     const partId = idIn(story.calls([{ subject: 'RESOLUTION', text: 'Do we paint the hall?' }]), 'meetingId');
     story.does(CorrectEntry, { id: story.id, partId, name: 'General meeting, in the school' }, officer);

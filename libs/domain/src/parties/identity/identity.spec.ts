@@ -18,7 +18,7 @@ describe('a login identity', () => {
       .refuses('IDENTITY_TAKEN');
   });
 
-  it('can’t be added to a person later, so that nobody can act as them', () => {
+  it('is not linked to a person who was registered with another login', () => {
     const other = { ...link, identity: identityOf(stranger) };
     given().known(known).when(LinkIdentity, other).then();
     given().known({ person: [] }).when(LinkIdentity, link).then();

@@ -30,13 +30,13 @@ function reported() {
 }
 
 describe('A person who has lost their phone', () => {
-  it('is signed out by one officer, and gets no more codes once a delegate has confirmed it', () => {
+  it('is sent no more sign-in codes once the report of the loss is confirmed', () => {
     const { answer, confirm, getsCodes } = reported();
     expect([answer.events.at(-1)!.type, getsCodes()]).toEqual(['SignedOutEverywhere', true]);
     expect([confirm().events.at(-1)!.type, getsCodes()]).toEqual(['SignedOutEverywhere', false]);
   });
 
-  it('signs in once with the new code, a day after the confirmation', () => {
+  it('can sign in with a one-time replacement code a day after the report is confirmed', () => {
     const { story, report, confirm, signIn } = reported();
     story.wait(30);
     expect(signIn(report.reportId)).toBe('CODE_NOT_GOOD');
@@ -55,7 +55,7 @@ describe('A person who has lost their phone', () => {
     expect(getsCodes()).toBe(true);
   });
 
-  it('can’t use a code of their own from before they were signed out', () => {
+  it('can’t sign in with a code that they created before they were signed out everywhere', () => {
     const { story, personId, signIn } = reported();
     const sheetId = idIn(story.wait(1).does(GiveOwnSignInCode, {}, personId), 'sheetId');
     story.wait(1).does(SignOutEverywhere, { personId });
@@ -64,7 +64,7 @@ describe('A person who has lost their phone', () => {
 });
 
 describe('The report of a lost phone', () => {
-  it('is confirmed neither by the officer who made it, nor by the owner, nor by a stranger, nor after three days', () => {
+  it('can be confirmed only by a second authorised person, and only within three days', () => {
     const { story, personId, report } = reported();
     const confirms = (by: PersonId) => story.tries(ConfirmLostPhone, report, by).refusal?.code;
     expect([treasurer, personId, stranger].map(confirms)).toEqual(['SAME_PERSON', 'NOT_PERMITTED', 'NOT_PERMITTED']);
@@ -72,7 +72,7 @@ describe('The report of a lost phone', () => {
     expect(confirms(coordinator)).toBe('NOT_FOUND');
   });
 
-  it('no longer gives a sign-in code if another member objects', () => {
+  it('has its replacement sign-in code refused once another member objects to the report', () => {
     const { story, report, confirm, object, signIn, getsCodes } = reported();
     confirm();
     expect(object()).toBeUndefined();
@@ -88,7 +88,7 @@ describe('The report of a lost phone', () => {
     expect(cancels()).toBeUndefined();
   });
 
-  it('keeps the old number blocked after its code has expired, and after a later report is cancelled', () => {
+  it('keeps sign-in codes from going to the old number, even after a later report is cancelled', () => {
     const { story, personId, report, confirm, object, signIn, getsCodes } = reported();
     confirm();
     story.wait(96);

@@ -12,11 +12,11 @@ const { messageId } = claimed.events[0]!.data as { messageId: string };
 const sent = claimed.next.when(RecordMessageSent, { personId: hawi, messageId, channel: 'EMAIL' }, by(morning));
 
 describe('a notification message', () => {
-  it('is sent by the server that claims it first', () => {
+  it('can’t be claimed for sending by a second server while the first server’s claim lasts', () => {
     claimed.next.when(ClaimMessage, claim, by(morning, minutes(1))).then();
   });
 
-  it('is tried again under its id, after growing pauses, until it is sent', () => {
+  it('can be claimed for another attempt at sending only after a pause that grows each time', () => {
     const again = { type: 'MessageClaimed', data: { ...claim, messageId } };
     claimed.next.when(ClaimMessage, claim, by(later(morning, 59_999))).then();
     const second = claimed.next.when(ClaimMessage, claim, by(minutes(1)));
@@ -32,7 +32,7 @@ describe('a notification message', () => {
     ]);
   });
 
-  it('can’t be claimed by a server that does not know yet that another server has sent it', () => {
+  it('is not sent twice by a server that does not know yet that another server has sent it', () => {
     sent.next.when(ClaimMessage, { ...claim, seen: 'none' }, by(minutes(1))).then();
   });
 
@@ -45,7 +45,7 @@ describe('a notification message', () => {
     expect(refused.state<MessagesState>().last).toMatchObject({ isDone: false, isRefused: true });
   });
 
-  it('can’t be claimed by a person, not even a coordinator', () => {
+  it('can’t be claimed for sending by a person, not even a coordinator', () => {
     given().when(ClaimMessage, claim, { actor: coordinator }).refuses('NOT_PERMITTED');
   });
 });

@@ -61,7 +61,7 @@ const mandate = (story: Story, enterpriseId: EnterpriseId, person = leader) => {
 };
 
 describe('A network of members', () => {
-  it('gives its elected leader a mandate from each member, including later ones, until they leave', () => {
+  it('gives its elected leader a mandate to act for each member, for as long as that member is in the network', () => {
     const story = new Story();
     knows(story, leader);
     const networkId = formed(story, 'Bonanza');
@@ -76,7 +76,7 @@ describe('A network of members', () => {
     expect(mandate(story, second)).toBeUndefined();
   });
 
-  it('needs a second person to confirm its leader and the members that joined on paper', () => {
+  it('needs a second person to confirm its leader, and the members that joined by a signed form', () => {
     const story = new Story();
     knows(story, leader);
     const networkId = formed(story, 'Bonanza');
@@ -97,7 +97,7 @@ describe('A network of members', () => {
     expect(confirms(treasurer)).toBe('NOT_FOUND');
   });
 
-  it('has one leader at a time, who can be dismissed without a successor', () => {
+  it('ends its leader’s mandates when another is elected or the leader is dismissed', () => {
     const story = new Story();
     const other = 'person_other' as PersonId;
     for (const person of [leader, other]) knows(story, person);
@@ -132,7 +132,7 @@ describe('A network of members', () => {
     expect(elects(story, formed(story, 'Bonanza')).refusal?.code).toBe(code);
   });
 
-  it('is joined and left once, and only by members of the association', () => {
+  it('refuses to admit an enterprise that is already in it, or is not a member of the association', () => {
     const story = new Story();
     const networkId = formed(story, 'Bonanza');
     expect(story.tries(LeaveNetwork, { networkId, enterpriseId: first }, delegateOf(first)).refusal?.code).toBe(
@@ -181,7 +181,7 @@ it.each([
   expect([commits(21), commits(20)]).toEqual(['ABOVE_MANDATE', undefined]);
 });
 
-it('A leader’s promise to sell is valued at the traders’ price against the mandate’s limit', () => {
+it('A leader’s promise to sell a member’s goods is refused if their value at the traders’ price exceeds the mandate’s limit', () => {
   const story = new SaleStory();
   knows(story, leader);
   const networkId = formed(story, 'Bonanza');
@@ -246,7 +246,7 @@ describe('The leader of a network that contains smaller networks', () => {
     ]);
   });
 
-  it('can do only what the families’ mandates allow', () => {
+  it('can’t commit families whose mandates allow only voting', () => {
     const { story, regional } = region({ scopes: ['VOTE'] });
     elected(story, regional, upper);
     expect(led(story)).toEqual([false, false]);

@@ -68,7 +68,7 @@ describe.each(['networkId', 'region'] as const)('The leader of a network (%s)', 
     expect(story.tries(DismissLeader, { networkId, electionId }).refusal?.code).toBe('NOT_FOUND');
   });
 
-  it('stays in office if a treasurer rejects the next election, and can’t be dismissed by a treasurer', () => {
+  it('stays in office if a treasurer rejects the election of a successor', () => {
     const { story, networkId, elects, leads } = led();
     const electionId = elects();
     story.does(DismissLeader, { networkId, electionId }, treasurer);

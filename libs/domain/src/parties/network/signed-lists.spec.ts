@@ -58,7 +58,7 @@ it('Confirming a network’s leader does not also confirm members that were reco
   expect(confirms({})).toMatchObject({ enterpriseIds: [memberId(2)], leadership: { personId } });
 });
 
-it('A member that left a network before its signed list was confirmed, and rejoined, keeps its leader after a restore', () => {
+it('A member that left a network and rejoined it is still represented by its leader after a restore', () => {
   const story = new Story();
   const personId = 'person_leader' as PersonId;
   story.world.tell(personStream(testAssociation, personId), personRegistered(personId));

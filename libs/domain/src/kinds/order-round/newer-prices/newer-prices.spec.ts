@@ -36,7 +36,7 @@ function confirmWord(story: RepricingStory) {
 }
 
 describe('An order round whose supplier has newer approved prices', () => {
-  it('bills its former prices as long as it has not taken over the newer ones', () => {
+  it('bills the old prices until the newer ones are applied to the round', () => {
     const story = withCheese(cheese('1.8')).agreed([cheese('18'), salt]);
     expect(billOf(story.closedWith())).toBe(2080);
   });
@@ -75,7 +75,7 @@ describe('An order round whose supplier has newer approved prices', () => {
     expect([billOf(story), story.round.billing?.borne.minor]).toEqual([11_800, 0]);
   });
 
-  it('drops a dearer line that the member has not accepted, and refuses answers and new prices once it is ordered', () => {
+  it('leaves an article off a member’s bill if the member has not accepted its higher price', () => {
     const story = withCheese(cheese('1.8')).closedWith();
     story.takes([cheese('18'), salt]);
     expect(billOf(story)).toBe(1000);
@@ -112,7 +112,7 @@ describe('An order round whose supplier has newer approved prices', () => {
     expect([story.basket(), story.basket(bekele)[0]]).toEqual([[[], []], ['SALT']]);
   });
 
-  it('records each member’s commitment again at the new prices, as not binding if its basket is now empty', () => {
+  it('records each member’s commitment again in the analytics, at the new prices', () => {
     const story = withCheese(cheese('18'));
     story.takes([cheese('10'), article('SALT', '6')]);
     const facts = story.facts('committed');
@@ -134,7 +134,7 @@ describe('An order round whose supplier has newer approved prices', () => {
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual(Array(3).fill('PRICES_CHANGED'));
   });
 
-  it('takes over only the newest version of the price list, and only once', () => {
+  it('refuses to apply a price list that is not the newest, or is already applied', () => {
     const story = withCheese(cheese('18'))
       .agreed([salt])
       .agreed([cheese('9'), salt]);
@@ -157,7 +157,7 @@ describe('An order round whose supplier has newer approved prices', () => {
     expect([answer(['CHEESE']).refusal?.code, answer([]).refusal]).toEqual(['ABOVE_MANDATE', undefined]);
   });
 
-  it('refuses new prices that would change a paper or phone order that is not confirmed yet', () => {
+  it('refuses new prices that would change a signed or phoned-in order that still awaits confirmation', () => {
     const story = withCheese(cheese('1.8'));
     const caller = story.members[2]!;
     story.does(RecordPhoneOrder, { enterpriseId: caller, lines: basketLines({ CHEESE: 1 }) });

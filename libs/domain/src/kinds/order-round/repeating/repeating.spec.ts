@@ -192,7 +192,7 @@ describe('Repeating order rounds', () => {
     expect(story.runsUntil('2026-10-29 00:00').deadlines).toEqual(['10-15 18:00', '10-21 10:00', '11-04 10:00']);
   });
 
-  it('open a skipped round at once if its date is restored after its opening day, and open none after being stopped', () => {
+  it('open a skipped round at once if the skip is undone after the round was due to open', () => {
     const story = new WeeklyStory();
     const date = { closesAt: at('2026-10-22 18:00') };
     story.repeats();
@@ -228,7 +228,7 @@ describe('Repeating order rounds', () => {
     expect(new WeeklyStory().repeats(changes).refusal?.code).toBe(code);
   });
 
-  it('let only a coordinator skip, and only a coming date whose round has not opened', () => {
+  it('refuse to skip a date unless a coordinator asks before that date’s round has opened', () => {
     const story = new WeeklyStory();
     const skip = (local: string, actor = coordinator) =>
       story.tries(rounds.SkipRoundDate, { closesAt: at(local) }, actor).refusal?.code;

@@ -67,7 +67,7 @@ class BookedPress extends AssetStory {
 const missed = () => new BookedPress().at(monday('11:00'));
 
 describe('the analytics facts of a booking', () => {
-  it('record each request as an intention, and each enterprise as having joined only once', () => {
+  it('record every booking request as an intention to use the asset', () => {
     const story = new AssetStory({ rules: { approval: 'REQUIRED' } });
     const asked = [story.book(1, monday('10:00'), monday('12:00')), story.book(1, monday('14:00'), monday('16:00'))];
     const waiting = { enterpriseId: second, ...slot('10:00', '12:00') };
@@ -173,7 +173,7 @@ describe('the analytics facts of a booking', () => {
     },
   );
 
-  it('name the member that owns the asset as the counterparty, and record no obligation for the owner’s own use', () => {
+  it('record a user’s obligations as owed to the member that owns the asset', () => {
     const story = new BookedPress({ owner: { kind: 'ENTERPRISE', enterpriseId: second } });
     story.fetched().back('12:00').uses(2, monday('12:00'), monday('14:00'));
     expect(story.facts('obligationDue')).toMatchObject([

@@ -39,7 +39,7 @@ describe('the analytics facts of a joint run', () => {
     expect(story.facts('committed').slice(2)).toMatchObject([{ binding: false }, { binding: false }]);
   });
 
-  it('record a kept obligation for those present, a broken one for the absent, and a tie between those present', () => {
+  it('record an obligation as kept for each member who was present, and as broken for each absent one', () => {
     const { story, runId, action } = scheduled([
       [first, 100],
       [second, 50],

@@ -36,7 +36,7 @@ describe('the depreciation of an asset', () => {
 const worth = (story: AssetStory) => story.balance(`asset:sharedAsset:${filterPressId}`) / 100;
 
 describe('the value of a bought asset', () => {
-  it('is in the books, and falls each month until the end of its life', () => {
+  it('falls in the accounts month by month, from the price to the salvage value', () => {
     const story = new AssetStory();
     expect([worth(story), story.owes('supplier_dealer')]).toEqual([600_000, -600_000_00]);
     story.at(later(monday('08:00'), days(365)));
@@ -71,7 +71,7 @@ describe('the value of a bought asset', () => {
     expect(worth(story)).toBe(0);
   });
 
-  it('includes the granted amount, and the supplier is owed the whole less its advance', () => {
+  it('is the price plus the part that a grant paid for', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     const supplierId = 'supplier_adama';
     story.pay(supplierId, 200_000_00, { advanceFor: { kind: 'sharedAsset', id: story.id } });
@@ -79,7 +79,7 @@ describe('the value of a bought asset', () => {
     expect([worth(story), story.owes(supplierId)]).toEqual([900_000, -700_000_00]);
   });
 
-  it('is not in the books if somebody else owns the asset', () => {
+  it('is not in the association’s accounts if somebody else owns the asset', () => {
     const owner = { kind: 'INSTITUTION', name: 'Chamber of Commerce' } as const;
     const story = new AssetStory({ owner });
     expect([worth(story), story.owes('supplier_dealer')]).toEqual([0, 0]);

@@ -101,7 +101,7 @@ describe('a quota period', () => {
     ]);
   });
 
-  it('does not exist without a quota', () => {
+  it('is not calculated for a booking if the asset has no quota', () => {
     expect(quotaParts(slot('2026-01-05T08:00Z', '2026-01-05T09:00Z'), {}, 'Africa/Addis_Ababa')).toEqual([]);
   });
 });

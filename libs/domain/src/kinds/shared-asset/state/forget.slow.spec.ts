@@ -69,7 +69,7 @@ function use(history: AssetHistory, index: number, start: Instant): void {
 const first = monday('12:00');
 
 describe('the state of an asset', () => {
-  it('forgets uses, their quota and their readings 400 days after they are over', () => {
+  it('drops uses and their meter readings 400 days after they are over', () => {
     const history = shared();
     use(history, 0, first);
     use(history, 1, later(first, days(20)));
@@ -82,7 +82,7 @@ describe('the state of an asset', () => {
     expect(Math.min(...history.asset.calendar.byDay.keys())).toBeGreaterThan(Date.parse(first) / 86_400_000);
   });
 
-  it('keeps a booking as long as its quota period can last', () => {
+  it('still counts a booking from the first of the month toward the monthly quota on the last day', () => {
     const history = shared();
     use(history, 0, instant('2026-03-01T00:00Z'));
     use(history, 1, instant('2026-03-31T22:00Z'));
@@ -90,7 +90,7 @@ describe('the state of an asset', () => {
     expect(history.asset.bookings.has('booking_0')).toBe(true);
   });
 
-  it('keeps a use until it is returned and billed', () => {
+  it('still holds a use after 100 days if the asset has not been returned', () => {
     const history = shared(100);
     const bookingId = 'booking_0';
     use(history, 0, first);
@@ -108,7 +108,7 @@ describe('the state of an asset', () => {
     expect(open.asset.readings.last()?.readingId).toBe('reading_0_0');
   });
 
-  it('keeps the last reading and the tariff in force', () => {
+  it('still holds the last meter reading and the current tariff after 410 days without a use', () => {
     const history = shared();
     use(history, 0, first);
     const cheaper = { ...hourlyTariff, startsAt: later(first, days(1)), assetId: filterPressId, tariffId: 'tariff_2' };

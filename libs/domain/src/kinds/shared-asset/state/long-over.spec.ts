@@ -87,23 +87,20 @@ const proposals: Record<string, (story: AssetStory) => [approve: () => unknown, 
 };
 
 describe.each([40, 500])('A change to a shared asset that has waited %d days for a second person', (dayCount) => {
-  it.each(Object.entries(proposals))(
-    'still takes effect when approved, and is later dropped from the asset’s state: %s',
-    (_name, propose) => {
-      const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, noShowFee: etb(100) } });
-      const goToDay = (day: number) => story.at(later(tomorrow(12), days(day)));
-      story.approvesChanges = false;
-      const [approve, owed] = propose(story);
-      // The first event after a quiet week removes old bookings. Here that is the approval.
-      goToDay(dayCount - 9).does(NameCustodians, { custodians: [custodian] });
-      goToDay(dayCount);
-      approve();
-      expect(story.owes(member)).toBe(owed);
+  it.each(Object.entries(proposals))('still takes effect when it is approved: %s', (_name, propose) => {
+    const story = new AssetStory({ meterUnit: 'h', tariff: { ...tariff, noShowFee: etb(100) } });
+    const goToDay = (day: number) => story.at(later(tomorrow(12), days(day)));
+    story.approvesChanges = false;
+    const [approve, owed] = propose(story);
+    // The first event after a quiet week removes old bookings. Here that is the approval.
+    goToDay(dayCount - 9).does(NameCustodians, { custodians: [custodian] });
+    goToDay(dayCount);
+    approve();
+    expect(story.owes(member)).toBe(owed);
 
-      goToDay(1000).does(NameCustodians, { custodians: [custodian] });
-      expect([story.asset.bookings.size, story.asset.runs.size]).toEqual([0, 0]);
-    },
-  );
+    goToDay(1000).does(NameCustodians, { custodians: [custodian] });
+    expect([story.asset.bookings.size, story.asset.runs.size]).toEqual([0, 0]);
+  });
 });
 
 it('the cost of a joint run can still be corrected after 500 days without any event on the asset', () => {

@@ -119,7 +119,7 @@ describe('a booking', () => {
     expect(codeFor(story, monday('15:00'), monday('16:00'))).toBe('OUT_OF_SERVICE');
   });
 
-  it('is for members, unless the rules let others book at their own price', () => {
+  it('is refused to a non-member, unless the asset’s rules admit non-members', () => {
     const closed = new AssetStory();
     closed.admit(outsider);
     expect(asks(closed, monday('10:00'), monday('11:00'), outsider).refusal?.code).toBe('NOT_A_MEMBER');
@@ -131,7 +131,7 @@ describe('a booking', () => {
     });
   });
 
-  it('is requested by the enterprise’s delegate, or by a coordinator with a signed paper, and never by a CDA', () => {
+  it('is refused unless the enterprise’s delegate requests it, or a coordinator with its signed consent', () => {
     const story = new AssetStory();
     const wish = { enterpriseId: first, start: monday('10:00'), end: monday('11:00') };
     expect(story.tries(RequestBooking, wish, delegateOf(second)).refusal?.code).toBe('NO_MANDATE');
@@ -141,7 +141,7 @@ describe('a booking', () => {
     expect(events).toMatchObject([{ type: 'WordRecorded', data: { command: 'RequestBooking', evidence: paper } }]);
   });
 
-  it('can name an earlier booking that it replaces only if that is the enterprise’s own and was displaced', () => {
+  it('is refused as a replacement unless it replaces a displaced booking of the same enterprise', () => {
     const story = new AssetStory();
     const id = story.book(1, monday('10:00'), monday('11:00'));
     const instead = { insteadOf: id };
@@ -156,7 +156,7 @@ describe('a booking', () => {
 describe('the booking quota of an asset', () => {
   const twoHours = () => new AssetStory({ rules: { quota: { period: 'DAY', minutes: 120 } } });
 
-  it('is kept per enterprise and day of the asset’s time zone', () => {
+  it('counts each enterprise’s booked time per day, in the asset’s time zone', () => {
     const story = twoHours();
     story.book(2, monday('19:00'), monday('21:00'));
     expect(codeFor(story, monday('10:00'), monday('11:00'))).toBe('QUOTA_EXCEEDED');

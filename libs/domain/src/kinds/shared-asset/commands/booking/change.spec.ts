@@ -75,7 +75,7 @@ describe('A booking that is shortened', () => {
     expect(fees(january(6, '08:00'))).toMatchObject([{ cause: 'LATE_RELEASE', amount: { minor: 12_50 } }]);
   });
 
-  it('costs no more than one late-release fee over several changes, and counts as missed only for the freed time', () => {
+  it('costs no more than one late-release fee in total, however often it is changed', () => {
     const { story, change } = booked();
     story.at(january(6, '08:00'));
     const { events } = change(wednesday('08:00'), wednesday('11:00'));
@@ -102,7 +102,7 @@ describe('A booking that is shortened', () => {
     expect(again()).toBeUndefined();
   });
 
-  it('keeps its approval, or keeps its deadline for approval', () => {
+  it('stays approved if it was, and otherwise keeps its deadline for approval', () => {
     const statuses = [false, true].map((isApproved) => {
       const { story, id, change } = booked({ rules: { approval: 'REQUIRED' } });
       const { expiresAt } = story.booking(id)!;
@@ -136,7 +136,7 @@ describe('A booking that is shortened', () => {
     expect(story.tries(ChangeBooking, asked, delegateOf(first)).refusal).toBeUndefined();
   });
 
-  it('must be the member’s own, and neither in use nor on the waitlist', () => {
+  it('is refused if it belongs to another member, is in use or is on the waitlist', () => {
     const { story, id, change } = booked();
     const part = { start: wednesday('09:00'), end: wednesday('12:00') };
     const otherMembersChange = { enterpriseId: memberId(2), ...part };

@@ -117,14 +117,14 @@ describe('a hand-over that is recorded only after the booking became a no-show',
     expect(back('14:00')).toBeUndefined();
   });
 
-  it('can’t be dated earlier than a hand-over that is recorded on time could be', () => {
+  it('is refused if it is dated a day before the booking starts', () => {
     const { story, bookingId } = missed();
     const yesterday = later(monday('09:59'), -days(1));
     const { refusal } = story.tries(RecordHandOver, { ...story.naming(bookingId), ...good }, custodian, yesterday);
     expect(refusal?.code).toBe('TOO_EARLY');
   });
 
-  it('keeps the booking in use, however late the asset comes back', () => {
+  it('keeps the booking in use, even if the asset is still not back after 60 days', () => {
     const { story, bookingId, handsOver } = missed();
     handsOver('10:10');
     story.at(later(monday('18:00'), days(60)));
@@ -183,7 +183,7 @@ describe('excusing a booking', () => {
     expect(excuses(coordinator).refusal).toBeUndefined();
   });
 
-  it('is undone if a hand-over in time is recorded afterwards', () => {
+  it('is removed from the booking if it later turns out that the asset was handed over in time', () => {
     const { story, bookingId, handsOver, excuses, income } = missed();
     excuses();
     expect(handsOver('10:10').events.map(({ type }) => type)).toEqual(['AssetHandedOver']);

@@ -48,7 +48,7 @@ describe('a hold on a slot', () => {
     expect(codeFor(story, monday('12:30'), monday('13:30'))).toBeUndefined();
   });
 
-  it('expires at its start at the latest', () => {
+  it('expires no later than the start of the slot', () => {
     const story = new AssetStory({ rules: { holdMinutes: 10_000 } });
     expect(story.booking(holds(story))?.expiresAt).toBe(monday('12:00'));
   });
@@ -78,7 +78,7 @@ describe('a booking that waits for approval', () => {
     expect(codeFor(story, monday('12:30'), monday('13:30'))).toBe('SLOT_TAKEN');
   });
 
-  it('is approved by a custodian or a coordinator, once', () => {
+  it('is confirmed when a custodian approves it', () => {
     const { story, id } = asked();
     expect(story.tries(ApproveBooking, { ...story.naming(id) }, delegateOf(second)).refusal?.code).toBe(
       'NOT_PERMITTED',
@@ -115,7 +115,7 @@ describe('a booking that waits for approval', () => {
     story.does(DeclineBooking, { ...story.naming(id), reason: 'No member.' }, custodian);
   });
 
-  it('may be declined, and its slot is free', () => {
+  it('frees its slot when a custodian declines it', () => {
     const { story, id } = asked();
     story.does(DeclineBooking, { ...story.naming(id), reason: 'It is being cleaned then.' }, custodian);
     expect(story.booking(id)?.status).toBe('DECLINED');

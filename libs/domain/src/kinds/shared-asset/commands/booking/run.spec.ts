@@ -110,7 +110,7 @@ describe('a joint run', () => {
     expect(story.facts('committed').at(-1)).toMatchObject({ enterprise: third, binding: false });
   });
 
-  it('is joined by invited members with a positive quantity in its unit', () => {
+  it('refuses to let a member join with a quantity of zero or in the wrong unit', () => {
     const { story, runId } = scheduled();
     expect(joins(story, runId, first, '1', 't').refusal?.code).toBe('WRONG_UNIT');
     expect(joins(story, runId, first, '0').refusal?.code).toBe('QUANTITY_NOT_POSITIVE');
@@ -254,7 +254,7 @@ describe('completing a joint run', () => {
     expect([answer.refusal, shares(answer.events).length]).toEqual([undefined, 3]);
   });
 
-  it('is not required once the asset is retired: a begun run can be cancelled, and a future one is cancelled at once', () => {
+  it('can be replaced by cancelling the run, if the asset was retired after the run began', () => {
     const { story, runId } = over();
     const ahead = { start: monday('20:00'), end: monday('21:00'), joiningEndsAt: monday('20:00') };
     story.does(ScheduleRun, { ...run, ...ahead });

@@ -75,14 +75,14 @@ describe('a series of bookings', () => {
     expect(asks(story, daily(3), { onConflict: 'SKIP' }).refusal?.code).toBe('NO_OCCURRENCE_FREE');
   });
 
-  it('uses up the quota one booking after another', () => {
+  it('skips its later bookings once the earlier ones have used up the quota', () => {
     const story = new AssetStory({ rules: { quota: { period: 'WEEK', minutes: 240 } } });
     const { events } = asks(story, daily(4), { onConflict: 'SKIP' });
     const skipped = events[0]?.data['skipped'] as readonly { code: string }[];
     expect(skipped.map(({ code }) => code)).toEqual(['QUOTA_EXCEEDED', 'QUOTA_EXCEEDED']);
   });
 
-  it('is refused if it ends too far ahead, and ends at that limit by default', () => {
+  it('can’t reach further ahead than the asset’s rules allow', () => {
     expect(asks(new AssetStory(), weekly(14)).refusal).toMatchObject({ code: 'TOO_FAR_AHEAD', field: 'lastAt' });
     expect(asks(new AssetStory(), { every: 'WEEK' }).events[0]?.data).toMatchObject({ booked: 13, skipped: [] });
   });

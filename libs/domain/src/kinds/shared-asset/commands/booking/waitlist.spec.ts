@@ -41,7 +41,7 @@ const queue = (rules: JsonObject = {}) => {
 };
 
 describe('the waitlist of a shared asset', () => {
-  it('takes a request for a taken slot only if it meets the booking rules, and books a free slot at once instead', () => {
+  it('is bypassed if the requested slot is free, which is then booked at once', () => {
     const story = new AssetStory();
     const free = joins(story, first, monday('12:00'), monday('13:00'));
     expect(free.events.map(({ type }) => type)).toEqual(['BookingRequested', 'BookingConfirmed']);
@@ -63,14 +63,14 @@ describe('the waitlist of a shared asset', () => {
     expect(joins(story, first, monday('12:30'), monday('13:30')).refusal?.code).toBe('ALREADY_BOOKED');
   });
 
-  it('refuses a 101st place, since all places can come free at once', () => {
+  it('refuses a request when 100 are already waiting', () => {
     const story = new AssetStory({ members: 102 });
     story.book(1, monday('12:00'), monday('13:00'));
     const answers = story.members.slice(1).map((member) => joins(story, member, monday('12:00'), monday('13:00')));
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual([...Array<undefined>(100), 'WAITLIST_FULL']);
   });
 
-  it('limits the places of one enterprise', () => {
+  it('refuses a request from an enterprise that already has 20 waiting', () => {
     const story = new AssetStory();
     const day = 24 * 3_600_000;
     const answers = Array.from({ length: 21 }, (_, index) => {

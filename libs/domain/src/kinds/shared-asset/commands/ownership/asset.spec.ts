@@ -94,7 +94,7 @@ describe('an asset', () => {
     expect(registering({ shareCapital: { shares: 3, capPercent: 34 } }).refusal).toBeUndefined();
   });
 
-  it('belongs to a cluster, and is registered by a coordinator', () => {
+  it('can be registered only by a coordinator, and only in an existing cluster', () => {
     registering({}, { cluster: [] }).refuses('NOT_FOUND');
     registering({}, { association: [associationWith()[0]!] }).refuses('NOT_PERMITTED');
   });
@@ -152,7 +152,7 @@ describe('custodians', () => {
 describe('an acquired asset', () => {
   const worth = { price: etb(100), salvage: etb(10), lifeYears: 5 };
 
-  it('needs approval if its price is above one person’s limit, and can be recorded again until then', () => {
+  it('is owed to its supplier only after a second person approves, if the price is above one person’s limit', () => {
     const story = new AssetStory({ until: 'REGISTERED' });
     const records = (birr: number) =>
       story.tries(RecordAcquisition, { ...worth, price: etb(birr), granted: etb(900), supplierId }).refusal;
@@ -168,7 +168,7 @@ describe('an acquired asset', () => {
     expect(story.owes(supplierId)).toBe(-1_001_00);
   });
 
-  it('can be booked once it is commissioned, which needs a meter reading if it has a meter', () => {
+  it('can be booked only once it is commissioned', () => {
     const story = new AssetStory({ until: 'REGISTERED', meterUnit: 'h' });
     const commission = (reading?: string) =>
       story.tries(CommissionAsset, reading === undefined ? {} : { reading }).refusal?.code;
@@ -203,7 +203,7 @@ describe('retiring an asset', () => {
     return { story: story.at(monday('12:00')), bookingId };
   };
 
-  it('releases the advances that were paid for it', () => {
+  it('turns a member’s advance payment for it into credit that is free for other bills', () => {
     const story = new AssetStory();
     story.pay(memberId(1), 50_00, { advanceFor: { kind: 'sharedAsset', id: story.id } });
     const isBound = () => story.account(memberId(1)).items.some(({ bound }) => bound === true);

@@ -43,12 +43,12 @@ describe('the cost of owning an asset alone', () => {
     expect(ownershipRate({ ...ownership, annualUnits: '300' }).toFixed()).toBe('38.333333');
   });
 
-  it('is computed and recorded with its figures', () => {
+  it('is recorded as a rate per unit, together with the figures it was computed from', () => {
     expect(declares(new AssetStory(), own).events[0]!.data).toMatchObject({ rate: price('30'), ownership });
   });
 });
 
-describe('the baseline of a shared asset', () => {
+describe('the baseline of a shared asset (what a use would cost without sharing)', () => {
   it.each<[string, object, string]>([
     ['a hire rate without its rate', { ...hire, rate: undefined }, 'WRONG_BASELINE'],
     ['a hire rate with figures of ownership', { ...hire, ownership }, 'WRONG_BASELINE'],
@@ -77,7 +77,7 @@ describe('the baseline of a shared asset', () => {
     expect(declares(new AssetStory(), given).refusal?.code).toBe(code);
   });
 
-  it('is verified once, by another person who acts for no user of the asset', () => {
+  it('can’t be verified by the person who declared it, or by one who acts for a user of the asset', () => {
     const story = new AssetStory();
     const baselineId = declared(story, hire);
     story.grant('person_coordinator' as PersonId, 'VERIFIER');
@@ -90,7 +90,7 @@ describe('the baseline of a shared asset', () => {
   });
 });
 
-describe('the baseline cost of a use', () => {
+describe('the baseline cost of a use (what it would have cost without sharing)', () => {
   function baselinesOf(
     setting: AssetSetting,
     before: (story: AssetStory) => void,
@@ -110,7 +110,7 @@ describe('the baseline cost of a use', () => {
     return story.world.log.find(({ type }) => type === 'UsageBilled')!.data['baselines'];
   }
 
-  it('is recorded with the bill for every basis, by the time used and not the time booked', () => {
+  it('is recorded with the bill, both for hiring and for owning, by the time actually used', () => {
     const baselines = baselinesOf({}, (story) => {
       for (const data of [hire, own]) verifies(story, declared(story, data));
     });

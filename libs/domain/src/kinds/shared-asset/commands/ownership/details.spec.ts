@@ -14,7 +14,7 @@ describe('The details of an asset', () => {
     expect([story.asset.meterUnit, story.asset.owner]).toEqual([undefined, chamber.owner]);
   });
 
-  it('need two people to change once the asset is in service, and can’t drop its meter or change an owner who has paid', () => {
+  it('change only after a second person approves, once the asset is in service', () => {
     const story = new AssetStory({ meterUnit: 'kg' });
     story.approvesChanges = false;
     const refused = [corrects(story), corrects(story, chamber)].map(({ refusal }) => refusal?.code);

@@ -31,7 +31,7 @@ describe('shares in an asset', () => {
     expect(shareCap({ shares: 10, capPercent: 33 })).toBe(3);
   });
 
-  it('exist only if the asset was registered with them', () => {
+  it('can’t be issued if the asset was registered without shares', () => {
     expect(issues(new AssetStory(), 1, 1)).toBe('NO_SHARE_CAPITAL');
   });
 
@@ -42,7 +42,7 @@ describe('shares in an asset', () => {
     expect(issues(story, 1, 1, cda)).toBe('NOT_PERMITTED');
   });
 
-  it('are transferred with the giver’s consent, within the cap', () => {
+  it('are transferred only with the giver’s consent, and only up to the limit per holder', () => {
     const story = new AssetStory({ shareCapital });
     issues(story, 1, 30);
     issues(story, 2, 20);
@@ -56,7 +56,7 @@ describe('shares in an asset', () => {
     expect(story.asset.shares.toJS()).toEqual({ [memberId(2)]: 40, [memberId(3)]: 10 });
   });
 
-  it('need a second person for a transfer on paper', () => {
+  it('are transferred on a signed form only after a second person confirms it', () => {
     const story = new AssetStory({ shareCapital });
     issues(story, 1, 30);
     const gift = { enterpriseId: memberId(1), to: memberId(2), shares: 30, evidence: paper };

@@ -64,7 +64,7 @@ describe('the tariff of an asset', () => {
     ]);
   });
 
-  it('needs notice by the old cut-off for a price rise, if the cut-off was shortened after a booking was made', () => {
+  it('can’t rise at shorter notice just because the cut-off for free releases was shortened after a booking', () => {
     const story = new AssetStory().at(monday('09:00'));
     story.book(1, later(monday('10:00'), days(5)), later(monday('12:00'), days(5)));
     const { rules, rulesVersion } = story.asset;

@@ -107,7 +107,7 @@ describe('the downtime of an asset', () => {
     expect(breaksDown(unused, inDays(1, '12:00')).refusal?.code).toBe('ASSET_NOT_AVAILABLE');
   });
 
-  it('displaces a limited number of bookings at once, and the rest when it is extended', () => {
+  it('is refused if it would displace more than 200 bookings at once', () => {
     const story = new AssetStory();
     const crowd = Array.from({ length: 201 }, (_, hour) => booked(hour));
     story.tell(...crowd.flat());
@@ -278,7 +278,7 @@ describe('a maintenance plan', () => {
     expect(events.map(({ type }) => type)).toEqual(['MaintenancePlanSet', 'MaintenanceFellDue']);
   });
 
-  it('needs an interval, and one by the meter only if there is a meter', () => {
+  it('is refused without a valid interval in days or in units of the asset’s meter', () => {
     const story = new AssetStory();
     const code = (data: object) => story.tries(SetMaintenancePlan, data).refusal?.code;
     expect(code({})).toBe('PLAN_EMPTY');

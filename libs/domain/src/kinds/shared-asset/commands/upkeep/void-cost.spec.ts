@@ -37,7 +37,7 @@ function used(): AssetStory {
 }
 
 describe('a cost that was recorded wrongly', () => {
-  it('is voided with its amount and who voided it, and leaves the books', () => {
+  it('no longer counts in the asset’s accounts once it is voided', () => {
     const story = new AssetStory();
     spends(story, 90);
     const costId = spends(story, 60);
@@ -49,7 +49,7 @@ describe('a cost that was recorded wrongly', () => {
     expect(code(story, costId)).toBe('COST_VOIDED');
   });
 
-  it('must belong to this asset, and can’t be voided by a custodian, the committee or a cluster agent', () => {
+  it('can’t be voided by a custodian, the committee or a cluster development agent', () => {
     const story = new AssetStory();
     const costId = spends(story, 60);
     expect(code(story, 'cost_none')).toBe('NOT_FOUND');
@@ -114,7 +114,7 @@ describe('a voided cost', () => {
     expect([story.owes(supplierId), story.balance(incomeAndCostAccounts)]).toEqual([70_00, 30_00]);
   });
 
-  it('is no longer owed to the association, and the books balance', () => {
+  it('is no longer owed to the association, and the accounts balance', () => {
     const story = new AssetStory();
     const costId = spends(story, 90);
     spends(story, 30);
@@ -122,7 +122,7 @@ describe('a voided cost', () => {
     expect([story.balance('party:association'), story.balance(incomeAndCostAccounts)]).toEqual([-30_00, 30_00]);
   });
 
-  it('is reversed in the books only once, and only if it was posted', () => {
+  it('is reversed in the accounts only once, and only if it was posted there', () => {
     const story = new AssetStory();
     const costId = spends(story, 90);
     voids(story, costId);

@@ -5,7 +5,7 @@ import { ExcuseBooking } from '..';
 describe('An asset whose booked time is billed', () => {
   const asBooked = () => new AssetStory({ rules: { isBilledAsBooked: true } });
 
-  it('bills consecutive bookings without a recorded hand-over or return, and counts them as kept', () => {
+  it('bills bookings even though no hand-over or return was recorded', () => {
     const story = asBooked();
     const ids = [story.book(1, monday('10:00'), monday('12:00')), story.book(2, monday('12:00'), monday('13:00'))];
     story.at(monday('15:00'));

@@ -49,7 +49,7 @@ describe('the meter of an asset', () => {
     });
   });
 
-  it('changes a bill only with a second person, who does not act for the enterprise', () => {
+  it('has a billed reading corrected only with the approval of a second person who does not act for the billed enterprise', () => {
     const { story, closing } = pressed();
     story.world.tell(
       enterpriseStream(testAssociation, memberId(1)),
@@ -90,7 +90,7 @@ describe('the meter of an asset', () => {
     expect([reads('149.999999'), reads('150'), reads('151')]).toEqual(['READING_FALLS', undefined, undefined]);
   });
 
-  it('refuses a reading whose bill would be too large for the books', () => {
+  it('refuses a reading whose bill would exceed the largest amount that the accounts can hold', () => {
     const story = new AssetStory(metered);
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     story.at(monday('10:00')).does(RecordHandOver, { ...story.naming(bookingId), reading: '100', ...good }, custodian);
@@ -138,7 +138,7 @@ describe('the correction of a meter reading', () => {
     expect(eventsOfType(story, 'UsageBilled')[0]!.data).toMatchObject({ amount: { minor: 120_00 } });
   });
 
-  it('can’t come from the person who made the booking', () => {
+  it('is refused to the person who made the booking', () => {
     const { story, closing } = pressed('150');
     const delegate = delegateOf(memberId(1));
     story.grant(delegate, 'COORDINATOR');

@@ -20,7 +20,7 @@ const listInvoices = ({ world }: AssetStory) =>
 const invoice = (enterpriseId: string, total: number) => ({ enterpriseId, memberInvoice: { total: etb(total) } });
 
 describe('A past use of an asset that is entered from its logbook', () => {
-  it('is billed at once, and has no effect on reliability', () => {
+  it('is billed at once, and does not affect the member’s reliability score', () => {
     const { story } = withEntry();
     const duties = story.world.facts().filter((fact) => fact.fact === 'obligationDue' && fact.of !== 'PAYMENT');
     expect([story.owes(first), duties]).toEqual([400_00, []]);
@@ -56,7 +56,7 @@ describe('A past use of an asset that is entered from its logbook', () => {
     expect([story.owes(first), story.owes(second), story.asset.readings.last()?.value]).toEqual([30_00, 50_00, '108']);
   });
 
-  it('can be disputed by the member only once, and can be upheld by a custodian but not by the member', () => {
+  it('can’t be disputed again by the member once a custodian has upheld it', () => {
     const { story, use } = withEntry();
     story.does(DisputeUse, { ...use, reason: 'We were closed.' }, delegateOf(first));
     expect(story.tries(UpholdUse, { ...use, reason }, delegateOf(first)).refusal?.code).toBe('NOT_PERMITTED');
@@ -85,7 +85,7 @@ describe('A booked use that is corrected by a logbook entry for the same member'
     return standing.map(({ outcome }) => outcome);
   };
 
-  it('keeps its booking, and ends with the same bill and outcomes as a use that was recorded correctly', () => {
+  it('ends with the same bill as a use that was recorded correctly from the start', () => {
     const story = new AssetStory();
     const right = new AssetStory();
     right.uses(1, tomorrow(8), tomorrow(10));
@@ -124,7 +124,7 @@ describe('A wrongly recorded use of an asset', () => {
     expect(listInvoices(story)).toMatchObject([invoice(first, 400), invoice(first, -400), invoice(second, 400)]);
   });
 
-  it('is credited and invoiced to the right member without waiting for the month’s end, if it was already invoiced', () => {
+  it('is charged to the right member at once if it is corrected after the monthly invoice', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     const now = instant('2026-02-02T08:00:00Z');
     story.at(now).does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
@@ -166,7 +166,7 @@ describe('A wrongly recorded use of an asset', () => {
     expect(story.at(instant('2026-03-02T08:00:00Z')).owes(first)).toBe(200_00);
   });
 
-  it('is named on invoices by the time that is billed, and not by the booked one', () => {
+  it('appears on invoices with the billed time, not the booked time', () => {
     const story = new AssetStory(monthly);
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
     story.handsOver(bookingId, monday('10:05')).takesBack(bookingId, monday('14:00'));

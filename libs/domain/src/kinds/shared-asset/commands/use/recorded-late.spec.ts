@@ -32,7 +32,7 @@ describe('a backdated record', () => {
 });
 
 describe('completed maintenance', () => {
-  it('can name only scheduled maintenance, and no lower meter reading', () => {
+  it('is refused if it names unknown scheduled maintenance, or a meter reading below the last one', () => {
     const code = (done: object) => press().tries(CompleteMaintenance, done, custodian).refusal?.code;
     expect(code({ maintenanceId: 'none' })).toBe('NOT_FOUND');
     expect(code({ reading: '99' })).toBe('READING_FALLS');

@@ -46,7 +46,7 @@ describe('the hand-over of an asset', () => {
     expect(story.booking(bookingId)).toMatchObject({ status: 'IN_USE', usage: { handedOverAt: monday('10:00') } });
   });
 
-  it('can’t be recorded by the person who made the booking, nor can its return or its bill', () => {
+  it('can’t be recorded by the person who made the booking', () => {
     const { story, bookingId } = tenToTwelve();
     const delegate = delegateOf(memberId(1));
     const handOver = (actor: typeof custodian) =>
@@ -61,7 +61,7 @@ describe('the hand-over of an asset', () => {
     expect(story.tries(BillBooking, { bookingId }, delegate).refusal?.code).toBe('OWN_MATTER');
   });
 
-  it('can’t be recorded by anybody who acts for the enterprise, nor can its return', () => {
+  it('can’t be recorded by anybody who acts for the enterprise that booked', () => {
     const { story, bookingId } = tenToTwelve();
     const code = (of: typeof RecordHandOver) =>
       story.tries(of, { ...story.naming(bookingId), ...good }, colleague).refusal?.code;
@@ -108,7 +108,7 @@ describe('the hand-over of an asset', () => {
     expect([code(memberId(2)), code(memberId(1))]).toEqual(['NOT_FOUND', undefined]);
   });
 
-  it('needs a booking that is confirmed and not missed yet', () => {
+  it('is refused for an unknown booking, and for one that has become a no-show', () => {
     const { story, bookingId } = tenToTwelve();
     const code = (id: string) => story.tries(RecordHandOver, { ...story.naming(id), ...good }, custodian).refusal?.code;
     expect(code('booking_none')).toBe('NOT_FOUND');
@@ -116,7 +116,7 @@ describe('the hand-over of an asset', () => {
     expect(code(bookingId)).toBe('NOT_CONFIRMED');
   });
 
-  it('can be early only if the time before is free', () => {
+  it('is refused before the booking’s start, unless the time in between is free', () => {
     const story = new AssetStory();
     const free = story.book(1, monday('12:00'), monday('14:00'));
     story.book(2, monday('15:00'), monday('17:00'));
@@ -263,7 +263,7 @@ describe('the bill for a use', () => {
     expect(bills(story)[0]).toMatchObject({ rate: { amount: '300' }, amount: { minor: 600_00 } });
   });
 
-  it('is made once: when the review period ends, or earlier by a custodian', () => {
+  it('is issued when the review period after the return ends, or earlier if a custodian asks', () => {
     const { story, bookingId } = used({ rules: { reviewDays: 2 } }, '12:00');
     expect([bills(story).length, story.booking(bookingId)?.status]).toEqual([0, 'RETURNED']);
     story.at(later(monday('12:00'), days(2)));

@@ -93,7 +93,7 @@ describe('A correction of the times of a use', () => {
     expect(story.owes(memberId(1))).toBe(600_00);
   });
 
-  it('replaces the recorded outcome of whether the asset came back in time', () => {
+  it('rates the punctuality of the return again in the analytics', () => {
     const { story, bookingId } = backAtTwo();
     corrected(story, bookingId, '10:00', '12:00');
     corrected(story, bookingId, '10:00', '13:00');
