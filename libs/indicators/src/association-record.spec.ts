@@ -14,7 +14,7 @@ const refund = (member: string, counts: boolean, at = spring.from): Observed => 
 });
 
 describe('the record of the association’s own performance', () => {
-  it('gives no share of members paid on time until three different members were owed money in the quarter', () => {
+  it('shows the share of timely payments to members only if at least three members were owed money', () => {
     const two = [refund('a', true), refund('a', false), refund('b', true), refund('c', true, spring.until)];
     expect(quarterRecord(two, spring).membersPaid).toBeNull();
     expect(quarterRecord([...two, refund('c', false)], spring).membersPaid).toEqual({ k: 2, n: 4, value: '0.500000' });

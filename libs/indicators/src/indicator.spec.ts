@@ -21,7 +21,7 @@ const facts: readonly Fact[] = [
 ];
 
 test.each([participation, reliability, savings] as readonly Indicator<unknown, never, unknown>[])(
-  'the state of $name can be kept as JSON between any two facts, and no fact changes an earlier state',
+  'the indicator $name reaches the same state if it is saved as JSON and loaded between any two facts',
   (indicator) => {
     let live: unknown = indicator.initial;
     let kept = JSON.stringify(indicator.initial);

@@ -56,11 +56,11 @@ describe('The savings of a period', () => {
     ]);
   });
 
-  test('count a correction when it is made, and leave the earlier period as it was', () => {
+  test('include a correction in the period in which it is made, not in the period that it corrects', () => {
     expect([savingsIn(0, 30), savingsIn(60, 90)].map(({ saving }) => formatMoney(saving))).toEqual(['400.00', '30.00']);
   });
 
-  test('list soft and hard savings separately, and give the share of spending that has a hard baseline', () => {
+  test('are listed separately for firm (hard) and estimated (soft) comparison prices', () => {
     const soft = (fact: Fact) => ({ ...fact, basis: 'BENCHMARK', class: 'SOFT' }) as Fact;
     const hard = saves('REALISED', 'abebe', 10, 1_000, 900);
     const { savings, hardShare } = resultsOf(
@@ -101,7 +101,7 @@ describe('The participation of a period', () => {
     expect(declined).toEqual([{ reason: 'COST', count: 1 }]);
   });
 
-  test('leaves out what happened before the period, except commitments that came due during it', () => {
+  test('ignores earlier activity, but counts earlier commitments that fall due in the period', () => {
     expect(resultsOf(story, 30, 90)).toMatchObject({ tookPart: { k: 0 }, declined: [], kept: { k: 1, n: 2 } });
   });
 

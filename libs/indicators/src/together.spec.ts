@@ -22,7 +22,7 @@ describe('The figures of several joint actions together', () => {
     expect(asText(figures)).toEqual({ TAKING_PART: '1', JOINT_ACTIONS: '2', KEPT: '66.7' });
   });
 
-  test('leave soft savings out of the amount saved, and deduct costs that the association bears', () => {
+  test('give as the amount saved only the firmly measured savings, less the association’s own costs', () => {
     const lines = [
       line('abebe', { deeds: 1, costAlone: 100_000, costTogether: 90_000, due: 1, kept: 1 }),
       line('chala', { deeds: 1, softSaved: 50_000, due: 1 }),
@@ -31,7 +31,7 @@ describe('The figures of several joint actions together', () => {
     expect(asText(targetsByResults([lines], 'ETB'))).toEqual({ TAKING_PART: '2', SAVED: '70', KEPT: '50' });
   });
 
-  test('are the same however the results are grouped, and at a past date count only earlier results', () => {
+  test('are the same whether the results are added up at once, in groups or date by date', () => {
     const lines = ['abebe', 'chala', 'abebe', 'bekele'].map((member, index) => ({
       ...line(member, { deeds: 1, costAlone: 100 * index, due: 1, kept: index % 2 }),
       at: day(7 - 2 * index),

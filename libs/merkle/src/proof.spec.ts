@@ -95,7 +95,7 @@ describe('A Merkle proof by RFC 6962', () => {
     );
   });
 
-  it('needs an existing leaf and a tree that is not empty', () => {
+  it('throws a RangeError if it is asked for a leaf or an earlier size that is out of range', () => {
     expect(() => inclusionSpans(8, 8)).toThrow(RangeError);
     expect(() => consistencySpans(0, 8)).toThrow(RangeError);
     expect(() => consistencySpans(9, 8)).toThrow(RangeError);

@@ -23,7 +23,7 @@ it('inGsm replaces no accents in a text that also has Ethiopic letters', () => {
   expect(inGsm('ሰላም, Inés Núñez’s')).toBe('ሰላም, Inés Núñez’s');
 });
 
-it('A text message takes the first wording that fits, and never cuts its link', () => {
+it('A text that is too long for an SMS is shortened without cutting its link', () => {
   const link = '\nhttps://jointly.example.org/-/reop/0c7a11ff22aa';
   expect(textMessage(['a'.repeat(300), 'Short', 'Shorter'], link)).toBe(`Short${link}`);
   const cut = textMessage(['ሀ'.repeat(500)], link);

@@ -11,7 +11,7 @@ const heldUpright = {
   'little-endian': 'ffe1 001e 457869660000 49492a00 08000000 0100 1201 0300 01000000 06000000',
 };
 
-describe('A paper of several photos', () => {
+describe('A document that is uploaded as several photos', () => {
   it('becomes one PDF with a page for each photo and a valid cross-reference table', () => {
     const pdf = joinedPaper([photo(), photo(), photo()]).toString('latin1');
     expect(pdf.match(/\/MediaBox\[0 0 595 447\]/g)).toHaveLength(3);

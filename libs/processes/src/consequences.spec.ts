@@ -33,13 +33,13 @@ describe('the answer to a command', () => {
 
   const answered = async (asked: Promise<Outcome>): Promise<Outcome> => consequences.of(await asked, running);
 
-  it('comes when all direct and indirect consequences are done', async () => {
+  it('comes only when all commands that follow from its events, directly or indirectly, are done', async () => {
     const { position } = await answered(fair.sell('almaz', 'baraka'));
     expect([await fair.coins('almaz'), await fair.coins('baraka'), await fair.coins('mill')]).toEqual([1, 1, 2]);
     expect(position).toBe((await fair.log()).at(-1)!.position);
   });
 
-  it('waits, if the command is a repeat, for the consequences of the original command', async () => {
+  it('waits, if the command is a repeat, for the commands that follow from the original', async () => {
     const data = { stall: 'a', sellers: ['chaltu'] };
     const request = { type: 'Sell', association: village, actor: 'amina' as PersonId, idempotencyKey: 'again', data };
     const { position } = await executor.execute({ ...request, correlationId: 'first' });
@@ -49,13 +49,13 @@ describe('the answer to a command', () => {
     expect(outcome.position).toBe((await fair.log()).at(-1)!.position);
   });
 
-  it('comes at once if there are no consequences', async () => {
+  it('comes at once if no other command follows from its events', async () => {
     const stuck = { reached: () => Promise.reject(new Error('It waits.')) };
     const outcome = await fair.open('b', {});
     expect(await consequences.of(outcome, stuck)).toBe(outcome);
   });
 
-  it('comes even if a consequence is refused', async () => {
+  it('comes even if a command that follows from its events is refused', async () => {
     await answered(fair.sell('torn'));
     expect(running.status().map(({ state }) => state)).toEqual(['parked', 'running']);
   });

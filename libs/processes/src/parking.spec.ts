@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ProcessDatabase, createManagerProcess, startProcesses } from '.';
 import { market, takings } from './market.fixture';
 
-it('parked events are retried once at the end of a long log, not after each page', async () => {
+it('events whose commands were refused are retried once at the end of a long log, not after each page', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'jointly-parking-'));
   const database = new ProcessDatabase(join(directory, 'processes.db'));
   const { store: feed, registry, ...fair } = market();

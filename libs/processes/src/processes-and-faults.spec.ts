@@ -26,7 +26,7 @@ describe('a process manager that meets a fault', () => {
     expect([await fair.coins('a'), await fair.coins('b')]).toEqual([1, 1]);
   });
 
-  it('retries while a full disk refuses its checkpoint and parked events', async () => {
+  it('retries saving its progress if the disk is full', async () => {
     const fair = market();
     await fair.sell('a', 'torn', 'b');
     const full = Object.assign(new Error('database or disk is full'), { code: 'SQLITE_FULL' });
@@ -47,7 +47,7 @@ describe('a process manager that meets a fault', () => {
     expect(running.status()).toMatchObject([{ state: 'parked', position: await fair.store.head() }]);
   });
 
-  it('parks only the stream whose command is refused, and reports the reason', async () => {
+  it('holds back only the stream whose event led to a refused command, and goes on with the others', async () => {
     const fair = market();
     await fair.sell('a', 'torn');
     await fair.sell('b');
@@ -61,7 +61,7 @@ describe('a process manager that meets a fault', () => {
     expect(await Promise.all(['a', 'b', 'c'].map((purse) => fair.coins(purse)))).toEqual([1, 0, 1]);
   });
 
-  it('retries parked events when their stream changes and at the next start, and keeps their order', async () => {
+  it('retries held-back events in their order, when their stream changes or at the next start', async () => {
     const fair = market();
     const path = newPath();
     let isTorn = true;

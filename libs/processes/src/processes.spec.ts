@@ -18,7 +18,7 @@ describe('a process manager', () => {
     expect([await fair.coins('almaz'), await fair.coins('baraka')]).toEqual([2, 2]);
   });
 
-  it('acts as the system, with the correlation id of its cause', async () => {
+  it('sends commands as the system, with the correlation id of the event that triggered them', async () => {
     const fair = market();
     await fair.sell('almaz');
     await (await start(fair, [toPurses(fair)])).settled();
@@ -110,7 +110,7 @@ describe('a process manager', () => {
     expect((await start(fair, [watcher], path)).status()[0]!.position).toBe(4n);
   });
 
-  it('is settled only when the events that it caused are handled too', async () => {
+  it('reports that it is idle only after it has also read the events of its own commands', async () => {
     const fair = market();
     const { settled, status } = await start(fair, [toPurses(fair)]);
     await fair.sell('a', 'b', 'c', 'd', 'e');

@@ -59,7 +59,7 @@ describe('The timers for deadlines', () => {
     expect(fair.clock.now()).toBe(instant('2026-05-25'));
   });
 
-  it('record a deadline only after the consequences of earlier deadlines', async () => {
+  it('record a deadline only after the commands that follow from earlier deadlines are done', async () => {
     const { fair, ...room } = await running();
     await fair.open('a', { first: '2026-05-03', second: '2026-05-10' });
     await advance(fair.clock, instant('2026-05-25'), room);
@@ -149,7 +149,7 @@ describe('The timers for deadlines', () => {
     expect(room.faults).toEqual([]);
   });
 
-  it('report a deadline that its stream does not record, and go on with other streams', async () => {
+  it('report DeadlineIgnored if a due deadline produces no event, and go on with other streams', async () => {
     const fair = market();
     const executor = fair.node();
     const tick = (stream: Parameters<typeof executor.recordDueDeadlines>[0]) =>

@@ -50,7 +50,7 @@ describe('Indexes of read models on a long log', () => {
     expect(await indexedAt(log, directory, [totals, ledger], 100n)).not.toContain(false);
   });
 
-  it('are created early for a table as soon as the fold searches it', async () => {
+  it('are created before the end of the log if an event handler has to search their table', async () => {
     const amending = defineProjection({
       ...ledger,
       fold({ data }: Recorded<Counted>, { entries }) {

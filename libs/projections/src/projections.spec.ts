@@ -13,7 +13,7 @@ const projections = [totals, ledger];
 afterAll(removeTemporaryDirectories);
 
 describe('A projection', () => {
-  it('keeps documents with the columns that queries filter by, and the sequence that last changed them', async () => {
+  it('stores documents that a query can filter by their declared columns', async () => {
     const directory = temporaryDirectory();
     const log = new FixtureLog();
     log.count(counter('sesame'), 5);
@@ -70,7 +70,7 @@ describe('A projection', () => {
     expect(contents(once, derived)).toEqual(contents(often, derived));
   });
 
-  it('catches up with the others when it is new, and they fold nothing twice', async () => {
+  it('that is added later ends with the same rows as if it had run from the start', async () => {
     const apart = temporaryDirectory();
     const together = temporaryDirectory();
     await foldAll(logOf(numbers(6)), apart, [totals]);
@@ -92,7 +92,7 @@ describe('A projection', () => {
     expect(report.projections.map(({ position }) => position)).toEqual([2n, 2n]);
   });
 
-  it('writes its checkpoint seldom while there is nothing to fold, and when it stops', async () => {
+  it('saves its checkpoint only now and then while it skips events that do not concern it', async () => {
     const directory = temporaryDirectory();
     const commit = jest.spyOn(ProjectionFile.prototype, 'commit');
     const idle = { ...totals, categories: ['other'] };

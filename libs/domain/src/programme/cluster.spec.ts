@@ -75,7 +75,7 @@ describe('a cluster', () => {
       rejected.next.when(ConfirmClusterStage, which, another).refuses('NOT_FOUND');
     });
 
-    it('makes evidence necessary for all later changes, once it is confirmed', () => {
+    it('once confirmed, causes a later change without evidence to be refused', () => {
       const proposed = propose();
       const back = { clusterId: oilCluster, stage: 'UNDERPERFORMING' as const };
       proposed.next

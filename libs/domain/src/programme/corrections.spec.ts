@@ -21,20 +21,17 @@ describe('A correction of a cluster’s record', () => {
       { twinId, kind: 'VISIT', title: 'Mills', happenedAt: now },
       'TwinningRecordRemoved',
     ],
-  ])(
-    'voids and replaces the record named by its %s, which can’t be corrected twice',
-    (field, command, record, voided) => {
-      const records = (more: object = {}) =>
-        story.tries(command as never, { clusterId, ...record, evidence: paper, ...more });
-      const corrects = idIn(records(), field);
-      expect(records({ corrects }).events.map(({ type }) => type)).toEqual([
-        voided,
-        expect.stringMatching(/Re[cp]or[dt]ed$/),
-      ]);
-      expect([records({ corrects }), records({ corrects: twinId })].map(({ refusal }) => refusal?.field)).toEqual([
-        'corrects',
-        'corrects',
-      ]);
-    },
-  );
+  ])('voids the record named by its %s and records a new one in its place', (field, command, record, voided) => {
+    const records = (more: object = {}) =>
+      story.tries(command as never, { clusterId, ...record, evidence: paper, ...more });
+    const corrects = idIn(records(), field);
+    expect(records({ corrects }).events.map(({ type }) => type)).toEqual([
+      voided,
+      expect.stringMatching(/Re[cp]or[dt]ed$/),
+    ]);
+    expect([records({ corrects }), records({ corrects: twinId })].map(({ refusal }) => refusal?.field)).toEqual([
+      'corrects',
+      'corrects',
+    ]);
+  });
 });

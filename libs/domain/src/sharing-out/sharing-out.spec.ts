@@ -136,7 +136,7 @@ describe('the surplus of a joint action', () => {
     expect(shared(story)).toEqual({ [first]: 3000 });
   });
 
-  it('is approved by another person, and never by a cluster development agent', () => {
+  it('is credited to members only when a second authorised person approves the proposal', () => {
     const story = pays(new AssetStory(hourly), [1, 4]);
     expect(approves(story).refusal?.code).toBe('NOT_FOUND');
     proposes(story);

@@ -29,7 +29,7 @@ describe('when the store fails', () => {
     expect(await events()).toHaveLength(0);
   });
 
-  it('an append with an unknown outcome stays OutcomeUnknown, even if its retries fail otherwise', async () => {
+  it('a command throws OutcomeUnknown if its first append did, even if the retries fail with other errors', async () => {
     const { store, node } = openVillageLog();
     const faults = [new OutcomeUnknown(jarStream('a'), 'the disk'), new Overloaded(1), new LogStopped('it was closed')];
     const executor = node(flaky(store, () => Promise.reject(faults.shift()!)));

@@ -41,7 +41,7 @@ describe('The actors that hold the states of streams', () => {
     expect(streamActors.getOrCreate(stream(1))).not.toBe(first);
   });
 
-  it('stay in memory while they have work, or if one alone exceeds the limit', () => {
+  it('are not evicted while they are busy, or when a single one exceeds the memory limit', () => {
     const streamActors = actors(1_000);
     const busy = streamActors.reserveForWork(stream(1));
     for (let n = 2; n < 500; n++) streamActors.getOrCreate(stream(n));

@@ -25,7 +25,7 @@ describe('The events between two positions of the log', () => {
         );
   });
 
-  it('are estimated as at least one where the local copy does not have them yet', () => {
+  it('are estimated, never as zero, if the local copy of the log has not reached those positions', () => {
     const counter = counterOf(positions);
     expect([counter.between(24n, 60n), counter.between(40n, 41n), counter.between(52n, 60n)]).toEqual([7, 1, 2]);
     expect(counterOf([]).between(0n, 15_000n)).toBe(10);

@@ -60,7 +60,7 @@ test('the break-even tariff is fixed plus variable costs, divided by the hours o
   }
 });
 
-test('joint runs count as income and as cost, and do not change the break-even tariff', () => {
+test('costRecovery adds the income and costs of joint production runs without changing the break-even tariff', () => {
   const figure = costRecovery({ ...year, runIncome: usd(500_00), runCosts: usd(500_00) });
   expect(figure).toMatchObject({
     runIncome: usd(500_00),

@@ -20,14 +20,14 @@ const ends = (who: string, part: string, outcome: string, on = 0): Fact =>
 const letsGo = (who: string, part: string): Fact =>
   fact({ fact: 'committed', enterprise: firm(who), value: null, binding: false }, booking(part));
 
-describe('The participation funnel of a shared asset', () => {
+describe('The count of members who committed to use a shared asset and who fulfilled that commitment', () => {
   const view = (facts: readonly Fact[], on = 0) => participation.view(fold(participation, facts), day(on));
   const funnel = (...facts: Fact[]) => {
     const { committed, fulfilled } = view(facts).funnel;
     return [committed.k, fulfilled.k];
   };
 
-  test('counts an enterprise once in an action, however many bookings it has', () => {
+  test('includes a member once, however many bookings it has', () => {
     const facts = [...books('abebe', 'a'), ends('abebe', 'a', '1'), ...books('abebe', 'b'), ends('abebe', 'b', '1')];
     expect(view(facts)).toMatchObject({ actions: 1, funnel: { invited: 1, fulfilled: { k: 1, n: 1 } } });
     expect(view(facts).members).toMatchObject([
@@ -35,20 +35,20 @@ describe('The participation funnel of a shared asset', () => {
     ]);
   });
 
-  test('still counts a member as committed if it releases one of two bookings', () => {
+  test('still includes a member as committed if it cancels one of two bookings', () => {
     expect(funnel(...books('abebe', 'a', 9), ...books('abebe', 'b', 9), letsGo('abebe', 'b'))).toEqual([1, 0]);
   });
 
-  test('counts as fulfilled a member that kept every booking so far and has one more ahead', () => {
+  test('includes a member as fulfilled if it kept all past bookings, even with another still ahead', () => {
     expect(funnel(...books('abebe', 'a'), ends('abebe', 'a', '1'), ...books('abebe', 'b', 9))).toEqual([1, 1]);
   });
 
-  test('does not count as fulfilled a member that missed a booking', () => {
+  test('does not include a member as fulfilled if it missed a booking', () => {
     const facts = [...books('abebe', 'a'), ends('abebe', 'a', '1'), ...books('abebe', 'b'), ends('abebe', 'b', '0')];
     expect(funnel(...facts)).toEqual([1, 0]);
   });
 
-  test('counts a booking that was displaced as neither committed nor fulfilled', () => {
+  test('ignores a booking that was cancelled through no fault of the member', () => {
     const displaced = [...books('abebe', 'b'), ends('abebe', 'b', neutral), letsGo('abebe', 'b')];
     expect(funnel(...displaced)).toEqual([0, 0]);
     const kept = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
@@ -56,7 +56,7 @@ describe('The participation funnel of a shared asset', () => {
     expect(view([...kept, ...displaced]).members[0]!.obligations).toMatchObject({ k: 1, n: 1 });
   });
 
-  test('does not count a member that released its booking in time as a participant', () => {
+  test('leaves out a member that cancelled its booking in time', () => {
     const released = [...books('abebe', 'a'), ends('abebe', 'a', '1'), letsGo('abebe', 'a')];
     expect(funnel(...released)).toEqual([0, 0]);
     const period = { from: day(-1), until: day(1) };
@@ -67,7 +67,7 @@ describe('The participation funnel of a shared asset', () => {
   test.each([
     ['0', 0],
     ['1', 1],
-  ])('counts, for a paid booking with the reliability score %s, %i participants', (outcome, count) => {
+  ])('takes a paid booking with the reliability score %s as %i participants', (outcome, count) => {
     const [commitment, due] = books('abebe', 'a');
     const paid = [owes('abebe', 'fee', {}, booking('a')), shows('abebe', 'fee', { outcome: '1' }, booking('a'))];
     const facts = [commitment!, { ...due, of: 'BOOKING' } as Fact, ends('abebe', 'a', outcome), ...paid];
@@ -75,7 +75,7 @@ describe('The participation funnel of a shared asset', () => {
     expect(view(facts).members).toMatchObject([{ tookPart: count }]);
   });
 
-  test('counts a member as fulfilled only once its due bills are paid', () => {
+  test('includes a member as fulfilled only once its due bills are paid', () => {
     const used = [...books('abebe', 'a'), ends('abebe', 'a', '1')];
     expect(funnel(...used, owes('abebe', 'charge', { due: 9 }, booking('a')))).toEqual([1, 1]);
     const facts = [...used, owes('abebe', 'charge', { due: 0 }, booking('a'))];
@@ -93,7 +93,7 @@ describe('The participation funnel of a shared asset', () => {
 describe('The savings of a shared asset', () => {
   const view = (facts: readonly Fact[]) => savings.view(fold(savings, facts), day(0));
 
-  test('add up over bookings, whatever each is measured in', () => {
+  test('are summed over bookings, even if these are measured in different units', () => {
     const acres = { quantity: quantity('3', 'ha'), ...booking('b') };
     const [figure] = view([
       saves('REALISED', 'abebe', 2, 700, 400, booking('a')),
@@ -102,7 +102,7 @@ describe('The savings of a shared asset', () => {
     expect(figure!.realised).toMatchObject({ n: 2, saving: { minor: 700_00 }, rate: '0.437500' });
   });
 
-  test('are recorded again only for the booking whose bill was corrected', () => {
+  test('use the corrected amount for a booking whose bill was corrected, and keep the other bookings', () => {
     const wrong = saves('REALISED', 'abebe', 2, 700, 400, booking('a'));
     const right = saves('REALISED', 'abebe', 1, 350, 200, { ...booking('a'), supersedes: wrong.id });
     const [figure] = view([wrong, saves('REALISED', 'abebe', 3, 900, 500, booking('b')), right]);
@@ -151,7 +151,7 @@ describe('The reliability figure of a member that uses a shared asset', () => {
     expect([fulfilled('1'), fulfilled('0')]).toMatchObject([{ k: 1 }, { k: 0 }]);
   });
 
-  test('ignores a displaced booking', () => {
+  test('ignores a booking that was cancelled through no fault of the member', () => {
     expect(of([...books('abebe', 'a'), ends('abebe', 'a', neutral)])).toMatchObject({ n: 0, evidence: '0.000000' });
   });
 });

@@ -48,7 +48,7 @@ describe('The participation funnel', () => {
     });
   });
 
-  test('counts a demand as a response, not as a commitment', () => {
+  test('counts a member that only stated its demand as having responded, not as committed', () => {
     const { funnel } = view([invited('abebe'), intends('abebe')]);
     expect([funnel.responded.k, funnel.committed.k]).toEqual([1, 0]);
   });
@@ -147,7 +147,7 @@ describe('An obligation', () => {
   });
 });
 
-test('participation counts each member’s actions by funnel step, and its fulfilled obligations among those due', () => {
+test('The participation figures show for each member how often it was invited, responded, committed and took part', () => {
   const second = { action: purchase('bp2') };
   const facts = [
     ...purchaseOfFive,
@@ -208,7 +208,7 @@ describe('The participation rate', () => {
   const rate = (state: MembershipState, facts: readonly Fact[], rules = half) =>
     participationRate(findPeriodParticipants(fold(participation, facts), period), state, period, rules);
 
-  test('is the share that fulfilled an obligation among those who were members for half of the period', () => {
+  test('is the share of members that fulfilled an obligation, among those enrolled for at least half the period', () => {
     const state = members(
       membership('abebe', -10),
       membership('bekele', 50),

@@ -12,7 +12,7 @@ const recorded = (...monthlyBills: readonly Bill[]) =>
 const punctual = [-1, 0, 1].map((month) => ({ month, minor: 100_00 }));
 
 describe('The forecasts of a member’s reliability', () => {
-  test('pair the figure at the start of each month with that month’s outcome', () => {
+  test('list for each past month the reliability expected at its start and how the member then paid', () => {
     const facts = recorded(...punctual, { month: 2, minor: 100_00, late: 15 }, { month: 3, minor: 100_00 });
     const before = (months: number, day: string) =>
       Number(figureOf(facts.slice(0, 2 * months), day as typeof firstOfMay).expected);
@@ -36,7 +36,7 @@ describe('The forecasts of a member’s reliability', () => {
     );
   });
 
-  test('leave out the present month, and a month with a bill that may still be paid', () => {
+  test('are not made for the present month, or for a month with a bill that may still be paid', () => {
     const april = [
       { month: 4, minor: 1_00 },
       { month: 4, minor: 100_00, late: 'open' as const },

@@ -25,7 +25,7 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('splitting bills within their months changes nothing but the counts', () => {
+  test('splitting each bill into two in the same month leaves the figure unchanged', () => {
     holds(
       fc.property(history, fc.double({ min: 0, max: 1, noNaN: true }), (past, share) => {
         const split = past.flatMap((pastBill) => {
@@ -50,7 +50,7 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('paying a missed bill never lowers the figure, and an excuse undoes the miss', () => {
+  test('paying or excusing a missed bill never lowers the figure', () => {
     holds(
       fc.property(history, amount, fc.integer({ min: 0, max: 120 }), (past, minor, late) => {
         const missed = [...bills(...past), ...bill({ month: 4, minor, late: 'never', id: 'new' })];
@@ -61,7 +61,7 @@ describe('The reliability figure, for any history of bills:', () => {
     );
   });
 
-  test('a month of punctual bills raises it by at most 1 / (evidence + 2)', () => {
+  test('one month of punctual bills raises the figure by at most 1 / (weight of past months + 2)', () => {
     holds(
       fc.property(history, fc.array(amount, { maxLength: 20 }), (past, amounts) => {
         const before = figure(bills(...past));

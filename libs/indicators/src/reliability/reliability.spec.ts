@@ -54,7 +54,7 @@ describe('A member’s reliability figure', () => {
     expect(figureOf([...slipping(), ...inApril(20, 2_000_00)]).expected).toBe('0.691648');
   });
 
-  test('falls further for a large unpaid bill than for a usual one, but by the weight of twelve months at most', () => {
+  test('falls further for a large unpaid bill than for a usual one, up to a limit', () => {
     const after = (minor: number) => figureOf([...goodYear, ...bill({ month: 3, minor, late: 'never' })]);
     expect(figureOf(goodYear)).toMatchObject({ kept: '7.505472', expected: '0.968439' });
     expect(after(20_000_00).expected).toBe('0.876255');
@@ -68,13 +68,13 @@ describe('A member’s reliability figure', () => {
     expect(broken(91)).toBeCloseTo(12 * broken(90), 4);
   });
 
-  test('lets a missed payment fade with time only after it is paid', () => {
+  test('recovers more in two years if a missed bill was paid late than if it stays unpaid', () => {
     const twoYearsOn = instant('2028-05-01');
     expect(figureOf(slipping(), twoYearsOn).expected).toBe('0.587798');
     expect(figureOf(slipping(47), twoYearsOn).expected).toBe('0.761519');
   });
 
-  test('counts disputed bills, and leaves out excused ones until the excuse is withdrawn', () => {
+  test('is unchanged by disputing a missed bill, but leaves the bill out while it is excused', () => {
     const disputed = [...slipping(), disputes('march')];
     expect(figureOf(disputed)).toEqual({ ...figureOf(slipping()), disputed: 1 });
     const excused = [...disputed, excuses('march')];
@@ -104,7 +104,7 @@ describe('A member’s reliability figure', () => {
     expect(figureOf(early, instant('2026-06-01'))).toMatchObject({ months: 1, evidence: '1.000000' });
   });
 
-  test('gives no good record while a bill or dues are overdue, even within the grace period', () => {
+  test('does not rate the member as having a good record while a bill or dues are overdue', () => {
     const dues = { obligation: 'dues', enterprise: abebe, dueAt: fifteenth(4), value: money(5_00, 'ETB') };
     const owed = [bill({ month: 4, minor: 1_00, late: 'open' }), [fact({ fact: 'otherDebt', ...dues, unpaid: 5_00 })]];
     for (const debt of owed) {
@@ -117,7 +117,7 @@ describe('A member’s reliability figure', () => {
     }
   });
 
-  test('counts an obligation that was paid in parts once, each part by its share', () => {
+  test('counts a bill as a quarter kept if only a quarter of it was paid on time', () => {
     const parts = [shows('abebe', 'o1', { share: '0.25' }), shows('abebe', 'o1', { share: '0.75', outcome: '0' })];
     expect(figureOf([owes('abebe', 'o1'), ...parts], day(0))).toMatchObject({
       n: 1,
@@ -126,7 +126,7 @@ describe('A member’s reliability figure', () => {
     });
   });
 
-  test('leaves out neutral outcomes, obligations of no value, and what was never owed', () => {
+  test('ignores obligations that were cancelled, worth nothing or never owed', () => {
     const cancelled = [owes('abebe', 'o1'), shows('abebe', 'o1', { outcome: neutral })];
     const free = [owes('abebe', 'o2', { birr: 0 }), shows('abebe', 'o2')];
     expect(figureOf([...cancelled, ...free, shows('abebe', 'ghost')])).toMatchObject({ n: 0, months: 0 });

@@ -16,7 +16,7 @@ const journey = [
 ];
 
 describe('Savings', () => {
-  test('are given for each stage, with their rate and their number', () => {
+  test('are shown separately as estimated, contracted and realised, each with its amount and rate', () => {
     const figure = only(journey);
     const stages = [figure.estimated, figure.contracted, figure.realised].map(
       (stage) => stage && [formatMoney(stage.saving), stage.rate, stage.n],
@@ -30,7 +30,7 @@ describe('Savings', () => {
     expect(figure.verification).toEqual({ k: 0, n: 1, value: '0.000000' });
   });
 
-  test('split the leakage between contracted and realised into volume and price', () => {
+  test('that fall short of the contract show how much is due to volume and how much to price', () => {
     const { volume, price, contracted, realised, n } = only(journey).leakage!;
     expect([contracted, realised, volume, price].map(formatMoney)).toEqual([
       '12000.00',
@@ -41,7 +41,7 @@ describe('Savings', () => {
     expect(n).toBe(1);
   });
 
-  test('measure a sale by its gain over the traders’ price, with leakage by volume, price and market', () => {
+  test('of a joint sale are the gain over the traders’ price, with any shortfall split by cause', () => {
     const sold = (alone: number) =>
       only([
         saves('CONTRACTED', 'abebe', 20_000, 32_000, 52_000, { basis: gatePrice }),
@@ -71,7 +71,7 @@ describe('Savings', () => {
     ]);
   });
 
-  test('have no leakage before they are realised', () => {
+  test('show no shortfall against the contract before they are realised', () => {
     expect(only(journey.slice(0, 2)).leakage).toBeNull();
     const savingOfChala = saves('CONTRACTED', 'chala', 500, 50_000, 45_000);
     expect(only([...journey, savingOfChala]).leakage).toMatchObject({ n: 1, contracted: { minor: 1_200_000 } });
@@ -94,7 +94,7 @@ describe('Savings', () => {
     expect(only([saves('REALISED', 'abebe', 0, 0, 25)]).realised).toMatchObject({ n: 1, rate: null });
   });
 
-  test('hard and soft savings, bases and currencies are never added up', () => {
+  test('are totalled separately for each currency and each kind of comparison price', () => {
     const figures = view([
       saves('REALISED', 'abebe', 10, 1_000, 900),
       saves('REALISED', 'abebe', 10, 1_100, 900, { basis: 'BID_MEAN', class: 'SOFT' }),
@@ -109,18 +109,18 @@ describe('Savings', () => {
     ]);
   });
 
-  test('only the latest saving fact counts for each member, action, stage and basis', () => {
+  test('use only the latest amount if the same saving is recorded twice', () => {
     const figure = only([saves('REALISED', 'abebe', 500, 50_000, 45_500), ...journey]);
     expect(figure.realised).toMatchObject({ n: 1, saving: { minor: 900_000 } });
   });
 
-  test('use a correction in place of the fact that it supersedes, also if that named another member', () => {
+  test('count a correction instead of the corrected entry, even if that named another member', () => {
     const wrong = saves('REALISED', 'chala', 10, 1_000, 900);
     const right = saves('REALISED', 'abebe', 10, 1_000, 950, { supersedes: wrong.id });
     expect(only([wrong, right]).realised).toMatchObject({ n: 1, saving: { minor: 5_000 } });
   });
 
-  test('a withdrawn promise is left out, and an unfulfilled one counts as leakage', () => {
+  test('that were contracted count as a shortfall if nothing is delivered, unless the contract was withdrawn', () => {
     const takenBack = [
       ...journey.slice(0, 2),
       saves('ESTIMATED', 'abebe', 0, 0, 0),
@@ -132,7 +132,7 @@ describe('Savings', () => {
     expect(leakage).toMatchObject({ n: 1, volume: { minor: 1_200_000 }, price: { minor: 0 } });
   });
 
-  test('state how many of the realised parts are verified', () => {
+  test('show how many of the members’ realised savings have been verified', () => {
     const figure = only([
       ...journey,
       saves('REALISED', 'chala', 100, 10_000, 9_500),
@@ -164,7 +164,7 @@ describe('Savings', () => {
     expect(view([])).toEqual([]);
   });
 
-  test('contracted less realised savings always equals volume leakage plus price leakage, to the minor unit', () => {
+  test('fall short of the contract by exactly the sum of the shortfalls from volume and from price', () => {
     const birr = fc.integer({ min: 0, max: 1e9 }).map((santim) => santim / 100);
     const part = fc.record({ kg: fc.nat(5000), accepted: fc.nat(5000), costs: fc.tuple(birr, birr, birr, birr) });
     fc.assert(

@@ -1,7 +1,7 @@
 import { pino } from 'pino';
 import { shareFirstData } from './share-first-data';
 
-it('shareFirstData shares the server’s data as soon as it has caught up with the log', async () => {
+it('shareFirstData offers this server’s data to other servers only once it has caught up with the log', async () => {
   const answers = [false, false, true];
   const isComplete = (): boolean => answers.shift()!;
   let sharing!: ReturnType<typeof shareFirstData>;

@@ -29,7 +29,7 @@ describe('TrustedClock', () => {
   });
 
   it.each([400 * day, -2 * hour])(
-    'stops after the machine’s clock jumps by %i ms, and continues once that is corrected',
+    'throws ClockInDoubt after the machine’s clock jumps by %i ms, until that is corrected',
     (by) => {
       const on = machine();
       const clock = new TrustedClock([noon], undefined, on);
@@ -55,7 +55,7 @@ describe('TrustedClock', () => {
     expect(at().now()).toBe(noon);
   });
 
-  it('stops while it differs from the clock of the log’s server by some seconds', () => {
+  it('throws while the machine’s clock is two seconds or more off the EventStoreDB server’s', () => {
     let ahead = 900;
     const clock = new TrustedClock([noon], () => ahead, machine());
     expect(clock.now()).toBe(noon);

@@ -23,7 +23,7 @@ describe('the access token of an app', () => {
   const provider = { authJwksUrl: 'http://127.0.0.1/never-asked', authIssuer: 'urn:provider' };
 
   it.each([{}, provider])(
-    'is valid until it expires, and a session cookie is not accepted in its place (%j)',
+    'is accepted only if it is unexpired and was not issued as a session cookie (%j)',
     async (settings) => {
       const verifier = tokenVerifier({ authAudience: 'jointly', ...settings }, await local(), accessTokens(key));
       const verify = (text: string) => verifier.verify(accessTokenPrefix + text);
@@ -130,7 +130,7 @@ describe('a token of the association’s own identity provider', () => {
     await expect(verifier.verify(await sign({ sub: 'hawi' }))).rejects.toMatchObject({ name: 'ProviderUnreachable' });
   });
 
-  it('has its provider’s outage and return reported by the health check, even if no token arrives', async () => {
+  it('needn’t arrive for the health check to report that the provider is down or back', async () => {
     const { port } = provider.address() as AddressInfo;
     const verifier = tokenVerifier(settings, await local());
     const whenAway = async (away: boolean): Promise<void> => {

@@ -11,7 +11,7 @@ const rest = {
 };
 
 // The check of types runs this test: it fails if the marked line compiles.
-it('A command compiles only if it says that it needs a second person, or why one is enough', () => {
+it('A command’s definition compiles only if its description says whether one or two people are needed', () => {
   const commands = [
     defineCommand({ ...rest, description: 'A treasurer pays. It takes two people.' }),
     defineCommand({ ...rest, description: 'A member pays. One person is enough: it is their own affair.' }),

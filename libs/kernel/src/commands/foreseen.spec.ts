@@ -33,17 +33,17 @@ const asks = (data: Partial<Wish>, actor = 'almaz', shut = false) =>
     Promise.resolve({ stream, revision: 0, state: 'almaz' }),
   ).then((refusal) => refusal?.code);
 
-describe('a refusal that is predicted from incomplete input', () => {
-  it('comes from the first failing rule that has all its input', async () => {
+describe('predicting a command’s refusal from a partly filled form', () => {
+  it('returns the refusal of the first failing rule whose input is complete', async () => {
     expect(await asks({ jar: 'honey' }, 'almaz', true)).toBe('SHUT');
     expect(await asks({ jar: 'honey' }, 'berhanu')).toBe('NOT_THE_KEEPER');
   });
 
-  it('is absent if all remaining rules need more input', async () => {
+  it('returns no refusal if all remaining rules need more input', async () => {
     expect(await asks({ jar: 'honey' })).toBeUndefined();
   });
 
-  it('is given if a field that is already filled in breaks a rule', async () => {
+  it('returns a refusal if a field that is already filled in breaks a rule', async () => {
     expect(await asks({ jar: 'honey', coins: 4 })).toBe('TOO_MANY');
   });
 
@@ -52,7 +52,7 @@ describe('a refusal that is predicted from incomplete input', () => {
     expect(await asks({}, 'berhanu', true)).toBe('SHUT');
   });
 
-  it('is still given if a list that other lookups need is missing from the input', async () => {
+  it('still returns one rule’s refusal if the input lacks a list that other lookups need', async () => {
     const input = Type.Object({ jar: Type.String(), others: Type.Array(Type.String()) });
     const lookups = ({ data }: Command<{ readonly others: readonly string[] }>) => ({
       keeper: 'keeper-village.honey' as StreamId,
@@ -66,7 +66,7 @@ describe('a refusal that is predicted from incomplete input', () => {
     expect(refusal?.code).toBe('NOT_THE_KEEPER');
   });
 
-  it('is not given if a rule throws, and the error reaches the caller', async () => {
+  it('passes on the error if a rule throws', async () => {
     const broken = { ...TakeCoins, policies: [() => { throw new TypeError('broken'); }] }; // prettier-ignore
     const asked = { actor: 'almaz', data: {} } as Command<Partial<Wish>>;
     await expect(foreseenRefusal(broken, asked, { shut: false }, jest.fn())).rejects.toThrow('broken');

@@ -26,7 +26,7 @@ describe('A table of refusals', () => {
     expect(refusal('TOO_MANY', { most, left: 3 }).values).toStrictEqual({ most, left: 3 });
   });
 
-  it('gives the remedy FIX_INPUT if a refusal has a field and REFRESH if not, unless it names another', () => {
+  it('defaults the remedy to FIX_INPUT for a refusal that names a field, and to REFRESH otherwise', () => {
     expect(refusal('TOO_MANY', { most: 1, left: 0 }).remedy).toBe('FIX_INPUT');
     expect(refusal('CLOSED').remedy).toBe('REFRESH');
     expect(refusal('NOT_YET')).toMatchObject({ remedy: 'WAIT' });

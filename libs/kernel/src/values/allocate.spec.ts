@@ -82,7 +82,7 @@ describe('allocate, which splits an amount:', () => {
     );
   });
 
-  test('nobody is more than one minor unit away from the exact quota, and no weight means no part', () => {
+  test('each member’s amount differs from its exact proportional share by less than one minor unit', () => {
     fc.assert(
       fc.property(minorArbitrary, sharesArbitrary, (minor, shares) => {
         const total = shares.reduce((sum, { weight }) => sum.plus(weight), new Decimal(0));

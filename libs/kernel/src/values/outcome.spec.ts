@@ -15,7 +15,7 @@ describe('The reliability score of a payment', () => {
     ['half of the grace period late', 15, '0.5'],
     ['at the end of the grace period', 30, '0'],
     ['long after', 400, '0'],
-  ])('paid %s (%i days after it was due, 30 days of grace) counts %s', (_, daysLate, outcome) => {
+  ])('made %s (%i days after it was due, 30 days of grace) is %s', (_, daysLate, outcome) => {
     expect(paymentOutcome(due, after(daysLate), 30)).toBe(outcome);
   });
 
@@ -60,7 +60,7 @@ describe('The reliability score for taking a committed quantity', () => {
     ['0', '1000', '0'],
     ['1', '3', '0.333333'],
     ['0', '0', '1'],
-  ])('%s of %s committed counts %s', (taken, committed, outcome) => {
+  ])('for taking %s kg of %s kg is %s', (taken, committed, outcome) => {
     expect(quantityOutcome(quantity(taken, 'kg'), quantity(committed, 'kg'))).toBe(outcome);
   });
 });

@@ -9,14 +9,14 @@ import { SharedFolder } from './shared-folder';
 
 const built = resolve(__dirname, '../../../../dist/libs/privacy/src');
 
-describe('A sealed file', () => {
+describe('An encrypted file', () => {
   const parent = mkdtempSync(join(tmpdir(), 'jointly-sealed-'));
   const directory = join(parent, 'bids');
   afterAll(() => rmSync(parent, { recursive: true }));
   const files = new SealedFiles<{ price?: string }>(new SharedFolder(directory), createSecretKey(Buffer.alloc(32, 7)));
   const read = (name: string): Buffer => readFileSync(join(directory, name));
 
-  it('has a fixed size, and is rewritten at each access so that a change can’t be seen from outside', async () => {
+  it('gets new bytes of the same length at each access, so that nobody can tell whether its content changed', async () => {
     await expect(files.touch('one')).rejects.toThrow('is lost');
     await files.make('one');
     const before = read('one');
@@ -32,7 +32,7 @@ describe('A sealed file', () => {
     expect(readdirSync(directory)).toEqual(['one']);
   });
 
-  it('keeps its content if it is created again, and throws if it is changed after its removal', async () => {
+  it('is not emptied by creating it again, nor brought back by changing it after its removal', async () => {
     await files.make('one');
     expect(await files.open('one')).toEqual({ price: '590' });
     await files.make('lost');
@@ -82,7 +82,7 @@ describe('A sealed file', () => {
     await files.remove('shared');
   });
 
-  it('refuses content that is too large, and can’t be decrypted under another file name', async () => {
+  it('throws on a change if the content is too large or the file was copied to another name', async () => {
     await expect(files.change('one', () => ({ price: 'x'.repeat(8_000_000) }))).rejects.toThrow(/out of range/);
     expect(await files.open('one')).toEqual({ price: '590' });
     copyFileSync(join(directory, 'one'), join(directory, 'two'));

@@ -90,7 +90,7 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
     expect(existsSync(join(data, 'other', 'keys', 'keys.db'))).toBe(false);
   });
 
-  it('are taken over from the key directory of the first server, which must start first', async () => {
+  it('reach a second server only after the server that first held them has started', async () => {
     const { store, secrets } = openKeys(join(data, 'one', 'keys'), masterKey);
     const { id } = store.keyFor(reop, 'person');
     store.close();
@@ -107,7 +107,7 @@ describe('Encryption keys that servers share through EventStoreDB', () => {
     await expect(open('other')).rejects.toThrow(/keys\.db does not fit the keys of this log\. .* move this file aside/);
   });
 
-  it('are wrapped again after the master key was changed on one server', async () => {
+  it('open only with the new master key after it was changed on one server', async () => {
     const one = await open('one', true);
     const other = await open('other');
     const { id } = one.store.keyFor(reop, 'person');

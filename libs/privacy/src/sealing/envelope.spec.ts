@@ -7,7 +7,7 @@ const place = { stream: 'person-reop.person_3' as StreamId, eventId: 'event-1' a
 const sealing = { secret, path: '/name', schemaVersion: 1, place };
 const seal = (value: JsonValue, path = '/name') => sealValue(value, { ...sealing, path });
 
-describe('a sealed value', () => {
+describe('an encrypted personal value', () => {
   it('has the same length for a short and a long name', () => {
     expect(seal('Ali').ciphertext.length).toBe(seal('Almaz Bekele Tessema').ciphertext.length);
   });

@@ -75,7 +75,7 @@ const personalPointers = [
   '/nicknames/1',
 ];
 
-describe('sealing an event', () => {
+describe('encrypting an event’s personal data', () => {
   it('encrypts every personal field, wherever it is, and no other field', () => {
     const { sealer } = setup();
     const sealed = sealer.seal(personRegistered, full, place);

@@ -18,7 +18,7 @@ describe('the token of a calendar feed', () => {
     expect(feedTokens(secrets.feed).decode(tokens.encode(grant))).toEqual(grant);
   });
 
-  it('is short enough for calendar programs, and the earlier JSON format is still accepted', () => {
+  it('fits into a URL path of under 250 characters, even with the longest ids', () => {
     const id = '0123456789abcdef'.repeat(2);
     const long: FeedGrant = {
       ...grant,

@@ -32,7 +32,7 @@ describe('the installation’s own issuer of tokens', () => {
     expect(statSync(join(directory, 'auth', 'token-key.json')).mode & 0o777).toBe(0o600);
   });
 
-  it('ignores a half-written key file, and says which file to delete if the key is damaged', async () => {
+  it('says which file to delete if its key file is damaged', async () => {
     const directory = fresh();
     mkdirSync(join(directory, 'auth'));
     writeFileSync(join(directory, 'auth', 'token-key.json.half'), '{"crv":');

@@ -124,7 +124,7 @@ describe('A projection that is still catching up with the log after the serverâ€
     expect(waits).not.toHaveBeenCalled();
   });
 
-  it('refuses reads if it stops before it has caught up, and the server becomes ready without it', async () => {
+  it('throws ProjectionFaulted on reads if it fails meanwhile, while other projections stay readable', async () => {
     const known = status(undefined, 8n);
     report(known, 8n, 5n, 'stopped');
     await known.waitFor(['directory'], 0n, 0);

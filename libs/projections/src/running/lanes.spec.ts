@@ -24,7 +24,7 @@ async function afterUpdate(log: FixtureLog, options: Pick<ProjectionOptions, 'pr
 }
 
 describe('While one read model is rebuilt', () => {
-  it('the others fold new events, and in the end all have the rows of a fold from the start', async () => {
+  it('the other read models keep processing new events', async () => {
     const log = logOf(numbers(200));
     const { directory, seen } = await afterUpdate(log, { projections: [totals, ledger] });
     expect(seen.some(([current, late]) => current! > 200 && late! < 100)).toBe(true);

@@ -41,7 +41,7 @@ describe('A read model that has stopped', () => {
       await expect(readAfterStart(log, directory, superstitious)).resolves.toBeUndefined();
   });
 
-  it('does not count as complete when it reaches the end of a log copy that is still being filled', async () => {
+  it('refuses reads after a restart if it had only reached the end of an incomplete copy of the log', async () => {
     const log = logOf([1, 2], 1);
     const directory = temporaryDirectory();
     const stop = new AbortController();

@@ -54,7 +54,7 @@ describe('The projections in their worker thread', () => {
     expect(contents(directory, totals)['documents']).toMatchObject([{ sum: 15 }]);
   });
 
-  it('rebuild a file that a reader found damaged, report that meanwhile, and never serve older data', async () => {
+  it('rebuild a read model’s file from the log when a reader reports it as damaged', async () => {
     const log = temporaryDirectory();
     const directory = temporaryDirectory();
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });

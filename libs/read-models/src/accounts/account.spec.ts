@@ -142,7 +142,7 @@ describe('A debt in the read model of accounts', () => {
   });
 });
 
-it('Account items can be filtered by book, so that a debt to a consortium is listed separately', async () => {
+it('Account items can be filtered to the association’s own accounts, leaving out debts to a consortium', async () => {
   const story = charged();
   const action = { kind: 'consortium', id: 'consortium_press' };
   const owed = { party: { kind: 'MEMBER' as const, id: first }, itemId: 'charge_there', action, amount: etb(5) };
@@ -157,7 +157,7 @@ it('Account items can be filtered by book, so that a debt to a consortium is lis
 });
 
 describe('An entered payment', () => {
-  it('waits for a second person, and then records who entered and who decided it', async () => {
+  it('is listed with who entered it and, after its rejection, with who rejected it', async () => {
     const story = charged();
     const [obligationId] = Object.keys(story.openOn(second));
     const entered = story.enter(second, 5_00, { obligationId: obligationId! });
@@ -193,7 +193,7 @@ function booked(): AssetStory {
   return story;
 }
 
-describe('The books of an association', () => {
+describe('The accounts of an association', () => {
   const read = <Answer>(question: (accounts: ReadModels['accounts']) => Promise<Answer>, story = booked()) =>
     lookAt(story, ({ accounts }) => question(accounts));
   const february = january(31, '21:00');

@@ -5,7 +5,7 @@ import { lookAt } from '../testing/look-at';
 import { agedDebts, type CashBookLine, type ItemDocument } from '.';
 
 describe('The cash book', () => {
-  it('lists lines by accounting date, shows a transfer as one line, and carries balances across pages', async () => {
+  it('lists confirmed payments and transfers by date, with running balances across pages', async () => {
     const story = new PurchaseStory().charge();
     const start = story.world.now;
     story.wait(10).pay(memberId(1), 500_00, { through: 'CASH', paidAt: later(start, days(5)) });
@@ -27,7 +27,7 @@ describe('The cash book', () => {
   });
 });
 
-it('The ageing report groups debts by days overdue, rounded up, and counts a disputed debt as not due', () => {
+it('The ageing report groups debts by how many days they are overdue', () => {
   const now = '2026-06-01T08:00:00.000Z' as Instant;
   const debt = (overdue: number, minor: number, disputeId: string | null = null) => {
     const item = { partyId: 'mill', inFavourOf: 'ASSOCIATION', open: money(minor, 'ETB'), since: 1, disputeId };

@@ -25,7 +25,7 @@ const openOf = async (accounts: AccountQueries, datedUntil: Instant) =>
   (await accounts.yearsOfBook().openBefore(datedUntil, 100)).filter(({ partyId }) => partyId === member);
 
 describe('Accounting dates', () => {
-  it('count a payment on the day on which it was made, and keep the time at which it was recorded', async () => {
+  it('put a payment into the balance on the day it was made, not the day it was recorded', async () => {
     const { story, read, day } = billed();
     story.wait(5).pay(member, 9_500_00, { paidAt: day(12) });
     await read(async (accounts) => {
@@ -37,7 +37,7 @@ describe('Accounting dates', () => {
     });
   });
 
-  it('count a supplier’s invoice on its own date, and a voided one not at all', async () => {
+  it('put a supplier’s invoice into the balance on its invoice date, unless it was voided', async () => {
     const { story, read, day } = billed();
     const invoice = { supplierId, lines: [{ kind: 'FREIGHT' as const, amount: etb(5) }], evidence: paper };
     const record = (number: string, on: number) =>
@@ -96,7 +96,7 @@ describe('Accounting dates', () => {
     });
   });
 
-  it('are refused in the future, and before the item that is reversed or written off', () => {
+  it('of a reversal, write-off or transfer are refused if they are in the future or precede the original item', () => {
     const { story, day } = billed();
     const [bill] = Object.keys(story.openOn(member));
     const payment = idIn(story.wait(60).pay(member, 1_00, { paidAt: day(12) }), 'itemId');

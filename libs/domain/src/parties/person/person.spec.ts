@@ -35,7 +35,7 @@ describe('registering a person', () => {
     given().known(known).when(RegisterPerson, contact, { actor: operator }).refuses('ASSOCIATION_EXISTS');
   });
 
-  it('is allowed for the installation itself while there is no operator', () => {
+  it('is allowed for the system itself while no operator has been appointed', () => {
     given().when(RegisterPerson, contact, { actor: systemActor, association: platform }).then(registered);
     given().when(RegisterPerson, contact, { actor: stranger, association: platform }).refuses('NOT_PERMITTED');
   });

@@ -41,7 +41,7 @@ const treasurerUntil = (end?: Instant): GivenEvent => ({
   data: { personId: treasurer, role: 'TREASURER', ...(end && { end }) },
 });
 
-it('A program key works once another coordinator or treasurer has approved it, and until its end date', () => {
+it('A program’s API key is active from its approval by a second officer until its end date', () => {
   const story = new KeyStory();
   expect(story.status).toBe('PROPOSED');
   expect(story.tries(ApproveProgramKey, story.key, treasurer).refusal?.code).toBe('SAME_PERSON');
@@ -51,14 +51,14 @@ it('A program key works once another coordinator or treasurer has approved it, a
   expect(story.status).toBe('EXPIRED');
 });
 
-it('One officer can revoke a program key, and it can’t be resumed afterwards', () => {
+it('A program’s API key that was revoked can’t be resumed', () => {
   const story = new KeyStory().approve();
   story.does(RevokeProgramKey, story.key, secondTreasurer);
   expect(story.status).toBe('REVOKED');
   expect(story.tries(ResumeProgramKey, story.key).refusal?.code).toBe('KEY_ENDED');
 });
 
-it('A program key ends with its creator’s role, and stays ended when they get the role back', () => {
+it('A program’s API key stops working for good when its creator loses their role', () => {
   const story = new KeyStory().approve();
   story.changeRoles({ type: 'RoleRevoked', data: { personId: treasurer, role: 'TREASURER' } });
   expect(story.status).toBe('MAKER_LEFT');
@@ -67,7 +67,7 @@ it('A program key ends with its creator’s role, and stays ended when they get 
   story.does(ApproveProgramKey, { programKeyId: idIn(story.does(CreateProgramKey, key, treasurer), 'programKeyId') });
 });
 
-it('A program key stays active if its creator’s term is extended in time, and ends for good with the term', () => {
+it('A program’s API key stays active until its creator’s extended term of office ends', () => {
   const story = new KeyStory().approve();
   story.changeRoles(treasurerUntil(inDays(10)), treasurerUntil(inDays(20)), roleGranted(hawi, 'MEDIATOR'));
   story.world.now = inDays(19);
@@ -78,7 +78,7 @@ it('A program key stays active if its creator’s term is extended in time, and 
   expect(story.status).toBe('MAKER_LEFT');
 });
 
-it('Each restore of the log suspends a program key until two people resume it', () => {
+it('Restoring the log from a backup suspends a program’s API key until two people resume it', () => {
   const story = new KeyStory().approve();
   expect(story.tries(ResumeProgramKey, story.key).refusal?.code).toBe('KEY_NOT_SUSPENDED');
   story.restore(7);
@@ -91,9 +91,12 @@ it('Each restore of the log suspends a program key until two people resume it', 
   expect(story.status).toBe('SUSPENDED');
 });
 
-it.each([morning, inDays(733)])('A program key can’t end at %s', (endsAt) => {
-  expect(new Story().tries(CreateProgramKey, { ...key, endsAt }).refusal?.code).toBe('KEY_END_OUT_OF_RANGE');
-});
+it.each([morning, inDays(733)])(
+  'Creating a program’s API key is refused if its end date %s is out of range',
+  (endsAt) => {
+    expect(new Story().tries(CreateProgramKey, { ...key, endsAt }).refusal?.code).toBe('KEY_END_OUT_OF_RANGE');
+  },
+);
 
 it('An association can have at most twenty program keys that are not revoked', () => {
   const story = new KeyStory();
@@ -103,7 +106,7 @@ it('An association can have at most twenty program keys that are not revoked', (
   story.does(CreateProgramKey, key);
 });
 
-it('A program key’s reading of the feed is recorded once a day, by the association’s time zone', () => {
+it('A program that reads the event feed several times a day is recorded only once that day', () => {
   const story = new KeyStory().approve();
   const looksAt = (at: string): number => {
     story.world.now = instant(at);

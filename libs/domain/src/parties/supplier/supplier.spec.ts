@@ -29,7 +29,7 @@ describe('a supplier', () => {
     given().known(known).when(DeactivateSupplier, { supplierId: 'supplier_x' }).refuses('NOT_FOUND');
   });
 
-  it('can be erased by a coordinator once it is deactivated, and a second erasure changes nothing', () => {
+  it('can be erased by a coordinator only after it is deactivated', () => {
     const erasure = { id: 'supplier_adama', reason: 'NO_LONGER_NEEDED' as const };
     const registered = supplierRegistered('supplier_adama');
     const gone = { type: 'SupplierDeactivated', data: { supplierId: 'supplier_adama' } };

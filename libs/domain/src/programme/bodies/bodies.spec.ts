@@ -3,8 +3,8 @@ import { RecordClusterMinutes, SeatClusterBody, VoidClusterMinutes } from '..';
 
 const body = 'COMMISSION' as const;
 
-describe('A body of a cluster', () => {
-  it('has seats by kind of stakeholder, which only officers can fill', () => {
+describe('A governing body of a cluster', () => {
+  it('can have its seats assigned by an officer, and not by a person without a role', () => {
     const story = new Story();
     const seated = { clusterId, body, seats: [{ stakeholder: 'FINANCE' as const, name: 'Awash Bank' }] };
     expect(story.does(SeatClusterBody, seated).events).toMatchObject([{ type: 'ClusterBodySeated', data: seated }]);

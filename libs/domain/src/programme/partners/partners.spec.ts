@@ -32,7 +32,7 @@ describe('a duty that a cluster’s partner agreed to', () => {
       .known({ association, supplier: register })
       .when(AgreeOnDuty, { ...road, evidence });
 
-  it('is recorded as kept or missed, and that record can be replaced', () => {
+  it('can be marked as missed, or as still open', () => {
     const agreed = agree(supplierRegistered(municipality));
     const dutyId = agreed.events[0]!.data['dutyId'] as string;
     agreed.then({ type: 'ClusterDutyAgreed', data: { ...road, evidence, dutyId } });
@@ -54,7 +54,7 @@ describe('a duty that a cluster’s partner agreed to', () => {
   });
 });
 
-describe('a member’s readiness for a planned activity', () => {
+describe('a member’s statement that it is ready for a planned activity', () => {
   const activities = [{ name: 'Joint cutting facility', actionIds: [] }];
   const plan = { clusterId: oilCluster, vision: 'Export', endsAt: instant('2027-01-01T00:00:00Z'), activities };
   const adopted = given(clusterCreated)
@@ -65,7 +65,7 @@ describe('a member’s readiness for a planned activity', () => {
   const ready = { clusterId: oilCluster, enterpriseId: press, activity: 'Joint cutting facility' };
   const consent = { how: 'DELEGATE', mandateId: `mandate_${hawi}` };
 
-  it('can be stated and withdrawn by the member’s delegate, only for an activity in the plan', () => {
+  it('can be made and withdrawn by the member’s delegate', () => {
     const stated = planned().when(StateReadiness, ready, { actor: hawi });
     stated.then({ type: 'ClusterReadinessStated', data: { ...ready, consent } });
     stated.next.when(StateReadiness, ready, { actor: hawi, key: 'again' }).then();
@@ -77,7 +77,7 @@ describe('a member’s readiness for a planned activity', () => {
       .refuses('NOT_FOUND');
   });
 
-  it('can be recorded by a coordinator only from a signed paper', () => {
+  it('is refused without evidence if a coordinator enters it for the member', () => {
     planned().when(StateReadiness, ready, { actor: coordinator }).refuses('EVIDENCE_NEEDED');
     const stated = planned().when(StateReadiness, { ...ready, evidence }, { actor: coordinator });
     stated.then({

@@ -15,7 +15,7 @@ const plan = {
 const jobs = { clusterId: oilCluster, name: 'Jobs', value: '90', method: 'Survey', evidence: paper };
 
 describe('A cluster’s plan', () => {
-  it('gets a new version at each adoption, and starts now unless it names a date', () => {
+  it('gets the next version number each time it is adopted', () => {
     const story = new Story();
     const first = story.does(AdoptClusterPlan, plan as never);
     expect(first.events).toMatchObject([{ data: { ...plan, version: 1, startsAt: story.world.now } }]);
@@ -49,7 +49,7 @@ describe('A figure that was reported for a cluster', () => {
 });
 
 describe('A study of a cluster', () => {
-  it('is recorded with evidence, may have empty lists, and can’t name a hindrance twice', () => {
+  it('is refused if it lists the same hindrance twice', () => {
     const found = { clusterId: oilCluster, hindrances: ['TRUST'], strengths: ['Old trade'] };
     const nothing = { weaknesses: [], opportunities: [], threats: [] };
     const story = new Story();

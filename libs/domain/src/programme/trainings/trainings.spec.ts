@@ -17,7 +17,7 @@ describe('A training', () => {
     expect(story.tries(RecordTraining, twice).refusal).toMatchObject({ field: 'enterpriseIds' });
   });
 
-  it('can be corrected without new evidence, and can’t be corrected or removed after its removal', () => {
+  it('can be corrected only until it is removed', () => {
     const { evidence: _, ...record } = training;
     const corrected = { ...record, trainingId, activity: 'Teach members' };
     expect(story.does(CorrectTraining, corrected).events).toMatchObject([{ data: corrected }]);

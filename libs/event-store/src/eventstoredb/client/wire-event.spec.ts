@@ -121,7 +121,7 @@ test.each([
   ['no metadata', { metadata: undefined }],
   ['metadata that is not ours', { metadata: { $correlationId: 'x' } }],
   ['a format of later', { metadata: { ...(recorded(event({})).metadata as object), v: 2 } }],
-] as [string, Partial<Recorded>][])('an event with %s is rejected as foreign', (_, change) => {
+] as [string, Partial<Recorded>][])('fromWire throws ForeignEvent for an event with %s', (_, change) => {
   expect(() => fromWire(recorded(event({}), change))).toThrow(ForeignEvent);
 });
 

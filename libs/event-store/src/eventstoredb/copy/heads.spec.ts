@@ -82,7 +82,7 @@ describe('The search for Jointly’s last event in an EventStoreDB shared with o
     expect(log.reads).toBe(3); // of 1, 4 and 16 events
   });
 
-  it('serves concurrent callers with one search, and never gives a result from before the call', async () => {
+  it('answers callers who arrive during a search with one fresh search for all of them', async () => {
     const log = new FakeLog([ours]);
     const search = log.searchFor();
     const early = search.read();

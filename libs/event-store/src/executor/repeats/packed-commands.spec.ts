@@ -22,8 +22,8 @@ const commands = (count: number, at: (index: number) => number): [CommandId, Dat
     },
   ]);
 
-describe('Commands in PackedCommands', () => {
-  it('are all found again after packing in several parts, and unknown ones are not', () => {
+describe('Executed commands that are remembered in PackedCommands', () => {
+  it('are all found by their ids after being added in several batches', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 40 }), { maxLength: 5 }), (parts) => {
         const total = parts.reduce((sum, part) => sum + part, 0);
@@ -41,7 +41,7 @@ describe('Commands in PackedCommands', () => {
     );
   });
 
-  it('keep the latest revision of each command', () => {
+  it('are returned with the later revision if they were added twice', () => {
     const once = PackedCommands.none.append(new Map(commands(3, () => 0)));
     const [[id, command]] = commands(1, () => 0) as [[CommandId, DatedCommand]];
     expect(once.append(new Map([[id, { ...command, revision: 9 }]])).get(id)?.revision).toBe(9);

@@ -138,7 +138,7 @@ describe('a stream with a snapshot', () => {
     }).then((count) => expect(count).toBeLessThan(4));
   });
 
-  it('gets a snapshot when it is only loaded, and the next load uses that snapshot', async () => {
+  it('has its snapshot saved by a mere load, so that the next load folds no events', async () => {
     const { open, foldedBy } = hill();
     await storeMany(open(), 10);
     const { snapshots, revision } = snapshotsInMemory();
@@ -200,7 +200,7 @@ describe('a snapshot is ignored', () => {
     expect(folded).toBe(10);
   });
 
-  it('when the log has other events where it was made, such as after a restore, even with the same ids', async () => {
+  it('when the log holds different events with the same ids, such as after a restore', async () => {
     const before = await withSnapshot();
     const after = hill();
     const ids = async (of: EventStore): Promise<string[]> => {
