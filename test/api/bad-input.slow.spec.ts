@@ -80,7 +80,7 @@ describe('Bad input to the API', () => {
     ]);
   });
 
-  it('does not include phone numbers and e-mail addresses in everyday spelling, which are accepted and normalised', async () => {
+  it('is normalised instead of refused if it is a phone number or e-mail address in everyday spelling', async () => {
     const person = { name: 'Almaz', phone: '0911 22-33-44', email: ' Almaz@Example.org ' };
     const shown = 'person { id phone email }';
     const { person: entered } = await village.by.coordinator.does('registerPerson', { person }, shown);
@@ -186,7 +186,7 @@ describe('Bad input to the API', () => {
     );
   });
 
-  it('is refused in a joint sale, such as a share above one, an unknown grade, or a member weighing its own delivery', async () => {
+  it('is refused in a joint sale, such as an advance of 150 % or an unknown quality grade', async () => {
     const { coordinator, inspector } = village.by;
     const [first, second] = village.members;
     const terms = { target: kg(100), grades: ['sweet', 'bitter'], priceAlone: 'Two traders.' };

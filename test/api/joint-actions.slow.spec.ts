@@ -5,7 +5,7 @@ import { afterTest, step } from '../support/harness/story';
 import { birr, evidence, found, kg, opening as purchaseOpening, type Village } from '../support/scenes/village';
 import { ofAsset, pressInService, slot } from '../support/scenes/workshop';
 
-test('Joint actions of all kinds share one list, and have commands, tasks and monthly figures', async () => {
+test('The API lists joint actions of all kinds together, each with its available commands, tasks and monthly figures', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

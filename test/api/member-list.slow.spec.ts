@@ -24,7 +24,7 @@ describe('Importing a list of members', () => {
     expect(enterprise.mandates).toContainEqual({ person: { name: 'Sara' } });
   });
 
-  it('returns the proposals that it opened', async () => {
+  it('returns a proposal that awaits approval for each imported member', async () => {
     const { by } = await found(server, 'holeta', 0);
     const members = ['Hawi', 'Sara', 'Tola'].map((name, n) => ({ name, phones: [`091122334${n}`] }));
     const { proposals } = await by.coordinator.does(
@@ -63,7 +63,7 @@ describe('Importing a list of members', () => {
     expect(withoutPaper).toEqual({ proposals: [{ evidence: null }] });
   });
 
-  it('adds a namesake as a new member, and updates a member whose name and telephone number both match', async () => {
+  it('tells a namesake from an existing member by telephone and registration number', async () => {
     const { by } = await found(server, 'valley', 0);
     const enter = (...members: object[]) => by.coordinator.say('registerEnterprises', { members, evidence });
     const abebe = { name: 'Abebe Kebede', village: 'Ambo', phones: ['0911223344'] };

@@ -2,7 +2,7 @@ import { SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest } from '../support/harness/story';
 import { evidence, found, giveRole } from '../support/scenes/village';
 
-test('A member can have an agent’s e-mail address, but cannot have the agent as its contact person', async () => {
+test('A list of members is refused if it names the cluster’s impartial agent as a member’s contact person', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);

@@ -46,7 +46,7 @@ async function askResults(by: Client, args: string, selection: string) {
   return body.data?.results?.total ?? body.errors?.[0].extensions.code ?? body.extensions.withheld[0].reason;
 }
 
-test('A consortium’s officer gets the results of the consortium’s book, and of no other book', async () => {
+test('A consortium’s officer can read the consortium’s results, and is refused those of the association', async () => {
   const { server, village } = await begin();
   const [chair, owner] = village.members as [Member, Member];
   const company = { title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z', rulePackId: 'ethiopia_plc' };

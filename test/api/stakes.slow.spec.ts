@@ -90,13 +90,13 @@ test('A member’s stake in a machine begins as the money that it paid, and then
   });
 });
 
-test('A cancelled funding leaves no stake', async () => {
+test('Members are shown no stake in a machine after its funding is cancelled', async () => {
   const { coordinator, assetId, stakes } = await fundPress();
   await coordinator.doesApproved('cancelFunding', { actionId: assetId, reason: 'The press was sold.' });
   expect(await stakes()).toEqual([[], [], []]);
 });
 
-test('A stake in a consortium has the redemption value, and a member that left sees its loss', async () => {
+test('A member’s stake in a consortium is shown as what it paid in, beside what its shares are worth now', async () => {
   const { server, village, coordinator, ama, bekele, chaltu, stakes } = await begin();
   const company = { title: 'REOP plc', registrationDueAt: '2027-01-01T00:00:00Z', rulePackId: 'ethiopia_plc' };
   const proposal = { ...company, clusterId: village.clusterId, rules: statutes() };

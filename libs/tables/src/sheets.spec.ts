@@ -115,7 +115,7 @@ describe('A workbook', () => {
     expect(await readTable(packed)).toEqual({ rows: [[7]], otherSheets: [], hidden: [] });
   });
 
-  it('is read without hidden sheets and rows, which are reported, and with the 1904 date system', async () => {
+  it('is read without its hidden sheets and rows, which are reported', async () => {
     const row = (at: number, more = '') => `<row r="${at}"${more}><c r="A${at}" s="1"><v>${at}</v></c></row>`;
     const sheets = '<sheet name="Old" state="hidden" r:id="r1"/><sheet name="New" r:id="r2"/>';
     const book = `<workbook xmlns:r="${office}"><workbookPr date1904="true"/><sheets>${sheets}</sheets></workbook>`;

@@ -61,7 +61,7 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
     return shown;
   }
 
-  it('shows a purchase as it is after each step of a member', async () => {
+  it('shows the current state of a purchase after a member enters, changes and withdraws its quantity', async () => {
     const { coordinator } = village.by;
     const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
     await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [enterpriseId] });

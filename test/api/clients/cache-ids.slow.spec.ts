@@ -4,7 +4,7 @@ import { found, opening } from '../../support/scenes/village';
 let server: SpawnedServer;
 afterAll(() => server?.discard());
 
-it('The API gives equal items one id, and each member of each purchase its own id, for client caches', async () => {
+it('The API gives the same goods one id across purchases, and a member’s participation in each purchase its own id', async () => {
   server = await SpawnedServer.here();
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
   const { coordinator } = village.by;

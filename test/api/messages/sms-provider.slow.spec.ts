@@ -10,7 +10,7 @@ import { phoneOf } from './crowd';
 import { isReachedBy } from './receivers';
 import { startSmsProvider } from './sms-stand-in';
 
-test('An SMS is resent only if the provider surely did not accept it, and a phone order counts as told only if the provider did', async () => {
+test('An SMS is sent again only if it is certain that the provider did not accept it', async () => {
   const sms = await startSmsProvider();
   const server = await SpawnedServer.here(undefined, { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' });
   afterTest(() => server.discard().finally(sms.stop));

@@ -11,7 +11,7 @@ async function approveCodes({ by, members }: Village): Promise<void> {
   await by.treasurer.does('decide', verdict(await by.coordinator.does('prepareSignInSheet', { personIds }, proposals)));
 }
 
-test('A sign-in code for a number that does not exist goes by e-mail, or else two officers each pass on half of it', async () => {
+test('A sign-in code that can’t reach a telephone number goes by e-mail, or is shown to officers as not sent', async () => {
   const receivers = await Receivers.start();
   const server = await SpawnedServer.here(undefined, receivers.settings);
   afterTest(() => server.discard().then(() => receivers.stop()));
@@ -73,7 +73,7 @@ test('A wrong key for the SMS provider is reported from the start, and sign-in c
   expect(await codeOn(server)).toEqual({ isSent: true, hasFailed: false });
 });
 
-test('The health report mentions a sign-in code whose delivery is being retried, and a new code is sent after a restart', async () => {
+test('The health report mentions an undelivered sign-in code while its delivery is being retried', async () => {
   const receivers = await Receivers.start();
   // In a process of its own, so that its tries end with it.
   let server = await SpawnedServer.start(undefined, receivers.settings);

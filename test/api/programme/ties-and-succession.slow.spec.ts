@@ -31,7 +31,7 @@ describe('Established clusters', () => {
     expect((await agent.ask('{ me { roles } }')).me.roles).toEqual([]);
   });
 
-  it('show more ties between members after two more members buy together, and count purchases without the agent (Turkey)', async () => {
+  it('show more links in the members’ cooperation network after two more members buy together (Turkey)', async () => {
     const village = await found(server, 'adiyaman', 5);
     const { coordinator, agent, approver, inspector, treasurer } = village.by;
     const { clusterId, supplierId, members } = village;

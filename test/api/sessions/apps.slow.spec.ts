@@ -44,7 +44,7 @@ const endSession = (id: string) =>
   `mutation { endSession(input: { idempotencyKey: "${id}", sessionId: "${id}" }) { userErrors { code } } }`;
 
 describe('An app', () => {
-  it('signs a member in with a code that is sent by message, and gets the same answer for unknown numbers', async () => {
+  it('signs a member in with a code that is sent by message', async () => {
     await isReachedBy(village, member(7).personId, { phone: '+251911000001' });
     expect(await post(server, 'code', { to: '+251911000009' })).toEqual({ status: 202 });
     expect(await post(server, 'code', { to: '0911 00 00 01', association: 'village' })).toEqual({ status: 202 });
@@ -108,7 +108,7 @@ describe('An app', () => {
     expect(await post(server, 'revoke', { token: 'nothing' })).toEqual({ status: 200 });
   });
 
-  it('discovers the endpoints, and learns from a header or a status that its session has ended', async () => {
+  it('is told by a response header, or by status 401 if it asks for that, that its token was revoked', async () => {
     const metadata = await (await fetch(`${server.url}/.well-known/oauth-authorization-server`)).json();
     expect(metadata).toMatchObject({ issuer: server.url, token_endpoint: `${server.url}/oauth/token` });
     const { access_token: token } = await signIn(0);

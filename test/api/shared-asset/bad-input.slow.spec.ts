@@ -132,7 +132,7 @@ describe('Bad input about shared assets', () => {
     expect(await inspector.isRefused('setTariff', { assetId, ...hourly })).toBe('NOT_PERMITTED');
   });
 
-  it('gives no booking id for a booking on paper that is not confirmed yet', async () => {
+  it('creates no booking from a request that an officer enters for a member, until it is confirmed', async () => {
     const paper = { ...wish({ evidence }), ...slot(9, '09:00', '11:00') };
     expect((await village.by.coordinator.does('requestBooking', paper, 'bookingId')).bookingId).toBeNull();
   });
@@ -147,7 +147,7 @@ describe('Bad input about shared assets', () => {
     );
   });
 
-  it('is refused if it withdraws a pledge twice, or shares out a surplus where nothing was earned', async () => {
+  it('is refused if it withdraws a pledge that is already withdrawn, or distributes a surplus that does not exist', async () => {
     const { coordinator, treasurer } = village.by;
     const assetId = await pressInService(village);
     await coordinator.does('openFunding', { actionId: assetId, target: birr('500'), closesAt: '2026-02-01T00:00:00Z' });

@@ -10,7 +10,7 @@ const oneBooking = `query ($id: ID!) {
   }
 }`;
 
-test('A custodian’s late entry from paper turns a no-show into a use or excuses it, and the fee is dropped', async () => {
+test('A no-show fee is dropped when the machine’s custodian later records the use or excuses the absence', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

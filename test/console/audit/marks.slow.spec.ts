@@ -7,7 +7,7 @@ import { birr, found } from '../../support/scenes/village';
 import { download } from '../browser/browser';
 import { signIn } from '../driver';
 
-it('Audit marks and findings state the facts behind them on the pages, in the report and in the download', async () => {
+it('Audit warnings and findings state the facts behind them on the pages, in the report and in the download', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 1);

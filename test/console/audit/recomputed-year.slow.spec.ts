@@ -117,7 +117,7 @@ describe('An auditor with a permit for only the second of three years', () => {
   });
 
   it.each(['auditor', 'treasurer'])(
-    'sees the same changes for an event whether the replay is asked for by a later day or by sequence, as does the %s',
+    'sees the same changes for an event whether it is replayed by date or by event number, as does the %s',
     async (who) => {
       const client = who === 'auditor' ? auditor : village.by.treasurer;
       const fields = 'lastEntry { sequence } changes { field before { text } after { text } }';

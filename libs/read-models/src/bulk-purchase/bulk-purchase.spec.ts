@@ -26,7 +26,7 @@ function demanded(earlier?: PurchaseStory): PurchaseStory {
 }
 
 describe('The list of purchases', () => {
-  it('shows demands, and does not count them towards the threshold', async () => {
+  it('shows the quantities that members want, and does not count them as committed', async () => {
     const story = demanded();
     expect(await lookAt(story, ({ bulkPurchases }) => bulkPurchases.action(story.id))).toMatchObject({
       kind: 'bulkPurchase',
@@ -109,8 +109,8 @@ describe('The details of a purchase', () => {
   });
 });
 
-describe('A member’s part of a purchase', () => {
-  it('explains its cost line by line, and whether it is paid', async () => {
+describe('A member’s participation in a purchase', () => {
+  it('is shown with the member’s cost line by line, and with whether it is paid', async () => {
     const story = demanded().charge();
     story.pay(first, 9_500_00);
     const own = await lookAt(story, ({ bulkPurchases }) => bulkPurchases.participant(story.id, first));
@@ -133,7 +133,7 @@ describe('A member’s part of a purchase', () => {
     ]);
   });
 
-  it('says who answered for the member, and whether that was from a signed paper', async () => {
+  it('shows whether the member’s delegate entered the wanted quantity, or an officer on its behalf', async () => {
     const story = new PurchaseStory({ wants: ['100'] }).demand();
     const recorded = { enterpriseId: second, quantity: kg(500), termsVersion: 1, evidence: paper };
     story.does(RegisterDemand, recorded, coordinator);
@@ -144,7 +144,7 @@ describe('A member’s part of a purchase', () => {
     ]);
   });
 
-  it('is found for a list of purchases at once', async () => {
+  it('is returned for several purchases by one query', async () => {
     const one = demanded();
     const other = demanded(one);
     const parts = await lookAt(one, ({ bulkPurchases }) =>

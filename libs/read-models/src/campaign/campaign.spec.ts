@@ -1,17 +1,17 @@
 import { CampaignStory, etb } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
-describe('The open proposal of a campaign', () => {
+describe('The list of a campaign’s proposals that await approval', () => {
   const open = (story: CampaignStory) =>
     lookAt(story, async ({ proposals }) => (await proposals.open({ first: 10 })).entries);
 
-  it('is only the latest budget if two were proposed', async () => {
+  it('shows only the latest budget if two were proposed', async () => {
     const story = new CampaignStory();
     for (const birr of [10, 20]) story.proposes({ name: 'Stands', amount: etb(birr) });
     expect(await open(story)).toMatchObject([{ kind: 'BUDGET', amount: etb(20) }]);
   });
 
-  it('gets a new id with each reported sales figure, so that a verifier approves only the figure they saw', async () => {
+  it('gives a corrected sales figure a new proposal id, so that a verifier approves only the figure they saw', async () => {
     const story = new CampaignStory();
     const reported = async (birr: number) => {
       story.sells(1, birr);

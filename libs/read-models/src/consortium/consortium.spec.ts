@@ -70,7 +70,7 @@ describe('The read model of a consortium', () => {
     expect(waiting.entries).toMatchObject([{ kind: 'VOTE_COUNT' }]);
   });
 
-  it('closes the vote on a candidate when its count is confirmed, and shows results only when all candidates’ votes are counted', async () => {
+  it('shows no election result while the votes for one of two candidates are still uncounted', async () => {
     const story = new ConsortiumStory().knows(treasurer).knows(secondTreasurer);
     story.grant(secondTreasurer, 'COORDINATOR');
     const stands = (personId: PersonId) => ({ subject: 'ELECT', personId, office: 'CHAIR' }) as const;

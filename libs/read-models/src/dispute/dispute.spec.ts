@@ -29,7 +29,7 @@ function disputed() {
 }
 
 describe('The read model of a dispute', () => {
-  it('shows its statements and outcomes, and the disputed item names the dispute', async () => {
+  it('shows what the parties said, and each proposed outcome with its status', async () => {
     const { story, disputes, opened, lineId } = disputed();
     const { disputeId } = disputes.at(opened).of;
     await lookAt(story, async (models) => {
@@ -56,7 +56,7 @@ describe('The read model of a dispute', () => {
     });
   });
 
-  it('keeps a bill that is entered again on hold until the dispute ends', async () => {
+  it('shows the replacement of a voided bill as disputed too, until the dispute ends', async () => {
     const story = new PurchaseStory().charge();
     const disputes = new Disputes(story);
     const [lineId = ''] = Object.keys(story.openOn(first));
@@ -74,7 +74,7 @@ describe('The read model of a dispute', () => {
     await expectDispute(null);
   });
 
-  it('matches an item by its whole id, not by a prefix', async () => {
+  it('returns the disputed bill for its whole id, and nothing for a prefix of that id', async () => {
     const { story, lineId } = disputed();
     await lookAt(story, async ({ indicators }) => {
       expect(await indicators.obligation(first, lineId)).toMatchObject({ obligation: lineId });
@@ -82,7 +82,7 @@ describe('The read model of a dispute', () => {
     });
   });
 
-  it('has no open proposal once it is over', async () => {
+  it('lists no proposed outcome for approval once the dispute is over', async () => {
     const { story, disputes, opened } = disputed();
     disputes.proposes(opened, { excused: true });
     const open = () => lookAt(story, async ({ proposals }) => (await proposals.open({ first: 10 })).entries);

@@ -139,8 +139,8 @@ describe('The indicators of an association', () => {
   });
 });
 
-describe('The figures of a shared asset', () => {
-  it('equal a direct fold of its facts, with each booking as a part of its own', async () => {
+describe('The stored participation figures of a shared asset', () => {
+  it('equal the figures that are recomputed from the history of its bookings', async () => {
     const story = assetLife(new Story({ rules }).world);
     await lookAt(story, async ({ indicators }) => {
       const entries = await factsIn(indicators, { action: story.id });

@@ -12,7 +12,7 @@ import {
 import { days, later, money, systemActor } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 
-describe('A sale of 100 kg at 20 with a cost of 100, while the gate price rises from 10 to 15', () => {
+describe('A joint sale of 100 kg at 20 with a cost of 100, while the price for selling alone rises from 10 to 15,', () => {
   const cost = (story: SaleStory) =>
     story.does(RecordSaleCost, { what: 'Transport', amount: etb(100), borneBy: 'ALL', supplierId }, treasurer);
   const rise = (story: SaleStory) => story.wait(1).gate('15');
@@ -20,28 +20,31 @@ describe('A sale of 100 kg at 20 with a cost of 100, while the gate price rises 
   it.each([
     ['before', [cost, rise]],
     ['after', [rise, cost]],
-  ])('has a contracted gain of 900 and loses 500 to the market if the cost comes %s the rise', async (_when, steps) => {
-    const story = new SaleStory();
-    story.promises(1, 100);
-    story.gate('10').offers('20');
-    story.does(ApproveSaleContract, { contractId: idIn(story.proposes(), 'contractId') }, committee);
-    for (const step of steps) step(story);
-    story.judges(story.sends(story.delivers(1, 100)), 100);
-    story.buyerPays().ends().shares();
-    await lookAt(story, async ({ indicators }) => {
-      const [gain] = (await indicators.savings()).figure;
-      expect(gain!.leakage).toMatchObject({
-        contracted: etb(900),
-        realised: etb(400),
-        market: etb(500),
-        price: etb(0),
+  ])(
+    'shows that the rise took 500 of the expected gain of 900, if the cost is recorded %s the rise',
+    async (_when, steps) => {
+      const story = new SaleStory();
+      story.promises(1, 100);
+      story.gate('10').offers('20');
+      story.does(ApproveSaleContract, { contractId: idIn(story.proposes(), 'contractId') }, committee);
+      for (const step of steps) step(story);
+      story.judges(story.sends(story.delivers(1, 100)), 100);
+      story.buyerPays().ends().shares();
+      await lookAt(story, async ({ indicators }) => {
+        const [gain] = (await indicators.savings()).figure;
+        expect(gain!.leakage).toMatchObject({
+          contracted: etb(900),
+          realised: etb(400),
+          market: etb(500),
+          price: etb(0),
+        });
       });
-    });
-  });
+    },
+  );
 });
 
 describe('A bill that a guarantor pays before it is due', () => {
-  it('counts at once as an obligation that the member did not meet, both today and in a later month’s figure', async () => {
+  it('counts at once in the indicators as a bill that the member failed to pay', async () => {
     const story = new PurchaseStory().charge();
     const enterprise = memberId(1);
     const amount = money(-story.owes(enterprise), story.currency);

@@ -43,7 +43,7 @@ describe('The results of a period', () => {
     });
   }
 
-  it('are computed from the same number of stored documents however many earlier years there are, without folding facts', async () => {
+  it('are read from the same number of stored documents, however many earlier years there are', async () => {
     const first = await workAfter(0);
     expect(first).toEqual({ invited: 2, documents: 5, folds: 0 });
     expect(await workAfter(2)).toEqual(first);
@@ -64,7 +64,7 @@ describe('The results of a period', () => {
 });
 
 describe('Indicators over time', () => {
-  it('come from stored totals for all members, and from a single fold of the facts for one member', async () => {
+  it('are read from stored totals for the association, and are computed only once for a single member', async () => {
     const story = paid(charged());
     const past = later(story.world.now, -days(5));
     const future = later(story.world.now, days(5));

@@ -96,7 +96,7 @@ describe('Booked hours whose use nobody confirmed', () => {
     return { story: story.at(january(9, '00:00')), bookingId };
   }
 
-  it('count only as a soft saving until they are paid in full', async () => {
+  it('count as an unproven ("soft") saving until they are paid in full, and then as a real one', async () => {
     const { story } = booked();
     story.pay(first, 300_00);
     expect(await resultsOf(story)).toMatchObject({ saved: etb(0), softSaved: etb(200) });
@@ -111,7 +111,7 @@ describe('Booked hours whose use nobody confirmed', () => {
   });
 });
 
-it('The results count a machine’s repair as borne by the association until fees cover it, and ignore a voided cost', async () => {
+it('The results show a machine’s repair as a cost to the association until usage fees cover it', async () => {
   const story = press();
   const repair = { category: 'MAINTENANCE', variable: false, amount: etb(500) } as const;
   story.does(RecordAssetCost, repair, treasurer);

@@ -62,7 +62,7 @@ describe.each([
         expect(await indicators.participants(period)).toEqual(findPeriodParticipants(state, period));
     }));
 
-  it('the stored savings of the joint action equal the savings computed from its parts', () =>
+  it('the stored savings of the joint action equal the savings that a query recomputes for it', () =>
     lookAt(story, async ({ indicators }) => {
       const stored = (await indicators.savingsByAction()).map(({ actionId, sums }) => [actionId, savingsFigures(sums)]);
       expect(stored).toEqual([[story.id, (await indicators.savings({ action: story.id })).figure]]);
@@ -76,7 +76,7 @@ describe.each([
     }));
 });
 
-describe('A payment', () => {
+describe('After one member’s payment, the cached figures of members', () => {
   /** The figures of two members, and how many parts and facts were parsed for them. */
   async function readMembers({ world }: PurchaseStory, cache?: AnswerCache) {
     const directory = temporaryDirectory();
@@ -96,7 +96,7 @@ describe('A payment', () => {
     return { figures, membersRead: [first, second].filter((member) => parsed.some((text) => text.includes(member))) };
   }
 
-  it('reloads only the payer’s facts, while other members’ cached bills still fall due', async () => {
+  it('are reloaded for the payer only, and still equal freshly computed figures for everybody', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'], rules }).demand().charge();
     const cache = new AnswerCache({ position: () => BigInt(story.world.log.length) });
     const before = await readMembers(story, cache);

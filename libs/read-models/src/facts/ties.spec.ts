@@ -26,7 +26,7 @@ import {
 } from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
-it('The use of another member’s machine creates a tie between the two members, and the owner’s own use creates none', async () => {
+it('Using another member’s machine links the two members in the cooperation network', async () => {
   const story = new AssetStory({ owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } });
   const hires = () => lookAt(story, ({ ties }) => ties.all());
   const bookingId = story.book(1, monday('10:00'), monday('12:00'));
@@ -52,14 +52,14 @@ describe('Correcting a member’s order', () => {
     });
   }
 
-  it('moves the cooperation tie from the wrong member to the right one in a billed purchase', async () => {
+  it('puts the right member in place of the wrong one in the cooperation network, after a purchase is billed', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
     const order = { ...move, termsVersion: 1, maximumLandedUnitPrice: price('99') };
     confirms(story, 'BulkPurchase', story.does(MovePurchaseOrder, order), story.named);
     expect(await partiesIn(story)).toEqual([[first, right]]);
   });
 
-  it('no longer counts the wrong member as having responded, if nothing of its order is left', async () => {
+  it('no longer counts the wrong member as having answered the invitation, if its whole order is moved', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).demand();
     confirms(story, 'BulkPurchase', story.does(MovePurchaseOrder, { ...move, termsVersion: 1 }), story.named);
     const { figure } = await lookAt(story, ({ indicators }) => indicators.participation({}));
@@ -69,14 +69,14 @@ describe('Correcting a member’s order', () => {
     ]);
   });
 
-  it('removes the cooperation tie of a member whose order is corrected to zero', async () => {
+  it('removes a member from the cooperation network if its order is corrected to zero', async () => {
     const story = new PurchaseStory({ wants: ['100', '200', '100'] }).charge();
     const nothing = { enterpriseId: wrong, quantity: kg(0), evidence: paper };
     confirms(story, 'BulkPurchase', story.does(CorrectCommitment, nothing), story.named);
     expect(await partiesIn(story)).toEqual([[first, right]]);
   });
 
-  it('removes the tie and the response of a member whose pledge is set to zero, and restores both with the pledge', async () => {
+  it('leaves a member out of the cooperation network while its pledge to a campaign is corrected to zero', async () => {
     const story = new CampaignStory().budgets(900).raises(300, 0);
     async function corrects(birr: number) {
       const pledge = { enterpriseId: wrong, amount: etb(birr), evidence: paper };
@@ -88,7 +88,7 @@ describe('Correcting a member’s order', () => {
     expect(await corrects(300)).toEqual([[[first, wrong, right]], 3]);
   });
 
-  it('moves the cooperation tie and the response to the right member in a sale whose proceeds are shared out', async () => {
+  it('puts the right member in place of the wrong one in the cooperation network, after a sale is paid out', async () => {
     const story = new SaleStory().contracts(100, 100);
     story.judges(story.sends(story.delivers(1, 100), story.delivers(2, 100)), 200);
     story.ends().buyerPays().shares();
@@ -101,7 +101,7 @@ describe('Correcting a member’s order', () => {
     ]);
   });
 
-  it('moves the cooperation tie from the wrong member to the right one in a billed order round', async () => {
+  it('puts the right member in place of the wrong one in the cooperation network, after an order round is billed', async () => {
     const story = new RoundStory().agreed([article('MILK', '10')]).opened();
     story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered().received().billed();
     confirms(story, 'OrderRound', story.does(MoveRoundBasket, move), { roundId: story.round.roundId });

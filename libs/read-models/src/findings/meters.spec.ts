@@ -18,14 +18,17 @@ function correct(story: AssetStory, value: string, reading: string): void {
 const unbookedIn = async (...asked: [AssetStory, Parameters<typeof foundBy>[2]?]) =>
   (await foundBy('UNBOOKED_USE', ...asked)).map(({ quantity, count }) => `${quantity?.value} in ${count}`);
 
-describe('The finding UNBOOKED_USE', () => {
+describe('The audit finding that a machine ran without a booking (UNBOOKED_USE)', () => {
   it.each([
     ['100', '118', []],
     ['101', '119', []],
     ['102', '120', ['2 in 1']],
-  ])('compares a use from %s to %s with a meter that stood at 100, and reports %j', async (out, back, expected) => {
-    expect(await unbookedIn(used([[out, back]]))).toEqual(expected);
-  });
+  ])(
+    'reports only a gap above 1 after the reading 100: a next use from %s to %s gives %j',
+    async (out, back, expected) => {
+      expect(await unbookedIn(used([[out, back]]))).toEqual(expected);
+    },
+  );
 
   it('adds up small gaps between meter readings, and names the asset and both readings of each gap', async () => {
     const story = used([
@@ -37,7 +40,7 @@ describe('The finding UNBOOKED_USE', () => {
     expect(await foundBy('UNBOOKED_USE', story)).toMatchObject([{ ...found, sequences: { length: 4 } }]);
   });
 
-  it('counts a rise of the meter that is read between two uses, and ignores a reading during a use', async () => {
+  it('reports a rise of the meter that is read after the machine was returned', async () => {
     const story = new AssetStory({ meterUnit: 'h' });
     const bookingId = story.book(1, january(6, '08:00'), january(6, '12:00'));
     story.handsOver(bookingId, january(6, '08:00'), { reading: '100' }).wait(1);

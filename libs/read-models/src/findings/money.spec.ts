@@ -95,7 +95,7 @@ describe('The finding CHANGE_BEFORE_PAYMENT', () => {
     expect(await foundBy('CHANGE_BEFORE_PAYMENT', story)).toMatchObject([{ variant: 'CONTACT', supplierId }]);
   });
 
-  it('reports a change of a delegate’s telephone number when the member gets money, and not when it pays', async () => {
+  it('reports a payment to a member that follows a change of its delegate’s telephone number', async () => {
     const story = new Story();
     const personId = delegateOf(member);
     const data = { personId, contactId: 'contact_1' };

@@ -96,7 +96,7 @@ describe('The offers for a purchase', () => {
     expect(await foundBy('IDENTICAL_PRICES', story)).toEqual([]);
   });
 
-  it('give the finding CORRECTED_OFFER if a rival’s cheaper offer was corrected into one of the winner', async () => {
+  it('give the finding CORRECTED_OFFER if a correction replaces a rival’s cheaper offer with the winner’s', async () => {
     const association = new Story();
     const story = prepared(association, {});
     const corrects = offer(story, newSupplier(association), '80');
@@ -172,8 +172,8 @@ describe('The finding PAPER_REUSED', () => {
   });
 });
 
-describe('An auditor’s limited permit', () => {
-  it('shows only findings within the permit’s period that involve no joint action outside the permit', async () => {
+describe('An auditor whose permit is limited to a period or to some joint actions', () => {
+  it('sees only the findings that lie wholly within those limits', async () => {
     const story = new Story(withLimit);
     const first = awarded(story).id;
     const start = wait(story, 1);

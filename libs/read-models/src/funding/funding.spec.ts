@@ -61,7 +61,7 @@ describe('The funding of a joint action', () => {
     expect(await shownOf(story)).toMatchObject([{ granted: etb(400), grants: [{ amount: etb(400) }] }]);
   });
 
-  it('is zero if the target was missed, and is kept apart from a later attempt', async () => {
+  it('shows an attempt that missed its target as failed, separately from the next attempt', async () => {
     const story = opened();
     story.pledges(1, 300);
     story.at(closesAt).opensFunding(900, january(30, '00:00')).grants(50);

@@ -182,7 +182,7 @@ describe('The sentence that describes an event in the history', () => {
   });
 });
 
-it('isBookkeeping is true for an ItemPosted event, unless it reverses an entry that another entry replaces', () => {
+it('isBookkeeping treats a posting as mere bookkeeping, except the reversal that is part of a correction', () => {
   const posted = (itemId: string) => isBookkeeping(withData('ItemPosted', { itemId }));
   expect(['item_ab', 'item_ab_diff', 'item_ab_0_diff', 'item_ab_0'].map(posted)).toEqual([true, true, true, false]);
 });

@@ -13,7 +13,7 @@ import { Reader } from '../reader';
 import { lookAt } from '../testing/look-at';
 
 describe('The read model of members’ invoices', () => {
-  it('numbers a credit note in a new series after the log was restored, and names the earlier invoice that it corrects', async () => {
+  it('numbers a credit note in a new series after the log was restored from a backup', async () => {
     const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
     story.world.tell(logStream(testAssociation), { type: 'LogRestored', data: { epoch: 47 } });
     story.does(VoidInvoice, { invoiceId: story.purchase.invoices.keySeq().first()!, reason: 'Wrong.' }, treasurer);
@@ -50,7 +50,7 @@ describe('The read model of members’ invoices', () => {
     });
   });
 
-  it('names a consortium as the seller by its record among the enterprises', async () => {
+  it('gives a consortium that issues invoices the seller’s details of its registered company', async () => {
     const story = new ConsortiumStory();
     const [seller, company] = await lookAt(story, ({ memberInvoices }) =>
       Promise.all([story.id, theCompany].map((id) => memberInvoices.details(id))),

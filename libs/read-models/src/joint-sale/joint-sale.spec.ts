@@ -35,7 +35,7 @@ describe('The read model of a joint sale', () => {
     ]);
   });
 
-  it('shows each member’s part, and opens a proposal to verify the gain', async () => {
+  it('shows what each member promised, delivered and was credited', async () => {
     const story = new SaleStory({ terms: { advance: '0.5' } }).contracts(500, 300);
     story.judges(story.sends(story.delivers(1, 480)), 480);
     story.buyerPays().ends().shares();

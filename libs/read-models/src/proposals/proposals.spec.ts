@@ -110,7 +110,7 @@ it('A payment account that is proposed again replaces the earlier proposal', asy
   expect(await waiting()).toEqual([]);
 });
 
-it('The proposal for a joint run’s cost is closed if the cost is corrected to the estimate', async () => {
+it('A joint machine run’s excess cost no longer awaits approval once it is corrected down to the estimate', async () => {
   const story = new AssetStory();
   const when = { joiningEndsAt: monday('12:00'), start: monday('14:00'), end: monday('18:00') };
   const terms = { title: 'Pressing day', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;
@@ -138,7 +138,7 @@ it('A booking from the waitlist waits for approval, in the name of the person wh
   expect(await waiting()).toEqual([]);
 });
 
-describe('The proposal for a network’s signed list of members', () => {
+describe('A network’s signed list of members', () => {
   const leader = 'person_leader' as PersonId;
 
   function formed() {
@@ -161,7 +161,7 @@ describe('The proposal for a network’s signed list of members', () => {
     return { story, networkId, joins, elects, confirms, waiting };
   }
 
-  it('is closed once the list is confirmed, whether together with a leader’s election or after it', async () => {
+  it('no longer awaits approval once it is confirmed, whether with a leader’s election or after it', async () => {
     const { joins, elects, confirms, waiting } = formed();
     joins(1);
     elects();
@@ -174,7 +174,7 @@ describe('The proposal for a network’s signed list of members', () => {
     expect(await waiting()).toEqual([]);
   });
 
-  it('is closed once all members on the list have left', async () => {
+  it('no longer awaits approval once all members on it have left', async () => {
     const { story, networkId, joins, elects, waiting } = formed();
     const leaves = (member: number) =>
       story.does(LeaveNetwork, { networkId, enterpriseId: memberId(member) }, delegateOf(memberId(member)));

@@ -4,7 +4,7 @@ import { lookAt } from '../testing/look-at';
 
 const reject = allCommands.find(({ type }) => type === 'TurnDownBulkPurchaseWord')!;
 
-it('Rejected records of signed papers are listed with the reason, the latest first', async () => {
+it('Rejected entries that were made from members’ signed forms are listed with the reason, the latest first', async () => {
   const story = new PurchaseStory().award();
   const commits = (member: number, quantity: string) => {
     const maximumLandedUnitPrice = story.price('95');

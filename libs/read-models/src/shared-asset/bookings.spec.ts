@@ -64,7 +64,7 @@ describe('A booking in the read model', () => {
     });
   });
 
-  it('is marked overdue when its grace period ends, unless only the record of its return was late', async () => {
+  it('is shown as overdue if the machine is not back when the grace period ends', async () => {
     const { story, id } = booked();
     const overdueAt = january(7, '13:00');
     story.handsOver(id, morning.start, { reading: '100' }).at(overdueAt);
@@ -105,7 +105,7 @@ describe('A booking in the read model', () => {
     });
   });
 
-  it('shows the cause and alternative slots if it was displaced', async () => {
+  it('shows the cause and alternative slots if a breakdown displaced it', async () => {
     const { story, id } = booked();
     const down = { expectedEndAt: january(7, '10:00'), cause: 'BREAKDOWN' } as const;
     const causeId = idIn(story.does(commands.ReportDowntime, down, custodian), 'downtimeId');
@@ -178,7 +178,7 @@ describe('A booking in the read model', () => {
     expect(await bookingIn(story, id)).toMatchObject({ status: 'NO_SHOW', takenUntil: missedAt, fee });
   });
 
-  it('keeps its status if it is excused, shows the reason, and has its fee refunded', async () => {
+  it('shows its no-show fee as waived, with the reason, once the no-show is excused', async () => {
     const { story, id } = booked();
     const at = january(8, '06:00');
     const reason = 'The road was flooded.';

@@ -73,7 +73,7 @@ describe('The calendar of a shared asset', () => {
     ]);
   });
 
-  it('shows a downtime until its expected end, longer if it overruns, and until its real end afterwards', async () => {
+  it('extends a breakdown beyond its expected end until the asset is back in service', async () => {
     const story = new AssetStory().at(wednesday('07:00'));
     const why = { cause: 'BREAKDOWN', note: 'No power' } as const;
     const down = { ...why, expectedEndAt: wednesday('10:00') };
@@ -128,7 +128,7 @@ describe('Scheduled maintenance of a shared asset', () => {
   });
 });
 
-describe('A joint run', () => {
+describe('A run of a machine that several members share', () => {
   const terms = { capacity: kg(500), sharing: 'PROPORTIONAL', estimatedCost: etb(400) } as const;
   const pressing = { title: 'Pressing day', ...on(8, '07:00', '12:00'), joiningEndsAt: wednesday('12:00'), ...terms };
   const schedules = (more: object = {}) => {

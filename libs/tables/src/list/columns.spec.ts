@@ -37,7 +37,7 @@ describe('Two columns of an imported list whose headings have the same meaning',
   it.each<ListChoices>([
     { answers: [{ question: 'COLUMN:balance', answer: 'C' }] },
     { columns: [{ column: 'C', meaning: 'balance' }] },
-  ])('are reduced to the chosen column by the choice %j', async (choices) =>
+  ])('are read from the chosen column alone, after the choice %j', async (choices) =>
     expect(await read(list, choices)).toEqual(['Ada 45', 'UNUSED_COLUMNS Opening balance']),
   );
 
@@ -58,7 +58,7 @@ describe('A column heading in an imported list', () => {
     async (heading) => expect(await read(`Name;Balance;${heading}\nAda;45;5`)).toEqual(['Ada 45 5']),
   );
 
-  it('does not make its column count as a figure if only one of its words is known', async () =>
+  it('leaves its column unused if only one of its words is known, as in "Times paid late"', async () =>
     expect(await read('Name;Balance;Times paid late\nAda;45;5')).toEqual(['Ada 45', 'UNUSED_COLUMNS Times paid late']));
 
   it('is matched by its one known word, as in "Final balance", if a required field has no other column', async () =>
@@ -105,8 +105,8 @@ describe('A second table with other headings in an imported list', () => {
   });
 });
 
-describe('The shape by which rows of an imported list are grouped', () => {
-  it('is the same for rows that differ only in names and digits, and differs for a minus sign or a suffix such as CR', async () => {
+describe('The preview’s grouping of an imported list’s rows', () => {
+  it('puts rows together that differ only in names and digits, and sets apart amounts with a minus sign or "CR"', async () => {
     const { rows } = await reading('Name;Balance\nAda;45.00\nBo Mill;1,200.50\nCy;-3.00\nDi;4.00 CR\nEd;7.10 CR');
     const shapes = rows.map(({ shape }) => shape);
     expect(shapes.map((shape) => shapes.indexOf(shape))).toEqual([0, 0, 2, 3, 3]);

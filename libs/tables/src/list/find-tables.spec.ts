@@ -14,7 +14,7 @@ describe('The headings of a list', () => {
     });
   });
 
-  it('are matched by the longest known name that they contain, and the match is only a proposal if other words are unknown', () => {
+  it('are matched to fields by the longest known name that they contain', () => {
     const rows = [['Name of the responsible person', 'Short name', 'Name', 'Phone 1', 'Phone 2']];
     expect(tableIn(rows).columns).toEqual({ person: [0], name: [2], phone: [3, 4] });
     expect(tableIn(rows).proposed).toEqual({ name: [1] });

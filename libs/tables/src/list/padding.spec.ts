@@ -6,7 +6,7 @@ describe.each([',', ';'])('Tabs in a list whose cells are separated by %j', (sep
   const listOf = (row: string) => ['Name|Price|Code', row, row.replace('Leek', 'Kale').replace('A7', 'B9')];
 
   it.each(['Leek|"2"\t|A7', 'Leek|2\t|A7\t', 'Leek|"2\t"|"\tA7"', '\tLeek|\t"2"|A7'])(
-    'raise the question TABS, and are dropped as padding by default, in the row %j',
+    'are dropped as padding by default, with a question to the importing person, in the row %j',
     async (row) => {
       const lines = [...listOf(row), row.replace('Leek', 'Mint').replace('A7', 'C3')];
       const list = lines.map((line) => line.replaceAll('|', separator));

@@ -82,7 +82,7 @@ describe('Reading an imported list of any kind', () => {
     ]);
   });
 
-  it('shortens a corrected wide row for the approver to its longest text and the corrected cells with their headings', async () => {
+  it('shows the approver only the name and the changed cell of a wide row that was corrected', async () => {
     const list = 'Name;Amount;A;B;C;D;E\nAda Mill;5;0;0;0;0;0';
     const { rows } = await reading(list, { cells: [{ cell: 'B2', text: '4' }] });
     expect(editedRows(rows)).toEqual([{ row: '2', inFile: 'Ada Mill · Amount: 5', corrected: 'Ada Mill · Amount: 4' }]);

@@ -35,7 +35,7 @@ describe('A price list in the wholesalers’ BNN format', () => {
   );
 
   it.each([34, 35, 36])(
-    'gives the price of buying alone from the shop price in field %i, less its tax',
+    'takes the shop price in field %i, less tax, as the price that a member would pay alone',
     async (field) => {
       expect(await taken(bnn({ 34: '0,00', [field]: '3,57' }))).toMatchObject([{ priceAlone: '3' }]);
     },

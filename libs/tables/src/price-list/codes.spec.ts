@@ -19,7 +19,7 @@ describe('An article in a price list whose rows are merely numbered 1, 2, 3', ()
     expect(await spellings(numbered('Oats', 'Rye'))).toEqual(['Oats kg | 1', 'Rye kg | 2']);
   });
 
-  it('has no alias if the numbers begin again in each section', async () => {
+  it('does not get its row number as an alias if another section uses the same number', async () => {
     const list = [...numbered('Oats', 'Rye'), '1;Tea;kg;2', '2;Figs;kg;2', '3;Nuts;kg;2'];
     expect(await spellings(list)).toEqual(['Oats kg', 'Rye kg', 'Tea kg', 'Figs kg', 'Nuts kg | 3']);
   });

@@ -153,7 +153,7 @@ describe('Reading a price list', () => {
     },
   );
 
-  it('proposes an order step of 0.1 for goods sold by the kg or litre in a preview, and keeps a step of 1 otherwise', async () => {
+  it('proposes in the preview that goods sold by the kg or litre can be ordered in steps of 0.1', async () => {
     const list = ['Name;Unit;Case;Unit price;VAT', 'Rice;kg;25;2;0', 'Oil;l;;4;0', 'Tea;500 g;6;3;0'];
     const sizes = async (options: Options) =>
       (await articles(list, options)).map((article) => `${article.step} of ${article.caseSize}`);
@@ -206,7 +206,7 @@ describe('Reading a price list', () => {
     expect(small).not.toBe(large);
   });
 
-  it('keeps rows with one name apart once a column is chosen as the variety, and reports a repeated code until then', async () => {
+  it('reads rows with the same name as different articles once a column is chosen as their variety', async () => {
     const list = ['Name,Cultivar,Price', 'Apples,Gala,2', 'Apples,Elstar,2', 'Apples,Gala,2'];
     expect(await remarks(list, untaxed)).toEqual(['3 WRONG CODE_REPEATED', '4 SKIPPED SAME_ARTICLE']);
     const columns = [{ column: 'B', meaning: 'variety' }];

@@ -22,7 +22,7 @@ describe('Reading a price list with misleading rows and columns', () => {
     expect(await articles(['Name,Price', ...aditi, ...nila], untaxed)).toEqual(found.toReversed());
   });
 
-  it('ignores a tariff code that all rows share, and flags only the row whose status column says "sold out"', async () => {
+  it('flags only the row that says "sold out", although every row has values in unused columns', async () => {
     const rows = ['A', 'B', 'C', 'D'].map(
       (letter) => `${letter}7,Tea,902,2,reduced-rate,5,${letter === 'B' ? 'sold out' : ''}`,
     );

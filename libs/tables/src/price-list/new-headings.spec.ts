@@ -12,7 +12,7 @@ const chosen = { ...untaxed, columns: [{ column: 'C', meaning: 'price' }], leftO
 const preview = { ...chosen, isPreview: true };
 
 describe('Articles below a row that gives the price column a new heading', () => {
-  it('wait in the preview for an answer about the new heading, even if that row is left out', async () => {
+  it('are held back in the preview until the person answers a question about the new heading', async () => {
     expect(await remarks(list, preview)).toEqual(['NEW_HEADING:Half', '4 WAITING NEW_HEADING:Half']);
     expect((await read(list, preview)).questions.find(({ answer }) => !answer)?.values).toMatchObject({
       place: '3',

@@ -87,7 +87,7 @@ describe('Comparing the figures within a row of a price list', () => {
     },
   );
 
-  it('derives tax rates from the prices with and without tax, and flags a row if the person gives another rate', async () => {
+  it('derives each article’s tax rate from its prices with and without tax', async () => {
     const list = ['Name;Price ex VAT;Price inc VAT', 'Hoe;30.00;36.00', 'Bulbs;8.00;8.40'];
     expect(await asked(list, {})).toEqual(expect.arrayContaining(['TAX_FOUND:20=20', 'TAX_FOUND:5=5']));
     expect((await taken(list, { taxRate: '0.2' })).map(({ taxRate }) => taxRate)).toEqual(['0.2', '0.05']);
@@ -167,7 +167,7 @@ describe('A figure after a slash in a price cell', () => {
     expect(await remarks(['Name;Price', 'Tile;6,50/7,20'], untaxed)).toEqual(['2 WRONG NOT_A_FIGURE']);
   });
 
-  it('is taken for a quantity without a preview only if it is 100 or 1000, or if an answer says so', async () => {
+  it('is read as a quantity in "12.50/100", but in "3/12" only if the person says so', async () => {
     expect(await sales(['Name;Price', 'Screw;12.50/100'], untaxed)).toEqual(['1 × piece at 0.125']);
     const list = ['Name;Price', 'Egg;3/12'];
     expect(await remarks(list, untaxed)).toContain('SLASH_IN_PRICE');

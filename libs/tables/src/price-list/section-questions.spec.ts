@@ -14,7 +14,7 @@ describe.each(['0', '0.00', '-1'])('A row of a price list with only a text and t
     expect(found.map(({ section }) => section)).toEqual(['Greens', 'Fruit']);
   });
 
-  it('is skipped or refused as an article, without a question, in an import without a preview', async () => {
+  it('is left out with a remark, and raises no question, in an import without a preview', async () => {
     expect(await remarks(list, untaxed)).toEqual([expect.stringMatching(/^4 (?:SKIPPED|WRONG) /)]);
   });
 });

@@ -75,7 +75,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
       return { datedAt: item!.datedAt, belongsAt: item!.belongsAt, owed, bank };
     });
 
-  it('is dated 1 January, and keeps its December date as belongsAt', async () => {
+  it('is posted on 1 January, and keeps its December date in the field belongsAt', async () => {
     const { story, itemId } = paidLate();
     expect(await stateOf(story, itemId)).toEqual({ datedAt: startOf(2027), belongsAt: paidAt, owed: 9_500_00 });
   });
@@ -87,7 +87,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
     expect([await bankBefore(paidAt), await bankBefore(later(paidAt, 1))]).toEqual([undefined, 500_00]);
   });
 
-  it('is dated in December once the year is reopened, and appears in the second closing statement only', async () => {
+  it('moves into December’s accounts when the year is reopened and closed again', async () => {
     const { story, itemId } = paidLate();
     expect([change(story, 'reopen', 2026), change(story, 'close', 2026)]).toEqual([true, true]);
     expect(await stateOf(story, itemId)).toEqual({ datedAt: paidAt, belongsAt: null, owed: 9_000_00, bank: 500_00 });
@@ -108,7 +108,7 @@ describe('A payment of December that is confirmed after the year was closed', ()
   });
 });
 
-it('A statement shows the fee of a purchase as income, although it is posted to the reserve', async () => {
+it('A financial statement shows the fee of a purchase as income, although it is posted to the reserve', async () => {
   const story = billed({ purchaseFee: '0.01' });
   const balances = await read(story, (accounts) =>
     accounts.yearsOfBook().balances({ until: startOf(2027), sequence: null }),
@@ -119,7 +119,7 @@ it('A statement shows the fee of a purchase as income, although it is posted to 
   expect([...balances.values()].reduce((sum, minor) => sum + minor)).toBe(0);
 });
 
-it('A statement shows contributions to a campaign as income, and capital in an asset as funds', () => {
+it('A financial statement shows money for a campaign as income, and money for a shared asset as equity', () => {
   const balances = new Map([
     ['capital:campaign:campaign_1', -30],
     ['grant:campaign:campaign_1', -70],
@@ -144,8 +144,8 @@ it('A financial statement has a row for each expense category, and puts custom c
 });
 
 it.each([
-  ['are apart in a statement', true, 9_500_00],
-  ['stay set off in a year that was closed so', false, 0],
+  ['are shown separately in a financial statement', true, 9_500_00],
+  ['stay netted in a year that was closed with net figures', false, 0],
 ])('A party’s debts and its credit balance %s', async (_, isGross, owed) => {
   const story = billed();
   change(story, 'close', 2026);
@@ -157,7 +157,7 @@ it.each([
   expect(debts.get(`party:${member}`) ?? 0).toBe(owed);
 });
 
-it('Setting one account number keeps the others, and a rejected closing is not listed', async () => {
+it('Setting the bookkeeping account number for cash keeps the number that was set for the bank', async () => {
   const story = billed();
   story.does(SetAccountNumbers, { numbers: [{ group: 'BANK', number: '512' }] }, treasurer);
   story.does(SetAccountNumbers, { numbers: [{ group: 'CASH', number: '530' }] }, treasurer);

@@ -49,7 +49,7 @@ function closeYear(story: Story, birr: number): void {
 }
 
 describe('In the audit review, money that goes out', () => {
-  it('is listed if it is a transfer, and is marked if the transfer goes to equity or has no evidence', async () => {
+  it('is flagged if it is a transfer to the equity account, or a transfer without evidence', async () => {
     const story = new Story().saves(5_000_00);
     transfer(story, 900, 'LOAN', 'BANK');
     transfer(story, 700, 'BANK', 'EQUITY', { evidence: newPaper() });
@@ -76,7 +76,7 @@ describe('In the audit review, money that goes out', () => {
     expect(await linesOf(story)).toEqual(['BILL_PAYMENT 400 out 400 NO_BILL', 'BILL_PAYMENT 500 out 500 NO_BILL']);
   });
 
-  it('is marked if it is an advance that no bill covers yet, even after the advance is written off', async () => {
+  it('is flagged as having no bill if it is an advance that no invoice covers yet', async () => {
     const story = new PurchaseStory().order();
     const advanceFor = { kind: 'bulkPurchase', id: story.id };
     const stranger = newSupplier(story);
@@ -92,7 +92,7 @@ describe('In the audit review, money that goes out', () => {
     expect(await linesOf(story)).toEqual(expect.arrayContaining([marked[1], 'WRITE_OFF 811 given up 811']));
   });
 
-  it('is marked if it refunds a payment that is reversed later', async () => {
+  it('is flagged as having no bill if it refunds a payment that is reversed later', async () => {
     const story = new Story();
     const receiptId = idIn(story.pay(member, 600_00), 'itemId');
     story.pay(member, 500_00, { direction: 'OUT' });
@@ -101,7 +101,7 @@ describe('In the audit review, money that goes out', () => {
     expect(await linesOf(story)).toEqual(['PAY_OUT 500 out 500 NO_BILL', 'RECEIPT_REVERSED 600']);
   });
 
-  it('is marked NO_BILL with the part of a refund that exceeds the member’s credit', async () => {
+  it('is flagged as having no bill for the amount by which a refund exceeds the member’s credit', async () => {
     const story = new Story();
     story.pay(member, 400_00);
     const receiptId = idIn(story.pay(member, 200_00), 'itemId');
@@ -111,13 +111,13 @@ describe('In the audit review, money that goes out', () => {
     expect(details).toEqual([{ mark: 'NO_BILL', amount: etb(500), difference: etb(100) }]);
   });
 
-  it('is marked if it names no recipient', async () => {
+  it('is flagged as having no bill if it names no recipient', async () => {
     const story = new Story();
     story.pay(member, 250_00, { party: { kind: 'BOOK', id: 'association' }, direction: 'OUT' } as never);
     expect(await linesOf(story)).toEqual(['PAY_OUT 250 out 250 NO_BILL']);
   });
 
-  it('no longer counts once it is reversed, unless its year was closed before the reversal', async () => {
+  it('is left out of the year’s outgoing money if it is reversed before the year is closed', async () => {
     const story = new Story();
     reverseOwn(story, spend(story, 90));
     const keptId = spend(story, 70);
@@ -127,7 +127,7 @@ describe('In the audit review, money that goes out', () => {
     expect(lines).toEqual(['EXPENSE 90', 'REVERSAL 90', 'EXPENSE 70 out 70']);
   });
 
-  it('counts in the year of its date once that closed year is reopened', async () => {
+  it('is added to the total of an already closed year only when that year is reopened', async () => {
     const story = new Story();
     closeYear(story, 0);
     spend(story, 40, { paidAt: instant('2026-12-20T08:00:00Z'), evidence: newPaper() });
@@ -149,7 +149,7 @@ it.each([
   [2, false],
   [3, true],
 ])(
-  'The check for misdirected payments, limited to %i of three payments, reports whether it has checked them all',
+  'The check for payments credited to the wrong member, limited to %i of three payments, says whether it covered all',
   async (most, areAllNamesChecked) => {
     const story = new Story();
     for (const birr of [20, 30, 10]) story.pay(member, 100 * birr, { reference: `TX-${birr}` });
@@ -219,7 +219,7 @@ describe('In the audit review, value that is given up without a payment', () => 
     expect(await linesOf(story)).toEqual(['SET_OFF 500 given up 300']);
   });
 
-  it('is listed for an opening debt, and for an opening balance that is taken back', async () => {
+  it('is listed for a debt entered with the opening balances, and for opening cash that is reversed', async () => {
     const story = new Story();
     const keepers = new Bookkeepers(story);
     const list = keepers.proposeOpening({ kind: 'CASH', amount: etb(50) }, { kind: 'PAYABLE', party, amount: etb(20) });
@@ -235,7 +235,7 @@ describe('In the audit review, an event that posts nothing to the books', () => 
     [300, ['CASH_COUNT 200 CASH_SHORT']],
     [500, []],
   ])(
-    'is listed in the closed year only if the cash count differs from the 500 in the books: %d counted',
+    'is listed if it is a year-end cash count that differs from the 500 in the books: %d counted',
     async (counted, lines) => {
       const story = new Story();
       transfer(story, 500, 'RESERVE', 'CASH');
@@ -245,7 +245,7 @@ describe('In the audit review, an event that posts nothing to the books', () => 
     },
   );
 
-  it('is listed for each dismissed payment notice, and is marked if the notice had a receipt', async () => {
+  it('is listed if it dismisses a member’s report of a payment, with a warning if the report had a receipt', async () => {
     const story = new Story();
     bills(story, member, 100_00, 10, 'bill');
     for (const more of [{}, { evidence: newPaper() }]) {

@@ -18,7 +18,7 @@ function spent(days: readonly string[]) {
 
 const markedIn = async (story: Story) => (await review(story)).filter(({ marks }) => marks.length > 0);
 
-describe('The audit mark ONE_TOO_MANY', () => {
+describe('The audit warning about an extra payment beside a regular one (ONE_TOO_MANY)', () => {
   it.each(['03-22', '03-29 OFFICE', '03-22 STAFF', '07-02 OTHER'])(
     'is given to an extra expense of the same amount as the monthly rent, paid on %s',
     async (day) => {

@@ -7,7 +7,7 @@ describe('In the audit review, a supplier’s invoice', () => {
     ['one request', {}, []],
     ['two requests', { correlationId: 'later' }, ['OTHER 300 PAPER_REUSED REFERENCE_REUSED']],
   ])(
-    'is marked as reused only if separate requests enter it twice: entered in %s',
+    'is flagged as a duplicate only if two separate requests entered it: entered in %s',
     async (_, changedMetadata, lines) => {
       const story = new RoundStory()
         .agreed([article('SOAP', '100')])
@@ -23,7 +23,7 @@ describe('In the audit review, a supplier’s invoice', () => {
     },
   );
 
-  it('is listed if it has free-text lines, and is listed again if one person voids it', async () => {
+  it('is listed with its free-text charges and discounts, and its voiding is listed too', async () => {
     const story = new RoundStory()
       .agreed([article('SOAP', '100')])
       .opened()

@@ -6,8 +6,8 @@ import { review, reverseOwn, spend } from './review.fixture';
 
 const detailsIn = async (story: Story) => (await review(story)).flatMap(({ markDetails }) => markDetails);
 
-describe('The details of audit marks', () => {
-  it('name the earlier entry, the reference, and the days by which an expense is backdated', async () => {
+describe('The warnings in the audit review', () => {
+  it('name the earlier expense whose evidence or reference an expense reuses', async () => {
     const story = new Story();
     const evidence = newPaper();
     const paidAt = story.world.now;
@@ -24,14 +24,14 @@ describe('The details of audit marks', () => {
     ]);
   });
 
-  it('say that the bank took more for a consortium’s expense than its officers may spend', async () => {
+  it('say that a consortium’s expense exceeds what its officers may spend', async () => {
     const story = new ConsortiumStory().seats();
     const fee = { account: 'expense:office', amount: etb(5), paidAt: story.world.now, reason: 'Bank fee.' };
     story.confirm(story.does(domain.EnterIncomeOrExpense, { ...fee, book: story.id, evidence: newPaper() }, treasurer));
     expect(await detailsIn(story)).toContainEqual(expect.objectContaining({ mark: 'ABOVE_LIMIT' }));
   });
 
-  it('name the days until a written-off bill was due, its reversed payment, and the amount that was not entered', async () => {
+  it('give the days and amounts that make a write-off suspicious', async () => {
     const story = new Story();
     const { now: paidAt } = story.world;
     const bill = { party: { kind: 'MEMBER', id: memberId(1) }, itemId: 'bill_0' } as const;
@@ -50,7 +50,7 @@ describe('The details of audit marks', () => {
   });
 });
 
-describe('The audit mark CASH_TAKEN_BACK', () => {
+describe('The audit warning that a cash receipt was reversed (CASH_TAKEN_BACK)', () => {
   const member = memberId(1);
 
   it.each([

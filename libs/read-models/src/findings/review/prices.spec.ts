@@ -17,7 +17,7 @@ describe('The audit review of prices', () => {
     ['60 % in the shops alone', list(100, 192), ['PURCHASE PRICE_JUMP']],
     ['60 % on one article', list(160, 170, 100), ['PURCHASE PRICE_JUMP']],
     ['10 % on everything', list(110, 132), []],
-  ])('checks a price list that rises by %s, and gives the marks %j', async (_, articles, expected) => {
+  ])('flags only a steep rise in a price list: a rise by %s gives the warnings %j', async (_, articles, expected) => {
     const story = new RoundStory().agreed(list(100, 120));
     wait(story, 30);
     expect(await linesOf(story.agreed(articles))).toEqual(expected);
@@ -50,7 +50,7 @@ describe('The audit review of prices', () => {
     );
   });
 
-  it('does not mark prices that rise as much as those of other goods', async () => {
+  it('does not flag prices that rise as much as those of other goods', async () => {
     const story = new RoundStory().agreed(list(100, 120));
     buy(story, 'Maize', 100);
     wait(story, 60);
@@ -70,16 +70,19 @@ describe('The audit review of prices', () => {
     ['rise with one supplier', [100, 108, 116], false, ['PURCHASE 116000 SOLE_SUPPLIER']],
     ['stay with one supplier', [100, 104, 102], false, []],
     ['rise with changing suppliers', [100, 108, 116], true, []],
-  ])('checks prices that %s, and gives the marks %j', async (_, prices, isChanging, expected) => {
-    const story = new Story();
-    for (const unitPrice of prices) {
-      buy(story, 'Maize', unitPrice, 200, isChanging ? newSupplier(story) : supplierId);
-      wait(story, 90);
-    }
-    expect(await linesOf(story)).toEqual(expected);
-  });
+  ])(
+    'flags only prices that keep rising with the same supplier: prices that %s give the warnings %j',
+    async (_, prices, isChanging, expected) => {
+      const story = new Story();
+      for (const unitPrice of prices) {
+        buy(story, 'Maize', unitPrice, 200, isChanging ? newSupplier(story) : supplierId);
+        wait(story, 90);
+      }
+      expect(await linesOf(story)).toEqual(expected);
+    },
+  );
 
-  it('adds up all uncancelled purchases from one supplier within a few days, and marks them if they exceed the limit for sealed bids', async () => {
+  it('flags purchases from one supplier within a few days that together exceed the limit for sealed bids', async () => {
     const story = new Story({ rules: { sealedBidsAbove: etb(100_000) } });
     buy(story, 'Maize', 60);
     buy(story, 'Sacks', 70, 200, newSupplier(story));

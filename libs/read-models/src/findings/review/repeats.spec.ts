@@ -7,7 +7,7 @@ const spendAs = (story: Story, birr: number, reference: string) =>
   spend(story, birr, { reference, evidence: newPaper() });
 
 describe('In the audit review, an expense', () => {
-  it('is marked if it cites the number of a supplier’s old invoice, whatever its amount', async () => {
+  it('is flagged as a possible duplicate if it cites the number of a supplier’s old invoice', async () => {
     const story = awarded(new Story()).charge();
     Object.assign(story.world.log.find(({ type }) => type === 'InvoiceRecorded')!.data, { number: 'INV-77' });
     const start = wait(story, 800);
@@ -15,7 +15,7 @@ describe('In the audit review, an expense', () => {
     expect(await linesOf(story, start)).toEqual(['EXPENSE 4000 REFERENCE_REUSED']);
   });
 
-  it('is marked if it reuses last year’s reference, unless that is a voucher number that restarts each year', async () => {
+  it('is flagged as a possible duplicate if it has the reference and amount of an expense of last year', async () => {
     const story = new Story();
     for (const reference of ['GAR-5501', 'V-1']) spendAs(story, 500, reference);
     const start = wait(story, 400);
@@ -24,7 +24,7 @@ describe('In the audit review, an expense', () => {
     expect(await linesOf(story, start)).toEqual(['EXPENSE 500 REFERENCE_REUSED', 'EXPENSE 70']);
   });
 
-  it('is marked if it reuses the reference of last year’s payment to a supplier, as is a new supplier payment that does so', async () => {
+  it('is flagged as a possible duplicate if it reuses the reference of last year’s payment to a supplier', async () => {
     const story = awarded(new Story()).charge().saves(1_000_000);
     for (const reference of ['FT-9001', 'FT-9002']) story.pay(supplierId, 7_000, { reference });
     const start = wait(story, 400);
@@ -33,7 +33,7 @@ describe('In the audit review, an expense', () => {
     expect(await linesOf(story, start)).toEqual(['EXPENSE 70 REFERENCE_REUSED', 'OTHER 70 REFERENCE_REUSED']);
   });
 
-  it('keeps its marks in the review of its period if it is reversed only after that period', async () => {
+  it('stays flagged for missing evidence in its own period if it is reversed only after that period', async () => {
     const story = new Story();
     const itemId = spend(story, 900, { reference: 'None' });
     const end = wait(story, 3);

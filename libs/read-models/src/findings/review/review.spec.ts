@@ -16,7 +16,7 @@ import { linesOf, reverseOwn, review, spend } from './review.fixture';
 const member = memberId(1);
 
 describe('In the audit review, an expense', () => {
-  it('is listed with its purpose once it is approved, and is marked if it has no evidence', async () => {
+  it('is listed once it is approved, with a warning if it has no evidence', async () => {
     const story = new Story();
     spend(story, 500);
     spend(story, 600, { reference: 'V-1' });
@@ -42,7 +42,7 @@ describe('In the audit review, an expense', () => {
     expect((await review(story))[0]).toMatchObject({ purpose: 'Paper and ink.' });
   });
 
-  it('is marked with the earlier invoice if it reuses a supplier’s invoice of an earlier year', async () => {
+  it('is flagged as a possible duplicate if its evidence is a supplier’s invoice of an earlier year', async () => {
     const story = awarded(new Story()).charge();
     const invoice = story.world.log.findIndex(({ type }) => type === 'InvoiceRecorded');
     const start = wait(story, 800);
@@ -50,7 +50,7 @@ describe('In the audit review, an expense', () => {
     expect(await review(story, start)).toMatchObject([{ marks: ['PAPER_REUSED'], repeats: invoice + 1 }]);
   });
 
-  it('is marked if its evidence is already used in another book', async () => {
+  it('is flagged as a possible duplicate if the association and a consortium both use its evidence', async () => {
     const story = new Story();
     const evidence = newPaper();
     spend(story, 300, { evidence });
@@ -64,7 +64,7 @@ describe('In the audit review, an expense', () => {
     expect(await linesOf(story)).toEqual(['EXPENSE 300', 'EXPENSE 450 PAPER_REUSED']);
   });
 
-  it('is marked if it reuses an earlier voucher’s number in any spelling, but not if it repeats the same words each month', async () => {
+  it('is flagged as a possible duplicate if it reuses an earlier voucher’s number, however that is spelt', async () => {
     const story = new Story();
     for (const [birr, reference] of [
       [100, 'V-2041'],
@@ -87,7 +87,7 @@ describe('In the audit review, an expense', () => {
     ]);
   });
 
-  it('is not marked for reusing the evidence of a reversed expense, unless that reversal is itself reversed', async () => {
+  it('is not flagged as a duplicate for reusing the evidence of an expense that stays reversed', async () => {
     const story = new Story();
     const evidence = newPaper();
     const reversalId = reverseOwn(story, spend(story, 900, { evidence }));
@@ -97,7 +97,7 @@ describe('In the audit review, an expense', () => {
     expect(await linesOf(story)).toContain('EXPENSE 90 PAPER_REUSED');
   });
 
-  it('is marked despite its evidence if it is dated 300 days back, only in the periods of its date and of its entry', async () => {
+  it('is flagged as backdated if it is entered 300 days after its date', async () => {
     const story = new Story();
     const dated = wait(story, 1);
     const between = wait(story, 100);
@@ -111,7 +111,7 @@ describe('In the audit review, an expense', () => {
 });
 
 describe('In the audit review, a payment', () => {
-  it('is marked if it is entered twice, with its reference in any spelling or with its receipt', async () => {
+  it('is flagged as a possible duplicate if it repeats the reference or the receipt of an earlier payment', async () => {
     const story = awarded(new Story()).charge().saves(1_000_000);
     const evidence = newPaper();
     story.pay(member, 5_000, { reference: 'QK7 1AB9' });
@@ -143,7 +143,7 @@ describe('In the audit review, a payment', () => {
     expect((await review(story)).flatMap(({ marks }) => marks)).toEqual([]);
   });
 
-  it('is marked if an officer with an interest approved it', async () => {
+  it('is flagged if it was approved by an officer with a conflict of interest', async () => {
     const story = new Story();
     story.pay(member, 5_000);
     Object.assign(story.world.log.at(-1)!.metadata, { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } });
@@ -178,7 +178,7 @@ describe('In the audit review, a write-off', () => {
   }
   const writeOffsIn = async (story: Story) => (await linesOf(story)).filter((line) => line.startsWith('WRITE_OFF'));
 
-  it('has no mark if the rest of the bill is overdue and every payment that the member reported was entered', async () => {
+  it('gets no warning if the bill is overdue and every payment that the member reported was entered', async () => {
     const { story, report } = billed();
     report(700);
     story.pay(member, 70_000);
@@ -186,20 +186,20 @@ describe('In the audit review, a write-off', () => {
     expect(await linesOf(story)).toEqual(['WRITE_OFF 300']);
   });
 
-  it('is marked if it is made before the bill’s due date', async () => {
+  it('is flagged as premature if it is made before the bill’s due date', async () => {
     const { story, party } = billed(1, 5);
     story.confirm(story.does(domain.WriteOff, { party, itemId: 'bill_0', reason: 'Ill.', beforeDue: true }, treasurer));
     expect(await linesOf(story)).toEqual(['WRITE_OFF 1000 BEFORE_DUE']);
   });
 
-  it('is marked if a payment of its own bill was reversed, but not if the reversed payment was for another bill', async () => {
+  it('is flagged as suspicious if a payment of the same bill was reversed before', async () => {
     const { story } = billed(2);
     story.reverse(member, idIn(story.pay(member, 100_000, { obligationId: 'bill_0' }), 'itemId'));
     for (const id of ['bill_0', 'bill_1']) story.writeOff(member, id);
     expect(await linesOf(story)).toEqual(['REVERSAL 1000', 'WRITE_OFF 1000 AFTER_REVERSAL', 'WRITE_OFF 1000']);
   });
 
-  it('is marked if a payment of its bill was corrected to a lower amount', async () => {
+  it('is flagged as suspicious if a payment of its bill was corrected to a lower amount', async () => {
     const { story } = billed();
     story.pay(member, 70_000, { replaces: idIn(story.pay(member, 100_000), 'itemId') });
     story.writeOff(member, 'bill_0');
@@ -207,7 +207,7 @@ describe('In the audit review, a write-off', () => {
   });
 
   it.each([[[70_000]], [[40_000, 30_000]]])(
-    'is marked if it is for 300, the member reported 1,000, and %j cents were entered',
+    'is flagged as suspicious if the member reported paying 1,000, but only %j cents were entered',
     async (parts) => {
       const { story, report } = billed();
       report(1_000);
@@ -217,7 +217,7 @@ describe('In the audit review, a write-off', () => {
     },
   );
 
-  it('is marked if less was entered of the first of two reported payments', async () => {
+  it('is flagged as suspicious if the first of two payments was entered lower than the member reported', async () => {
     const { story, report } = billed();
     for (const minor of [20_000, 50_000]) {
       report(500);
@@ -227,7 +227,7 @@ describe('In the audit review, a write-off', () => {
     expect(await writeOffsIn(story)).toEqual(['WRITE_OFF 300 LESS_THAN_REPORTED']);
   });
 
-  it('is marked on both bills if less was entered than the member reported paying for the two', async () => {
+  it('is flagged on each of two bills if their joint payment was entered lower than the member reported', async () => {
     const { story, report } = billed(2);
     report(2_000);
     story.pay(member, 70_000);

@@ -43,16 +43,16 @@ describe('In the audit review, expenses that cite the same document', () => {
     ['twice in one quarter', '01-05, 04-05, 04-20, 07-05, 10-05', ['04-20']],
     ['with another amount', '01-03, 02-03, 03-03 900, 04-03', ['03-03']],
     ['with a new amount from then on', '01-03, 02-03, 03-03, 04-03 330, 05-03 330, 06-03 330', ['04-03']],
-  ])('are marked if they are rent that is paid %s', async (_, days, marked) => {
+  ])('get a warning on the irregular payment if they are rent that is paid %s', async (_, days, marked) => {
     expect(await markedDays('RENT', days)).toEqual(marked);
   });
 
-  it('are marked once in a category without contracts, however regular they are', async () => {
+  it('get one warning if they are office costs, even if they are paid monthly like rent', async () => {
     expect(await markedDays('OFFICE', '01-03, 02-03')).toEqual(['02-03']);
     expect(await markedDays('OFFICE', '01-03, 02-03, 03-03, 04-03')).toEqual(['02-03']);
   });
 
-  it('are marked if a bill for power is paid twice and never again', async () => {
+  it('are flagged as a possible duplicate if a utility bill is paid twice and never again', async () => {
     const story = new Story();
     const evidence = newPaper();
     for (const dayCount of [30, 120]) {
@@ -96,7 +96,7 @@ describe('In the audit review, a month’s bank statement', () => {
     ['a fee in cash', 1, 'BANK_FEES', 12, { through: 'CASH' }],
     ['an unusual expense', 1, 'TRAVEL', 900, {}],
   ])(
-    'is marked PAPER_REUSED if it is cited for a bank fee and then for %s',
+    'is flagged as reused evidence if it is cited for a bank fee and then for %s',
     async (_, dayCount, category, birr, more) => {
       const { story, cites } = withStatement();
       cites('BANK_FEES', 15);
@@ -113,7 +113,7 @@ describe('In the audit review, equal instalments that cite one invoice', () => {
     ['exceed it', 4, 10, ['PAPER_REUSED', 'REFERENCE_REUSED']],
     ['are paid on one day', 2, 0, ['PAPER_REUSED', 'REFERENCE_REUSED']],
   ])(
-    'are marked as reusing it only if they exceed it or fall on one day: they %s',
+    'are flagged as duplicates only if they exceed the invoice or fall on one day: they %s',
     async (_, count, gapDays, expected) => {
       const story = new Story().saves(1_000_000);
       const invoice = { reference: 'INV-77', evidence: newPaper() };
@@ -151,7 +151,7 @@ describe('In the audit review, a payment of an officer’s own firm', () => {
     ['CASH', { through: 'CASH' }],
     ['CASH', { through: 'CASH', evidence: newPaper() }],
     ['CORRECTION', { correctedFrom: '5.00', evidence: newPaper() }],
-  ])('is marked INTERESTED_OFFICER for the reason %s if it is entered with %j', async (ownMatter, more) => {
+  ])('is flagged as a conflict of interest for the reason %s if it is entered with %j', async (ownMatter, more) => {
     const story = new Story();
     paysOwn(story, more);
     expect(await review(story)).toMatchObject([
@@ -160,7 +160,7 @@ describe('In the audit review, a payment of an officer’s own firm', () => {
     expect(await foundBy('WITHOUT_THIRD_OFFICER', story)).toMatchObject([{ count: 1 }]);
   });
 
-  it('is marked if it cites the slip of last month’s payment', async () => {
+  it('is flagged as a possible duplicate if its evidence is the slip of last month’s payment', async () => {
     const story = new Story();
     const evidence = newPaper();
     paysOwn(story, { evidence });
