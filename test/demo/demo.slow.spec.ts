@@ -110,7 +110,7 @@ describe('The demo installation', () => {
     });
   });
 
-  it('has a no-show that two uninvolved people excused', async () => {
+  it('has a missed machine booking that was disputed and then excused', async () => {
     const [, query] = /```graphql\n(# [^`]*?query Disputes.*?)```/s.exec(page)!;
     const { data } = await ask(query!, ready.tokens['atuntaqui']!['coordinator']!, ready.variables);
     expect(data!['sharedAsset'].disputes).toMatchObject([
@@ -118,7 +118,7 @@ describe('The demo installation', () => {
     ]);
   });
 
-  it('has a nursery whose sowing is booked as ten hours of use, paid for by those who took part', async () => {
+  it('has a shared plant nursery whose statement shows ten hours of use and the income from them', async () => {
     const nursery = ready.assets['bosawas']!['the nursery']!;
     const april = `statement(start: "2025-04-01T06:00:00Z", end: "2025-05-01T06:00:00Z")`;
     const query = example('equipment-statement').replace(/statement\(.*?\)/, april);
@@ -188,7 +188,7 @@ describe('The demo installation', () => {
     ]);
   });
 
-  it('has a company that votes on its refinery, and pays a founder who leaves 16,000 birr for a share of 20,000', async () => {
+  it('has a company of oil pressers that passed its votes and owes 16,000 birr to a founder who left', async () => {
     const { coordinator: asked } = ready.tokens['pressers']!;
     const { data } = await ask(example('how-a-consortium-decided'), asked!, ready.variables);
     const { members, accounts, meetings } = data!['consortium'];
@@ -204,7 +204,7 @@ describe('The demo installation', () => {
     expect((await ask(owed, asked!)).data!['accountItems'].nodes).toEqual([{ open: { amount: '16000.00' } }]);
   });
 
-  it('has a consortium of 17 members that elected its board, and a guarantee company that pays 630,000 francs for a defaulter', async () => {
+  it('has a consortium with an elected board, and a guarantee company that owes a bank 630,000 francs after a default', async () => {
     const votes = 'meetings(first: 1) { nodes { items { result { outcome electorate votesFor } } } }';
     const of = async (association: string, fields: string) => {
       const { data } = await ask(
@@ -257,7 +257,7 @@ describe('The demo installation', () => {
     for (const [name, query] of all) await step(name!, () => expectAnswer(query!));
   });
 
-  it('has a link for the treasurer of the association that shares a machine', () => {
+  it('lets a visitor sign in as the treasurer of the association that shares a machine', () => {
     expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
 

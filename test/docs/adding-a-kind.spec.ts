@@ -6,7 +6,7 @@ const page = readFileSync(join(root, 'docs/adding-a-kind.md'), 'utf8');
 const extracts = [...page.matchAll(/```ts\n\/\/ (\S+)\n(.*?)```/gs)].map(([, file, code]) => [file!, code!] as const);
 
 describe('docs/adding-a-kind.md', () => {
-  it('follows one command through every layer', () => {
+  it('quotes code from the domain, the read models and the API', () => {
     expect(new Set(extracts.map(([file]) => file.split('/').slice(0, 2).join('/')))).toEqual(
       new Set(['libs/domain', 'libs/read-models', 'apps/api']),
     );

@@ -135,7 +135,7 @@ describe('The audit commands of docs/auditing.md', () => {
     );
   });
 
-  it('do not overwrite a file that is not an export, or an export that shows more than the auditor’s permit allows', async () => {
+  it('refuse to export over an unrelated file, or over an export made with wider access rights', async () => {
     run('printf precious > notes.txt');
     expect(await audit('export reop --to notes.txt')).toMatchObject(ending(1, 'err', /is no export of reop/));
     expect(run('cat notes.txt')).toBe('precious');
@@ -154,12 +154,12 @@ describe('The audit commands of docs/auditing.md', () => {
     expect((await audit('verify platform.ndjson --checkpoint platform.txt')).out).toContain('No fault was found');
   });
 
-  it('check only invariants that the page lists', () => {
+  it('check no bookkeeping rule that the page does not list', () => {
     const listed = [...page.matchAll(/^- (.*)[;.]$/gm)].map(([, says]) => says);
     expect(listed).toEqual(expect.arrayContaining(invariants().map(([says]) => says)));
   });
 
-  it('export no decrypted name for a hidden event', () => {
+  it('export decrypted names only for events that the export shows', () => {
     const lines = run('cat reop.ndjson').trim().split('\n');
     const recorded = lines.map((line) => JSON.parse(line) as { readonly type: string; readonly id: string });
     const idsOf = (wanted: RegExp) => recorded.filter(({ type }) => wanted.test(type)).map(({ id }) => id);

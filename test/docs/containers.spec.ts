@@ -39,7 +39,7 @@ const servers = Object.entries(services).filter(([, { image }]) => image === 'jo
 const databases = Object.entries(services).filter(([name]) => /^eventstoredb[-\d]*$/.test(name));
 
 describe('docker-compose.yml', () => {
-  it('has a profile for the embedded server, and one for each kind of database and the server on it', () => {
+  it('puts each Jointly server in one of the profiles "embedded", "eventstoredb" and "cluster"', () => {
     expect(servers.map(([name, { profiles }]) => [name, profiles])).toEqual([
       ['jointly', ['embedded']],
       ['jointly-on-eventstoredb', ['eventstoredb']],

@@ -37,7 +37,7 @@ describe('Each entry of accepted.json, which lists the answers that may differ f
     expect(placesOf(corrected.filter(isWide))).toEqual([]);
   });
 
-  it.each(releases)('overlaps no entry with another value for the release %s', (release) => {
+  it.each(releases)('is not contradicted by another entry for the release %s', (release) => {
     expect(placesOf(overlapping(corrected.filter((entry) => isAbout(release, entry))))).toEqual([]);
   });
 });

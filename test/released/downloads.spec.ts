@@ -9,7 +9,7 @@ const pinned = JSON.parse(readFileSync(join(__dirname, 'downloads.json'), 'utf8'
 const names = Object.keys(downloadColumns) as DownloadName[];
 const values = { currency: 'EUR', unit: 'kg', year: '2026', previous: '2025' };
 
-it.each(names)('The download %s has its pinned headings in English, French and Spanish', (name) => {
+it.each(names)('The download %s keeps its released column headings in English, French and Spanish', (name) => {
   const headIn = (language: string) => listHeadings(translatorFor(language), name, values).join(' | ');
   expect({ en: headIn('en'), fr: headIn('fr'), es: headIn('es') }).toEqual(pinned[name]);
 });
@@ -18,7 +18,7 @@ it('Every download that downloads.json lists still exists', () => {
   expect(Object.keys(pinned).filter((name) => !(name in downloadColumns))).toEqual([]);
 });
 
-it('Each column of a download has a heading of its own, and no heading is unused', () => {
+it('en.json has a heading for every column of every download, and no unused ones', () => {
   const needed = names.flatMap((name) =>
     downloadColumns[name].map((column) => `downloads.${name.split('.')[0]}.${column}`),
   );
@@ -26,7 +26,7 @@ it('Each column of a download has a heading of its own, and no heading is unused
   expect(new Set([...given, 'downloads.report.part'])).toEqual(new Set(needed));
 });
 
-it('No page makes a file with headings that are not declared', () => {
+it('Every page that offers a download takes its column headings from the central list', () => {
   const folder = join(__dirname, '../../apps/console/src');
   const undeclared = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => /^(pages|parts).*(?<!\.spec|\.fixture)\.tsx?$/.test(file))

@@ -10,7 +10,7 @@ const enterpriseId = 'enterprise_aebd757e581a5fa2aca9397be8ec4820';
 const part = `bulkPurchase(id: "${committing}") { part(enterpriseId: "${enterpriseId}") { commitment { status counts } } }`;
 const compared = `bulkPurchase(id: "${tendering}") { offerComparison { quantity { value } } }`;
 
-it('In the data of release f4bd5063, a purchase stops counting a member’s commitment if its price limit is too low or the member leaves', async () => {
+it('A purchase saved by an earlier release leaves out a member’s order if its price limit is too low or the member leaves', async () => {
   const { server } = await releasedServer('f4bd5063');
   const [member, coordinator] = await Promise.all(
     ['member-14', 'coordinator'].map((subject) => Client.of(server, subject, 'reop')),

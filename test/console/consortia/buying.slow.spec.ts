@@ -18,7 +18,7 @@ async function request(page: Page): Promise<void> {
   await page.getByText('You requested 100 kg.').waitFor();
 }
 
-test('A consortium’s chair and treasurer run a bulk purchase in the consortium’s name, and it is paid in the consortium’s book', async () => {
+test('A consortium’s chair and treasurer run a bulk purchase that is paid from the consortium’s own accounts', async () => {
   let purchase: string;
   const office = await openOffice();
   const { server, village, home, chair, treasurer, third, fourth, association } = office;

@@ -76,7 +76,7 @@ describeInBrowser('The console', () => {
     expect(found).toEqual([]);
   });
 
-  it('takes a member’s promise to a joint sale without JavaScript, and shows what its delivery is credited', async () => {
+  it('lets a member promise goods to a joint sale and approve their weighing without JavaScript', async () => {
     const { enterpriseId } = village.members[0]!;
     const page = await enter(links[0]!);
     await page.goto(`${server.url}/village/sales`);
@@ -108,7 +108,7 @@ describeInBrowser('The console', () => {
     expect(await page.locator('.figure b').first().innerText()).toBe('600.00');
   });
 
-  it('asks a member on its home page to pledge for a campaign, and shows its share and the budget', async () => {
+  it('lets a member pledge money to a campaign from a task on the home page', async () => {
     const { coordinator, approver } = village.by;
     const opening = { clusterId: village.clusterId, title: 'Fair of Quito', purpose: 'To find buyers.' };
     const { campaignId } = await coordinator.does(
@@ -195,7 +195,7 @@ describeInBrowser('The console', () => {
     expect((await send(server.url)).status).toBe(303);
   });
 
-  it('has a session cookie that gives 401 at /graphql', async () => {
+  it('answers 401 to a GraphQL request that has only the console’s session cookie', async () => {
     const cookie = await sessionCookie();
     const answer = await fetch(`${server.url}/graphql`, {
       method: 'POST',

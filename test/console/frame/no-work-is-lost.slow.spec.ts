@@ -48,7 +48,7 @@ async function readReceipt(round: string): Promise<string[]> {
 }
 
 describe('A delivery form that two officers fill in at the same time', () => {
-  it('keeps what each of them changed', async () => {
+  it('saves the changes of both if they edited different lines', async () => {
     const round = await orderedRound(1);
     await send(inspector, 'Confirm delivery', { [flour]: '6' });
     await send(coordinator, 'Confirm delivery', { [salt]: '9' });

@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { openTask, send, signIn } from '../driver';
 
-test('Two officers who are members record their own dues with receipts, and another member approves their refund', async () => {
+test('Officers whose firms are members need a receipt to record their own dues, and another member’s approval for a refund', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);

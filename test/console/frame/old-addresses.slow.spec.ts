@@ -5,7 +5,7 @@ import { found, opening } from '../../support/scenes/village';
 import { press } from '../../support/scenes/workshop';
 import { signIn } from '../driver';
 
-test('A saved link to "More actions" leads to the page that has the form now', async () => {
+test('A bookmark of the former page "More actions" redirects to the page of its purchase or machine', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

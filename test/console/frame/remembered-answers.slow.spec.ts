@@ -3,7 +3,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { confirmColumns, send, signIn } from '../driver';
 
-test('A price list import remembers the answers to its questions, and asks again if the next list differs on that point', async () => {
+test('A price list import reuses earlier answers about tax and prices only if the next list is written the same way', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

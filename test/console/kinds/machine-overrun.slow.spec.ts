@@ -6,7 +6,7 @@ import { hourly, local, personOf, press, slot } from '../../support/scenes/works
 import { send, signIn } from '../driver';
 import { approve, correct, openedForm, openInRow, shows } from './mending';
 
-test('A machine’s use that runs past its booking is extended, and corrected afterwards', async () => {
+test('A member extends an overrun machine booking, and officers later correct the recorded use and its bill', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);

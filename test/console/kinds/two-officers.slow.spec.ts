@@ -18,7 +18,7 @@ async function addFirmOf({ by, clusterId }: Village, officer: Client, name: stri
   return enterpriseId;
 }
 
-test('Two officers who are members correct each other’s consortium shares with another member’s approval, and correct a funding target', async () => {
+test('Two officers whose firms are members can correct each other’s consortium shares and a machine’s funding target', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 1, ['coordinator', 'treasurer']);

@@ -6,7 +6,7 @@ import { signIn } from '../driver';
 import { mend } from './mend';
 import { approve, follow, shows } from './mending';
 
-test('A coordinator corrects a proposed consortium’s law and cluster, and the console questions an expense dated a year back', async () => {
+test('The console helps officers fix a wrong choice of a consortium’s legal form, its cluster or an expense’s date', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);

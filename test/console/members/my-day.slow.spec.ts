@@ -11,7 +11,7 @@ describe('The page "My day" of an agent', () => {
   });
   afterAll(() => server?.discard());
 
-  it('shows what waits for others in each association that the agent signed in to, and whom to call', async () => {
+  it('lists other people’s open tasks in every association that the agent is signed in to', async () => {
     const villages = [await found(server, 'north', 0), await found(server, 'south', 0)];
     const links: string[] = [];
     for (const village of villages) {

@@ -3,7 +3,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { evidence, found, giveRole } from '../../support/scenes/village';
 import { confirmColumns, paper, signIn } from '../driver';
 
-test('An imported member list makes officers the contacts of their firms, and shows the approver its corrected rows', async () => {
+test('Importing a member list that names existing officers makes them the contact persons of their firms', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);

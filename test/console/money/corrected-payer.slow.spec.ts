@@ -5,7 +5,7 @@ import { afterTest } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
 import { send, signIn } from '../driver';
 
-test('A payment made by a guarantor still names that guarantor after a correction, unless it is moved to another member', async () => {
+test('Correcting a guarantor’s payment keeps the guarantor as its payer, unless the payment is moved to another member', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

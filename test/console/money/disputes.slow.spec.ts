@@ -8,7 +8,7 @@ import { signIn, type Page } from '../driver';
 
 const text = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
 
-test('A bill that was raised from 40.00 to 50.00 has two parts with different due dates, and each part is disputed separately', async () => {
+test('When a bill is raised from 40.00 to 50.00, the original 40.00 and the added 10.00 are disputed separately', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

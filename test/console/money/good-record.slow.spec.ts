@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
-test('A member’s payments that are entered late with evidence count as on time, so the member need not prepay its basket', async () => {
+test('A punctual payment that a treasurer enters late, with evidence, does not force the member to prepay its next order', async () => {
   let treasurer: Page;
   let cashier: Page;
   let member: Page;

@@ -83,7 +83,7 @@ test.each([66, 67])(
   },
 );
 
-test('A treasurer reads the same figures around the turn of a year', async () => {
+test('Pages and downloads show a treasurer matching balances before and after the end of a year', async () => {
   const books = await openBooks();
   const { by, members } = books.village;
   const [ama, bekele] = members.map(({ enterpriseId: id }) => ({ kind: 'MEMBER', id }));

@@ -75,7 +75,7 @@ test('Officers correct a purchase’s wrong shop price, offer, order and require
   });
 });
 
-test('The only treasurer corrects a round’s wrong price and wrong hand-out, and the member is billed again', async () => {
+test('An association’s only treasurer corrects a price and a collected quantity in an order round, which lowers the member’s bill', async () => {
   const village = await found(server, 'mill', 2, ['coordinator', 'treasurer', 'approver']);
   const { by, members } = village;
   const roundId = await opened(village, (await agreed(village)).agreementId, 1);

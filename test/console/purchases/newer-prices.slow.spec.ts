@@ -10,7 +10,7 @@ import { alert, button, link, quantity, row, text } from '../kinds/order-round.s
 let server: SpawnedServer;
 afterAll(() => server?.discard());
 
-test('An open round takes over a corrected price and a sold-out article, and members confirm their baskets', async () => {
+test('Members are asked to confirm their baskets when a coordinator applies a changed price list to an open order round', async () => {
   server = await SpawnedServer.here();
   const village = await found(server, 'mill', 3);
   const { agreementId } = await agreed(village, millPrices);

@@ -5,7 +5,7 @@ import { birr, evidence, found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { confirmColumns, send, signIn, type Page } from '../driver';
 
-test('A prepaid purchase takes whole bags only, leaves out members who have not paid, and refunds when it is cancelled', async () => {
+test('A bulk purchase that requires prepayment leaves members who have not paid out of the order', async () => {
   let purchase: string;
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

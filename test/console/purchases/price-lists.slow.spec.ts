@@ -4,7 +4,7 @@ import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { confirmColumns, send, signIn } from '../driver';
 
-test('A coordinator says which quantity the prices of a list refer to, and the next list is read the same way', async () => {
+test('A price list import asks whether prices are per case or per unit, and applies the answer to the next list too', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);

@@ -85,7 +85,7 @@ test('Weekly order rounds in Berlin keep closing on Thursday at 18:00 when the c
   });
 });
 
-test('A consortium’s chair sets its order rounds to repeat, and the new rounds open in the consortium’s book', async () => {
+test('A consortium’s chair sets its order rounds to repeat, and the new rounds belong to the consortium’s accounts', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const company = await foundExportCompany(server);

@@ -6,7 +6,7 @@ import { paysInFull, personOf, press } from '../../support/scenes/workshop';
 import { send, signIn } from '../driver';
 import { begin, writeOffLastBill } from './own-bills';
 
-test('Officers date a machine’s purchase and costs, reverse a payment and write off a contribution', async () => {
+test('Officers enter a machine’s purchase, costs, payment reversal and write-off through the console’s forms', async () => {
   const scene = await begin();
   const { server, village, member, read } = scene;
   const { by, supplierId } = village;

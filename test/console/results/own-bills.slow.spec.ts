@@ -119,7 +119,7 @@ async function usePress({ server, village, member }: Scene, assetId: string, day
   await village.by.inspector.does('recordReturn', { bookingId, condition: 'GOOD' });
 }
 
-test('A member’s bills for a machine that it funded are shown apart from its capital', async () => {
+test('A member sees its bills for using a machine separately from the capital that it put into the machine', async () => {
   const scene = await begin();
   const { village, member, page, read, readBills } = scene;
   const assetId = await fundPress(scene);

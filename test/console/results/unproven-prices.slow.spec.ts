@@ -5,7 +5,7 @@ import { birr, evidence } from '../../support/scenes/village';
 import { paper, signIn, type Page } from '../driver';
 import { begin } from './own-bills';
 
-test('Shop prices in a price list promise members a saving only if they have proof', async () => {
+test('An order round shows members a saving against shop prices only if a document proves those prices', async () => {
   const { server, village, member, read } = await begin();
   const { by, supplierId } = village;
   const [coordinator, approver] = await signIn(server, village, [by.coordinator, by.approver]);

@@ -16,7 +16,7 @@ describe('The reference of the API', () => {
     expect(text.match(/(?<=^### ).*/gm)!.sort()).toEqual(names.sort());
   });
 
-  it('lists each refusal under a mutation, except those that come only from bids, sign-in and an auditor’s reads', () => {
+  it('mentions every refusal code, apart from five known exceptions', () => {
     const codes = Object.values(allRefusals).flatMap(Object.keys);
     expect(codes.filter((code) => !text.includes(`\`${code}\``)).sort()).toEqual([
       'BID_IS_LATE',

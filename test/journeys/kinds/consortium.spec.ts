@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { statutes } from '../../support/scenes/statutes';
 import { birr, found, opening } from '../../support/scenes/village';
 
-test('A consortium is founded, holds votes, keeps its own book and becomes a legal person', async () => {
+test('A consortium is founded, holds votes, keeps its own accounts and becomes a legal person', async () => {
   const proposal = (over: object = {}) => ({
     clusterId: village.clusterId,
     title: 'REOP plc',

@@ -13,7 +13,7 @@ describe('a guarantee company', () => {
   });
   afterAll(() => server.discard());
 
-  it('pays the bank 630,000 when a member defaults on a guaranteed loan of 900,000, and owes that again if the payment bounces', async () => {
+  it('pays the bank the guaranteed 70% of a loan when a member defaults', async () => {
     const { clusterId, supplierId: bank, members } = village;
     const { coordinator } = village.by;
     const rules = statutes({ SHARE_PRICE: '2500000', GUARANTEES_UP_TO: '5' });

@@ -11,7 +11,7 @@ describe('Networks of members', () => {
   });
   afterAll(() => server.discard());
 
-  it('act through their elected leaders, and count each member once at every level', async () => {
+  it('let an elected leader request goods for the members of that network only', async () => {
     const { coordinator } = village.by;
     const formed = async (name: string, parentId?: string) =>
       (await coordinator.does('formNetwork', { name, parentId }, 'networkId')).networkId as string;

@@ -43,7 +43,7 @@ async function evidenceFor(reader: Client, id: string) {
   return node.evidence;
 }
 
-test('A bank statement is evidence only of the payments that it lists, and opens only for those who keep the book', async () => {
+test('An uploaded bank statement counts as evidence only for payments that match one of its rows', async () => {
   await step('opens for the treasurer who approves its rows, and not for an officer who keeps no books', async () => {
     const { treasurer, cashier, verifier } = village.by;
     const id = await entered(treasurer, { bankList: '02.02.2026;Presser 2;70.00' });

@@ -42,7 +42,7 @@ test('An overdue bill keeps its original due date when the supplier’s invoice 
   }
 });
 
-test('A price list keeps its proven shop prices when articles are edited or a new list is imported', async () => {
+test('The proof of a price list’s shop prices stays valid for unchanged articles when the list is edited or imported again', async () => {
   const { server, village } = await startVillage();
   const { supplierId, by } = village;
   const sizes = { unit: 'sack', unitDecimals: 0, step: '1', caseSize: '1', taxRate: '0' };

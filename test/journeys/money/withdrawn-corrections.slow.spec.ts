@@ -35,7 +35,7 @@ test('An invoice is valid again when its correction is withdrawn, and no task as
   expect(bulkPurchase.invoices).toEqual([false, false, true].map((voided) => ({ voided })));
 });
 
-test('A task asks for the cost of a machine’s joint run after its only cost was withdrawn', async () => {
+test('A coordinator gets a task to enter the cost of a shared machine run again after that cost is rejected', async () => {
   const { server, village } = await startVillage();
   const { coordinator } = village.by;
   const run = testingRun(await pressInService(village));

@@ -34,7 +34,7 @@ describe('An operator at the command line, with no server running,', () => {
     expect(readFileSync(at('backup', 'bids', 'tender_1'), 'utf8')).toBe('sealed');
   });
 
-  it('gets a backup with both a sealed bid that is deleted and one that is added while the log is being copied', async () => {
+  it('gets a backup that includes sealed bids that were deleted or added while it was being made', async () => {
     mkdirSync(at('bids'));
     writeFileSync(at('bids', 'tender_1'), 'sealed');
     const backup = jointly(['store', 'backup', at('backup')]);

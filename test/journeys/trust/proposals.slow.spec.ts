@@ -8,7 +8,7 @@ import { hireRate, pressInService, slot } from '../../support/scenes/workshop';
 
 const nothing = { consistencyToken: null, userErrors: [] };
 
-test('A proposal waits only for the people who may decide it, and is decided by its id', async () => {
+test('A pending proposal is listed only for the people who may approve or reject it', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));

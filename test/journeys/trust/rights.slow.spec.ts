@@ -24,7 +24,7 @@ it('A person signs out everywhere: earlier tokens are refused, and a new one wor
   expect(await again.ask('{ association { name } }')).toEqual({ association: { name: 'Village' } });
 });
 
-it('A coordinator can query bankRows straight after the association is created, by sending the creation’s consistency token', async () => {
+it('A query with the consistency token of createAssociation succeeds straight after the association is created', async () => {
   const operator = await Client.of(server, 'operator', 'town');
   const { consistencyToken } = await operator.does('createAssociation', {
     ...{ associationId: 'town', name: 'Town', currency: 'ETB', timeZone: 'Africa/Addis_Ababa' },

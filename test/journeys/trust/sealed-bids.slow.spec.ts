@@ -159,7 +159,7 @@ it('A supplier’s repeated visits to its bid page add only one version to a ver
   }
 });
 
-it('Sealed bids can’t be opened while a bid’s file is lost, and a restore brings back the bid with its attachment', async () => {
+it('Opening sealed bids fails while a bid’s file is missing, and works again after a backup is restored', async () => {
   const backups = freshDirectory();
   let server = await SpawnedServer.here();
   const village = await found(server, 'village', 3);

@@ -35,7 +35,7 @@ describe.each([RegisterEnterprise, RegisterSupplier, RegisterPerson, RegisterGue
       expect(Object.keys(fields).sort()).toEqual(Object.keys(input.properties).sort());
     });
 
-    it('has only existing command fields listed as the corrections of its fields', () => {
+    it('has its fields corrected only through commands and fields that exist', () => {
       const ways = Object.values(fields).flatMap(({ commands = [] }) => commands);
       expect(ways.filter((way) => !existingFields.includes(way))).toEqual([]);
     });

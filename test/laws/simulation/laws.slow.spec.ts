@@ -6,13 +6,13 @@ import { laws, quickLaws } from './laws';
 import { findBreach, trySeed } from './search';
 
 describe('The simulation', () => {
-  it('plays every command that moves money or a figure, and each is accepted at least once', () => {
+  it('runs every command that changes money or a reported figure successfully at least once', () => {
     const plays = Object.values(tours).map((tour) => playHistory(tour));
     expect(listUnplayed(plays)).toEqual([]);
     expect(listNeedlessReasons(plays)).toEqual([]);
   });
 
-  it('posts a consortium’s purchases, rounds, machines, sales and campaigns in the consortium’s own book', () => {
+  it('records the money of a consortium’s joint actions in the consortium’s accounts, never in the association’s', () => {
     const postings = Object.values(pick(tours, ['business'])).flatMap((tour) => listPostings(playHistory(tour).world));
     const ofBusiness = postings.filter(({ action }) => action && action.kind !== 'consortium');
     const kinds = ['bulkPurchase', 'orderRound', 'sharedAsset', 'jointSale', 'campaign'];

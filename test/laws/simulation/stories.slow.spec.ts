@@ -28,7 +28,7 @@ const receiveFlour = (story: RoundStory, ...quantities: number[]): RoundStory =>
     .received();
 
 describe('Savings', () => {
-  it('are counted once if a member’s last paid price equals the shop price', async () => {
+  it('are not doubled if both a member’s last paid price and a shop price are recorded for comparison', async () => {
     const story = new PurchaseStory({ wants: ['50', '250'], tiers: [{ from: '1', unitPrice: price('8') }] }).close();
     const lastPaid = { memberPrices: [{ enterpriseId: first, unitPrice: price('12') }], source: 'Its receipt' };
     const declared = story.does(domain.DeclareBaseline, {
@@ -80,7 +80,7 @@ describe('Savings', () => {
     });
   });
 
-  it('still count as hard savings when another article is removed from a 40-day-old price list', async () => {
+  it('still count as proven after an unrelated article is removed from a 40-day-old price list', async () => {
     const story = new RoundStory().agreed([flour, article('YEAST', '2', { priceAlone: price('3') })]);
     const pricesAlone = { quotedAt: story.world.now, evidence: story.paper };
     wait(story, 40);
@@ -91,7 +91,7 @@ describe('Savings', () => {
 });
 
 describe('Members’ commitments in the reliability figures', () => {
-  it('count in the second quarter if they were met on 20 June and entered on 2 July', async () => {
+  it('count in the quarter in which the member paid, not the quarter in which the payment was entered', async () => {
     const story = new RoundStory();
     story.world.now = instant('2026-05-22T08:00:00Z');
     receiveFlour(story.agreed([flour]), 50, 50, 50).billed();
@@ -108,7 +108,7 @@ describe('Members’ commitments in the reliability figures', () => {
     expect(await between('04-01', '10-01')).toMatchObject({ participants: { k: 3 }, kept: { k: 3, n: 3 } });
   });
 
-  it('stay missed when the invoice behind a bill that is 100 days overdue is voided and entered again', async () => {
+  it('still count as broken if the supplier’s invoice behind an overdue bill is voided and entered again', async () => {
     const story = new PurchaseStory({ rules: { reliability: { halfLifeDays: 365, minimumObservations: 1 } } }).charge();
     const reliability = () =>
       withFigures(story.world, async ({ indicators }) => (await indicators.reliability(first)).figure.expected);
@@ -125,27 +125,24 @@ describe('Members’ commitments in the reliability figures', () => {
   it.each([
     ['lift their reduction', {}],
     ['decide on a higher amount', { amount: etb(300) }],
-  ])(
-    'become due again if mediators later %s, and count as kept if the member then pays in time',
-    async (_title, outcome) => {
-      const story = receiveFlour(new RoundStory().agreed([flour]), 50).billed();
-      const disputes = new Disputes(story);
-      const [lineId = ''] = Object.keys(story.openOn(first));
-      const action = { kind: 'orderRound', id: story.named.roundId };
-      const dispute = disputes.opens({ enterpriseId: first, lineId, action });
-      disputes.decides(dispute, { amount: etb(100) });
-      story.pay(first, 100_00);
-      wait(story, 100);
-      disputes.decides(dispute, outcome);
-      wait(story, 10);
-      expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 0, n: 0 });
-      story.pay(first, story.owes(first));
-      wait(story, 60);
-      expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 1, n: 1 });
-    },
-  );
+  ])('count as kept if mediators later %s and the member pays by the new due date', async (_title, outcome) => {
+    const story = receiveFlour(new RoundStory().agreed([flour]), 50).billed();
+    const disputes = new Disputes(story);
+    const [lineId = ''] = Object.keys(story.openOn(first));
+    const action = { kind: 'orderRound', id: story.named.roundId };
+    const dispute = disputes.opens({ enterpriseId: first, lineId, action });
+    disputes.decides(dispute, { amount: etb(100) });
+    story.pay(first, 100_00);
+    wait(story, 100);
+    disputes.decides(dispute, outcome);
+    wait(story, 10);
+    expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 0, n: 0 });
+    story.pay(first, story.owes(first));
+    wait(story, 60);
+    expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 1, n: 1 });
+  });
 
-  it('count as kept if the member paid without naming a bill, and only goods that it never signed for stay unpaid', async () => {
+  it('count as kept if the member paid for everything except extra goods that it never signed for', async () => {
     const story = receiveFlour(new RoundStory().agreed([flour], { slipFrom: etb(100) }), 50, 50).handedOut(second, {
       FLOUR: 40,
     });

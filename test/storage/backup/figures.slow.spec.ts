@@ -6,7 +6,7 @@ import { afterTest } from '../../support/harness/story';
 import { differencesAt, questionsOf, releasedData, releasedServer } from '../../released/release';
 import { backupKeys, filesIn } from './scene';
 
-test('The demo’s data, restored from a backup, has every paper and gives the figures of its release', async () => {
+test('An earlier release’s demo data has the same documents and query answers after a backup and a restore', async () => {
   const release = 'f4bd5063';
   const original = releasedData(release);
   const root = freshDirectory();

@@ -123,7 +123,7 @@ describe('A full backup', () => {
     expect(await create([at('later')])).toMatchObject({ code: 0, err: expect.stringContaining('begins after it') });
   });
 
-  it('is kept in as many copies as the setting says, and unrelated files in its folder stay', async () => {
+  it('deletes only its own oldest copies once there are more than JOINTLY_BACKUP_KEEP', async () => {
     const others = ['jointly-2020-01-01T020000Z-00000000.tar.gz.age', 'notes.txt'];
     mkdirSync(at('kept'));
     for (const name of [...others, `${basename(backup)}.partial`]) writeFileSync(at('kept', name), '');
@@ -178,7 +178,7 @@ describe('A full backup', () => {
     );
   });
 
-  it('lists missing and damaged documents when it is created, verified or restored, and the last complete backup is kept', async () => {
+  it('names the missing and damaged documents when it is created, verified or restored', async () => {
     const damaged = await enterWithPaper(server, village);
     const settings = { JOINTLY_BACKUP_TO: at('lacking'), JOINTLY_BACKUP_KEEP: '1' };
     const complete = pathIn(await create([], settings));

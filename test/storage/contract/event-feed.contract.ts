@@ -8,7 +8,7 @@ export function describeFeed(log: () => OpenLog): void {
     expect((await deliveredAfter(log().feed)).batches).toEqual([{ events: [], through: 0n, caughtUp: true }]);
   });
 
-  test('every event is delivered once, in order, from every position', async () => {
+  test('a subscriber gets each later event once and in order, whatever position it starts from', async () => {
     await log().store.append(exampleAppend(sesame, noStream, 3));
     await log().store.append(exampleAppend(purchase('seed', sidama), noStream, 2));
     await log().store.append(exampleAppend(linseed, noStream, 2));
@@ -22,7 +22,7 @@ export function describeFeed(log: () => OpenLog): void {
       expect((await deliveredAfter(log().feed, position)).events).toEqual(events.slice(index + 1));
   });
 
-  test('batches keep the requested size, end at their last event, and only the last is marked caughtUp', async () => {
+  test('events arrive in batches of the requested size, and only the last batch has caughtUp set', async () => {
     await log().store.append(exampleAppend(sesame, noStream, 7));
     const { batches, events } = await deliveredAfter(log().feed, 0n, 3);
     expect(batches.map((batch) => [batch.events.length, batch.caughtUp])).toEqual([

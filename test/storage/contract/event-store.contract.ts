@@ -168,7 +168,7 @@ function repeating(log: () => OpenLog): void {
 }
 
 function uniqueIds(log: () => OpenLog): void {
-  test('a repeat of the same events is a duplicate, whatever revision it expects', async () => {
+  test('appending the same events again returns the first result as a duplicate, even with another expected revision', async () => {
     await log().store.append(exampleAppend(sesame));
     const first = await log().store.append(exampleAppend(sesame, 0, 2));
     const moved = exampleAppend(sesame, 0, 2).events.map((event) => ({ ...event, revision: event.revision + 4 }));
@@ -238,7 +238,7 @@ function reading(log: () => OpenLog): void {
     expect(await log().feed.eventAt(1n)).toBeUndefined();
   });
 
-  test('each association counts its own events from 1 without a gap, whatever conflicts and repeats there were', async () => {
+  test('each association’s events are numbered from 1 without gaps, despite conflicting and repeated appends', async () => {
     const streams = [sesame, linseed, purchase('seed', sidama), purchase('oil', sidama)];
     const appends = streams.flatMap((stream) => [
       ...[exampleAppend(stream, noStream, 2), exampleAppend(stream, noStream, 2)],

@@ -108,7 +108,7 @@ describe('A backup of the SQLite log', () => {
     expect(readdirSync(base)).toEqual([]);
   });
 
-  test('is refused for a log with one flipped byte, and so is a restore from such a file', async () => {
+  test('is neither made nor restored if one byte of an event is damaged', async () => {
     await makeLog();
     await backUp();
     for (const name of [log, backup]) {
@@ -250,7 +250,7 @@ describe('A SQLite log that is restored from a backup', () => {
     expect(readdirSync(at(log))).toContainEqual(expect.stringMatching(/^log\.before-\d+\.db-wal$/));
   });
 
-  test('takes the place of an empty file, which a power cut may leave', async () => {
+  test('replaces an empty log.db, as a power cut may leave, without asking', async () => {
     await makeLog();
     await backUp();
     writeFileSync(join(at(log), 'log.db'), '');
@@ -284,7 +284,7 @@ describe('A SQLite log that is restored from a backup', () => {
     expect(readdirSync(base)).toEqual([]);
   });
 
-  test('can have itself as the backup, which raises its restoreEpoch after files were copied back by hand', async () => {
+  test('keeps its events and gets a higher restoreEpoch if the backup is its own directory', async () => {
     await makeLog();
     const before = await read(log);
     await restoreLog({ backup: at(log), directory: at(log), replace: true });

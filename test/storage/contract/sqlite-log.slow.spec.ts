@@ -107,7 +107,7 @@ describe('The writer’s lock on a SQLite log', () => {
 });
 
 describe('the identity and format of a log', () => {
-  test('a log keeps the kind of clock that it was made with', async () => {
+  test('a log that was created with a test clock refuses to open with the real clock', async () => {
     const made = await openStore({ clock: 'controlled' });
     await made.close();
     await expect(openStore({ clock: 'wall' })).rejects.toThrow(/keeps controlled time/);
@@ -201,7 +201,7 @@ describe('When the writer of the SQLite log fails', () => {
   });
 });
 
-test('Closing a log leaves all events in log.db alone, even while a reader has it open', async () => {
+test('After a log is closed, a copy of just log.db has all events, even if a reader is still open', async () => {
   const store = await openStore();
   const feed = openSqliteFeed(directory);
   await store.append(exampleAppend(sesame, noStream, 3));

@@ -74,7 +74,7 @@ describe('An installation that lost a file', () => {
     await server.stop();
   });
 
-  it('refuses to start without its keys, and shows null for the fields of a single lost key', async () => {
+  it('refuses to start if its keys folder is gone, but starts with null names if only some keys are', async () => {
     const directory = without('keys');
     expect(await startFails({ JOINTLY_DATA_DIR: directory })).toMatch(
       /^keys\/ does not have the key .* Put back the copy of keys\//,

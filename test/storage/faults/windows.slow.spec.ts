@@ -39,7 +39,7 @@ describe('On a system that calls itself Windows, refuses to sync a directory and
     expect(second.secrets.token).toEqual(first.secrets.token);
   });
 
-  it('a paper is stored', async () => {
+  it('an uploaded document is stored', async () => {
     const folder = new SharedFolder(join(directory, 'papers'));
     await folder.write('paper', Buffer.from('Signed'));
     expect(String(await folder.read('paper'))).toBe('Signed');

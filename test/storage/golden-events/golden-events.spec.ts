@@ -52,7 +52,7 @@ describe("The golden events (stored samples of each event type)", () => {
     expect(hashLeaf(leafBody(golden(name))).toString('hex')).toBe(leaves[name]);
   });
 
-  it.each(versions)('%s can still be read, and is valid today', (name) => {
+  it.each(versions)("%s passes validation after it is upgraded to the current event version", (name) => {
     const event = golden(name);
     expect(name).toBe(`${event.type}.v${event.schemaVersion}`);
     const today = registry.upcast(event);

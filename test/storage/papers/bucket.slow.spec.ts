@@ -53,7 +53,7 @@ describe('Uploaded documents in an S3-compatible store', () => {
 
   it('lose no update if several servers change one at once', () => losesNoChange(store.setting, 6));
 
-  it('are changed again from the latest content if another server wrote first', async () => {
+  it('have an update retried on the latest content if another server wrote first', async () => {
     const files = Bucket.at(store.setting);
     await files.write('bid', Buffer.from('first'));
     const seen: string[] = [];
@@ -115,7 +115,7 @@ describe('Uploaded documents in an S3-compatible store', () => {
     expect(store.versions.slice(before)).toEqual([expect.stringContaining('/sign-in/sessions/')]);
   }
 
-  it('go to the bucket and not to disk if JOINTLY_PAPERS_DIR names it, and repeated page visits add only one version', async () => {
+  it('go to the bucket and not to disk if JOINTLY_PAPERS_DIR names a bucket', async () => {
     const server = await SpawnedServer.here(undefined, { JOINTLY_PAPERS_DIR: store.setting });
     try {
       const village = await found(server, 'village', 0);

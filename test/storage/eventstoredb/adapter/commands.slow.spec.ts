@@ -19,7 +19,7 @@ const open = async () => node(await openLog());
 const keeper = (key: string, name: string) => ({ ...coin(key), type: 'NameShelf', data: { keeper: name } });
 
 describe('a command on a log that several servers write to', () => {
-  it('asks for the end of the log once, and appends once', async () => {
+  it('needs only one read and one append in EventStoreDB', async () => {
     const log = await openLog();
     const executor = node(log);
     await executor.execute(coin('first'));
@@ -29,7 +29,7 @@ describe('a command on a log that several servers write to', () => {
     expect([standIn.calls.read - read, standIn.calls.append - append]).toEqual([1, 1]);
   });
 
-  it('does not read the log’s end if the request knows it, and still succeeds if another server wrote since', async () => {
+  it('needs no read in EventStoreDB if the request already knows the log’s last position', async () => {
     const log = await openLog();
     const one = node(log);
     await one.execute(coin('first'));

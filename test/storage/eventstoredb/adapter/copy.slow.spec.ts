@@ -29,7 +29,7 @@ const open = (options?: Partial<EventStoreDbOptions>): Promise<Log> => nodes.ope
 const newDirectory = (): string => nodes.newDirectory();
 
 describe('The local copy of an EventStoreDB log', () => {
-  test('has the same sequences, positions and trees on two nodes, although their subscriptions are cut', async () => {
+  test('is identical on two servers, even if their subscriptions are repeatedly interrupted', async () => {
     const here = newDirectory();
     const there = newDirectory();
     const one = await open({ directory: here });
@@ -46,7 +46,7 @@ describe('The local copy of an EventStoreDB log', () => {
     expect(treeIn(here)).toEqual(treeIn(there));
   });
 
-  test('has the leaves and the tree that an embedded log of the same events has', async () => {
+  test('has the same Merkle tree as a SQLite log of the same events', async () => {
     const here = newDirectory();
     const embedded = newDirectory();
     const log = await open({ directory: here });
@@ -77,7 +77,7 @@ describe('The local copy of an EventStoreDB log', () => {
     expect((await deliveredAfter(again)).events).toHaveLength(3);
   });
 
-  test('refuses to open if EventStoreDB lost its last events, and is set aside and rebuilt once the restore is recorded', async () => {
+  test('refuses to open after EventStoreDB lost events, until the operator confirms a restore', async () => {
     const directory = newDirectory();
     const log = await open({ directory });
     await log.append(exampleAppend(sesame, noStream, 3));

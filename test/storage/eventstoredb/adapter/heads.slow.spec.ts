@@ -27,7 +27,7 @@ describe('Jointly’s last event in an EventStoreDB that other programs write to
     expect(standIn.calls.read - before).toBeLessThan(70);
   });
 
-  test('is searched for at the start even beyond the timeout, as long as the search makes progress', async () => {
+  test('is found at startup even if the search takes longer than the timeout', async () => {
     const first = await nodes.open(standIn, patient);
     await first.append(exampleAppend(sesame));
     await first.close();
@@ -50,7 +50,7 @@ describe('Jointly’s last event in an EventStoreDB that other programs write to
     expect(standIn.calls.read - before).toBe(1);
   });
 
-  test('is searched for once for concurrent callers, and the result is never older than their call', async () => {
+  test('is returned up to date to ten concurrent callers in fewer than ten reads', async () => {
     const log = await nodes.open(standIn, { ...patient, quiet: 60_000 });
     await isComplete(log);
     standIn.faults.delay = 50;

@@ -54,7 +54,7 @@ describe('An acknowledged event that the EventStoreDB subscription skips', () =>
     expect(copied.map(({ sequence }) => sequence)).toEqual(copied.map((_, index) => index + 1));
   });
 
-  test('stops the copy with an error if later events were copied before its acknowledgement, and a restart repairs it', async () => {
+  test('stops the local copy until a restart if later events were already copied', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
     await until(() => log.status().state === 'running');
@@ -97,7 +97,7 @@ describe('An event written by another server that the EventStoreDB subscription 
     expect(await read(await open({ directory }))).toEqual(written());
   });
 
-  test('is reported when the copy is opened if it lies in the middle, and the copy is rebuilt', async () => {
+  test('makes the local copy rebuild itself at the next start if later events were already copied', async () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory, quiet: 60_000 });
     const other = await open();

@@ -34,7 +34,7 @@ describe('The status of the local copy of an EventStoreDB log', () => {
     expect(log.status().error).toBeUndefined();
   });
 
-  test('shows the error and the failed attempts during retries, and recovery only after progress', async () => {
+  test('is "retrying", with the error and the number of attempts, while subscriptions are refused', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onSubscribe('refuse', 4);
@@ -111,7 +111,7 @@ describe('The status of the local copy of an EventStoreDB log', () => {
     expect(mended).toHaveLength(1);
   });
 
-  test('counts clients that die in a row, and reports recovery only after progress', async () => {
+  test('is "retrying" while the database client keeps crashing, and "running" once one works', async () => {
     const log = await open();
     await until(() => stateOf(log) === 'running');
     standIn.faults.onRead('not leader, unexplained', 6);

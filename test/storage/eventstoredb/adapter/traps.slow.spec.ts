@@ -188,7 +188,7 @@ describe('The identity record of an EventStoreDB log', () => {
     expect((await open()).identity.restoreEpoch).toBe(1);
   });
 
-  test('begins a new epoch at each restore, also if one backup is restored twice', async () => {
+  test('gets a new restoreEpoch at each restore, even if the same backup is restored twice', async () => {
     await open();
     const epochs = new Set<number>();
     for (let times = 0; times < 3; times++) {

@@ -95,7 +95,7 @@ describe('A new server on a shared log', () => {
     expect(await second.models.acrossAssociations.associationIds()).toEqual([association]);
   });
 
-  it('refuses another server’s read models if they are from another restore epoch, or the log lacks their last event', async () => {
+  it('refuses to copy another server’s read models if they do not match the current log', async () => {
     const { server } = await startAndShare();
     const directory = nodes.newDirectory();
     const data = sharedBy(server, directory);
@@ -109,7 +109,7 @@ describe('A new server on a shared log', () => {
   });
 });
 
-it('read models are shared again only if the log has grown, and by one server at a time', async () => {
+it('A server skips publishing its read models for new servers if the log has not grown or it is already publishing them', async () => {
   const { data } = await startAndShare();
   const forget = (name: string): void => rmSync(join(shared, 'first-data', name));
   forget('turn');

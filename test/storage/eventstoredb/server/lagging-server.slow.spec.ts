@@ -138,7 +138,7 @@ describe('A server whose read models lag', () => {
     return waiting.proposals.filter((proposal: { reference: string }) => proposal.reference === reference).length;
   }
 
-  it('answers a payment mutation with its consistency token, and with PROJECTION_BEHIND for fields that it can’t read yet', async () => {
+  it('records a payment, and returns PROJECTION_BEHIND for the result fields that it can’t read yet', async () => {
     const input = { idempotencyKey: 'first', payments: [paymentOf('First')] };
     const selection = 'token: consistencyToken userErrors { code } proposals { id } query { association { name } }';
     const { status, body } = await enter(input, selection);
@@ -158,7 +158,7 @@ describe('A server whose read models lag', () => {
     expect(await timesEntered('First')).toBe(1);
   });
 
-  it('reports that a mutation with two decisions is only partly recorded, and completes it when it is sent again', async () => {
+  it('reports a mutation as partly recorded if only the first of its two decisions could be saved', async () => {
     const { coordinator, treasurer } = village.by;
     const decisions = [];
     releaseCopies();

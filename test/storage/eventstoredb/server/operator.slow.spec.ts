@@ -188,7 +188,7 @@ describe('An operator who runs `jointly store` to move or maintain a log', () =>
     expect(existsSync(join(data, 'log-copy'))).toBe(false);
   });
 
-  test('records a database restore with `store restored`, after which readers from before the restore get an error', async () => {
+  test('records a database restore in the log with `store restored`, and is told that older consistency tokens are refused', async () => {
     const before = await nodes.open(standIn, { directory: join(data, 'log-copy') });
     expect((await jointly(standIn.url, 'restored')).err).toMatch(/^jointly: Another process has the log .* open\./);
     await before.append(exampleAppend(sesame));

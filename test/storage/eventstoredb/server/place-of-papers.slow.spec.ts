@@ -51,7 +51,7 @@ describe('Several servers on one log', () => {
     expect(await warningsWith(shared)).toEqual([]);
   });
 
-  it('warn if one of them keeps papers in a bucket and another has no setting for papers', async () => {
+  it('warn if one of them stores uploaded documents in a bucket and another has no JOINTLY_PAPERS_DIR', async () => {
     const store = await startBucket();
     try {
       const notSet = expect.stringContaining('JOINTLY_PAPERS_DIR is not set');
@@ -63,7 +63,7 @@ describe('Several servers on one log', () => {
     }
   });
 
-  it('start with a warning if the papers folder can’t be written, and do not register it as shared', async () => {
+  it('start with a warning if the folder for uploaded documents is not writable', async () => {
     const refuses = jest.spyOn(SharedFolder.prototype, 'write').mockRejectedValue(new Error('EACCES'));
     const unknown = expect.stringContaining('it is not known');
     expect(await warningsWith(nodes.newDirectory())).toEqual([unknown]);

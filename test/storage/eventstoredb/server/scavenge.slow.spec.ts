@@ -6,7 +6,7 @@ import { jointly } from '../../../support/harness/command-line';
 import { Nodes, until } from '../nodes';
 import { startCluster, startStandIn } from '../stand-in/stand-in';
 
-test('An EventStoreDB scavenge keeps the id of a key that one server created while another server erased the key’s person', async () => {
+test('A key that one server creates while another erases its person is still reported as destroyed after an EventStoreDB scavenge', async () => {
   const standIn = await startStandIn();
   const nodes = new Nodes();
   const masterKey = Buffer.alloc(32, 1);

@@ -47,7 +47,7 @@ describe.each([
     expect([standIn.calls.append, standIn.calls.batchAppend]).toEqual(method === 'Append' ? [1, 0] : [0, 1]);
   });
 
-  test('answers with the last revision and a position that grows by bytes', async () => {
+  test('returns the last revision and a log position that counts bytes, not events', async () => {
     const first = await client.appendToStream('s-1', [event(1), event(2)], {
       ...options,
       expectedRevision: 'no_stream',
@@ -88,7 +88,7 @@ describe.each([
     expect(await idsOf('s-1')).toEqual(['a', 'a']);
   });
 
-  test('always recognises a repeated append that expects a revision, but one that expects "any" only until a restart', async () => {
+  test('stores a repeated append twice only if it expects "any" revision and comes after a restart', async () => {
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'no_stream' });
     await client.appendToStream('s-1', events('a'), { ...options, expectedRevision: 'any' });
     expect(await idsOf('s-1')).toEqual(['a']);
@@ -155,7 +155,7 @@ describe('Reading from the EventStoreDB stand-in', () => {
     await expect(idsOf('s-9')).rejects.toMatchObject({ type: ErrorType.STREAM_NOT_FOUND });
   });
 
-  test('includes the event at the start position when $all is read forwards but not backwards, and fails for a position between events', async () => {
+  test('includes the event at the start position when $all is read forwards, but not backwards', async () => {
     const { position } = await client.appendToStream('s-1', event(0));
     const types = async (fromPosition: Position, backwards = false): Promise<string[]> => {
       const found: string[] = [];
