@@ -9,7 +9,7 @@ import { restoredNotice } from '../restored';
 import { holdLock, isSqliteError, logPath, openForReading, requireLog } from './log-file';
 import { LogWriter } from './log-writer';
 import { requireLocalDisk } from './network-disk';
-import { change, summarise, syncDirectory, takeSnapshot, type LogSummary, type OnPages } from './snapshot';
+import { withDatabaseFile, summarise, syncDirectory, takeSnapshot, type LogSummary, type OnPages } from './snapshot';
 
 /** The directory for the restored log already holds a log. */
 export class LogInTheWay extends NamedError {
@@ -53,7 +53,7 @@ export async function restoreLog({ backup, directory, replace, onPages }: Restor
     const identity = await copyBackup(backup, restoredPath, onPages);
     const summary = summarise(restoredPath);
     const restoreEpoch = nextEpoch(identity, existingIdentity);
-    change(restoredPath, (db) => beginEpoch(db, { ...identity, restoreEpoch }, summary));
+    withDatabaseFile(restoredPath, (db) => beginEpoch(db, { ...identity, restoreEpoch }, summary));
     const setAside = hasExistingLog ? keepAside(directory, restoreEpoch) : undefined;
     keepWriteAheadLogAside(directory, restoreEpoch);
     renameSync(restoredPath, logPath(directory));
@@ -116,7 +116,7 @@ const nextEpoch = (backup: LogIdentity, existing: LogIdentity | undefined): numb
  */
 function keepAside(directory: string, epoch: number): string {
   try {
-    change(logPath(directory), (db) => db.pragma('journal_mode = DELETE'));
+    withDatabaseFile(logPath(directory), (db) => db.pragma('journal_mode = DELETE'));
   } catch (error) {
     throw isSqliteError(error, 'SQLITE_BUSY') ? new LogLocked(directory) : error;
   }

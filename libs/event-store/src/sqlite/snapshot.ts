@@ -25,7 +25,7 @@ export interface LogSummary {
  */
 export async function takeSnapshot(from: Database, path: string, onPages?: OnPages): Promise<void> {
   await copyPages(from, path, onPages);
-  change(path, (copy) => {
+  withDatabaseFile(path, (copy) => {
     const verdict = copy.pragma('quick_check(1)', { simple: true }) as string;
     if (verdict !== 'ok') throw new LogDamaged(from.name, verdict);
     verifyEvents(copy, from.name);
@@ -57,11 +57,11 @@ async function copyPages(from: Database, path: string, onPages?: OnPages): Promi
     from.exec('COMMIT');
   }
   // This journal mode has no write-ahead log, so the copy is one file that is complete by itself.
-  change(path, (copy) => copy.pragma('journal_mode = DELETE'));
+  withDatabaseFile(path, (copy) => copy.pragma('journal_mode = DELETE'));
 }
 
 /** Opens the file of a log that nobody else has open, and closes it after `work`. */
-export function change<Result>(path: string, work: (db: Database) => Result): Result {
+export function withDatabaseFile<Result>(path: string, work: (db: Database) => Result): Result {
   const db = openDurably(path);
   try {
     return work(db);
@@ -71,7 +71,7 @@ export function change<Result>(path: string, work: (db: Database) => Result): Re
 }
 
 export const summarise = (path: string): LogSummary =>
-  change(path, (db) => {
+  withDatabaseFile(path, (db) => {
     const events = countEvents(db);
     // A body is an array. Its first element says where and when the event was recorded.
     const lastTimeQuery = "SELECT json_extract(body, '$[0].recordedAt') FROM events ORDER BY position DESC LIMIT 1";

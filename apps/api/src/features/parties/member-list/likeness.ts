@@ -30,7 +30,7 @@ export const hasName = (row: Listed, member: KnownMember): boolean =>
   member.name !== null && sameName(member.name, row.name);
 
 /** Whether the row shares more than a name with the member: a telephone number, an e-mail address, or a delegate. */
-export function isConfirmed(row: Listed, { delegates }: KnownMember): boolean {
+export function sharesContactOrDelegate(row: Listed, { delegates }: KnownMember): boolean {
   return delegates.some(({ name, contacts }) => {
     if (listContacts(row).some((contact) => contacts.includes(contact))) return true;
     // A person with the member's own name confirms nothing.
@@ -51,7 +51,7 @@ export function isAnotherPerson(row: Listed, member: KnownMember): boolean {
 
 /**
  * Whether the row has another village, other contacts or another person than the register. Call it only for a member
- * that `isConfirmed` rejects, since it assumes that none of the contacts are the same.
+ * that `sharesContactOrDelegate` rejects, since it assumes that none of the contacts are the same.
  */
 export function contradicts(row: Listed, { village, delegates }: KnownMember): boolean {
   if (village && row.village && !sameName(village, row.village)) return true;
@@ -68,4 +68,4 @@ export function contradicts(row: Listed, { village, delegates }: KnownMember): b
  * or come from another list that also counts from 1. An erased member has no name to compare, and always fits.
  */
 export const fitsNumber = (row: Listed, numberHolder: KnownMember): boolean =>
-  numberHolder.name === null || isAlike(numberHolder.name, row.name) || isConfirmed(row, numberHolder);
+  numberHolder.name === null || isAlike(numberHolder.name, row.name) || sharesContactOrDelegate(row, numberHolder);

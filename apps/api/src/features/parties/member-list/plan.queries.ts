@@ -7,7 +7,14 @@ import { directory } from '@jointly/read-models';
 import { defineQuery } from '../../../core/queries/query';
 import { plain, sameName } from '../../../core/lists/search';
 import { findDifferences, newDelegate, type Differences } from './differences';
-import { contradicts, findSimilarMembers, fitsNumber, hasName, isAnotherPerson, isConfirmed } from './likeness';
+import {
+  contradicts,
+  findSimilarMembers,
+  fitsNumber,
+  hasName,
+  isAnotherPerson,
+  sharesContactOrDelegate,
+} from './likeness';
 import type { Listed } from './listed-member';
 import { loadRegister, type KnownMember, type Register } from './register';
 
@@ -166,7 +173,7 @@ function planWithoutNumber(row: Listed, similarMembers: readonly KnownMember[], 
   const namesakes = similarMembers.filter((member) => hasName(row, member) && !isAnotherPerson(row, member));
   // A namesake that also shares a contact or a delegate with the row is preferred. Otherwise a namesake fits if nothing
   // in the row contradicts it.
-  const confirmedNamesakes = namesakes.filter((member) => isConfirmed(row, member));
+  const confirmedNamesakes = namesakes.filter((member) => sharesContactOrDelegate(row, member));
   const fittingMembers =
     confirmedNamesakes.length > 0 ? confirmedNamesakes : namesakes.filter((member) => !contradicts(row, member));
   const plans = fittingMembers.map((member) => planForKnown(row, member, register));
@@ -199,11 +206,11 @@ async function planWithUnknownNumber(
   // Only a member that was entered without a registration number has a `memberNumber`.
   const lacksRegistrationNumber = (member: KnownMember) => Boolean(member.memberNumber);
   const mayGetNumber = (member: KnownMember) => lacksRegistrationNumber(member) && !contradicts(row, member);
-  const candidates = similarMembers.filter((member) => isConfirmed(row, member) || mayGetNumber(member));
+  const candidates = similarMembers.filter((member) => sharesContactOrDelegate(row, member) || mayGetNumber(member));
   const [candidate] = candidates;
   if (!candidate) return planForNew(row, register, { identity: number, number });
   const matchesFully = (member: KnownMember) =>
-    hasName(row, member) && isConfirmed(row, member) && !isAnotherPerson(row, member);
+    hasName(row, member) && sharesContactOrDelegate(row, member) && !isAnotherPerson(row, member);
   const isSure = candidates.length === 1 && lacksRegistrationNumber(candidate) && matchesFully(candidate);
   return isSure ? planForKnown(row, candidate, register, number) : planForUnclear('SAME_NAME', candidates);
 }

@@ -93,7 +93,7 @@ function isCertain({ proposed, chosen }: Table, column: number): boolean {
 }
 
 /** Returns the columns from which each meaning is read. */
-export function decide(table: Table): Columns<Meaning> {
+export function decideMemberColumns(table: Table): Columns<Meaning> {
   const confirmedColumns = listConfirmedColumns(table);
   const withResolvedContacts = resolveContactColumns(table, confirmedColumns);
   const withResolvedNames = resolveNameColumns(table, withResolvedContacts);

@@ -6,7 +6,7 @@ import { uniq } from 'es-toolkit';
 import { ifSet, orThrow } from '@jointly/kernel';
 import { readPhoneNumbers, type CountryCode } from '@jointly/contacts';
 import { withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
-import { decide, emailRegex, meanings, type Meaning } from './member-columns';
+import { decideMemberColumns, emailRegex, meanings, type Meaning } from './member-columns';
 import { sexReader, type Sex } from './sex-in-list';
 
 /** One member as the list describes it. A field is absent if the list does not contain it. */
@@ -37,13 +37,13 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   meanings,
   // A list can have several columns of phone numbers.
   several: ['phone'],
-  // A column is taken even if its heading only hints at the meaning, because `decide` checks its cells.
+  // A column is taken even if its heading only hints at the meaning, because `decideMemberColumns` checks its cells.
   takesProposed: meanings,
   // The list needs at least one column with names.
   needs: [nameMeanings],
   // In these columns, a cell that is merged over several rows counts only for one of them.
   countsOnce: ['enterprise', 'name', 'givenName', 'registrationNumber', 'memberNumber'],
-  decide,
+  decide: decideMemberColumns,
   rowReader(table, country) {
     const readSex = sexReader(table.cells('sex').map(String));
     return (line) => readMember(line, country, readSex);
