@@ -102,7 +102,7 @@ it.each([
   expect(await read([headings, row])).toEqual(['+10']);
 });
 
-it('Importing a statement without a balance asks which way unsigned amounts go, with money in preselected', async () => {
+it('Importing a statement without a balance asks which way unsigned amounts go, and proposes "money in"', async () => {
   const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-03,Cafe,7.00', '2026-03-04,Bank,-12.00'];
   expect((await reading(list)).questions).toMatchObject([
     { code: 'PLAIN_AMOUNTS', answer: 'IN', values: { text: 'Shop' } },

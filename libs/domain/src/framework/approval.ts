@@ -2,6 +2,10 @@
 // and the rejecting command from one declaration, and adds the rule that the second person is not the proposer.
 // The `approval` functions of `commandsOn` and `commandsIn` use it. Both commands are marked with `isStep`, which means
 // that they have no mutation of their own.
+//
+// For example, a treasurer records an invoice. `findProposal` returns her as its proposer. The approving command then
+// refuses her with SAME_PERSON, and accepts a coordinator. The rejecting command accepts both: she withdraws the invoice,
+// and he rejects it.
 import type { Map, Set } from 'immutable';
 import type { Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
 import { noSuch, refusal } from './refusals';

@@ -150,7 +150,7 @@ describe('The sentence that describes an event in the history', () => {
     expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe('(erased) ended the membership of (erased).');
   });
 
-  it('keeps what a user wrote as text', () => {
+  it('quotes a user’s title unchanged, even if it looks like markup or a placeholder', () => {
     const title = '<t>common.save</t> {actor} constructor';
     expect(inEnglish(withData('TitleCorrected', { title }))).toContain(`“${title}”`);
   });

@@ -113,7 +113,7 @@ describe('An operator who scavenges three EventStoreDB nodes to remove an erased
     expect(cluster.nodes.map(({ scavenger }) => scavenger.requests)).toEqual([0, 0, 0]);
   });
 
-  it('is told at once that only a database administrator may scavenge', async () => {
+  it('is told at once if the database user lacks an administrator’s rights', async () => {
     for (const node of cluster.nodes) node.faults.denying = true;
     expect(await scavenge()).toMatchObject({ code: 1, err: expect.stringMatching(/only an administrator/) as string });
   });

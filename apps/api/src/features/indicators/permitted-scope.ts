@@ -1,4 +1,6 @@
-// Which figures a viewer may see.
+// Which figures a viewer may see. A person sees totals through a role (`seesTotals`), or through an audit permit.
+// `isAuditing` means that the permit covers the joint action or the book that is read. The permit's period then applies,
+// even if the person has a role too.
 import type { Participation } from '@jointly/indicators';
 import { earliest, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Scope } from '@jointly/read-models';

@@ -91,6 +91,7 @@ function findRelievedMembers(
   { partyId: onlyPartyId }: Reversing,
 ): string[] | undefined {
   const withdrawsWholeRun = onlyPartyId === undefined;
+  // A run that does not say whom it was for counts as one for some members if it has a single line.
   const chargedOnlySome = isForSome ?? postings.lines.length === 1;
   if (!withdrawsWholeRun || !chargedOnlySome) return undefined;
   const charges = postings.lines.filter(({ kind }) => kind === 'RECEIVABLE');
@@ -111,7 +112,9 @@ export const ReverseBatch = batchCommand({
   },
   rules: [exists, isNotOwnAccount, canBeReversed, hasValidAmount],
   decide: ({ id, data }, state, known) => {
-    const { reason, amount, partyId: subjectId = bookOfCommand(data) } = data;
+    const { reason, amount } = data;
+    // The reason is encrypted for the party that it is about. If all lines are withdrawn, that is the book's owner.
+    const subjectId = data.partyId ?? bookOfCommand(data);
     const batch = getBatch(state, data);
     const lines = linesToReverse(state, data);
     const reversal = { ...batch.postings, reversalId: newId('reversal', id), partyId: subjectId, reason, lines };

@@ -54,7 +54,7 @@ describe('the facts of a bulk purchase', () => {
     });
   });
 
-  it('record contracted savings at confirmation, only for bound members', () => {
+  it('record a contracted saving once the purchase is confirmed, but not for a member whose commitment does not count', () => {
     const story = new PurchaseStory().commit(undefined, ['1000', '1000', '89']);
     story.does(ConfirmPurchase, {});
     expect(savings(story, 'CONTRACTED', first)).toMatchObject([{ jointCost: story.money(9_500_00) }]);

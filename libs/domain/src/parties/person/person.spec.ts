@@ -68,7 +68,7 @@ describe('erasing a person', () => {
     start.when(EraseEntry, erasure).then(erased);
   });
 
-  it('is refused for another person who has no role', () => {
+  it('is refused if the sender is somebody else and has no role', () => {
     start.when(EraseEntry, erasure, { actor: stranger }).refuses('NOT_PERMITTED');
   });
 

@@ -76,7 +76,7 @@ describe('In the audit review, a month’s bank statement', () => {
   }
   const marksIn = async (story: Story) => (await review(story)).flatMap(({ marks }) => marks);
 
-  it('is accepted as the evidence for several bank fees, equal transfers and the rent', async () => {
+  it('can be the evidence for several routine payments without a warning', async () => {
     const { story, cites, withdraws } = withStatement();
     for (const _ of [1, 2]) {
       withdraws();

@@ -105,7 +105,10 @@ export function PriceChanges({ round, enterpriseId, isFromPaper, mayAnswer, isEd
   const changes = round.basket.priceChanges;
   const linesToAnswer = changes.filter(({ awaitsAnswer }) => awaitsAnswer);
   // A line that changed for the worse is out of the basket, unless the member can still accept it.
-  const isDropped = ({ outcome, awaitsAnswer }: LineChange) => tones[outcome] !== 'good' && !awaitsAnswer;
+  const isDropped = ({ outcome, awaitsAnswer }: LineChange) => {
+    const isImproved = outcome === 'CHEAPER' || outcome === 'RESTORED';
+    return !isImproved && !awaitsAnswer;
+  };
   const values = { roundId: round.id, enterpriseId, version: String(round.version) };
   const Answer = isFromPaper ? AnswerOnPaper : OwnAnswer;
   const title = t('round.newPrices.basket');

@@ -26,7 +26,7 @@ import { versionNumberSchema } from '../agreement/events';
 import type { RoundData, RoundEvent } from '../events';
 import { basketLinesSchema, type BasketLine } from '../events/ordering';
 import { mayGetLinesBack } from '../newer-prices/state';
-import { minorAt, partRefusal, type Article } from '../price-list/article';
+import { minorAt, lineAmountRefusal, type Article } from '../price-list/article';
 import { millionths } from '../price-list/millionths';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
@@ -101,12 +101,13 @@ function lineRefusal(
   if (!priceAlone) return undefined;
   // The cost of buying alone is summed up for the savings, so it must not be too large either.
   const costOfBuyingAlone = minorAt(priceAlone, most);
-  return partRefusal(costOfBuyingAlone, `${linePath}.quantity`);
+  return lineAmountRefusal(costOfBuyingAlone, `${linePath}.quantity`);
 }
 
 /** The refusal for lines that no basket can have. */
 export const basketRefusal = (round: Round, articles: Articles, lines: readonly BasketLine[]): Refusal | undefined =>
-  linesRefusal(articles, lines, 'lines', lineRefusal) ?? partRefusal(basketLimit(round, articles, lines), 'lines');
+  linesRefusal(articles, lines, 'lines', lineRefusal) ??
+  lineAmountRefusal(basketLimit(round, articles, lines), 'lines');
 
 const hasValidLines: BasketRule = (round, { data }, known) => basketRefusal(round, articlesOf(known), data.lines);
 

@@ -7,7 +7,7 @@ import { accept, Decimal, described, optional, refuse, type Command } from '@joi
 import { requiresMembership, requiresRole, type MemberLookups } from '../../../authority';
 import { enterpriseIdSchema, nonEmptyListSchema, type FieldValues } from '../../../framework/schemas';
 import { articleQuantitySchema } from '../events/billing';
-import { minorAt, partRefusal } from '../price-list/article';
+import { minorAt, lineAmountRefusal } from '../price-list/article';
 import type { RoundEvent } from '../events';
 import { getRoundArticles } from '../extras/articles';
 import { withExtra } from '../extras/folds';
@@ -67,7 +67,8 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
     if (!isFromEarlierRounds && new Decimal(quantity).gt(takenAtAnyPrice(round, enterpriseId, code)))
       return refusal('MORE_EMPTIES_THAN_TAKEN', { name });
     return (
-      decimalsRefusal({ quantity }, article, field) ?? partRefusal(minorAt(deposit, quantity), `${field}.quantity`)
+      decimalsRefusal({ quantity }, article, field) ??
+      lineAmountRefusal(minorAt(deposit, quantity), `${field}.quantity`)
     );
   });
 };

@@ -13,7 +13,7 @@ import { isMember, type EnterpriseState } from '../../../party-states/enterprise
 import { evidenceSchema } from '../../../parts/evidence';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
-import { listPriceOf, minorAt, partRefusal, type Article } from '../price-list/article';
+import { listPriceOf, minorAt, lineAmountRefusal, type Article } from '../price-list/article';
 import type { RoundEvent } from '../events';
 import { getRoundArticles, sharesCharges } from '../extras/articles';
 import { refusal } from '../refusals';
@@ -113,7 +113,10 @@ export function quantityRefusal({ quantity }: ArticleQuantity, article: Article,
   return (
     decimalsRefusal({ quantity }, article, field) ??
     largeQuantityRefusal({ value: quantity, unit }, `${field}.quantity`) ??
-    partRefusal(Math.max(minorAt(priceAlone, quantity), minorAt(listPriceOf(article), quantity)), `${field}.quantity`)
+    lineAmountRefusal(
+      Math.max(minorAt(priceAlone, quantity), minorAt(listPriceOf(article), quantity)),
+      `${field}.quantity`,
+    )
   );
 }
 

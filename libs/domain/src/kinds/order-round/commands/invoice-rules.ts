@@ -8,7 +8,7 @@ import { findFirstRefusal } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { amountRefusal, moneyRefusal } from '../../../joint-action/amounts';
 import { getRoundArticles, listDeliverableArticles } from '../extras/articles';
-import { partRefusal } from '../price-list/article';
+import { lineAmountRefusal } from '../price-list/article';
 import { refusal } from '../refusals';
 import {
   awaitsInvoice,
@@ -62,8 +62,9 @@ const hasNewNumber: InvoiceRule = (round, { data }, known) => {
     .filter(({ supplierId }) => supplierId === findSender(round, data));
   // `isPart` means that the paper covers several rounds.
   const isNewPart = data.isPart && papersOfSender.every(({ number }) => number !== data.number);
-  const { counted: owedPaper, waiting: waitingPaper } = findReplaced(round, data);
-  const keepsNumber = compact([owedPaper, waitingPaper]).some(
+  // A correction replaces an approved paper, one that waits for approval, or both. `owed` is a paper's supplier bill.
+  const replacedPapers = findReplaced(round, data);
+  const keepsNumber = compact([replacedPapers.counted, replacedPapers.waiting]).some(
     ({ owed }) => owed.number === data.number && owed.supplierId === findSender(round, data),
   );
   return isNewPart || keepsNumber ? undefined : usedNumberRefusal(data.number, papersOfSender, known);
@@ -74,7 +75,7 @@ const hasValidFreeLines: InvoiceRule = (round, { data }) => {
   if (sharedLineCount > mostFreeLines) return refusal('TOO_MANY_SHARED_LINES', { most: mostFreeLines });
   return findFirstRefusal(data.freeLines ?? [], ({ amount }, index) => {
     const field = `freeLines.${index}.amount`;
-    return moneyRefusal(round, amount, field) ?? partRefusal(Math.abs(amount.minor), field);
+    return moneyRefusal(round, amount, field) ?? lineAmountRefusal(Math.abs(amount.minor), field);
   });
 };
 

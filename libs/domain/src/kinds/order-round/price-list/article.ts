@@ -79,7 +79,7 @@ const trillion = 10n ** 12n;
  * Refuses an amount that is above a hundredth of the largest allowed amount. The amount is one part of a sum, such as a
  * line of a bill, and the sum must stay within the limit too.
  */
-export const partRefusal = (minor: number, field: string): Refusal | undefined =>
+export const lineAmountRefusal = (minor: number, field: string): Refusal | undefined =>
   amountRefusal(new Decimal(minor * 100), field);
 
 /** The refusal for an article that can't be ordered as it stands. `row` names its place in the list. */
@@ -97,7 +97,7 @@ export function articleRefusal(
     largeQuantityRefusal({ value: caseSize, unit }, `${field}.caseSize`) ??
     findFirstRefusal(prices, (price) =>
       price.currency === currency
-        ? partRefusal(minorAt(price, caseSize), field)
+        ? lineAmountRefusal(minorAt(price, caseSize), field)
         : refusal('WRONG_CURRENCY', { currency, field }),
     )
   );

@@ -136,7 +136,7 @@ describe('A booking that is shortened', () => {
     expect(story.tries(ChangeBooking, asked, delegateOf(first)).refusal).toBeUndefined();
   });
 
-  it('is refused if it belongs to another member, is in use or is on the waitlist', () => {
+  it("can't be changed if it belongs to another member, is in use or is on the waitlist", () => {
     const { story, id, change } = booked();
     const part = { start: wednesday('09:00'), end: wednesday('12:00') };
     const otherMembersChange = { enterpriseId: memberId(2), ...part };
