@@ -85,12 +85,13 @@ export const ShareSaleProceeds = saleCommand({
  * Whether this is the latest sharing, and a final one. `sale.shared` can't tell, because a change of the sale removes
  * it. Each member's credit keeps its latest `share`.
  */
-const isLatestFinalSharing = (credits: Sale['credits'], shareId: string): boolean =>
-  credits.some(({ share }) => share?.isFinal === true && share.shareId === shareId);
+const isLatestFinalSharing = (credits: Sale['credits'], input: { readonly shareId: string }): boolean =>
+  // `shareId` is read last. If a page asks before it is filled in, reading it skips the whole rule.
+  credits.some(({ share }) => share?.isFinal === true && share.shareId === input.shareId);
 
 /** Refuses to verify a gain if the sale or the traders' prices have changed since the proceeds were shared. */
 const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
-  if (!isLatestFinalSharing(sale.credits, data.shareId)) return undefined;
+  if (!isLatestFinalSharing(sale.credits, data)) return undefined;
   const hasSaleChanged = sale.shared === undefined;
   return hasSaleChanged || isGainOutdated(sale) ? refusal('GAIN_OUTDATED') : undefined;
 };
@@ -114,7 +115,7 @@ export const VerifySaleGain = saleCommand({
 
 /** The gain must be that of the latest final sharing, and be undecided. It can be rejected even if it is outdated. */
 const gainWaits: SaleRule<{ readonly shareId: string }> = ({ credits, shared }, { data }) => {
-  if (!isLatestFinalSharing(credits, data.shareId)) return noSuch('gain', 'shareId');
+  if (!isLatestFinalSharing(credits, data)) return noSuch('gain', 'shareId');
   const isDecided = shared?.isVerified || shared?.isRejected;
   return isDecided ? noSuch('gain', 'shareId') : undefined;
 };
