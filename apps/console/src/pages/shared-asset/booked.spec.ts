@@ -26,7 +26,7 @@ it.each([
       cutOffAt: start,
     };
     const rules = { minimumMinutes: 60, maximumMinutes: 600 };
-    const calendar = { week: { days: [] }, weekAfter: { days: [] } };
+    const calendar = { week: { days: [] }, weekAfter: { days: [] }, downtime: null };
     const asset = { id: 'asset_1', title: 'Press', timeZone: 'UTC', rules, ...calendar } as unknown as Asset;
 
     const children = h(Booked, { asset, bookings: [booking as unknown as Booking] });
