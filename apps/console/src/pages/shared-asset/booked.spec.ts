@@ -30,7 +30,7 @@ it.each([
     const asset = { id: 'asset_1', title: 'Press', timeZone: 'UTC', rules, ...calendar } as unknown as Asset;
 
     const children = h(Booked, { asset, bookings: [booking as unknown as Booking] });
-    const page = renderToString(h(VisitContext.Provider, { value: visit as never, children }));
+    const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
 
     expect(page).toContain('Cancel booking');
     expect(page.includes('Shorten booking')).toBe(isOffered);
