@@ -111,8 +111,7 @@ describe('The demo installation', () => {
   });
 
   it('has a missed machine booking that was disputed and then excused', async () => {
-    const [, query] = /```graphql\n(# [^`]*?query Disputes.*?)```/s.exec(page)!;
-    const { data } = await ask(query!, ready.tokens['atuntaqui']!['coordinator']!, ready.variables);
+    const { data } = await ask(example('disputes'), ready.tokens['atuntaqui']!['coordinator']!, ready.variables);
     expect(data!['sharedAsset'].disputes).toMatchObject([
       { status: 'DECIDED', subject: { __typename: 'Booking' }, outcomes: [{ status: 'DECIDED', excused: true }] },
     ]);
