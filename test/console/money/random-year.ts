@@ -12,7 +12,7 @@ export interface Books {
 }
 
 /** One day's choices. */
-export interface Turn extends Books {
+interface Turn extends Books {
   readonly now: string;
   /** A new random whole number below the limit. */
   readonly below: (limit: number) => number;

@@ -23,7 +23,6 @@ export { PostObligation } from './commands/post-obligation';
 export { EnterTransfer } from './commands/enter-transfer';
 export { getAccountingDate } from './state/dates';
 export * from './events';
-export type { AccountLookups } from './lookups';
 export { computePaymentReliability } from './member-record/payment-record';
 export { carriedAccount, entersResults } from './state/carried';
 export { creditForAction, netDebt } from './state/balances';

@@ -83,16 +83,3 @@ export async function loadPeople(visit: MemberVisit): Promise<Named[]> {
     compact(people).sort((a, b) => format.compare(format.name(a), format.name(b)));
   return [...sortByName(officers), ...sortByName(delegates)];
 }
-
-/** For each field that takes the id of a party, this has the function that loads the choices. */
-export const parties: Readonly<Record<string, (visit: MemberVisit) => Promise<Named[]>>> = {
-  absent: loadMembers,
-  buyerId: loadMembers,
-  enterpriseId: loadMembers,
-  relatedId: loadMembers,
-  to: loadMembers,
-  grantorId: loadActiveSuppliers,
-  supplierId: loadActiveSuppliers,
-  partyId: async (visit) => [...(await loadMembers(visit)), ...(await loadActiveSuppliers(visit))],
-  custodians: loadPeople,
-};
