@@ -8,8 +8,8 @@ import { groupBy, isSealed } from '@jointly/kernel';
 /** A field of a state, or one entry of a field that is a list or a map. */
 interface Row {
   readonly field: string;
-  /** Its key or place among the entries. Undefined for a single value. */
-  readonly key?: string;
+  /** Its key or place among the entries. A map's keys need not be texts. Undefined for a single value. */
+  readonly key?: unknown;
   readonly value: unknown;
 }
 
@@ -39,9 +39,9 @@ function isComposed(value: unknown): value is object {
 }
 
 /** The entries of a map of any kind. Undefined for other values. */
-function asEntries(value: object): [string, unknown][] | undefined {
+function asEntries(value: object): [unknown, unknown][] | undefined {
   const isMap = isKeyed(value) || value instanceof Map;
-  return isMap ? ([...(value as Iterable<unknown>)] as [string, unknown][]) : undefined;
+  return isMap ? ([...(value as Iterable<unknown>)] as [unknown, unknown][]) : undefined;
 }
 
 /** The items of a list or a set of any kind. Undefined for other values. */
@@ -90,7 +90,7 @@ const partyIdPattern = /^(enterprise|person|supplier)_/;
 function toValues({ field, key, value }: Row): TypedValue[] {
   const isPlainEntry = key !== undefined && !isComposed(value);
   const values = toTypedValues(isPlainEntry ? 'value' : field, value);
-  const partyKind = key?.match(partyIdPattern)?.[1];
+  const partyKind = typeof key === 'string' ? partyIdPattern.exec(key)?.[1] : undefined;
   if (!partyKind || key === value) return values.slice(0, maxValues);
 
   const party = toTypedValues(`${partyKind}Id`, key);
@@ -125,7 +125,7 @@ function keepDiffering(values: readonly TypedValue[], otherVersion: readonly Typ
   });
 }
 
-const indexRows = (state: object) => new Map(toRows(state).map((row) => [`${row.field} ${row.key}`, row]));
+const indexRows = (state: object) => new Map(toRows(state).map((row) => [`${row.field} ${String(row.key)}`, row]));
 
 /** Lists the rows that differ between two states. A changed row has only its name and the values that differ. */
 export function compareStates(earlier: object, later: object): FieldChange[] {
