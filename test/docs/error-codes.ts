@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 
-const errorFactories = new Set(['Fault', 'refusal', 'refused', 'roundRefusal', 'programmeRefusal']);
+const errorFactories = new Set(['Fault', 'refusal', 'refuseToken', 'roundRefusal', 'programmeRefusal']);
 const codeTypes = new Set(['FaultCode', 'FailureReason', 'Doubt']);
 const codePattern = /^(?!MER_)[A-Z][A-Z0-9]*(_[A-Z0-9]+)*$/; // MER_ERR_… are Mercurius’ own
 
