@@ -19,10 +19,15 @@ function listOf(members: number): string {
 
 /** The fields that a browser sends with the first form for this mutation. Parsing long pages whole would take a minute. */
 function formFor(mutation: string, html: string): FormData | undefined {
-  const form = html.split('<form').find((markup) => markup.includes(`name="do" value="${mutation}"`));
+  const form = html.split('<form').find((part) => part.includes(`name="do" value="${mutation}"`));
   if (!form) return undefined;
   const fields = new FormData();
-  for (const [input] of form.split('</form>')[0]!.matchAll(/<input[^>]*(?:type="hidden"| checked)[^>]*>/g)) {
+  const markup = form.split('</form>')[0]!;
+  for (const [, name, options] of markup.matchAll(/<select name="([^"]*)"(.*?)<\/select>/gs)) {
+    const chosen = /<option[^>]* selected[^>]*>/.exec(options!) ?? /<option[^>]*>/.exec(options!);
+    fields.append(name!, / value="([^"]*)"/.exec(chosen?.[0] ?? '')?.[1] ?? '');
+  }
+  for (const [input] of markup.matchAll(/<input[^>]*(?:type="hidden"| checked| name="cell\.)[^>]*>/g)) {
     const [name, value] = [/ name="([^"]*)"/, / value="([^"]*)"/].map((attribute) => attribute.exec(input)?.[1] ?? '');
     if (name) fields.append(name, value!.replaceAll('&quot;', '"').replaceAll('&amp;', '&'));
   }
