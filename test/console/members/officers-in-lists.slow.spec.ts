@@ -58,6 +58,9 @@ test('Importing a member list that names existing officers makes them the contac
 
   await step('gives the mandates to the officers, who keep their e-mail address or get the listed one', async () => {
     await paste(...rows);
+    expect(await page.getByText('only if you answer yes').count()).toBe(3);
+    for (const answer of await page.getByLabel('Yes, this is').all()) await answer.check();
+    await update();
     await page.getByText('This officer keeps the e-mail address hawi@example.org.').waitFor();
     expect(await page.getByText('is an officer, and will act for this member').count()).toBe(4);
     await enter();
@@ -75,7 +78,7 @@ test('Importing a member list that names existing officers makes them the contac
     await page.getByText('0 new, 0 changed, 4 unchanged.').waitFor();
   });
 
-  await step('enters a namesake on request, and shows the approver what the corrected row said', async () => {
+  await step('enters a namesake as another person, and shows the approver what the corrected row said', async () => {
     await paste('Holeta Dairy;Hawi Tola;typo@example.org');
     await page.getByLabel('No, add another person').check();
     await correct('C2', 'other@example.org');
@@ -94,7 +97,7 @@ test('Importing a member list that names existing officers makes them the contac
   await step('makes an officer act for a member that is in the register, also through the API', async () => {
     await by.coordinator.does('registerEnterprises', { members: [{ name: 'Jimma Coffee' }], evidence });
     await by.coordinator.does('registerEnterprises', {
-      members: [{ name: 'Jimma Coffee', person: 'hawi tola' }],
+      members: [{ name: 'Jimma Coffee', person: 'hawi tola', email: 'hawi@example.org' }],
       evidence,
     });
     expect(await delegates()).toContain('Jimma Coffee: Hawi Tola hawi@example.org true');

@@ -474,6 +474,7 @@ const ListedMemberInput: Fields = [
   { name: 'isNewPerson', type: 'Boolean' },
   { name: 'listedAs', type: 'String' },
   { name: 'name', type: 'String', isRequired: true },
+  { name: 'officerId', type: 'ID' },
   { name: 'person', type: 'String' },
   { name: 'phones', type: 'String', isList: true },
   { name: 'registrationNumber', type: 'String' },

@@ -57,7 +57,7 @@ export const partyEntities: readonly Entity[] = [
   {
     shape: personShape,
     idPrefix: 'person',
-    linkedAs: ['person', 'custodian', 'leader', 'reporter', 'guest', 'trainer'],
+    linkedAs: ['person', 'custodian', 'leader', 'reporter', 'guest', 'trainer', 'similarOfficer'],
     query: people,
   },
   {

@@ -2,7 +2,7 @@
 // a new member, a known one, a former one, or unclear. This file turns the plans into the API's answer.
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
-import { enterpriseIdSchema } from '@jointly/domain';
+import { enterpriseIdSchema, personIdSchema } from '@jointly/domain';
 import { described, enumSchema, idsOf, nullable, orThrow } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { Arg } from '../../../core/fields/arg-decorators';
@@ -41,6 +41,10 @@ const shape = defineDocument('ListedChange', 'What one row of a list of members 
   officer: nullable(
     Type.String(),
     'The name of the officer who is taken to be the row’s person, and gets the mandate. Send `isNewPerson` if it is somebody else.',
+  ),
+  similarOfficerIds: described(
+    Type.Array(personIdSchema),
+    'The officers who may be the row’s person, such as those with the same name. Send `officerId` to choose one.',
   ),
   keptEmail: nullable(
     Type.String(),
@@ -130,7 +134,12 @@ export const changes = defineField('Query', 'memberListChanges', {
     const { plans } = await ask(memberListPlans, { members, request: 'preview' });
     return members.map((row, index) => {
       const plan = orThrow(plans[index], 'the plan of a row');
-      return { ...describeOutcome(plan, row), ...describeOfficer(plan, row) };
+      const { similarOfficers = [] } = 'differences' in plan ? plan.differences : {};
+      return {
+        ...describeOutcome(plan, row),
+        ...describeOfficer(plan, row),
+        similarOfficerIds: idsOf(similarOfficers),
+      };
     });
   },
 });

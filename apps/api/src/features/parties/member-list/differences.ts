@@ -2,8 +2,8 @@
 // optionally, the person who acts for it as its delegate. A cell that the row leaves empty changes nothing.
 import { ifSet } from '@jointly/kernel';
 import { isAlike, sameName } from '../../../core/lists/search';
-import type { Listed } from './listed-member';
-import { findOfficer, missingDetails } from './officers';
+import { listContacts, type Listed } from './listed-member';
+import { findOfficer, hasSameParts, listSimilarOfficers, missingDetails } from './officers';
 import type { KnownDelegate, KnownMember } from './register';
 
 type Values = Readonly<Record<string, string>>;
@@ -19,9 +19,9 @@ export interface Differences {
   readonly delegate?: KnownDelegate | undefined;
   /** Set if `delegate` is an officer who does not act for the member yet. */
   readonly isAppointed?: true;
+  /** The officers about whom the coordinator is asked whether one of them is the row's person. */
+  readonly similarOfficers?: readonly KnownDelegate[];
 }
-
-export const listContacts = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
 
 /**
  * Reads the details of the row's person. They are empty if the row has neither a person nor a contact. If the row has a
@@ -40,34 +40,45 @@ const pickChangedValues = (known: object, listedValues: Values): Values =>
 /** Describes the row's person as a new delegate of the row's enterprise: either a known officer, or a new person. */
 export function newDelegate(row: Listed, officers: readonly KnownDelegate[]): Omit<Differences, 'entry'> {
   const person = readPersonDetails(row);
-  const hasPerson = 'name' in person;
-  const officer = hasPerson ? findOfficer(row, officers) : undefined;
-  if (!officer) return { person };
-  return { delegate: officer, person: missingDetails(officer, row), isAppointed: true };
+  const hasPerson = 'name' in person || row.officerId !== undefined;
+  if (!hasPerson) return { person };
+  const officer = findOfficer(row, officers);
+  const similarOfficers = listSimilarOfficers(row, officers);
+  if (!officer) return { person, similarOfficers };
+  return { delegate: officer, person: missingDetails(officer, row), isAppointed: true, similarOfficers };
 }
 
 /** Compares a row with a known member. The row's person may be one of its delegates, an officer, or somebody new. */
 export function findDifferences(row: Listed, known: KnownMember, officers: readonly KnownDelegate[] = []): Differences {
   const entry = pickChangedValues(known, ifSet({ name: row.name, village: row.village }));
-  const asNewDelegate = newDelegate(row, officers);
-  const namedOfficer = asNewDelegate.delegate;
-  const findAmong = (people: readonly KnownDelegate[]) =>
-    findListedPerson(row, people) ?? people.find(({ id }) => id === namedOfficer?.id);
-  const assumedDelegate = namedOfficer ? undefined : onlyDelegate(row, known);
-  const delegate = findAmong(known.delegates) ?? assumedDelegate;
-
   const withoutChangeToPeople = { entry, person: {} };
   if (namesSeveralDelegates(row, known)) return withoutChangeToPeople;
-  if (delegate) {
-    // A list only fills the gaps in an officer's details, while it may replace those of other delegates.
-    const isOfficer = officers.some(({ id }) => id === delegate.id);
-    const person = isOfficer ? missingDetails(delegate, row) : findChangedDetails(delegate, row);
-    return { entry, delegate, person };
-  }
+
+  const asNewDelegate = newDelegate(row, officers);
+  const namedOfficer = asNewDelegate.delegate;
+  const isOfficer = (person: KnownDelegate) => officers.some(({ id }) => id === person.id);
+  const findAmong = (people: readonly KnownDelegate[]) => {
+    const officer = people.find(({ id }) => id === namedOfficer?.id);
+    if (officer || row.officerId) return officer;
+    return findListedPerson(row, row.isNewPerson ? people.filter((person) => !isOfficer(person)) : people);
+  };
+  const delegate = findAmong(known.delegates) ?? (namedOfficer ? undefined : onlyDelegate(row, known));
+  if (delegate && isOfficer(delegate)) return { entry, ...completeOfficer(delegate, row, namedOfficer) };
+  if (delegate) return { entry, delegate, person: findChangedDetails(delegate, row) };
   // A list does not appoint a dismissed delegate again. A row with an `id` may do so, since an officer has then chosen
   // that member on purpose.
   const staysDismissed = !row.id && findAmong(known.dismissed) !== undefined;
   return staysDismissed ? withoutChangeToPeople : { entry, ...asNewDelegate };
+}
+
+/**
+ * Fills the gaps in the details of an officer who acts for the member already. If the row does not identify that
+ * officer, nothing changes until the coordinator has answered.
+ */
+function completeOfficer(delegate: KnownDelegate, row: Listed, namedOfficer: KnownDelegate | undefined) {
+  const person = missingDetails(delegate, row);
+  if (delegate.id === namedOfficer?.id || Object.keys(person).length === 0) return { delegate, person };
+  return { delegate, person: {}, similarOfficers: [delegate] };
 }
 
 /** Returns the details of a delegate that the row changes. A contact that the delegate already has is no change. */
@@ -83,18 +94,20 @@ function findChangedDetails(delegate: KnownDelegate, row: Listed): Values {
 }
 
 /**
- * Finds the row's person among these people. It first looks for the same name, and then for a shared contact. A similar
- * name is enough only if the row has no contacts.
+ * Finds the row's person among the people of one member. The name is enough for a row with new contacts only if one of
+ * them has it, and the row is not sent to add a person. A similar name is enough only if the row has no contacts.
  */
 function findListedPerson(row: Listed, people: readonly KnownDelegate[]): KnownDelegate | undefined {
   const listedName = row.person ?? row.name;
   const listedContacts = listContacts(row);
-  const isListedName = (name: string | null) => name && sameName(name, listedName);
-  const withSameName = people.find(({ name, confirmedName }) => isListedName(name) || isListedName(confirmedName));
-  if (withSameName) return withSameName;
-  if (listedContacts.length > 0)
-    return people.find(({ contacts }) => listedContacts.some((contact) => contacts.includes(contact)));
-  return people.find(({ name }) => name && isAlike(name, listedName));
+  const isListedName = (name: string | null) => name && hasSameParts(name, listedName);
+  const namesakes = people.filter(({ name, confirmedName }) => isListedName(name) || isListedName(confirmedName));
+  if (listedContacts.length === 0) return namesakes[0] ?? people.find(({ name }) => name && isAlike(name, listedName));
+
+  const sharesContact = ({ contacts }: KnownDelegate) => listedContacts.some((contact) => contacts.includes(contact));
+  const addsPerson = row.id !== undefined && row.isNewPerson;
+  const onlyNamesake = namesakes.length === 1 && !addsPerson ? namesakes[0] : undefined;
+  return namesakes.find(sharesContact) ?? onlyNamesake ?? people.find(sharesContact);
 }
 
 /**

@@ -170,8 +170,10 @@ async function enterRows(
  * Returns the refusal that follows from a row's plan. An unclear row is always refused. A former member is refused only
  * if it is the list's only row, so that the sender learns why nothing happens. In a longer list it is skipped.
  */
-function findPlanRefusal({ plan }: Row, { members }: List): Refusal | undefined {
+function findPlanRefusal({ plan, member }: Row, { members }: List): Refusal | undefined {
   if (plan.is === 'UNCLEAR') return refusal(plan.why);
+  const lacksOfficer = member.officerId && plan.is !== 'LEFT' && 'name' in plan.differences.person;
+  if (lacksOfficer) return refusal('NOT_FOUND', { thing: 'officer' });
   return plan.is === 'LEFT' && members.length === 1 ? refusal('FORMER_MEMBER') : undefined;
 }
 

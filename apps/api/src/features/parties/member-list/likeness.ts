@@ -2,8 +2,8 @@
 // row is a certain member, and others for signs that it is a different enterprise with a similar name.
 import { uniq } from 'es-toolkit';
 import { isAlike, plain, sameName } from '../../../core/lists/search';
-import { findDifferences, listContacts } from './differences';
-import type { Listed } from './listed-member';
+import { findDifferences } from './differences';
+import { listContacts, type Listed } from './listed-member';
 import { hasSameParts } from './officers';
 import type { KnownMember, Register } from './register';
 

@@ -10,6 +10,7 @@ import {
   nameSchema,
   nonEmptyListSchema,
   personDetails,
+  personIdSchema,
   phoneSchema,
   textSchema,
 } from '@jointly/domain';
@@ -32,7 +33,11 @@ export const listedSchema = named(
     person: optional(nameSchema, 'The person who acts for it. Absent if the member’s name is the name of a person.'),
     isNewPerson: optional(
       Type.Boolean(),
-      'True if that person is not the officer whose name or contact the row has. Otherwise the officer gets the mandate.',
+      'True if that person is no officer, even if the row has an officer’s name and contact.',
+    ),
+    officerId: optional(
+      personIdSchema,
+      'The officer who is that person, and gets the mandate. Without it, an officer is recognised only if the row has their telephone number or e-mail address.',
     ),
     phones: optional(listSchema(phoneSchema, 6), 'The telephone numbers of that person.'),
     email: optional(emailSchema, 'The e-mail address of that person.'),
@@ -41,6 +46,8 @@ export const listedSchema = named(
   }),
 );
 export type Listed = Static<typeof listedSchema>;
+
+export const listContacts = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
 
 export const membersSchema = nonEmptyListSchema(listedSchema, 2_000);
 

@@ -1,9 +1,10 @@
 // Recognises an officer of the association as the person in a row of an imported member list. If the officer were
-// entered again as a new person, nobody could see that an officer acts for that member.
+// entered again as a new person, nobody could see that an officer acts for that member. A name alone is never enough,
+// since the officer's sign-in codes would then go to a namesake's contacts.
 import { intersection } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import { plain, sameName } from '../../../core/lists/search';
-import type { Listed } from './listed-member';
+import { listContacts, type Listed } from './listed-member';
 import type { KnownDelegate } from './register';
 
 type Values = Readonly<Record<string, string>>;
@@ -18,33 +19,42 @@ function splitName(name: string | null): string[] {
 export const hasSameParts = (left: string, right: string): boolean =>
   sameName(left, right) || splitName(left).sort().join() === splitName(right).sort().join();
 
-const hasName = (officer: KnownDelegate, listedName: string): boolean =>
-  [officer.name, officer.confirmedName].some((name) => name && hasSameParts(name, listedName));
+const hasName = (officer: KnownDelegate, row: Listed): boolean =>
+  [officer.name, officer.confirmedName].some((name) => name && hasSameParts(name, row.person ?? row.name));
 
 /**
- * Whether a contact in the row identifies this officer. Officers enter their own phone for members who have none, so a
+ * Whether a contact in the row points to this officer. Officers enter their own phone for members who have none, so a
  * part of the name has to match too. An e-mail address alone is enough only if the row names no person and the officer
- * is no development agent.
+ * is no development agent. An officer's further numbers don't count, since no second person checks them.
  */
-function hasContact({ name, contacts, isAgent }: KnownDelegate, row: Listed): boolean {
+function hasContact({ name, phone, contacts, isAgent }: KnownDelegate, row: Listed): boolean {
   const sharesName = intersection(splitName(name), splitName(row.person ?? row.name)).length > 0;
   const hasEmail = contacts.some((contact) => contact.toLowerCase() === row.email?.toLowerCase());
-  if (sharesName) return hasEmail || intersection(contacts, row.phones ?? []).length > 0;
+  if (sharesName) return hasEmail || (phone !== null && listContacts(row).includes(phone));
   return hasEmail && !row.person && !isAgent;
 }
 
+function hasOnlyContactsOf({ contacts }: KnownDelegate, row: Listed): boolean {
+  const knownContacts = contacts.map((contact) => contact.toLowerCase());
+  return listContacts(row).every((contact) => knownContacts.includes(contact.toLowerCase()));
+}
+
 /**
- * Finds the officer whom the row names. It looks for a single officer who matches by name and contact, then for a
- * single match by name, and then for a single match by contact.
+ * Finds the officer who is the row's person: the chosen one, or the only one with the row's contact and name. A part of
+ * the name is enough only if the row has no other contact, which could be a relative's.
  */
 export function findOfficer(row: Listed, officers: readonly KnownDelegate[]): KnownDelegate | undefined {
   if (row.isNewPerson) return undefined;
-  const byName = officers.filter((officer) => hasName(officer, row.person ?? row.name));
+  if (row.officerId) return officers.find(({ id }) => id === row.officerId);
   const byContact = officers.filter((officer) => hasContact(officer, row));
-  const byBoth = intersection(byName, byContact);
-  const singleMatch = [byBoth, byName, byContact].find((matches) => matches.length === 1);
-  return singleMatch?.[0];
+  const byWholeName = byContact.filter((officer) => hasName(officer, row));
+  const byAllContacts = byContact.filter((officer) => hasOnlyContactsOf(officer, row));
+  return [byWholeName, byAllContacts].find((matches) => matches.length === 1)?.[0];
 }
+
+/** Lists the officers who may be the row's person, so that the coordinator can choose one. */
+export const listSimilarOfficers = (row: Listed, officers: readonly KnownDelegate[]): KnownDelegate[] =>
+  officers.filter((officer) => hasName(officer, row) || hasContact(officer, row));
 
 const maxOtherPhones = 5;
 

@@ -14,6 +14,12 @@ const document = graphql(`
     memberListChanges(members: $members) {
       outcome
       officer
+      similarOfficers {
+        id
+        name
+        phone
+        email
+      }
       keptEmail
       enterprises {
         id
@@ -39,8 +45,10 @@ export interface Compared extends Change {
   readonly like?: Change['enterprises'] | undefined;
   /** The answer to "Which member is this?": the id of an existing member, or "new". */
   readonly answer: string | undefined;
-  /** The name of the officer whom the row resembles. It stays set after the answer that this is somebody else. */
-  readonly likeOfficer: string | null;
+  /** The officers whom the row resembles. They stay listed after the answer. */
+  readonly likeOfficers: Change['similarOfficers'];
+  /** The answer to "Is the contact person this officer?": the id of an officer, or "new". */
+  readonly officerAnswer: string | undefined;
 }
 
 /** A row with the answer to the question which member it is. */
@@ -77,13 +85,11 @@ export async function compareMembers(
 
   // Apply the answers to the second question: is the row's person the officer with the same name or contact?
   const decidedRows = matchedRows.map((matched, index) => {
-    const likeOfficer = getChange(changes, index).officer;
-    const isNewPerson = likeOfficer !== null && list.said[`person.${matched.row.place}`] === 'new';
-    const input = { ...matched.input, ...(isNewPerson && { isNewPerson }) };
-    return { ...matched, likeOfficer, input };
+    const sentAnswer = list.said[`person.${matched.row.place}`];
+    return { ...matched, ...applyOfficerAnswer(matched.input, getChange(changes, index), sentAnswer) };
   });
-  const hasNewPerson = decidedRows.some(({ input }) => input.isNewPerson);
-  if (hasNewPerson) changes = await loadChanges(decidedRows.map(({ input }) => input));
+  const hasOfficerAnswer = decidedRows.some(({ officerAnswer }) => officerAnswer);
+  if (hasOfficerAnswer) changes = await loadChanges(decidedRows.map(({ input }) => input));
 
   return decidedRows.map(({ row, ...decision }, index) => {
     const value = { ...decision, ...getChange(changes, index) };
@@ -104,11 +110,20 @@ function applyMemberAnswer(row: TakenRow<ListedMember>, change: Change, sentAnsw
   return { like, answer, input };
 }
 
+/** Adds the answer to the row's input, as an `officerId` or as `isNewPerson`. */
+function applyOfficerAnswer(input: ListedMember, { similarOfficers }: Change, sentAnswer: string | undefined) {
+  const possibleAnswers = similarOfficers.length > 0 ? ['new', ...similarOfficers.map(({ id }) => id)] : [];
+  const officerAnswer = possibleAnswers.find((possibleAnswer) => possibleAnswer === sentAnswer);
+  const identity = officerAnswer === 'new' ? { isNewPerson: true } : { officerId: officerAnswer };
+  return { likeOfficers: similarOfficers, officerAnswer, input: { ...input, ...(officerAnswer && identity) } };
+}
+
 /** Lists the remarks that the preview shows beside a row. */
-function listRemarks({ like, officer, keptEmail }: Compared): Remark[] {
+function listRemarks({ like, likeOfficers, officer, keptEmail }: Compared): Remark[] {
   const remarks: Remark[] = [];
   if (like) remarks.push({ code: 'LIKE_ANOTHER', values: {} });
   if (officer) remarks.push({ code: 'IS_OFFICER', values: { name: officer } });
+  else if (likeOfficers.length > 0) remarks.push({ code: 'LIKE_OFFICER', values: {} });
   if (keptEmail) remarks.push({ code: 'EMAIL_KEPT', values: { text: keptEmail } });
   return remarks;
 }

@@ -64,18 +64,22 @@ function askWhichMember(t: Translate, { place, value: { like, answer } }: Row) {
 }
 
 /**
- * Asks whether the row's person is the officer with the same name or contact. `likeOfficer` is that officer's name.
- * `officer` is set as long as the import takes the two to be the same person.
+ * Asks whether the row's person is an officer with the same name or contact. No answer is chosen in advance, since it
+ * would still be sent after the row's contacts were corrected.
  */
-function askWhetherOfficer(t: Translate, { place, value: { likeOfficer: name, officer } }: Row) {
-  if (!name) return null;
+function askWhetherOfficer(t: Translate, { place, value: { likeOfficers, officerAnswer } }: Row) {
+  if (likeOfficers.length === 0) return null;
+  const officers = likeOfficers.map(({ id, name, phone, email }) => ({
+    id,
+    name: t('people.import.isSame', { member: joinWithCommas(name, phone, email) }),
+  }));
   return (
     <ListField
       name={`person.${place}`}
       type="radio"
       label={t('people.import.isItTheOfficer')}
-      options={{ officer: t('people.import.isSame', { member: name }), new: t('people.import.isNewPerson') }}
-      value={officer ? 'officer' : 'new'}
+      options={[...officers, { id: 'new', name: t('people.import.isNewPerson') }]}
+      value={officerAnswer}
     />
   );
 }
