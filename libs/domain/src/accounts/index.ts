@@ -30,3 +30,4 @@ export type { AccountState, OpenAccount } from './state/account';
 export * from './notices/commands';
 export { isLapsedNotice } from './notices/taking-up';
 export * from './years';
+export { endOfDueDay } from './due-day';

@@ -1,0 +1,29 @@
+// A bill is due on a day of the association's calendar, whatever time of day its `dueAt` has.
+import { instant, later, latest, type Instant } from '@jointly/kernel';
+import { localTime } from '../parts/time-zone';
+
+const quarterHourMs = 15 * 60_000;
+const mostRemembered = 10_000;
+
+/** Calendar arithmetic is slow. Local days begin on a quarter of an hour, so one result serves a whole quarter. */
+const midnights = new Map<string, Instant>();
+
+function findNextMidnight(at: Instant, timeZone: string): Instant {
+  const key = `${timeZone} ${Math.floor(Date.parse(at) / quarterHourMs)}`;
+  const remembered = midnights.get(key);
+  if (remembered) return remembered;
+  const nextDay = localTime(at, timeZone).toPlainDate().add({ days: 1 });
+  const midnight = instant(nextDay.toZonedDateTime(timeZone).epochMilliseconds);
+  if (midnights.size >= mostRemembered) midnights.clear();
+  midnights.set(key, midnight);
+  return midnight;
+}
+
+/**
+ * Returns the last moment at which a payment is on time. A due date at local midnight is that moment itself, because
+ * forms store a deadline as the first moment after its day.
+ */
+export function endOfDueDay(dueAt: Instant, timeZone: string): Instant {
+  const midnight = findNextMidnight(later(dueAt, -1), timeZone);
+  return latest(dueAt, later(midnight, -1));
+}
