@@ -3,9 +3,30 @@ import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import type { History } from './history';
 import { laws, quickLaws } from './laws';
+import type { Law } from './laws/law';
 import { findBreach, trySeed } from './search';
 
 const slowLawsEvery = 20;
+
+const { values } = parseArgs({
+  options: {
+    minutes: { type: 'string' },
+    seed: { type: 'string' },
+    history: { type: 'string' },
+    law: { type: 'string', multiple: true },
+    'no-shrink': { type: 'boolean' },
+  },
+});
+
+/** Finds the laws with this number, or with these words in their title. */
+function findLaws(name: string): Law[] {
+  const words = /^\d+$/.test(name) ? `Law ${name},` : name;
+  const found = laws.filter(({ title }) => title.includes(words));
+  if (found.length === 0) throw new Error(`There is no law "${name}". --law takes a number or words of a title.`);
+  return found;
+}
+
+const chosenLaws = values.law?.flatMap(findLaws);
 
 const print = (text: string) => process.stdout.write(`${text}\n`);
 
@@ -16,8 +37,8 @@ async function simulate(firstSeed: number, minutes: number): Promise<void> {
   print(`The first seed is ${firstSeed}.`);
   do {
     const seed = firstSeed + played;
-    const lawsToCheck = played % slowLawsEvery === 0 ? laws : quickLaws;
-    const report = await trySeed(seed, lawsToCheck);
+    const lawsToCheck = chosenLaws ?? (played % slowLawsEvery === 0 ? laws : quickLaws);
+    const report = await trySeed(seed, lawsToCheck, values['no-shrink'] ? 0 : undefined);
     played++;
     if (report) {
       failed.push(seed);
@@ -29,14 +50,11 @@ async function simulate(firstSeed: number, minutes: number): Promise<void> {
 }
 
 async function replay(history: History): Promise<void> {
-  const finding = await findBreach(history, laws);
+  const finding = await findBreach(history, chosenLaws ?? laws);
   print(finding?.report ?? 'All laws hold.');
   if (finding) process.exitCode = 1;
 }
 
-const { values } = parseArgs({
-  options: { minutes: { type: 'string' }, seed: { type: 'string' }, history: { type: 'string' } },
-});
 const seed = Number(values.seed ?? randomInt(1e9));
 const minutes = Number(values.minutes ?? (values.seed === undefined ? 1 : 0));
 if (!Number.isInteger(seed) || !(minutes >= 0)) throw new Error('--seed takes a whole number, and --minutes a number.');
