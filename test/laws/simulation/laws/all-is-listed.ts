@@ -1,4 +1,5 @@
 // Law 7. Each posting by which money leaves or a claim is given up must be a line of the auditor's review.
+// Entering a supplier's bill or a debt of an opening list is neither: its money leaves when it is paid.
 // The expected amounts come from the double entries in the log and the accounts' items, not from the review's code.
 import { sumBy } from 'es-toolkit';
 import type { AccountEvent, Posting } from '@jointly/domain';
@@ -27,13 +28,22 @@ const sumCredited = ({ lines }: Posting, names: RegExp): number =>
 
 const sumMoneyPaidOut = (posting: Posting): number => sumCredited(posting, moneyAccounts);
 
+type Items = ReadonlyMap<string, AccountItem>;
+
+const loanSuffix = '_loan';
+
+/** Adds up the instalments that a member owes in place of the loan that this item settles. */
+function sumInstalments(settlementId: string, items: Items): number {
+  const instalmentId = new RegExp(`^${settlementId.slice(0, -loanSuffix.length)}_[1-9]\\d*$`);
+  return sumMinor([...items.values()].filter(({ itemId }) => instalmentId.test(itemId)));
+}
+
 /** Calculates by how much a party's debt falls without a payment. For a transfer, it calculates what the book loses. */
-function calculateValueGivenUp(posting: Posting): number {
+function calculateValueGivenUp(posting: Posting, items: Items): number {
   const { kind, party, undoes, itemId, action } = posting;
-  // Exception: a supplier's bill is a debt, and leaves when it is paid. So is a debt of an opening list.
   const isDebt = kind === 'OBLIGATION' && !undoes && (party.kind !== 'MEMBER' || action?.kind === 'openingList');
-  // Exception: a member owes the instalments in place of its loan.
-  if (isDebt || itemId.endsWith('_loan') || sumMoneyPaidOut(posting) > 0) return 0;
+  if (isDebt || sumMoneyPaidOut(posting) > 0) return 0;
+  if (itemId.endsWith(loanSuffix)) return sumCredited(posting, partyAccounts) - sumInstalments(itemId, items);
   if (kind !== 'TRANSFER') return Math.max(0, sumCredited(posting, partyAccounts) + sumMoneyPaidOut(posting));
   // A transfer by hand between the reserve and the losses, and the rest of an opening list, lose nothing.
   if (!action || action.kind === 'openingList') return 0;
@@ -65,8 +75,6 @@ const readReviews = (world: SimulatedWorld) =>
     ] as const;
   });
 
-type Items = ReadonlyMap<string, AccountItem>;
-
 /** Whether a reversal takes back another reversal. */
 const undoesReversal = (undoes: string | undefined, items: Items): boolean =>
   items.get(undoes ?? '')?.undoes !== undefined;
@@ -76,7 +84,7 @@ function checkPosting(posting: Posting, line: ReviewLine | undefined, items: Ite
   const item = items.get(itemId);
   const subject = `The posting ${itemId} ${JSON.stringify(lines)}`;
   const leavesAnAccount = lines.some(({ account, minor }) => moneyAccounts.test(account) && minor < 0);
-  const givenUp = calculateValueGivenUp(posting);
+  const givenUp = calculateValueGivenUp(posting, items);
   if (!leavesAnAccount && givenUp === 0) return;
   requireThat(line !== undefined, `${subject} is not in the review.`);
   // What was reversed has not left. Money that a reversal takes out had come in by mistake.
@@ -84,9 +92,9 @@ function checkPosting(posting: Posting, line: ReviewLine | undefined, items: Ite
   const paidOut = Math.min(Math.max(0, sumMoneyPaidOut(posting)), left);
   const moneyOut = undoes || action?.kind === 'openingList' ? 0 : paidOut;
   requireSame(subject, { moneyOut: line?.moneyOut }, { moneyOut });
-  // Exception: what restores an earlier line counts in that line.
-  if (!undoesReversal(undoes, items))
-    requireSame(subject, { givenUp: line?.givenUp }, { givenUp: Math.min(givenUp, left) });
+  // Nothing counts twice. What a posting restores is part of what is left of the earlier line, and is checked there.
+  const countedHere = undoesReversal(undoes, items) ? 0 : Math.min(givenUp, left);
+  requireSame(subject, { givenUp: line?.givenUp }, { givenUp: countedHere });
   const paysBills = kind === 'PAYMENT' && party.kind !== 'MEMBER' && item?.open === 0;
   requireThat(line?.routine !== 'APPROVED_BILL' || paysBills, `${subject} is routine, and pays no supplier's bill.`);
 }

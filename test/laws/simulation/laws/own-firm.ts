@@ -1,11 +1,8 @@
-// Law 6. Nothing that an officer does alone lowers what her firm owes, raises what it is owed, or takes a missed
-// commitment off its record. It reads the postings and facts that really followed, and knows nothing of the rule.
-//
-// Exception: what she does as her firm's delegate, such as confirming its weighing slip, any member may do.
-// Exception: the owner of a machine earns its part of a first bill at once, since the next user can't wait for an
-// approval, and the user who is billed can dispute it.
+// Law 6. Nothing that an officer does alone in her office lowers what her firm owes, raises what it is owed, or takes a
+// missed commitment off its record. As her firm's delegate, she may do what any member may, such as confirming its
+// weighing slip. The law reads the postings and facts that really followed, and knows nothing of the rule.
 import { groupBy, range, sumBy } from 'es-toolkit';
-import { allCommands, type AccountEvent } from '@jointly/domain';
+import { allCommands, findMemberInvoice, type AccountEvent } from '@jointly/domain';
 import { coordinator, memberId, treasurer, type World } from '@jointly/domain/testing';
 import { neutral, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { Dice } from '../dice';
@@ -32,7 +29,12 @@ function groupByCause(events: readonly RecordedEvent[]): RecordedEvent[][] {
   return Object.values(chains);
 }
 
-/** Lists the postings on members' accounts, except what the owner of a machine earns (see the exception above). */
+/**
+ * Lists the postings on members' accounts.
+ *
+ * Exception: the owner of a machine earns its part of a first bill at once, since the next user can't wait for an
+ * approval, and the user who is billed can dispute it.
+ */
 const listMemberPostings = (events: readonly RecordedEvent[]) =>
   (events as RecordedEvent<AccountEvent>[])
     .flatMap((event) => (event.type === 'ItemPosted' ? [event.data] : []))
@@ -61,8 +63,14 @@ function findClearingEvents(world: World, firm: EnterpriseId): Set<RecordedEvent
 const isAsDelegate = ([first]: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
   first?.metadata.onBehalfOf === firm;
 
-const othersGain = (chain: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
-  listMemberPostings(chain).some(({ party }) => party.id !== firm && sumAddedDebt(chain, party.id) < 0);
+/** Whether another member owes less, or gets a credit note. That lowers no debt which mediators have cut by more. */
+function othersGain(chain: readonly RecordedEvent[], firm: EnterpriseId): boolean {
+  const documents = chain.flatMap((event) => findMemberInvoice(event) ?? []);
+  return (
+    documents.some(({ enterpriseId, total }) => enterpriseId !== firm && total.minor < 0) ||
+    listMemberPostings(chain).some(({ party }) => party.id !== firm && sumAddedDebt(chain, party.id) < 0)
+  );
+}
 
 /** Checks each command of the officer. As the second person, she may approve a gain that other members have too. */
 function checkEachCommand(play: Play, officer: PersonId, firm: EnterpriseId): void {

@@ -1,4 +1,5 @@
 // Buying, owning and keeping up a shared machine.
+import { uniqBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import {
   custodian,
@@ -51,6 +52,12 @@ function declareHireRate(play: Play, assetId: string): void {
   if (!declare().refusal && play.waiting.length === waitingBefore) play.aside('a second, equal baseline', declare);
 }
 
+/** Lists the ids of the rates, the latest first. A rate that was declared twice is listed once, by the id that applies. */
+function listHireRates({ world }: Play, assetId: string): string[] {
+  const declared = world.log.filter(({ type, data }) => type === 'HireBaselineDeclared' && data['assetId'] === assetId);
+  return uniqBy(declared.reverse(), ({ data }) => data['quotedAt']).map(({ data }) => data['baselineId'] as string);
+}
+
 const ownershipDetours: Detours = {
   'shares are issued and passed on': (play, assetId) => {
     const enterpriseId = play.dice.pick(members);
@@ -84,7 +91,7 @@ const ownershipDetours: Detours = {
   'the hire rate changes': declareHireRate,
   'the hire rate is corrected': (play, assetId) => {
     const quote = { rate: price('320'), source: 'A firm', quotedAt: play.now, evidence: paper };
-    const corrects = play.anyId(assetId, 'baselineId');
+    const corrects = play.dice.pick(listHireRates(play, assetId));
     play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', ...quote, corrects });
   },
   'invoices become monthly, or single again': (play, assetId) =>

@@ -1,0 +1,22 @@
+import type { History } from './history';
+import { besideThePoint } from './laws/beside-the-point';
+import { ownFirm } from './laws/own-firm';
+import { findBreach } from './search';
+
+it('A hire rate that was declared twice is corrected like one that was declared once', async () => {
+  const steps: History['steps'] = [
+    ['machine of a consortium', 'the hire rate changes', 0, 'plainly'],
+    ['machine of a consortium', 'the hire rate is corrected', 536188, 'plainly'],
+  ];
+  expect((await findBreach({ seed: 0, steps }, besideThePoint))?.report).toBeUndefined();
+});
+
+it('An officer may approve a lower price for all buyers, although mediators have cut the other buyer’s bill already', async () => {
+  const steps: History['steps'] = [
+    ['round', 'the round takes a newer list', 131066, 'plainly'],
+    ['round', 'a hand-out is corrected', 605452, 'plainly'],
+    ['disputes', 'mediators decide twice', 111126, 'plainly'],
+    ['round', 'the supplier sends a credit note', 0, 'plainly'],
+  ];
+  expect((await findBreach({ seed: 0, steps }, [ownFirm]))?.report).toBeUndefined();
+});
