@@ -1718,6 +1718,7 @@ export const forms = {
   ] as Fields,
   recordRoundEmpties: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'isCorrection', type: 'Boolean' },
     { name: 'isFromEarlierRounds', type: 'Boolean' },
     { name: 'lines', type: 'ArticleQuantityInput', isRequired: true, isList: true, fields: ArticleQuantityInput },
     { name: 'roundId', type: 'ID', isRequired: true },

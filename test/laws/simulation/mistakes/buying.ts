@@ -153,5 +153,6 @@ export const roundMistakes: Mistakes = {
   'returned empties are miscounted': mistakeIn(domain.RecordRoundEmpties, {
     episode: inRound('a member returns empties'),
     spoil: (_right, factor) => ({ lines: [{ article: 'OIL', quantity: String(Math.ceil(4 * factor)) }] }),
+    correction: () => ({ isCorrection: true }),
   }),
 };

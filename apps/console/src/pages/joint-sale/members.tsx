@@ -3,7 +3,6 @@
 // and deliveries.
 import Decimal from 'decimal.js';
 import { partition } from 'es-toolkit';
-import { maySend } from '../../api/mutations';
 import { Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Quantity } from '../../texts/formatter';
@@ -80,13 +79,6 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
   return [...missingRows, ...otherRows];
 }
 
-/** Whether the viewer can still correct deliveries, but not promises. That is so once the proceeds are shared out. */
-const canOnlyCorrectDeliveries = (sale: StaffSale): boolean =>
-  maySend(sale, 'recordSaleDelivery') &&
-  sale.viewerActions.some(
-    ({ command, refusal }) => command === 'correctSalePromise' && refusal?.code === 'ALREADY_DECIDED',
-  );
-
 /** What each member promised and delivered. */
 export function Members({ sale }: OfSale) {
   const visit = useMemberVisit();
@@ -99,7 +91,7 @@ export function Members({ sale }: OfSale) {
     <Table
       id="members"
       title={t('common.members')}
-      note={canOnlyCorrectDeliveries(sale) ? t('sale.promisesStay') : missingNote}
+      note={missingNote}
       rows={rows}
       hasSearch={rows.length > 8}
       download={hasContract ? 'sellers.contracted' : 'sellers'}

@@ -77,10 +77,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     dateStandings: keepsPromise ? dateStandings.delete(enterpriseId) : dateStandings.set(enterpriseId, 'WITHDRAWN'),
   }),
   SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),
-  SalePromiseExcused: ({ excused, ...sale }, { data: { enterpriseId, isExcused } }) => ({
-    ...sale,
-    excused: isExcused ? excused.add(enterpriseId) : excused.delete(enterpriseId),
-  }),
+  SalePromiseExcused: (sale, { data }) => withExcuse(sale, data),
   SaleLotSent: (sale, { data: { lotId, reference, deliveries }, metadata: { actor: sentBy } }) => {
     const [first] = deliveries;
     // An empty lot is dissolved.
@@ -161,6 +158,13 @@ function withGatePrices(sale: Sale, data: SaleData<'GatePricesNoted'>): Sale {
     earlierPrices?.notedAt === corrects ? newPrices : earlierPrices;
   const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, replaceIfWrong) : sale.gatePricesThen;
   return { ...sale, gatePricesThen, gatePrices: sortBy([...otherPrices, newPrices], ['notedAt']) };
+}
+
+/** An excuse changes members' parts only if those who delivered too little bear a cost. */
+function withExcuse(sale: Sale, { enterpriseId, isExcused }: SaleData<'SalePromiseExcused'>): Sale {
+  const excused = isExcused ? sale.excused.add(enterpriseId) : sale.excused.delete(enterpriseId);
+  const changesFinalParts = sale.shared?.isFinal && sale.costs.some(({ borneBy }) => borneBy === 'SHORT');
+  return { ...(changesFinalParts ? withoutSharedProceeds(sale) : sale), excused };
 }
 
 /** Says for each asked member whether it must agree to the moved deadline, or may only withdraw. */

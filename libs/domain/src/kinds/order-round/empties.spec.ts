@@ -48,3 +48,31 @@ describe('Returning empties', () => {
     },
   );
 });
+
+describe('Correcting a count of empties after the billing', () => {
+  const listNewItems = (story: RoundStory, count: number, more?: object) => {
+    const { length } = story.world.log;
+    returns(story, count, more);
+    const postings = story.billed().world.log.slice(length);
+    return postings.filter(
+      ({ type, data }) => type === 'ItemPosted' && data['kind'] === 'OBLIGATION' && !data['undoes'],
+    );
+  };
+
+  it('lowers a refund that was too high, and makes no new bill', () => {
+    const story = firstRound();
+    returns(story, 10);
+    expect(listNewItems(story.billed(), 4)).toEqual([]);
+    expect(story.owes(memberId(1))).toBe(12 * 2_25 - 4 * 25);
+  });
+
+  it.each([
+    ['lowers the bill that had too few', { isCorrection: true }, 0],
+    ['differs from a further return, which is refunded', {}, 1],
+  ])('%s', (_title, input, refundCount) => {
+    const story = new RoundStory().agreed([milk]).opened().closedWith({ MILK: 12 }).ordered().received();
+    returns(story, 2);
+    expect(listNewItems(story.billed(), 4, input)).toHaveLength(refundCount);
+    expect(story.owes(memberId(1))).toBe(12 * 2_25 - 4 * 25);
+  });
+});

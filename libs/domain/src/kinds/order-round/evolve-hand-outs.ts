@@ -43,8 +43,8 @@ export function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>
 }
 
 export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'>, by: PersonId): Round {
-  const { enterpriseId, lines } = data;
-  const newEntries = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by }));
+  const { enterpriseId, lines, isCorrection } = data;
+  const newEntries = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by, ...ifSet({ isCorrection }) }));
   const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(newEntries) ?? newEntries);
   // `extras` are the articles that are not on the price list, or have another price.
   const unlistedCodes = [...newEntries.keys()].filter((code) => round.extras?.has(code));

@@ -38,6 +38,7 @@ import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { afterCorrection } from './rules/correction';
+import { isApartFromBill } from './rules/refunds';
 import { withMovedBasket } from './rules/moved-basket';
 import {
   withLeftOut,
@@ -142,11 +143,13 @@ function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
   const { enterpriseId, memberInvoice, sums } = data;
   const earlierBill = round.bills.get(enterpriseId);
   const unsigned = (earlierBill?.unsigned ?? 0) + (data.unsigned ?? 0);
+  const isRefund = isApartFromBill(data) && memberInvoice.total.minor < 0;
   const bill = {
     billingId: earlierBill?.billingId ?? memberInvoice.billingId,
     lines: afterCorrection(earlierBill?.lines ?? [], memberInvoice.lines),
     sums,
     ...(unsigned > 0 && { unsigned }),
+    ...ifSet({ refundedIn: isRefund ? memberInvoice.billingId : earlierBill?.refundedIn }),
   };
   const billing = orThrow(round.billing, 'the billing of a member’s invoice');
   const billedRound = {

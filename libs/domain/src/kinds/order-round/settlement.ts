@@ -13,6 +13,7 @@ import { defineProcessManager, type Reaction } from '../../framework/process-man
 import { postOwnShare } from '../../accounts/settlement/own-share';
 import type { RoundData, RoundEvent } from './events';
 import type { Owed } from './events/billing';
+import { isApartFromBill } from './rules/refunds';
 
 /**
  * Turns the events of a round into commands on its supply agreement and on accounts. Orders count towards the
@@ -50,18 +51,12 @@ const countOrder = ({ roundId, agreementId }: OfRound & { readonly agreementId?:
 const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?: true }): Reaction[] =>
   goesOn ? [{ type: 'ContinueRound', data: { roundId } }] : [];
 
-/** Whether a member's document only pays back the deposits on empties. */
-function hasOnlyEmpties({ lines }: RoundData<'RoundMemberBilled'>['memberInvoice']): boolean {
-  const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
-  return hasEmpties && lines.every(({ kind }) => kind === 'EMPTIES' || kind === 'SUPPLIER_TAX');
-}
-
 /**
  * Posts a member's invoice or credit note to its account. A credit note lowers the debt of the invoice that it
  * corrects.
  */
 function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
-  const { enterpriseId, memberInvoice, unsigned = 0 } = data;
+  const { enterpriseId, memberInvoice, lowersRefund, unsigned = 0 } = data;
   const { billingId, corrects, total: amount, dueAt } = memberInvoice;
   const member = memberParty(enterpriseId);
   // The debt and the invoice are two things, so each has an id of its own.
@@ -73,10 +68,8 @@ function postMemberDebt(data: RoundData<'RoundMemberBilled'>) {
     dueAt,
     ...(unsigned > 0 && { unsigned }),
   };
-  // A refund for empties is posted as an item of its own. As a correction of the bill, it would be offset against what
-  // a dispute has taken off that bill.
-  const isRefundForEmpties = data.isForEmpties ?? hasOnlyEmpties(memberInvoice);
-  if (isRefundForEmpties) return postDebt(member, debt);
+  if (lowersRefund !== undefined) return postDebt(member, { ...debt, undoes: debtItemId(lowersRefund) });
+  if (isApartFromBill(data)) return postDebt(member, debt);
   const isRevision = corrects !== undefined;
   const undoes = isRevision && amount.minor < 0 ? debtItemId(corrects) : undefined;
   return postDebt(member, { ...debt, undoes, corrects: true, ...(isRevision && { revises: true }) });

@@ -65,6 +65,8 @@ export interface HandedOut {
   readonly by?: PersonId;
   /** The part of it that the member neither accepted in its basket nor signed for. */
   readonly unsigned?: string;
+  /** Set on a count of empties that replaces a wrong one. */
+  readonly isCorrection?: true;
 }
 
 /** A supplier's invoice or credit note, with all lines and the freight of that invoice as they stand after it. */
@@ -93,6 +95,8 @@ export interface MemberBill {
   readonly sums: Sums;
   /** The part of its total that is for goods that it neither accepted in its basket nor signed for. */
   readonly unsigned?: number;
+  /** The latest billing that refunded empties apart from the bill. */
+  readonly refundedIn?: string;
 }
 
 /** The weights by which members share an invoice's free lines, which are its lines that are no articles. */

@@ -124,7 +124,7 @@ function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returne
   const member = returned[0]?.enterprise;
   if (!member || !maySend(round, 'recordRoundHandOut')) return undefined;
   const back = linkTo('rounds', round.id, 'empties');
-  const values = { roundId: round.id, enterpriseId: member.id };
+  const values = { roundId: round.id, enterpriseId: member.id, isCorrection: 'true' };
   return subpage(
     visit,
     round,

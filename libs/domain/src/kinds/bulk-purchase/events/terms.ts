@@ -19,6 +19,7 @@ export const BulkPurchaseOpened = defineEvent(
     // Both are the association's rules at this time. Later changes of these rules don't affect the purchase.
     disclosure: frozenDisclosure,
     fee: frozenFee,
+    roundsAlike: optionalFlag('An invoice’s id has no effect on which member pays an odd cent.'),
     previousPurchaseId: optional(idSchema, 'The purchase that it repeats.'),
     previousSupplierId: optional(idSchema, 'The supplier that was awarded that purchase.'),
   },

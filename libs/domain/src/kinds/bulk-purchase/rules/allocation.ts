@@ -194,7 +194,7 @@ function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus
 
 /** The part of each member in each line of an invoice. */
 function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[EnterpriseId, AllocatedLine]> {
-  const { purchaseId: action, terms } = purchase;
+  const { purchaseId: action, terms, roundsAlike } = purchase;
   const { invoiceId, takers, surplus, lines } = pass;
   if (takers.length === 0) return;
   for (const { lineId, kind, lineAmount } of lines) {
@@ -205,8 +205,9 @@ function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[Enterpri
     // The surplus is what was accepted beyond the commitments. The association takes it, and bears its part of the
     // costs that go by quantity. It does not count as a member.
     if (surplus && method !== 'EQUAL') weights.set(associationBook, quantityToDecimal(surplus));
-    // The parts add up exactly. The purchase and the line determine who gets the odd cents.
-    const tieBreaker = { action, line: `${invoiceId}/${lineId}` };
+    // The parts add up exactly. The purchase and the line determine who gets the odd cents, so an invoice that is
+    // entered again moves none. Purchases of earlier releases go by the invoice's id, which their reversals must repeat.
+    const tieBreaker = { action, line: `${roundsAlike ? kind : invoiceId}/${lineId}` };
     const weightList = [...weights].map(([id, weight]) => ({ id, weight }));
     const shares = allocate(lineAmount, weightList, tieBreaker);
     const driver = method === 'EQUAL' ? ('MEMBER' as const) : ('ACCEPTED_QUANTITY' as const);

@@ -2,7 +2,7 @@
 import { described, recordAs } from '@jointly/kernel';
 import { notInOwnMatter } from '../../../joint-action/another-person';
 import { SalePromiseExcused } from '../events';
-import { isContracted, isNotShared } from '../rules';
+import { isContracted } from '../rules';
 import { memberSaleCommand } from './sale-command';
 
 const { isExcused, cause } = SalePromiseExcused.schema.properties;
@@ -19,6 +19,6 @@ export const ExcuseSalePromise = memberSaleCommand({
   // A person with one of the `witnesses` roles records the excuse, and it waits until another person confirms it.
   binds: true,
   witnesses: ['COORDINATOR', 'MEDIATOR'],
-  rules: [notInOwnMatter, isContracted, isNotShared],
+  rules: [notInOwnMatter, isContracted],
   decide: recordAs('SalePromiseExcused'),
 });

@@ -26,7 +26,6 @@ import {
   gradesRefusal,
   hasRoomForMember,
   isContracted,
-  isNotShared,
   noContractWaits,
   findGradePrice,
   type SaleRule,
@@ -124,7 +123,7 @@ export const CorrectSalePromise = memberSaleCommand({
   replacesUnconfirmed: 'SAME_MATTER',
   // The member can't correct a binding promise itself. A coordinator records the correction.
   witnesses: ['COORDINATOR'],
-  rules: [notInOwnMatter, isContracted, noContractWaits, isNotShared, hasSomethingToCorrect, isValidPromise],
+  rules: [notInOwnMatter, isContracted, noContractWaits, hasSomethingToCorrect, isValidPromise],
   decide: recordAs('SalePromised'),
 });
 

@@ -43,6 +43,10 @@ const emptiesFields = {
     'All that it has returned of these articles in this round. Zero takes an entry back.',
   ),
   isFromEarlierRounds: optional(Type.Boolean(), 'Has to be true if it returns more than it took in this round.'),
+  isCorrection: optional(
+    Type.Boolean(),
+    'True if the earlier count was wrong, so that its bill is corrected. Otherwise a higher count is a further return, which is refunded.',
+  ),
 };
 type Empties = FieldValues<typeof emptiesFields>;
 type EmptiesRule = RoundRule<Empties, MemberLookups>;
@@ -104,13 +108,14 @@ export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typ
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isReceived, isNotBusy, mayTakePart],
   decide(command, presentRound, known) {
-    const { roundId, enterpriseId, lines } = command.data;
+    const { roundId, enterpriseId, lines, isCorrection } = command.data;
     const addedArticles = findFormerArticles(presentRound, command, known).map((extra) => ({ roundId, ...extra }));
     // The lines are checked here and not in `rules`, because they need these added articles.
     const round = addedArticles.reduce((state, extra) => withExtra(state, extra, command.actor), presentRound);
     const emptiesRefusal = hasValidLines(round, command, known) ?? areHeld(round, command, known);
     if (emptiesRefusal) return refuse(emptiesRefusal);
     const additions = addedArticles.map((data): RoundEvent => ({ type: 'RoundExtraSet', data }));
-    return accept<RoundEvent>(...additions, { type: 'RoundEmptiesReturned', data: { roundId, enterpriseId, lines } });
+    const returned = { roundId, enterpriseId, lines, ...(isCorrection && { isCorrection }) };
+    return accept<RoundEvent>(...additions, { type: 'RoundEmptiesReturned', data: returned });
   },
 });

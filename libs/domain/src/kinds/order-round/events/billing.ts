@@ -60,6 +60,7 @@ export const RoundGoodsHandedOut = defineEvent('RoundGoodsHandedOut', 'A member 
 export const RoundEmptiesReturned = defineEvent('RoundEmptiesReturned', 'A member returned empties.', {
   ...ofMember,
   lines: Type.Array(articleQuantitySchema),
+  isCorrection: optional(Type.Literal(true), 'The earlier count was wrong, and nothing more came back.'),
 });
 
 const confirmedLines = Type.Array(articleQuantitySchema, { maxItems: 100 });
@@ -236,6 +237,8 @@ export const RoundMemberBilled = defineEvent('RoundMemberBilled', 'A member got 
   unsigned: optional(Type.Integer()),
   /** Set on a credit note that has further goods, and is a credit only because of returned empties. */
   isForEmpties: optional(Type.Literal(true)),
+  recountsEmpties: optional(Type.Literal(true), 'It corrects the empties that were deducted on the member’s bill.'),
+  lowersRefund: optional(idSchema, 'The billing that refunded too many empties.'),
   goesOn,
 });
 

@@ -1,15 +1,16 @@
 // Builds the invoices and credit notes that members get in a billing. One append to the log has a limited size, so a
 // large round records them in several batches. The round can't change until all of them are recorded.
-import { ifSet, sumMinor, type EnterpriseId } from '@jointly/kernel';
+import { ifSet, type EnterpriseId } from '@jointly/kernel';
 import { invoiceTotal } from '../../../invoices/content';
 import { takeItemsForOneAppend } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
 import type { Articles } from '../price-list/price-list';
 import { requireBasket, requireReceipt, type BilledRound } from '../required-parts';
-import type { MemberBill, Round } from '../state';
+import type { MemberBill } from '../state';
 import { correctingLines, correctingTaxes } from './correction';
 import { combineRecordedInvoices } from './invoice';
 import { createBasketPricer, calculateMemberBill, keepDeliveredGoods } from './member-bill';
+import { classifyEmpties } from './refunds';
 import { createLineSharer } from './shared-lines';
 import { unsignedAmount } from './slips';
 
@@ -28,14 +29,6 @@ function listNextBatch(round: BilledRound, articles: Articles) {
     const mostLinesTakenBack = round.bills.get(member)?.lines.length ?? 0;
     return linesPerArticle * articleCount + freeLineCount + emptiesCount + mostLinesTakenBack;
   });
-}
-
-/** Whether a document with unlisted goods is a credit note only because of the empties that the member returned. */
-function isCreditByEmpties({ extras }: Round, { lines, total }: MemberBilled['memberInvoice']): boolean {
-  const hasEmpties = lines.some(({ kind }) => kind === 'EMPTIES');
-  const charges = lines.filter(({ kind }) => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX');
-  const hasUnlistedGoods = charges.some(({ code = '' }) => extras?.has(code));
-  return total.minor < 0 && hasEmpties && sumMinor(charges) >= 0 && hasUnlistedGoods;
 }
 
 interface Recipient {
@@ -71,7 +64,7 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
     memberInvoice,
     sums: bill.sums,
     ...(unsignedChange !== 0 && { unsigned: unsignedChange }),
-    ...(earlierBill && isCreditByEmpties(round, memberInvoice) && { isForEmpties: true }),
+    ...classifyEmpties(round, enterpriseId, memberInvoice),
   };
 }
 
