@@ -8,7 +8,7 @@ import { round } from '../moves/round';
 import { corrects, courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
-const inPurchase = (detour?: string): Episode => ({ act: courseOf(purchase, detour), catchUp: billMembers });
+export const inPurchase = (detour?: string): Episode => ({ act: courseOf(purchase, detour), catchUp: billMembers });
 const inRound = (detour?: string): Episode => ({ act: courseOf(round, detour), catchUp: billMembers });
 
 const rejectTenMore = ({ accepted, rejected }: Record<'accepted' | 'rejected', Quantity>) => ({
@@ -49,11 +49,6 @@ export const purchaseMistakes: Mistakes = {
       play.member(domain.WithdrawFromPurchase, { purchaseId, enterpriseId, reason }),
     isReliedOn: true,
     isOnePerMember: true,
-  }),
-  'a shop price is wrong': mistakeIn(domain.DeclareBaseline, {
-    episode: inPurchase(),
-    spoil: (_right, factor) => ({ schedule: [{ from: '0', unitPrice: price(String(12 * factor)) }] }),
-    correction: corrects('baselineId'),
   }),
   'an offer has a wrong price': mistakeIn(domain.RecordOffer, {
     episode: inPurchase(),

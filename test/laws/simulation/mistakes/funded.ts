@@ -9,7 +9,7 @@ import type { Play } from '../play';
 import { corrects, courseOf, mistakeIn, reason, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
-const withMachine = (detour?: string): Episode => ({ act: courseOf(machine, detour) });
+export const withMachine = (detour?: string): Episode => ({ act: courseOf(machine, detour) });
 
 export const machineMistakes: Mistakes = {
   'a funding has a wrong target': mistakeIn(domain.OpenFunding, {
@@ -53,11 +53,6 @@ export const machineMistakes: Mistakes = {
     spoil: ({ member }, factor) => ({ member: price(String(Number(member.amount) * factor)) }),
     isReliedOn: true,
   }),
-  'a hire rate is wrong': mistakeIn(domain.DeclareHireBaseline, {
-    episode: withMachine(),
-    spoil: (_right, factor) => ({ rate: price(String(300 * factor)) }),
-    correction: corrects('baselineId'),
-  }),
   'a booking is made for the wrong member': mistakeIn(domain.RequestBooking, {
     episode: withMachine(),
     spoil: wrongMember,
@@ -92,7 +87,7 @@ export const machineMistakes: Mistakes = {
   }),
 };
 
-const inCampaign = (detour?: string): Episode => ({
+export const inCampaign = (detour?: string): Episode => ({
   act: courseOf(campaign, detour),
   catchUp: (play, campaignId) => play.officer(domain.EndCampaign, { campaignId }),
 });
@@ -145,11 +140,6 @@ const pledgeOfWrongMember = (episode: Episode) =>
   });
 
 export const campaignMistakes: Mistakes = {
-  'a budget is wrong': mistakeIn(domain.ProposeCampaignBudget, {
-    episode: inCampaign(),
-    spoil: ({ lines }) => ({ lines: lines.map((line) => ({ ...line, alone: times(10, line.amount) })) }),
-    isReliedOn: true,
-  }),
   'a campaign’s cost is wrong': mistakeIn(domain.RecordCampaignCost, {
     episode: inCampaign(),
     spoil: wrongAmount,

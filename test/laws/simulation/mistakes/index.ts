@@ -2,6 +2,7 @@ import { purchaseMistakes, roundMistakes } from './buying';
 import { campaignMistakes, machineMistakes } from './funded';
 import type { Mistakes } from './mistake';
 import { moneyMistakes } from './money';
+import { priceAloneMistakes } from './prices-alone';
 import { consortiumMistakes, markMistakes, saleMistakes } from './selling';
 
 export const mistakes: Mistakes = {
@@ -13,4 +14,5 @@ export const mistakes: Mistakes = {
   ...saleMistakes,
   ...consortiumMistakes,
   ...markMistakes,
+  ...priceAloneMistakes,
 };

@@ -22,7 +22,7 @@ function complete(play: Play, saleId: string): void {
   saleEnding.proceed(play, saleId);
 }
 
-const inSale = (detour?: string): Episode => ({ act: courseOf(sale, detour), catchUp: complete });
+export const inSale = (detour?: string): Episode => ({ act: courseOf(sale, detour), catchUp: complete });
 
 /** After the deliveries, the moves' choices depend on who has kept its promise. So the plainest ones are taken. */
 const afterDeliveries: Episode = {
@@ -35,7 +35,7 @@ const afterDeliveries: Episode = {
   catchUp: complete,
 };
 
-const wrongPrices = <Priced>({ prices }: { readonly prices: readonly Priced[] }) => ({
+export const wrongPrices = <Priced>({ prices }: { readonly prices: readonly Priced[] }) => ({
   prices: prices.map((priced) => ({ ...priced, unitPrice: price('0.26') })),
 });
 
@@ -59,11 +59,6 @@ export const saleMistakes: Mistakes = {
       if (play.member(domain.PromiseToSell, right).refusal)
         play.officer(domain.CorrectSalePromise, { ...right, evidence: paper });
     },
-  }),
-  'a gate price is wrong': mistakeIn(domain.NoteGatePrices, {
-    episode: inSale(),
-    spoil: wrongPrices,
-    correction: ({ wrong }) => ({ wrongNotedAt: wrong.notedAt }),
   }),
   'a buyer’s offer has a wrong price': mistakeIn(domain.RecordSaleOffer, {
     episode: inSale(),
