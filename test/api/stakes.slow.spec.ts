@@ -59,11 +59,11 @@ test('A member’s stake in a machine begins as the money that it paid, and then
     const worth = { price: birr(3_650), granted: birr(350), salvage: birr(0), lifeYears: 1 };
     await coordinator.doesApproved('recordAcquisition', { assetId, ...worth });
     await moveClock(server, '2026-02-10T08:00:00Z');
-    expect(await stakes()).toEqual([[2_000, 1_835.61], [], []]);
+    expect(await stakes()).toEqual([[2_000, 1_854.56], [], []]);
     await paysInFull(village, bekele);
     const [unpaid] = (await chaltu.by.ask('{ myObligations { id } }')).myObligations;
     await treasurer.doesApproved('writeOff', { itemId: unpaid.id, reason: 'It cannot pay.', beforeDue: true });
-    expect(await stakes()).toEqual([[2_000, 1_835.61], [1_000, 917.8], []]);
+    expect(await stakes()).toEqual([[2_000, 1_854.56], [1_000, 927.28], []]);
   });
 
   await step('follows the shares once there are any, also after a transfer', async () => {
@@ -76,15 +76,15 @@ test('A member’s stake in a machine begins as the money that it paid, and then
       shares: 50,
     });
     expect(await stakes()).toEqual([
-      [2_000, 1_675],
+      [2_000, 1_692.29],
       [1_000, 0],
-      [0, 1_675],
+      [0, 1_692.29],
     ]);
   });
 
   await step('stays with a member that leaves, until the machine is retired', async () => {
     await coordinator.doesApproved('endMembership', { enterpriseId: ama.enterpriseId, reason: 'Closed.' });
-    expect((await stakes())[0]).toEqual([2_000, 1_675]);
+    expect((await stakes())[0]).toEqual([2_000, 1_692.29]);
     await coordinator.doesApproved('retireAsset', { assetId, reason: 'Worn out' });
     expect(await stakes()).toEqual([[2_000, 0], [1_000, 0], []]);
   });

@@ -86,6 +86,21 @@ test('People correct a shared machine’s bookings, uses and purchase date on th
   await step('the approver of a corrected purchase sees the old and the new day', async () => {
     await by.coordinator.does('recordAcquisition', { ...purchase, occurredAt: local(2, '00:00') });
     await shows(treasurer, tasks, /Approve the corrected purchase[^]*Bought on\s+5 January[^]*2 January/);
-    await shows(coordinator, `${address}/finances`, 'every 30 days from the purchase');
+    await shows(coordinator, `${address}/finances`, 'about once a month');
+  });
+
+  await step('two people sell the machine, and correct its price', async () => {
+    await approve(treasurer, tasks);
+    await coordinator.goto(`${address}/settings`);
+    await coordinator.locator('summary', { hasText: 'Retire it for good' }).click();
+    await send(coordinator, 'Retire equipment', { Why: 'Too small.', 'Sold for': '5200' });
+    await shows(treasurer, tasks, /Sold for\s+5,200\.00/);
+    await approve(treasurer, tasks);
+    await shows(coordinator, `${address}/funding`, /Sold for\s+5,200/);
+    await coordinator.getByRole('link', { name: 'Correct' }).click();
+    await send(coordinator, 'Send for approval', { Why: 'A typing mistake.', 'Sold for': '2500' });
+    await shows(treasurer, tasks, /Sold for\s+5,200\.00[^]*2,500\.00/);
+    await approve(treasurer, tasks);
+    await shows(coordinator, `${address}/funding`, /Sold for\s+2,500/);
   });
 });

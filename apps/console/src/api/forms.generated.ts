@@ -1550,6 +1550,7 @@ export const forms = {
   ] as Fields,
   recordAcquisition: [
     { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'donated', type: 'MoneyInput', fields: MoneyInput },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'granted', type: 'MoneyInput', fields: MoneyInput },
@@ -2004,7 +2005,9 @@ export const forms = {
   ] as Fields,
   retireAsset: [
     { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'buyerId', type: 'ID' },
     { name: 'reason', type: 'String', isRequired: true },
+    { name: 'salePrice', type: 'MoneyInput', fields: MoneyInput },
   ] as Fields,
   reverseBatch: [
     { name: 'amount', type: 'MoneyInput', fields: MoneyInput },

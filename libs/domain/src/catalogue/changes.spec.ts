@@ -73,6 +73,7 @@ const notListed = Object.values({
     'YearClosed.isGross',
     'YearClosed.showsResults',
   ],
+  'It says when depreciation is posted, and is set for every new purchase': ['AssetAcquired.isDepreciatedMonthly'],
   'The kind of the proposal says it': ['BasketSet.byPhone'],
   'It says which of the listed fields waits': ['CorrectionProposed.detail', 'CorrectionConfirmed.detail'],
 }).flat();

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { ApproveAssetCost, RecordAssetCost, RetireAsset } from '../kinds/shared-asset';
+import { unsharedSurplus } from '../accounts/pool';
 import { supplierStream } from '../framework/streams';
 import {
   AssetStory,
@@ -13,6 +14,7 @@ import {
   treasurer,
 } from '../testing';
 import { CancelFunding, CloseFunding } from '.';
+import { lossesAlreadyCovered } from './rules';
 
 const programme = 'supplier_programme';
 const first = memberId(1);
@@ -111,6 +113,15 @@ describe('money that was raised for an asset that was never delivered', () => {
     story.does(RetireAsset, { reason: 'Worn out.' });
     expect(cancels(story).refusal).toBeUndefined();
     expect(owed(story)).toEqual([0, 100_000, -300_000]);
+  });
+
+  it('gives back only what a retired asset was sold for, also if a grant paid a part of it', () => {
+    const story = raised().acquire({ price: etb(600_000), granted: etb(300_000) });
+    story.does(RetireAsset, { reason: 'Sold.', salePrice: etb(90_000), buyerId: supplierId });
+    story.pay(supplierId, 90_000_00, { direction: 'IN' });
+    cancels(story);
+    expect(story.funding.lost).toEqual(etb(810_000));
+    expect(unsharedSurplus(story.pool, lossesAlreadyCovered(story.fund))).toBe(0);
   });
 
   it('can’t be refunded while the asset is in use, even if the asset was bought before the money was raised', () => {

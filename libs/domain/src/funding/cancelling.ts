@@ -25,7 +25,7 @@ import { systemOnly } from '../framework/system-only';
 import { unsharedSurplus, type PoolTotalsState } from '../accounts/pool';
 import { returnEvents } from './closing-events';
 import type { FundingEvent, RecordedFundingEvent } from './events';
-import { isForUpkeep, paidForAsset, upkeepSince, type FundedAsset } from './funded-asset';
+import { calculateWornGrants, isForUpkeep, paidForAsset, upkeepSince, type FundedAsset } from './funded-asset';
 import { fundingCommand, type FundRule } from './funding-command';
 import { refusal } from './refusals';
 import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds } from './rules';
@@ -75,7 +75,7 @@ function unsharedLoss(fund: FundingHistory, funding: Funding, { pool, asset }: P
   // What the givers of other cancelled fundings bear.
   const borneAlready = lossesAlreadyCovered(fund, funding.fundingId);
   // A loss is a surplus below zero. With `spent`, a cost counts only once it is paid or written off.
-  const loss = -unsharedSurplus(pool.state, borneAlready, 'spent');
+  const loss = calculateWornGrants(fund, funding, asset.state) - unsharedSurplus(pool.state, borneAlready, 'spent');
   const maximumLoss = isForUpkeep(fund, funding, asset.state) ? upkeepSince(funding, asset.state) : loss;
   return money(Math.max(0, Math.min(loss, maximumLoss)), fund.currency);
 }
@@ -124,8 +124,11 @@ export const CancelFunding = needsSecondPerson(
       const { reason, ...data } = command.data;
       const funding = orThrow(namedFunding(fund, data), 'the funding to cancel');
       const lostAmount = unsharedLoss(fund, funding, known);
+      const wornGrants = money(calculateWornGrants(fund, funding, known.asset.state), fund.currency);
+      const hasWornGrants = wornGrants.minor > 0 || funding.wornGrants !== undefined;
+      const ending = { lost: lostAmount, reason, ...(hasWornGrants && { wornGrants }) };
       return accept<FundingEvent | PaperEvent>(
-        ...endingEvents(command, fund, funding, { lost: lostAmount, reason }, shareLoss([funding], lostAmount)),
+        ...endingEvents(command, fund, funding, ending, shareLoss([funding], lostAmount)),
         // If the funding was still open, pledges from signed papers that nobody has confirmed are rejected.
         ...(funding.outcome ? [] : rejectLapsedPapers(fund)),
       );

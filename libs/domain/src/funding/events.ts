@@ -183,6 +183,7 @@ export const FundingCancelled = defineEvent(
   {
     ...ofFunding,
     lost: described(amountSchema, 'The part of the raised money that was spent or lost.'),
+    wornGrants: optional(amountSchema, 'The grants that went into a retired asset. Their loss is not among its costs.'),
     /** Set if the money was spent for its purpose, and not lost. */
     isSpent: optionalFlag(),
     reason: optional(personal(reasonSchema, 'fundingId')),

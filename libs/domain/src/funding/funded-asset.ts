@@ -16,7 +16,7 @@ interface Cost {
 /** What a funding needs to know of a shared asset. Its status is ABSENT if something else is funded. */
 export type FundedAsset = {
   readonly status: string;
-  readonly acquisition?: { readonly price: Money; readonly granted?: Money };
+  readonly acquisition?: { readonly price: Money; readonly granted?: Money; readonly itemId?: string };
   readonly commissionedAt?: Instant;
   readonly costs?: { values(): Iterable<Cost> };
 };
@@ -47,6 +47,19 @@ export function isForUpkeep(fund: FundingHistory, funding: Funding, asset: Funde
 export function paidForAsset(fund: FundingHistory, funding: Funding, asset: FundedAsset): boolean {
   const fundingsWithMoney = otherFundings(fund, funding).filter(({ outcome }) => outcome === 'REACHED');
   return !isForUpkeep(fund, funding, asset) && sumBy(fundingsWithMoney, totalRaised) < fullPrice(asset);
+}
+
+/**
+ * Calculates the grants that went into a retired asset, and that no other funding has counted as lost. Their wear is not
+ * among the asset's costs, but the money is gone. An asset is in the books only if its price has an `itemId`.
+ */
+export function calculateWornGrants(fund: FundingHistory, funding: Funding, asset: FundedAsset): number {
+  const { status, acquisition } = asset;
+  if (status !== 'RETIRED' || acquisition?.itemId === undefined) return 0;
+  if (!funding.isRaised || isForUpkeep(fund, funding, asset)) return 0;
+  const countedByOthers = sumBy(otherFundings(fund, funding), ({ wornGrants }) => wornGrants?.minor ?? 0);
+  const ownGrants = sumBy([...funding.grants.values()], ({ amount }) => amount.minor);
+  return Math.min(ownGrants, (acquisition.granted?.minor ?? 0) - countedByOthers);
 }
 
 /** The most that a funding for upkeep can have paid for: the costs that were not yet due when it was opened. */

@@ -125,11 +125,11 @@ export const partOfAction = ({ action, fundingId: part }: OfFunding) => ({ ...ac
 
 export const fundingIds = ({ action }: FundingHistory, { fundingId }: Funding) => ({ action, fundingId });
 
-/** The losses that the givers of cancelled fundings already cover, in minor units, leaving out one funding. */
+/** The costs that the givers of cancelled fundings already cover, in minor units, leaving out one funding. */
 export function lossesAlreadyCovered(state: FundingState, exceptFundingId?: string): number {
   if (state.status === 'ABSENT') return 0;
-  return sumBy([...state.fundings.values()], ({ lost, fundingId }) =>
-    fundingId === exceptFundingId ? 0 : (lost?.minor ?? 0),
+  return sumBy([...state.fundings.values()], ({ lost, wornGrants, fundingId }) =>
+    fundingId === exceptFundingId ? 0 : (lost?.minor ?? 0) - (wornGrants?.minor ?? 0),
   );
 }
 

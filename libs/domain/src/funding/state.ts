@@ -71,6 +71,8 @@ export interface Funding {
   readonly isRaised: boolean;
   /** Set once the money was returned: the amount that was spent or lost, which members and grantors bear. */
   readonly lost?: Money;
+  /** The grants that went into a retired asset, and were counted as lost when the money was returned. */
+  readonly wornGrants?: Money;
 }
 
 /** All attempts to fund one joint action, in their order. */
@@ -154,8 +156,12 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   ContributionCalled: (fund, { data: { amount, chargeId, ...ids } }) =>
     withContribution(fund, ids, { called: amount, owed: amount, chargeId }),
   ContributionSettlementRecorded: (fund, { data: { settled, ...ids } }) => withContribution(fund, ids, { settled }),
-  FundingCancelled: (fund, { data: { fundingId, lost, isSpent } }) =>
-    withFunding(fund, fundingId, () => ({ outcome: isSpent ? 'SPENT' : 'CANCELLED', lost })),
+  FundingCancelled: (fund, { data: { fundingId, lost, wornGrants, isSpent } }) =>
+    withFunding(fund, fundingId, () => ({
+      outcome: isSpent ? 'SPENT' : 'CANCELLED',
+      lost,
+      ...(wornGrants && { wornGrants }),
+    })),
   ContributionReturned: (fund, { data: { borne, ...ids }, eventId }) =>
     withContribution(fund, ids, { owed: borne, boundBy: eventId }),
 });

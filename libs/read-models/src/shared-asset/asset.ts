@@ -31,6 +31,7 @@ export function toAsset(state: SharedAssetState, details: AssetDetails, event: R
     rules: asset.rules,
     rulesVersion: asset.rulesVersion,
     acquisition,
+    sale: asset.sale ?? null,
     commissionedAt,
     retiredAt: details.retiredAt,
     downtime: downtime ? { id: downtime.downtimeId, ...downtime } : null,

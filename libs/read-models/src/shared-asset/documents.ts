@@ -5,6 +5,7 @@ import {
   acquisitionFields,
   assetFields,
   assetPhases,
+  assetSaleFields,
   costFields,
   downtimeFields,
   frozenDisclosure,
@@ -58,6 +59,10 @@ export const assetShape = defineDocument(
     custodianIds: described(Type.Array(personIdSchema), 'The people who hand it over and take it back.'),
     meter: managersOnly(nullable(readingSchema), 'Its latest meter reading, in `meterUnit`.'),
     acquisition: nullable(acquisition, 'Null until it is acquired.'),
+    sale: nullable(
+      defineDocument('AssetSale', 'The sale of a retired asset.', assetSaleFields),
+      'Null unless it was sold.',
+    ),
     shareCapital: nullable(shareCapital, 'Null if it has no ownership shares.'),
     commissionedAt: nullable(instantSchema, 'When it was put into service.'),
     retiredAt: nullable(instantSchema, 'When it was taken out of service for good. Null until then.'),

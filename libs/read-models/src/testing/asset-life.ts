@@ -51,7 +51,7 @@ export const chapters: readonly ((story: AssetStory) => void)[] = [
   mended,
   rejected,
   usesMended,
-  (story) => story.does(commands.RetireAsset, { reason: 'Worn out.' }),
+  (story) => story.does(commands.RetireAsset, { reason: 'Worn out.', salePrice: etb(500) }),
 ];
 
 export function assetLife(world?: World): AssetStory {

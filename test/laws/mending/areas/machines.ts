@@ -15,7 +15,7 @@ export const machines: Area = {
   NameCustodians: sentAgain(),
   RecordAcquisition: sentAgain('RetireAsset'),
   CommissionAsset: by('CorrectMeterReading', 'ReportDowntime'),
-  RetireAsset: calledOff,
+  RetireAsset: sentAgain(),
   CallOffAsset: calledOff,
   SetTariff: sentAgain('SetTariff.corrects'),
   DeclareHireBaseline: sentAgain('DeclareHireBaseline.corrects'),

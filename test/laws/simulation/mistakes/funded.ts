@@ -48,6 +48,10 @@ export const machineMistakes: Mistakes = {
     episode: withMachine(),
     spoil: (right, factor) => ({ price: times(factor, right.price) }),
   }),
+  'a machine has a wrong life': mistakeIn(domain.RecordAcquisition, {
+    episode: withMachine(),
+    spoil: (_right, factor) => ({ lifeYears: factor > 1 ? 25 : 1 }),
+  }),
   'a tariff is wrong': mistakeIn(domain.SetTariff, {
     episode: withMachine(),
     spoil: ({ member }, factor) => ({ member: price(String(Number(member.amount) * factor)) }),

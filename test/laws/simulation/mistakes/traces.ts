@@ -1,5 +1,6 @@
 // The figures in which a mended mistake must leave no trace.
 import { uniq } from 'es-toolkit';
+import type { Posting } from '@jointly/domain';
 import { addTo } from '@jointly/kernel';
 import { AccountQueries, accounts, facts } from '@jointly/read-models';
 import { listItems } from '../books';
@@ -21,8 +22,15 @@ async function readResults({ results, indicators }: Figures): Promise<Map<string
   return figures;
 }
 
-/** Exception: a machine is written down on the day of a correction, so its value and its costs are compared as a sum. */
-const joinWriteDowns = (account: string): string => account.replace(/^(asset|cost):sharedAsset:/, 'asset and cost:');
+/** What each machine was written down by, for each accounting date and ledger account. */
+function readDepreciation({ world }: Play): Map<string, number> {
+  const figures = new Map<string, number>();
+  for (const event of world.log.filter(({ type }) => type === 'ItemPosted')) {
+    const { action, against, to, amount, datedAt = event.occurredAt } = event.data as unknown as Posting;
+    if (against === 'asset' && to) addTo(figures, `${action?.id} written down to ${to} at ${datedAt}`, amount.minor);
+  }
+  return figures;
+}
 
 async function readBooks({ world }: Play, queries: AccountQueries): Promise<Map<string, number>> {
   const figures = new Map<string, number>();
@@ -31,15 +39,15 @@ async function readBooks({ world }: Play, queries: AccountQueries): Promise<Map<
     const { moneyIn, moneyOut } = await queries.cashBookTotals(book ? { book } : {});
     figures.set(`${name} money in`, moneyIn).set(`${name} money out`, moneyOut);
     for (const { account, balance } of await queries.balances(book ? { book } : {}))
-      addTo(figures, `${name} ${joinWriteDowns(account)} balance`, balance.minor);
+      addTo(figures, `${name} ${account} balance`, balance.minor);
   }
   return figures;
 }
 
-/** Balances, money in and out, results, participation and reliability. Zeros are left out. */
+/** Balances, money in and out, depreciation, results, participation and reliability. Zeros are left out. */
 export const readAllFigures = (play: Play): Promise<[name: string, figure: number][]> =>
   withReadModels(play.world, [facts, accounts], async (open) => {
     const results = await readResults(createFigureQueries(open(facts)));
     const books = await readBooks(play, new AccountQueries(open(accounts)));
-    return [...books, ...results].filter(([, figure]) => figure !== 0);
+    return [...books, ...readDepreciation(play), ...results].filter(([, figure]) => figure !== 0);
   });

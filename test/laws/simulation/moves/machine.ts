@@ -36,8 +36,9 @@ function open(play: Play): string {
   return created(play.officer(domain.RegisterAsset, registration), 'assetId');
 }
 
+const bought = { price: etb(1500), salvage: etb(0), lifeYears: 10, supplierId, evidence: paper };
+
 function acquire(play: Play, assetId: string): void {
-  const bought = { price: etb(1500), salvage: etb(0), lifeYears: 10, supplierId, evidence: paper };
   play.officer(domain.AgreeOnSharing, { actionId: assetId, reserves: [], rest: play.dice.pick(['USE', 'EQUAL']) });
   play.officer(domain.RecordAcquisition, { assetId, ...bought });
   play.officer(domain.CommissionAsset, { assetId, reading: readMeter(play) });
@@ -56,6 +57,21 @@ function declareHireRate(play: Play, assetId: string): void {
 function listHireRates({ world }: Play, assetId: string): string[] {
   const declared = world.log.filter(({ type, data }) => type === 'HireBaselineDeclared' && data['assetId'] === assetId);
   return uniqBy(declared.reverse(), ({ data }) => data['quotedAt']).map(({ data }) => data['baselineId'] as string);
+}
+
+/** Each of these replaces the usual purchase. */
+const originDetours: Detours = {
+  'it was a gift': (play, assetId) =>
+    play.officer(domain.RecordAcquisition, { assetId, ...bought, price: etb(0), donated: etb(1500) }),
+  'grants paid a part of it': (play, assetId) =>
+    play.officer(domain.RecordAcquisition, { assetId, ...bought, price: etb(1100), granted: etb(400) }),
+  'it was already owned': (play, assetId) =>
+    play.officer(domain.RecordAcquisition, { assetId, ...bought }, play.inDays(-1000)),
+};
+
+function sell(play: Play, assetId: string, birr: number): void {
+  const buyer = play.dice.maybe({ buyerId: supplierId });
+  play.officer(domain.RetireAsset, { assetId, reason, salePrice: etb(birr), ...buyer });
 }
 
 const ownershipDetours: Detours = {
@@ -131,6 +147,12 @@ const upkeepDetours: Detours = {
       play.officer(domain.WithdrawMaintenanceRecord, { assetId, maintenanceId: lastMaintenance.maintenanceId });
   },
   'it is retired': ending((play, assetId) => play.officer(domain.RetireAsset, { assetId, reason })),
+  'it is sold': ending((play, assetId) => sell(play, assetId, play.dice.pick([700, 1800]))),
+  'its sale is corrected or taken back': ending((play, assetId) => {
+    sell(play, assetId, 520);
+    play.wait(3);
+    sell(play, assetId, play.dice.pick([250, 0]));
+  }),
 };
 
 const callOff = ending((play, assetId) => play.officer(domain.CallOffAsset, { assetId, reason }));
@@ -141,7 +163,7 @@ export const machine: Course = {
   stages: [
     [raise, { ...whileRaising, 'the plan is called off': callOff }],
     [callPledges, afterRaising],
-    [acquire],
+    [acquire, originDetours],
     [declareHireRate],
     [use, { ...bookingDetours, ...logbookDetours, ...runDetours, ...ownershipDetours, ...upkeepDetours }],
   ],

@@ -114,6 +114,9 @@ export const assetDocument = graphql(
         results(enterpriseId: $firm) @include(if: $isMember) {
           ...SavingFields
         }
+        owner {
+          kind
+        }
         acquisition {
           acquiredAt
         }

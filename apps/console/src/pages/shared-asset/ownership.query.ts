@@ -31,6 +31,20 @@ export const ownershipDocument = graphql(`
           amount
           currency
         }
+        donated {
+          amount
+          currency
+        }
+      }
+      sale {
+        salePrice {
+          amount
+          currency
+        }
+        buyer {
+          id
+          name
+        }
       }
       shareCapital {
         shares

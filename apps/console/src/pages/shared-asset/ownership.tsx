@@ -22,6 +22,7 @@ import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetProps } from './asset.query';
 import { ownershipDocument, type Ownership } from './ownership.query';
 import { invoiceTotal, PurchaseFields } from './purchase';
+import { Sale } from './sale';
 import { fundingSection, loadSuppliersForOfficer } from './set-up';
 import { hasRightTo } from '../../parts/funding/rights';
 
@@ -37,7 +38,8 @@ export async function fundingTab(visit: MemberVisit, asset: Asset) {
   return (
     <>
       <Purchase asset={asset} ownership={ownership} suppliers={suppliers?.nodes} />
-      {isOpened(visit, 'recordAcquisition') && <FindSupplier of={suppliers} />}
+      <Sale asset={asset} sale={ownership.sale} suppliers={suppliers?.nodes} />
+      {(isOpened(visit, 'recordAcquisition') || isOpened(visit, 'retireAsset')) && <FindSupplier of={suppliers} />}
       <Shares asset={asset} ownership={ownership} members={members} />
       {await fundingSection(visit, asset, suppliers?.nodes)}
       {/* The members of a consortium decide on its earnings by a motion. */}
@@ -78,6 +80,7 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
               t('equipment.paidByGrants', acquisition.granted),
               format.exact(acquisition.granted),
             ],
+            acquisition?.donated && [t('change.field.donated'), format.money(acquisition.donated)],
             raisedBeyondPrice && [t('funding.beyondPrice'), format.money(raisedBeyondPrice)],
             acquisition && [t('equipment.lifeYears'), acquisition.lifeYears],
             shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],

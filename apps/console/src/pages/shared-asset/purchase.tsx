@@ -73,6 +73,14 @@ export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong
           expected={grants ?? null}
         />
       )}
+      <Input
+        name="donated"
+        label={t('equipment.donated', { currency })}
+        hint={t('equipment.donatedHelp')}
+        currency={currency}
+        value={wrong?.donated}
+        expected={null}
+      />
       <DayField recordedAt={wrong?.acquiredAt} />
       <Input name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" value={wrong?.lifeYears} />
       <Input

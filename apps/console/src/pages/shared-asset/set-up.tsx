@@ -105,6 +105,7 @@ export async function settingsTab(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
   // The people are loaded only while the form is open. The present custodians are always among the options.
   const people = isOpened(visit, 'nameCustodians') ? [...asset.custodians, ...(await loadPeople(visit))] : [];
+  const suppliers = await loadSuppliersForOfficer(visit);
   const forms: Some<RowForm> = [
     maySend(asset, 'nameCustodians') && {
       ...mendingWords(visit, 'edit', t('equipment.custodian')),
@@ -129,7 +130,11 @@ export async function settingsTab(visit: MemberVisit, asset: Asset) {
           <p>{joinWithCommas(...asset.custodians.map(format.name))}</p>
         </Card>
         <OpenedForm rows={[asset]} formsOf={() => forms} />
-        <AssetSteps asset={asset} also={['setTariff', 'declareHireBaseline', 'changeAccessRules', 'retireAsset']} />
+        <AssetSteps
+          asset={asset}
+          suppliers={suppliers?.nodes}
+          also={['setTariff', 'declareHireBaseline', 'changeAccessRules', 'retireAsset']}
+        />
       </Stack>
       <Stack>
         <Prices asset={asset} />

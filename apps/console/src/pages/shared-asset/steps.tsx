@@ -10,6 +10,7 @@ import type { Asset, AssetProps } from './asset.query';
 import { buildHiddenRuleValues, RulesFields } from './rules';
 import { HirePriceFields } from './prices';
 import { PurchaseFields } from './purchase';
+import { SaleFields } from './sale';
 import { TariffFields } from './tariff';
 import { useAssetVisit } from './asset-visit';
 import { isOpened } from '../../parts/corrections/row-forms';
@@ -50,7 +51,7 @@ const buildStepFields = (visit: MemberVisit, { asset, suppliers }: PurchaseProps
   commissionAsset: asset.meterUnit && (
     <Input name="reading" label={visit.t('equipment.meterReading', { unit: asset.meterUnit })} required />
   ),
-  retireAsset: <ReasonField />,
+  retireAsset: [<ReasonField />, <SaleFields asset={asset} suppliers={suppliers} />],
 });
 
 /** Shows a form for each of the steps that the viewer may take. */

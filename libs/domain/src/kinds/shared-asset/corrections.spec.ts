@@ -42,13 +42,14 @@ describe('A corrected purchase of an asset', () => {
   });
 
   it.each([7, 40])(
-    'is still depreciated every 30 days from the day of purchase, if it is corrected after %i days',
+    'is still depreciated monthly from the day of purchase, if it is corrected after %i days',
     (days) => {
       const { story, boughtAt } = correctedAfter(days);
       story.at(daysAfter(boughtAt, 61));
       const entries = listData(story, 'AssetDepreciated');
       const total = sumMinor(entries.map((data) => data['amount'] as Money));
-      expect([total, entries.at(-1)?.['until']]).toEqual([120_00, daysAfter(boughtAt, 60)]);
+      // It loses 2 a day, and March begins 54 days and 13 hours after the purchase.
+      expect([total, entries.at(-1)?.['until']]).toEqual([109_08, '2026-02-28T21:00:00.000Z']);
     },
   );
 });

@@ -5,7 +5,7 @@ import { daysAfter, orThrow, type Deadline, type Instant } from '@jointly/kernel
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { bookingFeeEvents, billEvents } from './rules/billing';
-import { depreciationEvents, depreciationDue } from './rules/depreciation';
+import { depreciationEvents, depreciationDue } from './rules/depreciation-entries';
 import type { SharedAssetEvent } from './events';
 import { bookingDisplacedEvent, withPromotions } from './rules/freeing';
 import { allActForEnterprise, countDowntimeMinutes } from './state/downtimes';

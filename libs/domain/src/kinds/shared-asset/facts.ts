@@ -34,6 +34,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetDepreciated: noFacts,
   AssetCommissioned: noFacts,
   AssetRetired: noFacts,
+  AssetSold: noFacts,
   TariffSet: noFacts,
   HireBaselineDeclared: noFacts,
   HireBaselineRejected: noFacts,

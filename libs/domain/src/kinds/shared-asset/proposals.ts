@@ -136,8 +136,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     AcquisitionRecorded: {
       effects: (bill, { acquisition }) => ({ total: sumPriceAndGrants(bill), isCorrection: acquisition && true }),
       before: (_, { acquisition }) => {
-        const { price, salvage, lifeYears, granted, supplierId, acquiredAt, dueAt } = acquisition ?? {};
-        return { price, salvage, lifeYears, granted, supplierId, acquiredAt, dueAt };
+        const { price, salvage, lifeYears, granted, donated, supplierId, acquiredAt, dueAt } = acquisition ?? {};
+        return { price, salvage, lifeYears, granted, donated, supplierId, acquiredAt, dueAt };
       },
     },
     RunCostStated: {
@@ -217,6 +217,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         return { costId: undefined, category, amount, incurredAt, supplierId };
       },
     },
+    RetireAsset: { before: (_, { sale }) => ({ salePrice: sale?.salePrice, buyerId: sale?.buyerId }) },
     ChangeAccessRules: { before: (_, { rules }) => ({ rules }) },
     CorrectMeterReading: {
       effects: ({ readingId }, asset) => ({

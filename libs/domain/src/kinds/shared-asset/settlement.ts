@@ -1,4 +1,4 @@
-import { ifSet, money, partId, subtractMoney } from '@jointly/kernel';
+import { ifSet, money, negateMoney, partId, subtractMoney } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
 import {
   creditor,
@@ -35,13 +35,11 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
     return postDebt(memberParty(enterpriseId), fee);
   },
   // The price of an asset that somebody else owns is not posted to these accounts.
-  AssetAcquired: ({ data }) => (data.isOthers ? [] : postPrice(data)),
+  AssetAcquired: ({ data }) => (data.isOthers ? [] : [...postPrice(data), ...postGift(data)]),
   AssetRetired: ({ data: { assetId: actionId, openFundingId: fundingId } }) =>
     fundingId === undefined ? [] : [{ type: 'EndFundingOfCalledOffPlan', data: { actionId, fundingId } }],
-  AssetDepreciated: ({ eventId, data: { assetId, amount } }) => {
-    const itemId = partId('depreciation', assetId, eventId);
-    return postTransfer({ itemId, action: assetAction(assetId), amount, against: 'asset', to: 'cost' });
-  },
+  AssetDepreciated: postDepreciation,
+  AssetSold: ({ data }) => postSale(data),
   RunCostStated: ({ data }) => (data.awaitsApproval ? [] : postRunCost(data)),
   RunCostApproved: ({ data }) => postRunCost(data),
   CompletedRunCorrected: ({ data }) => postMovedRunCost(data),
@@ -153,19 +151,49 @@ function postPrice(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Rea
   const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
   const action = assetAction(assetId);
   const cost = { ...bill, costId: buildPriceItemId(bill), amount: sumPriceAndGrants(bill), incurredAt };
-  const cancellation = replaces && {
-    itemId: cancellationId(replaces.itemId),
-    action,
-    undoes: replaces.itemId,
-    isVoid: true as const,
-  };
   const freeAdvances = { type: 'FreeAdvances', data: { party: creditor(action, supplierId), action } };
   return [
-    ...(cancellation ? postCancellation(creditor(action, replaces.supplierId), cancellation) : []),
+    ...(replaces ? postVoiding(action, replaces.itemId, replaces.supplierId) : []),
     ...postCost(cost, 'asset'),
     ...(supplierId === undefined ? [] : [freeAdvances]),
   ];
 }
+
+/** Posts a donated value, for which nobody is owed anything. A correction first takes the wrong value back. */
+function postGift(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
+  const { assetId, donated, acquiredAt, replacesGift } = bill;
+  const itemId = `${buildPriceItemId(bill)}_gift`;
+  const transfer = { action: assetAction(assetId), against: 'grant', to: 'asset' };
+  const reversal = replacesGift && { ...replacesGift, amount: negateMoney(replacesGift.amount) };
+  return [
+    ...(reversal ? postTransfer({ ...transfer, ...reversal, itemId: `${itemId}_former` }) : []),
+    ...(donated ? postTransfer({ ...transfer, itemId, amount: donated, datedAt: acquiredAt }) : []),
+  ];
+}
+
+function postDepreciation({ eventId, data }: RecordedSharedAssetEvent<'AssetDepreciated'>): Reaction[] {
+  const { assetId, amount, writeDowns } = data;
+  const transfer = { action: assetAction(assetId), against: 'asset' };
+  const buildItemId = (part: string) => partId('depreciation', assetId, part);
+  if (!writeDowns) return postTransfer({ ...transfer, itemId: buildItemId(eventId), amount, to: 'cost' });
+  return writeDowns.flatMap(({ month, datedAt, to, minor }) => {
+    const itemId = buildItemId(`${eventId} ${month} ${to}`);
+    return postTransfer({ ...transfer, itemId, amount: money(minor, amount.currency), to, datedAt });
+  });
+}
+
+/** Posts what the buyer owes as the asset's income. A correction first voids the wrong sale. */
+function postSale(sale: RecordedSharedAssetEvent<'AssetSold'>['data']): Reaction[] {
+  const { assetId, itemId, salePrice: amount, buyerId, datedAt, dueAt, replaces } = sale;
+  const action = assetAction(assetId);
+  return [
+    ...(replaces ? postVoiding(action, replaces.itemId, replaces.buyerId) : []),
+    ...postDebt(creditor(action, buyerId), { itemId, action, amount, datedAt, dueAt, against: 'income' }),
+  ];
+}
+
+const postVoiding = (action: Action, undoes: string, supplierId: string | undefined): Reaction[] =>
+  postCancellation(creditor(action, supplierId), { itemId: cancellationId(undoes), action, undoes, isVoid: true });
 
 type Cost = Pick<
   RecordedSharedAssetEvent<'AssetCostRecorded'>['data'],

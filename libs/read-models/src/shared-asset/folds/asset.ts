@@ -19,6 +19,7 @@ export const assetFolds = {
   AssetPriceRejected: documentsUnchanged,
   AssetAcquired: documentsUnchanged,
   AssetDepreciated: documentsUnchanged,
+  AssetSold: documentsUnchanged,
   AssetCommissioned: (event, tables) => {
     const { reading } = event.data;
     // The event contains no id for the reading. The asset's state derives the id from the event in the same way.

@@ -99,12 +99,13 @@ export const acquisitionFields = {
   acquiredAt: described(instantSchema, 'The date of the purchase, as an officer recorded it.'),
   price: described(
     amountSchema,
-    'What the members that share it paid, without grants. Depreciation is calculated from this. Zero for an asset that was lent or donated.',
+    'What the members that share it paid, without grants. Its depreciation is a cost. Zero for an asset that was lent or donated.',
   ),
   salvage: described(amountSchema, 'Its expected value at the end of its life.'),
   lifeYears: described(lifeYearsSchema, 'Its life in years, over which it is depreciated in a straight line.'),
   granted: optional(amountSchema, 'What grants paid, in addition to the price.'),
   supplierId: optional(idSchema, 'The supplier who is owed both. Null if none was named.'),
+  donated: optional(amountSchema, 'The value that was given in kind, in addition to the price. Nobody is owed it.'),
 };
 
 const acquisitionSchema = objectSchema({
@@ -139,13 +140,38 @@ export const AssetPriceRejected = defineEvent(
 export const AssetAcquired = defineEvent(
   'AssetAcquired',
   'The asset was acquired: bought, lent or donated, with its price and depreciation. A later event of this type corrects an earlier one.',
-  acquisitionSchema.properties,
+  {
+    ...acquisitionSchema.properties,
+    isDepreciatedMonthly: optionalFlag(
+      'Set if depreciation is posted after each calendar month, and not every 30 days.',
+    ),
+    replacesGift: optional(
+      objectSchema({ amount: amountSchema, datedAt: instantSchema }),
+      'The donated value of the acquisition that this corrects.',
+    ),
+  },
 );
+
+const writeDownSchema = objectSchema({
+  month: described(textSchema(7), 'The month of its date in the asset’s time zone, such as 2026-11.'),
+  datedAt: described(instantSchema, 'The accounting date.'),
+  to: described(
+    Type.Union([Type.Literal('cost'), Type.Literal('grant'), Type.Literal('opening')]),
+    'The ledger account that bears it: `cost` for the price, `grant` for grants and gifts, and `opening` for wear before the sharing began.',
+  ),
+  minor: described(Type.Integer(), 'The lost value in minor units. Below zero, it corrects an earlier write-down.'),
+});
+export type WriteDown = Static<typeof writeDownSchema>;
 
 export const AssetDepreciated = defineEvent(
   'AssetDepreciated',
   'Depreciation of the asset was recorded, for a period that passed or because it was retired. Below zero, it corrects earlier depreciation.',
-  { assetId: idSchema, until: instantSchema, amount: moneySchema },
+  {
+    assetId: idSchema,
+    until: instantSchema,
+    amount: described(moneySchema, 'The part that is a cost.'),
+    writeDowns: optional(Type.Array(writeDownSchema), 'What is posted. If absent, `amount` is posted on this day.'),
+  },
 );
 
 export const AssetCommissioned = defineEvent('AssetCommissioned', 'The asset was put into service and can be booked.', {
@@ -161,6 +187,31 @@ export const AssetRetired = defineEvent(
     reason: personal(reasonSchema, 'assetId'),
     isCalledOff: optionalFlag('Set if the plan was given up before the asset was acquired.'),
     openFundingId: optional(idSchema, 'The funding that is called off with it.'),
+  },
+);
+
+export const assetSaleFields = {
+  salePrice: described(amountSchema, 'What the asset was sold for.'),
+  buyerId: optional(
+    idSchema,
+    'The buyer who owes it, from the list of suppliers. Without one, the party BOOK owes it.',
+  ),
+};
+
+export const AssetSold = defineEvent(
+  'AssetSold',
+  'A retired asset was sold. A later event of this type corrects the sale, or takes it back with a price of zero.',
+  {
+    assetId: idSchema,
+    itemId: idSchema,
+    ...assetSaleFields,
+    datedAt: described(instantSchema, 'The accounting date, which is that of the retirement.'),
+    dueAt: instantSchema,
+    replaces: optional(
+      objectSchema({ itemId: idSchema, buyerId: optional(idSchema) }),
+      'The account item of the wrong sale that this corrects.',
+    ),
+    reason: personal(reasonSchema, 'assetId'),
   },
 );
 

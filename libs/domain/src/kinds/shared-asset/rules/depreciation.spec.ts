@@ -40,8 +40,8 @@ describe('the value of a bought asset', () => {
     const story = new AssetStory();
     expect([worth(story), story.owes('supplier_dealer')]).toEqual([600_000, -600_000_00]);
     story.at(later(monday('08:00'), days(365)));
-    // Twelve times thirty days of ten years are over.
-    expect(worth(story)).toBeCloseTo(600_000 - (540_000 * 360) / 3650, 1);
+    // December ended 360 days and 13 hours after the purchase.
+    expect(worth(story)).toBeCloseTo(600_000 - (540_000 * (360 + 13 / 24)) / 3650, 1);
     story.at(later(monday('08:00'), days(4000)));
     expect(worth(story)).toBe(60_000);
     expect(story.balance(`cost:sharedAsset:${filterPressId}`)).toBe(540_000_00);
@@ -57,8 +57,8 @@ describe('the value of a bought asset', () => {
     expect([story.owes(dealer), story.owes(supplierId)]).toEqual([0, 0]);
     expect(story.tries(ApproveAssetPrice, {}, coordinator).refusal?.code).toBe('SAME_PERSON');
     story.does(ApproveAssetPrice, {}, treasurer);
-    // The last entry was due after 360 of 3,650 days.
-    expect([story.owes(dealer), story.owes(supplierId), worth(story)]).toEqual([600_000_00, -100_00, 90.14]);
+    // The last entry was due after 360.5 of 3,650 days.
+    expect([story.owes(dealer), story.owes(supplierId), worth(story)]).toEqual([600_000_00, -100_00, 90.12]);
     story.at(later(year, days(4000)));
     expect([worth(story), story.balance(`cost:sharedAsset:${filterPressId}`)]).toEqual([0, 100_00]);
     story.does(RecordAcquisition, { ...corrected, price: etb(110) });

@@ -5,7 +5,7 @@ import type { Delegates } from '../../../authority/delegates';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
 import type { UnitPrice } from '../../../framework/price';
 import type { Calendar } from './calendar';
-import type { RecordedSharedAssetEvent } from '../events';
+import type { RecordedSharedAssetEvent, WriteDown } from '../events';
 import type { Slot, TariffTerms } from '../events/schemas';
 import type { BookingStatus, FeeCause, HireBasis } from '../events/enums';
 import type { Absent } from '../../../framework/existing';
@@ -149,7 +149,7 @@ type AssetCost = Omit<RecordedSharedAssetEvent<'AssetCostRecorded'>['data'], 'as
 
 export interface Acquisition extends Omit<
   RecordedSharedAssetEvent<'AssetAcquired'>['data'],
-  'assetId' | 'isOthers' | 'replaces' | 'evidence'
+  'assetId' | 'isOthers' | 'replaces' | 'replacesGift' | 'evidence'
 > {
   /** The account's item for its price; absent if somebody else owns the asset. */
   readonly itemId?: string;
@@ -191,7 +191,12 @@ type Registered = RecordedSharedAssetEvent<'AssetRegistered'>['data'];
 export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly status: 'SHARED' | 'RETIRED';
   readonly custodians: Set<PersonId>;
+  readonly registeredAt: Instant;
+  readonly retiredAt?: Instant;
   readonly acquisition?: Acquisition;
+  /** The depreciation that was posted, as one sum for each month and ledger account. */
+  readonly writeDowns?: readonly WriteDown[];
+  readonly sale?: Pick<RecordedSharedAssetEvent<'AssetSold'>['data'], 'itemId' | 'salePrice' | 'buyerId' | 'dueAt'>;
   /** An acquisition whose price another person still has to approve. `by` is the person who entered it. */
   readonly recorded?: Omit<RecordedSharedAssetEvent<'AssetAcquired'>['data'], 'evidence'> & { readonly by: PersonId };
   readonly commissionedAt?: Instant;

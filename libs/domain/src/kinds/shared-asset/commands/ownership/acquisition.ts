@@ -1,44 +1,19 @@
-// How an asset is acquired, put into service and, in the end, retired.
-import {
-  accept,
-  described,
-  ifSet,
-  instant,
-  optional,
-  orThrow,
-  recordAs,
-  type Instant,
-  type Money,
-} from '@jointly/kernel';
-import {
-  bookOwnerCanAct,
-  requiresRole,
-  getRules,
-  mayKeepBooks,
-  needsSecondPerson,
-  type AssociationLookups,
-} from '../../../../authority';
+// How an asset is acquired and put into service.
+import { accept, ifSet, optional, orThrow, recordAs, type Instant, type Money } from '@jointly/kernel';
+import { bookOwnerCanAct, requiresRole, getRules, mayKeepBooks, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
-import { getOrThrow } from '../../../../framework/get-or-throw';
-import { withAssociation } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
-import { reasonSchema } from '../../../../framework/schemas';
-import { fundingStream } from '../../../../framework/streams';
-import { fundsHeldRefusal } from '../../../../funding/holds';
-import type { FundingLookups } from '../../../../funding/state';
 import { areValidAmounts } from '../../../../joint-action/amounts';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../joint-action/creditor';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { AssetAcquired, AssetCommissioned, type SharedAssetEvent, type RecordedSharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { isInService, type AssetRule } from '../../rules/asset';
+import type { AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
-import { depreciationCorrectionEvents, sumPriceAndGrants, writeDownEvents } from '../../rules/depreciation';
-import { displaceBookings } from '../../rules/freeing';
+import { sumFullValue, sumPriceAndGrants } from '../../rules/depreciation';
+import { depreciationEvents } from '../../rules/depreciation-entries';
 import { fitsTheMeter } from '../../rules/meter';
-import { displacementRefusal } from '../../rules/upkeep';
-import type { Asset, SharedAssetState } from '../../state/asset';
-import { currentUse, bookingIds } from '../../state/bookings';
+import type { Asset } from '../../state/asset';
 import { assetCommand } from '../asset-command';
 
 const isPlausiblePrice: AssetRule<{ readonly price: Money; readonly salvage: Money }> = (_asset, { data }) =>
@@ -57,7 +32,7 @@ const priceRefusal = ({ acquisition: _, ...asset }: Asset, bill: Bill, known: As
 const isApprovedByOwner: AssetRule<Bill, AssociationLookups> = (asset, { data }, known) =>
   priceRefusal(asset, data, known);
 
-const { price, salvage, lifeYears, granted } = AssetAcquired.schema.properties;
+const { price, salvage, lifeYears, granted, donated } = AssetAcquired.schema.properties;
 
 export const RecordAcquisition = assetCommand({
   type: 'RecordAcquisition',
@@ -69,12 +44,13 @@ export const RecordAcquisition = assetCommand({
     salvage,
     lifeYears,
     granted,
+    donated,
     ...creditorFields,
     evidence: optional(evidenceSchema, 'The invoice or the contract.'),
   },
   lookups: withCreditor,
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, supplierIsKnown],
-  rules: [areValidAmounts('price', 'salvage', 'granted'), isPlausiblePrice, isApprovedByOwner],
+  rules: [areValidAmounts('price', 'salvage', 'granted', 'donated'), isPlausiblePrice, isApprovedByOwner],
   decide: (command, asset, known) => {
     const { owner, acquisition: earlierAcquisition } = asset;
     // The association does not pay for somebody else's asset. So the price is not in its book and needs no approval.
@@ -92,21 +68,24 @@ export const RecordAcquisition = assetCommand({
     const data = { ...acquisitionInput, ...debt, ...ownerField, acquiredAt };
 
     const { costLimit } = getRules(known.association);
-    const newPrice = sumPriceAndGrants(acquisitionInput);
+    const newPrice = sumFullValue(acquisitionInput);
     // The earlier price counts too. If it was above the limit, one person can't lower it alone.
-    const earlierPrice = earlierAcquisition ? sumPriceAndGrants(earlierAcquisition) : newPrice;
-    const isAboveLimit = Math.max(newPrice.minor, earlierPrice.minor) > costLimit.minor;
+    const earlierPrice = earlierAcquisition ? sumFullValue(earlierAcquisition) : newPrice;
+    const isAboveLimit = Math.max(newPrice, earlierPrice) > costLimit.minor;
     const needsApproval = !isOwnedByOthers && isAboveLimit;
     if (needsApproval) return accept<SharedAssetEvent>({ type: 'AcquisitionRecorded', data });
     return accept(...acquisitionEvents(asset, data, command.now));
   },
 });
 
-/** Returns the field that names the earlier price, if it is in the books. Only such a price has an `itemId`. */
-function replacedPriceField({ acquisition }: Asset) {
+/** Returns the fields that name the earlier price and gift, if they are in the books. Only such a price has an `itemId`. */
+function replacedFields({ acquisition }: Asset) {
   if (acquisition?.itemId === undefined) return {};
-  const { itemId, supplierId } = acquisition;
-  return { replaces: { itemId, amount: sumPriceAndGrants(acquisition), ...ifSet({ supplierId }) } };
+  const { itemId, supplierId, donated, acquiredAt: datedAt } = acquisition;
+  return {
+    replaces: { itemId, amount: sumPriceAndGrants(acquisition), ...ifSet({ supplierId }) },
+    ...(donated && { replacesGift: { amount: donated, datedAt } }),
+  };
 }
 
 /**
@@ -118,8 +97,10 @@ function acquisitionEvents(
   data: RecordedSharedAssetEvent<'AssetAcquired'>['data'],
   now: Instant,
 ): readonly SharedAssetEvent[] {
-  const acquiredEvent: SharedAssetEvent = { type: 'AssetAcquired', data: { ...data, ...replacedPriceField(asset) } };
-  return [acquiredEvent, ...depreciationCorrectionEvents(asset, data, now)];
+  if (data.isOthers) return [{ type: 'AssetAcquired', data: { ...data, ...replacedFields(asset) } }];
+  const acquired = { ...data, ...replacedFields(asset), isDepreciatedMonthly: true as const };
+  const acquisition = { ...acquired, depreciatedUntil: data.acquiredAt };
+  return [{ type: 'AssetAcquired', data: acquired }, ...depreciationEvents({ ...asset, acquisition }, now)];
 }
 
 /** A price must wait for approval (`recorded`), and the approver must not be the person who entered it. */
@@ -162,65 +143,3 @@ export const CommissionAsset = assetCommand({
   rules: [isAcquiredAndNew, fitsTheMeter],
   decide: recordAs('AssetCommissioned'),
 });
-
-const canBeRetired: AssetRule<unknown, FundingLookups> = (asset, _command, { funding }) => {
-  if (currentUse(asset)) return refusal('ASSET_IN_HAND', { instead: 'Record its return first.' });
-  // Money that was raised for an asset which was never acquired has to be returned first.
-  const wasAcquired = asset.acquisition !== undefined;
-  return fundsHeldRefusal(funding.state, wasAcquired);
-};
-
-const endOfTime = instant('9999-12-31T23:59:59.999Z');
-
-const waitlistEndedEvents = (asset: Asset): SharedAssetEvent[] =>
-  asset.waitlist.toArray().map((bookingId) => ({
-    type: 'WaitlistLeft',
-    data: { ...bookingIds(asset, getOrThrow(asset.bookings, bookingId)), cause: 'RETIREMENT' },
-  }));
-
-/** Retiring must not displace more bookings than one append to the log can hold. */
-const displacesNotTooMany: AssetRule = (asset, { now }) =>
-  displacementRefusal(
-    asset,
-    { start: now, end: endOfTime },
-    {
-      field: 'assetId',
-      instead: 'Take it out of service first, extending the downtime step by step, and then retire it.',
-    },
-  );
-
-/** Whether the asset's price was above the limit for one person. Retiring writes off what is left of that price. */
-const isPriceAboveLimit = (asset: SharedAssetState, limit: Money): boolean =>
-  asset.status !== 'ABSENT' &&
-  asset.acquisition !== undefined &&
-  sumPriceAndGrants(asset.acquisition).minor > limit.minor;
-
-const reason = described(reasonSchema, 'Why it is no longer shared.');
-
-/**
- * Later bookings are displaced, and the waiting list ends. Bills, payments, distributions and runs that have begun
- * continue.
- */
-export const RetireAsset = needsSecondPerson(
-  assetCommand<AssociationLookups & FundingLookups, { reason: typeof reason }>({
-    type: 'RetireAsset',
-    description:
-      'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed. It takes two people once the asset is in service, or if its price was above the association’s limit.',
-    fields: { reason },
-    lookups: ({ association, data }) => ({
-      ...withAssociation({ association, data }),
-      funding: fundingStream(association, data.assetId),
-    }),
-    allowed: [requiresRole('COORDINATOR')],
-    rules: [canBeRetired, displacesNotTooMany],
-    decide: ({ now, data }, asset) =>
-      accept<SharedAssetEvent>(
-        ...writeDownEvents(asset, now),
-        { type: 'AssetRetired', data },
-        ...displaceBookings(asset, { start: now, end: endOfTime }, now, 'RETIREMENT'),
-        ...waitlistEndedEvents(asset),
-      ),
-  }),
-  // This says when a second person is needed.
-  (asset, _command, { association }) => isInService(asset) || isPriceAboveLimit(asset, getRules(association).costLimit),
-);

@@ -1,5 +1,5 @@
 // How registration, acquisition, tariffs and prices for comparison change the state of an asset.
-import { omit } from 'es-toolkit';
+import { omit, pick } from 'es-toolkit';
 import { List, Map, Set } from 'immutable';
 import { ifSet, orThrow, type EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
@@ -9,6 +9,7 @@ import { buildPriceItemId } from '../../events/asset';
 import { dayOf, emptyCalendar } from '../calendar';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, MeterReading, SharedAssetState, Tariff } from '../asset';
+import { monthOf, sumByMonth } from '../write-downs';
 
 export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {
   // `creates` marks the only event that needs no existing asset.
@@ -28,21 +29,28 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   }),
   AssetPriceRejected: ({ recorded: _, ...asset }) => asset,
   AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
-    const acquisition = omit(data, ['assetId', 'isOthers', 'replaces', 'evidence']);
+    const acquisition = omit(data, ['assetId', 'isOthers', 'replaces', 'replacesGift', 'evidence']);
     // The price and the loss in value are in the books only if the association or a consortium owns the asset.
     const bookkeepingFields = !data.isOthers && { itemId: buildPriceItemId(data), depreciatedUntil: data.acquiredAt };
     return { ...asset, acquisition: { ...acquisition, ...bookkeepingFields } };
   },
-  AssetDepreciated: (asset, { data: { until: depreciatedUntil } }) => ({
-    ...asset,
-    acquisition: { ...orThrow(asset.acquisition, 'the acquisition of the asset'), depreciatedUntil },
-  }),
+  AssetDepreciated: (asset, { data, occurredAt: datedAt }) => {
+    const month = monthOf(datedAt, asset.timeZone);
+    const writeDowns = data.writeDowns ?? [{ month, datedAt, to: 'cost' as const, minor: data.amount.minor }];
+    return {
+      ...asset,
+      acquisition: { ...orThrow(asset.acquisition, 'the acquisition of the asset'), depreciatedUntil: data.until },
+      writeDowns: sumByMonth([...(asset.writeDowns ?? []), ...writeDowns]),
+    };
+  },
   AssetCommissioned: (asset, event) => ({
     ...asset,
     commissionedAt: event.occurredAt,
     readings: List(firstReading(event)),
   }),
-  AssetRetired: (asset) => ({ ...asset, status: 'RETIRED' }),
+  AssetRetired: (asset, { occurredAt: retiredAt }) => ({ ...asset, status: 'RETIRED', retiredAt }),
+  AssetSold: ({ sale: _, ...asset }, { data }) =>
+    data.salePrice.minor === 0 ? asset : { ...asset, sale: pick(data, ['itemId', 'salePrice', 'buyerId', 'dueAt']) },
   TariffSet: (asset, { data: { assetId: _, ...tariff } }) => ({
     ...asset,
     tariffs: withTariff(asset.tariffs, tariff),
@@ -62,11 +70,12 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   HireBaselineRejected: (asset, { data }) => ({ ...asset, baselines: asset.baselines.delete(data.baselineId) }),
 };
 
-function createAsset({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegistered'>): Asset {
+function createAsset({ data, occurredAt, recordedAt }: RecordedSharedAssetEvent<'AssetRegistered'>): Asset {
   const { title: _, custodians, ...asset } = data;
   return {
     status: 'SHARED',
     ...asset,
+    registeredAt: occurredAt,
     custodians: Set(custodians),
     tariffs: List(),
     calendar: emptyCalendar,
