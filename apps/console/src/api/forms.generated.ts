@@ -1766,6 +1766,7 @@ export const forms = {
   ] as Fields,
   recordRoundReceipt: [
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isCorrection', type: 'Boolean' },
     { name: 'lines', type: 'ArticleQuantityInput', isList: true, defaultValue: '[]', fields: ArticleQuantityInput },
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'roundId', type: 'ID', isRequired: true },

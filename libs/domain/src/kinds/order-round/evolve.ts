@@ -38,6 +38,7 @@ import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { afterCorrection } from './rules/correction';
+import { forgetWeights } from './rules/freight';
 import { isApartFromBill } from './rules/refunds';
 import { withMovedBasket } from './rules/moved-basket';
 import {
@@ -120,7 +121,7 @@ const withoutPlan = (round: Round, member: EnterpriseId): Round => ({
 });
 
 function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: Instant, recordedBy: PersonId): Round {
-  const { lines, replanned } = data;
+  const { lines, replanned, isCorrection } = data;
   const isBilledOrInvoiced = round.billing !== undefined || round.invoices.length > 0;
   const hasLateGoods = isPlanFixed(round) && replanned.length > 0 && isBilledOrInvoiced;
   return {
@@ -131,7 +132,9 @@ function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: 
       recordedBy,
       differences: byArticle(lines).map(({ quantity }) => quantity),
       ...(round.invoices.length > 0 && { isRecounted: true as const }),
+      ...ifSet({ isCorrection }),
     },
+    ...(isCorrection && forgetWeights(round)),
     allotting: pendingAllotment('RECEIPT', replanned),
     ...(hasLateGoods && { hasLateGoods }),
     isUnbilled: true,

@@ -54,6 +54,8 @@ interface Receipt {
   readonly differences: Map<string, string>;
   /** Set if it was corrected after an invoice, and no second person has approved an invoice or billed since. */
   readonly isRecounted?: true;
+  /** Set if it replaces a wrong count, and no goods came late. */
+  readonly isCorrection?: true;
 }
 
 /** The quantity of each member, by article. Members that get nothing are left out. */

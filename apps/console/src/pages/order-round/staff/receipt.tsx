@@ -1,5 +1,5 @@
 // The form on which an officer records how much of each article was delivered, or corrects that count.
-import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
+import { Card, Checkbox, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import type { Ask } from '../../../forms/define-form';
 import { showCorrection } from '../../../parts/corrections/compared-figures';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
@@ -18,7 +18,7 @@ import { articleColumn, LineInput, quantityColumn } from '../article-lines';
  */
 export const showCorrectedCount: Ask = (form, visit) => (form.has('isFirstCount') ? [] : showCorrection(form, visit));
 
-export function ReceiptForm({ round: { id, order, articles, receivedAt } }: StaffProps) {
+export function ReceiptForm({ round: { id, order, articles, receivedAt, billedAt } }: StaffProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   if (!order) return null;
@@ -51,6 +51,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
       />
       {isFirstCount && <input type="hidden" name="isFirstCount" value="true" />}
       {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}
+      {billedAt && <Checkbox name="isCorrection">{t('round.receipt.miscounted')}</Checkbox>}
       <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>
         <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>

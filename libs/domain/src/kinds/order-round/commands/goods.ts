@@ -15,7 +15,7 @@ import { listDeliverableArticles } from '../extras/articles';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { requireOrder } from '../required-parts';
-import { allotmentEvents, isPlanFixed } from '../rules/allotment';
+import { allotmentEvents, onlyAddsLateGoods } from '../rules/allotment';
 import { getOrderedQuantity, getReceivedQuantity } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
 import { isOrderSkipped, type Round } from '../state';
@@ -63,7 +63,7 @@ function articlesToReplan(roundBefore: Round, roundAfter: Round, articles: Artic
   const hasChanged = (code: string): boolean =>
     !quantityToShare(roundBefore, code).eq(quantityToShare(roundAfter, code));
   const orderedCodes = [...requireOrder(roundBefore).lines.keys()];
-  const needsNewPlan = isPlanFixed(roundBefore) ? cameLate : hasChanged;
+  const needsNewPlan = onlyAddsLateGoods(roundAfter) ? cameLate : hasChanged;
   return orderedCodes.filter(needsNewPlan).sort();
 }
 
@@ -78,6 +78,10 @@ export const RecordRoundReceipt = roundCommand({
       'What arrived in good condition, where it differs from the order: zero for a missing article, and any listed or delivered article of the round as a replacement. These lines replace those of an earlier receipt.',
     ),
     evidence: optional(evidenceSchema, 'The delivery note.'),
+    isCorrection: optional(
+      Type.Boolean(),
+      'True if members were billed by a wrong count. The next billing shares freight and other charges again. The goods are shared again too, unless a hand-out says what members took.',
+    ),
   },
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [
@@ -87,15 +91,19 @@ export const RecordRoundReceipt = roundCommand({
     didNotRecordInvoice,
     hasValidReceiptLines,
   ],
-  decide: ({ data, actor: recordedBy, occurredAt: receivedAt }, round, known) => {
+  decide: ({ data: { isCorrection, ...data }, actor: recordedBy, occurredAt: receivedAt }, round, known) => {
     const lines = data.lines.filter(({ article, quantity }) => quantity !== getOrderedQuantity(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
-    const roundWithReceipt = { ...round, receipt: { receivedAt, recordedBy, differences } };
+    const correction = isCorrection && { isCorrection };
+    const roundWithReceipt = { ...round, receipt: { receivedAt, recordedBy, differences, ...correction } };
     const replanned = articlesToReplan(round, roundWithReceipt, articlesOf(known));
     // `allotting` names the articles that wait to be shared. None of them is done yet.
     const allotting = { of: 'RECEIPT' as const, articles: replanned, done: 0 };
     return accept<RoundEvent>(
-      { type: 'RoundReceiptRecorded', data: { ...data, supplierId: round.supplierId, lines, replanned } },
+      {
+        type: 'RoundReceiptRecorded',
+        data: { ...data, ...correction, supplierId: round.supplierId, lines, replanned },
+      },
       ...allotmentEvents({ ...roundWithReceipt, allotting }, articlesOf(known)),
     );
   },

@@ -45,6 +45,7 @@ export const RoundReceiptRecorded = defineEvent(
     lines: Type.Array(articleQuantitySchema),
     /** The articles that are allotted again. */
     replanned: Type.Array(articleCodeSchema),
+    isCorrection: optional(Type.Literal(true), 'The earlier count was wrong, and no goods came late.'),
     evidence: optional(evidenceAbout('supplierId')),
   },
 );

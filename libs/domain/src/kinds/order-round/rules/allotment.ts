@@ -103,10 +103,14 @@ function allot(round: Round, article: Article, claims: readonly Claim[]): Allotm
  * The first hand-out or billing fixes the plan. From then on, it only grows by goods that come late. A hand-out of
  * goods from the association's shelf does not fix it.
  */
-export function isPlanFixed({ billing, handOuts, extras }: Round): boolean {
-  if (billing !== undefined) return true;
-  return handOuts.some((lines) => lines.some((_line, code) => extras?.get(code)?.source !== 'SHELF'));
-}
+export const isPlanFixed = (round: Round): boolean => round.billing !== undefined || hasHandOuts(round);
+
+const hasHandOuts = ({ handOuts, extras }: Round): boolean =>
+  handOuts.some((lines) => lines.some((_line, code) => extras?.get(code)?.source !== 'SHELF'));
+
+/** Whether the latest receipt can only add late goods to the plan. Bills that rest on a wrong count don't fix it. */
+export const onlyAddsLateGoods = (round: Round): boolean =>
+  round.receipt?.isCorrection ? hasHandOuts(round) : isPlanFixed(round);
 
 /**
  * Shares goods that come late, in proportion to what each member lacks of its part of the order. A member that did not
@@ -181,7 +185,7 @@ export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] 
   const claimsByCode = collectClaims(round, codes.slice(done));
   const batch = takeItemsForOneAppend([...claimsByCode], ([, claims]) => claims.length / sharesPerLine);
   if (batch.length === 0) return [];
-  const areGoodsLate = isPlanFixed(round);
+  const areGoodsLate = onlyAddsLateGoods(round);
   const takenByCode = areGoodsLate ? sumTakenQuantities(round) : undefined;
 
   return batch.map(([code, claims], index) => {

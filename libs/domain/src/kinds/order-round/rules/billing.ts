@@ -99,8 +99,10 @@ function calculateBilling(round: Round, articles: Articles, reserve: number): Om
 
   const { supplierTotal, awaited, borne } = calculateAssociationCost(round, articles, sums);
   const alreadyPaidFromReserve = Math.max(0, lastBilling?.fromReserve.minor ?? 0);
+  // The reserve holds the gain of an earlier billing, which this billing replaces.
+  const earlierGain = Math.max(0, -(lastBilling?.fromReserve.minor ?? 0));
   // A gain goes to the reserve. What the reserve can't pay is a loss.
-  const fromReserve = Math.min(borne, Math.max(0, reserve) + alreadyPaidFromReserve);
+  const fromReserve = Math.min(borne, Math.max(0, reserve - earlierGain) + alreadyPaidFromReserve);
 
   const difference = (currentMinor: number, lastMinor = 0) => money(currentMinor - lastMinor, currency);
   const changeSinceLastBilling = {

@@ -49,6 +49,10 @@ export function calculateFreightWeights(
   return weights;
 }
 
+/** Returns the changes of a round after which its next billing weighs freight and other charges anew. */
+export const forgetWeights = ({ billing }: Round) =>
+  billing && { billing: { ...billing, weights: [], invoiceWeights: [] }, voidedSharings: [] };
+
 /** Calculates each member's part of the invoiced freight, in minor units. Members share at most the agreed freight. */
 export function shareFreight(
   round: Round,
