@@ -56,9 +56,9 @@ export const periodResultsShape = Type.Object({
   ),
   tookPart: described(
     ratioShape,
-    'The enterprises that met at least one obligation in the period, on time or late, of these and of all other members at its end. `total.participants` counts those that did something, whether or not they have paid.',
+    'The enterprises that met at least one obligation in the period, on time or late, of these and of all others that were members at any time in it. `total.participants` counts those that did something, whether or not they have paid.',
   ),
-  inactive: described(Type.Array(inactiveShape), 'The members at its end that met no obligation in it.'),
+  inactive: described(Type.Array(inactiveShape), 'The members of the period that met no obligation in it.'),
   funnel: described(
     funnelShape,
     'How far members got in the joint actions in which they were invited, answered, owed or paid in the period.',
@@ -137,15 +137,15 @@ function summariseMonths(actions: readonly ActionResults[], monthEnds: readonly 
 export function calculatePeriodParticipation(
   actions: readonly ActionResults[],
   monthEnds: readonly Instant[],
-  membersAtEnd: readonly EnterpriseId[],
+  members: readonly EnterpriseId[],
 ): Omit<PeriodResults, 'savings' | 'hardShare'> {
   const stepsInActions = actions.flatMap(({ steps }) => steps);
   const memberFigures = buildMemberFigures(sumByMember(stepsInActions));
   const declined = countDeclines(actions.flatMap(({ declines }) => declines));
   const stepsByMember = indexBy(memberFigures, 'enterpriseId');
   const { months, participants, commitments } = summariseMonths(actions, monthEnds);
-  const possibleParticipants = new Set([...membersAtEnd, ...participants]);
-  const inactiveMembers = membersAtEnd.filter((id) => !participants.has(id));
+  const possibleParticipants = new Set([...members, ...participants]);
+  const inactiveMembers = members.filter((id) => !participants.has(id));
   const findSteps = (enterpriseId: EnterpriseId) =>
     stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 };
   return {

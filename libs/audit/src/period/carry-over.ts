@@ -79,7 +79,7 @@ export class CarryOver {
     for (const { account, minor } of postedLines(event)) addTo(this.balances, account, minor);
     // A later fact replaces an earlier one with the same key.
     for (const fact of results) this.earlierFacts.set(`${fact.action.id}/${standingKey(fact)}`, fact);
-    for (const fact of facts) if (fact.fact !== 'membership') this.earlierObligations.take(fact);
+    for (const fact of facts) if ('obligation' in fact) this.earlierObligations.take(fact);
   }
 
   private takeOfPeriod({ event, before, facts, results }: Counted): void {

@@ -22,7 +22,7 @@ export interface Counted {
 
 /** Whether the fact is about a membership or a commitment. Other debts, such as dues, count for none of the figures. */
 const isCounted = (fact: Fact): fact is FactOfMember =>
-  fact.fact === 'membership' || ('obligation' in fact && fact.fact !== 'otherDebt');
+  fact.fact === 'membership' || fact.fact === 'duplicate' || ('obligation' in fact && fact.fact !== 'otherDebt');
 
 /**
  * Returns the facts of an event, and adds the event to the history if the facts need the state of its stream.

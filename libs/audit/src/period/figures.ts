@@ -2,8 +2,8 @@
 // In a ratio such as `kept`, `k` counts the hits and `n` all cases: k of n commitments were kept.
 import { sortBy, union } from 'es-toolkit';
 import { accountGroups, groupOfAccount, type AccountGroup, type Balances } from '@jointly/domain';
-import { addUpResults, membersBefore, type MembershipState, type ResultLine } from '@jointly/indicators';
-import { addTo, groupBy, later, type Currency } from '@jointly/kernel';
+import { addUpResults, membersDuring, type MembershipState, type ResultLine } from '@jointly/indicators';
+import { addTo, earliest, groupBy, instant, later, type Currency } from '@jointly/kernel';
 import type { Opening } from './opening';
 
 type FigureName = 'balance' | 'saved' | 'membersSaved' | 'participants' | 'members' | 'actions' | 'kept' | 'due';
@@ -66,8 +66,9 @@ function listMemberFigures(memberId: string, lines: readonly ResultLine[], curre
 export function periodFigures(sources: Sources, period: Times & Pick<Opening, 'currency'>): PeriodFigures {
   const lines = sources.lines.filter((line) => isInPeriod(line, period));
   // A membership that begins exactly at `asOf` counts too.
-  const oneMillisecondLater = later(period.asOf, 1);
-  const members = membersBefore(sources.memberships, oneMillisecondLater);
+  const until = later(period.asOf, 1);
+  const from = earliest(period.start ?? instant(0), period.asOf);
+  const members = membersDuring(sources.memberships, { from, until });
   const { saved, membersSaved, participants, actions, kept } = addUpResults(lines, period.currency, members);
   // The association's own lines have no enterprise.
   const noEnterprise = '';

@@ -34,8 +34,8 @@ export class PeriodReplay {
     const countedEvent = countEvent(entry, this.history);
     this.results.push(...countedEvent.results);
     for (const fact of countedEvent.facts) {
-      if (fact.fact === 'membership') this.memberships.take(fact);
-      else this.obligations.take(fact);
+      if ('obligation' in fact) this.obligations.take(fact);
+      else this.memberships.take(fact);
     }
     requireRecordedBills(countedEvent);
     return countedEvent;

@@ -13,6 +13,8 @@ import {
 interface MembershipSpan {
   readonly from: Instant;
   readonly until: Instant | null;
+  /** True while the entry is joined to another entry of the same enterprise. */
+  readonly isDuplicate?: boolean;
 }
 
 export type MembershipState = Readonly<Record<EnterpriseId, readonly MembershipSpan[]>>;
@@ -28,6 +30,7 @@ export interface Period {
  * are kept when an enterprise leaves and comes back.
  */
 export function noteMembership(state: MembershipState, fact: Fact): MembershipState {
+  if (fact.fact === 'duplicate') return markDuplicate(state, fact.enterprise, fact.isJoined);
   if (fact.fact !== 'membership') return state;
   const spans = state[fact.enterprise] ?? [];
   const latestSpan = spans.at(-1);
@@ -39,11 +42,18 @@ export function noteMembership(state: MembershipState, fact: Fact): MembershipSt
   return { ...state, [fact.enterprise]: updatedSpans };
 }
 
-/** Lists the enterprises that were members just before a moment. */
-export function membersBefore(state: MembershipState, end: Instant): EnterpriseId[] {
-  const reachesEnd = ({ from, until }: MembershipSpan) => from < end && (until === null || until >= end);
+function markDuplicate(state: MembershipState, enterprise: EnterpriseId, isDuplicate: boolean): MembershipState {
+  const spans = state[enterprise];
+  return spans ? { ...state, [enterprise]: spans.map((span) => ({ ...span, isDuplicate })) } : state;
+}
+
+export const wasMemberDuring = (span: MembershipSpan, period: Period): boolean =>
+  !span.isDuplicate && latest(span.from, period.from) < earliest(span.until ?? period.until, period.until);
+
+/** Lists the enterprises that were members at any time in a period. */
+export function membersDuring(state: MembershipState, period: Period): EnterpriseId[] {
   return Object.entries(state)
-    .filter(([, spans]) => spans.some(reachesEnd))
+    .filter(([, spans]) => spans.some((span) => wasMemberDuring(span, period)))
     .map(([enterprise]) => enterprise as EnterpriseId);
 }
 

@@ -65,7 +65,7 @@ export const resultRowShape = named(
     reportedSales: described(moneySchema, 'What members say that they sold because of campaigns. It is in no total.'),
     participants: described(
       ratioShape,
-      'The enterprises that got goods, used or funded a machine, delivered to a sale, joined a campaign, bought a share or voted, of these and the other members at the end. `tookPart` counts those that met an obligation instead.',
+      'The enterprises that got goods, used or funded a machine, delivered to a sale, joined a campaign, bought a share or voted, of these and all others that were members at any time in the period. `tookPart` counts those that met an obligation instead.',
     ),
     actions: described(count, 'The joint actions in which these enterprises did so.'),
     kept: described(

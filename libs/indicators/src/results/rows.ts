@@ -45,21 +45,21 @@ export interface ResultSheet {
   readonly period: Period;
   /** The first moment after each month. The last one ends the period. */
   readonly monthEnds: readonly Instant[];
-  /** The members just before a moment. */
-  membersBefore(end: Instant): readonly EnterpriseId[];
+  /** Those that were members at any time in a period. */
+  membersDuring(period: Period): readonly EnterpriseId[];
 }
 
 export const totalRow = (sheet: ResultSheet, lines = sheet.lines): ResultRow =>
-  addUpResults(lines, sheet.currency, sheet.membersBefore(sheet.period.until));
+  addUpResults(lines, sheet.currency, sheet.membersDuring(sheet.period));
 
 export function rowsByMonth(sheet: ResultSheet): ResultRow[] {
   const { lines, currency, period, monthEnds } = sheet;
   const byEnd = linesByEnd(lines, monthEnds);
-  return monthEnds.map((endsAt, index) => ({
-    ...addUpResults(byEnd.get(endsAt) ?? [], currency, sheet.membersBefore(endsAt)),
-    startsAt: monthEnds[index - 1] ?? period.from,
-    endsAt,
-  }));
+  return monthEnds.map((endsAt, index) => {
+    const startsAt = monthEnds[index - 1] ?? period.from;
+    const members = sheet.membersDuring({ from: startsAt, until: endsAt });
+    return { ...addUpResults(byEnd.get(endsAt) ?? [], currency, members), startsAt, endsAt };
+  });
 }
 
 function linesByKind({ lines }: ResultSheet) {
@@ -82,9 +82,9 @@ export function rowsByAction(sheet: ResultSheet): ResultRow[] {
 export function rowsByMember(sheet: ResultSheet): ResultRow[] {
   const keyOfAssociation = '';
   const linesByMember = groupBy(sheet.lines, ({ enterprise }) => enterprise ?? keyOfAssociation);
-  const membersAtEnd = sheet.membersBefore(sheet.period.until);
+  const members = sheet.membersDuring(sheet.period);
   const membersWithLines = [...linesByMember.keys()].filter((key) => key !== keyOfAssociation);
-  const rows = uniq([...membersAtEnd, ...membersWithLines]).map((enterpriseId) => {
+  const rows = uniq([...members, ...membersWithLines]).map((enterpriseId) => {
     const memberLines = linesByMember.get(enterpriseId) ?? [];
     return { ...addUpResults(memberLines, sheet.currency, [enterpriseId]), enterpriseId };
   });

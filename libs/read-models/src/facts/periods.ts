@@ -26,7 +26,7 @@ interface PeriodRequest {
   /** The first moment after each month. The last one ends the period. */
   readonly monthEnds: readonly Instant[];
   readonly currency: Currency;
-  /** The members at the end of the period. */
+  /** Those that were members at any time in the period. */
   readonly members: readonly EnterpriseId[];
   /**
    * If this is set, a fact counts in the period in which it happened, provided that it was recorded by `asOf`. Without

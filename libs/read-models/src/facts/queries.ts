@@ -98,7 +98,9 @@ export class IndicatorQueries {
 
   /** Who was a member and when, by the events up to this number. */
   async memberships(upTo: number): Promise<IndicatorStates['memberships']> {
-    const recorded = this.selectFacts({}).where('fact', '=', 'membership').where('sequence', '<=', upTo);
+    const recorded = this.selectFacts({})
+      .where('fact', 'in', ['membership', 'duplicate'])
+      .where('sequence', '<=', upTo);
     const rows = await recorded.select('body').orderBy('sequence').execute();
     const membershipFacts = rows.map(({ body }) => JSON.parse(body) as Fact);
     return foldFacts(folds.memberships, membershipFacts);

@@ -25,7 +25,7 @@ export const partsAddUp: Law = {
     const parts = await mapAsync(periods, (period) => results.lines({}, { period }));
     requireSum(`the periods that end at ${ends.join(', ')}`, parts.map(addUpResultLines), whole);
     requireSame('Who took part in the periods', listParticipants(parts.flat()), listParticipants(whole));
-    const sheet = { currency: 'ETB', monthEnds: ends, membersBefore: () => members };
+    const sheet = { currency: 'ETB', monthEnds: ends, membersDuring: () => members };
     for (const [index, period] of periods.entries())
       await checkPeriod({ ...sheet, period, lines: parts[index] ?? [] }, played.figures);
   },

@@ -25,7 +25,7 @@ const amountName = enumSchema('RecomputedAmountName', 'An amount that is recompu
 
 const countName = enumSchema('RecomputedCountName', 'A number that is recomputed for a period.', {
   PARTICIPANTS: 'The enterprises that took part.',
-  MEMBERS: 'These, and all other members at the end.',
+  MEMBERS: 'These, and all others that were members at any time in the period.',
   ACTIONS: 'The joint actions in which somebody took part.',
   KEPT: 'The commitments that were met in full and on time.',
   DUE: 'The commitments whose result is known.',

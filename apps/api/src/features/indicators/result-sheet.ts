@@ -2,12 +2,12 @@
 // `readSheet` then reads the lines that all totals and breakdowns are added up from.
 import { memoize, once } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
-import { kindOfAction, type ResultSheet } from '@jointly/indicators';
-import { earliest, idsOf, later, type ActionRef, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { kindOfAction, type Period, type ResultSheet } from '@jointly/indicators';
+import { earliest, idsOf, later, type ActionRef, type EnterpriseId } from '@jointly/kernel';
 import { wholeList, type EnterpriseDocument, type Scope } from '@jointly/read-models';
 import { badInput, notFound } from '../../core/http/fault';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
-import { listMembersBefore } from '../../core/queries/members-before';
+import { listMembersDuring } from '../../core/queries/members-during';
 import { loadConsortium, requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
 import { actionStream } from '../../core/rights/permit';
@@ -140,10 +140,6 @@ export async function readSheet(question: ResultsQuestion, models: ReadModels): 
       return question.listMonthEnds();
     },
     lines: await readLines(question, models),
-    membersBefore: memoize((end: Instant) => {
-      // `asOf` is inclusive and `end` is exclusive, so `asOf` is moved by one millisecond.
-      const knownUntil = asOf ? earliest(end, later(asOf, 1)) : end;
-      return listMembersBefore(enterprises, knownUntil);
-    }),
+    membersDuring: memoize((period: Period) => listMembersDuring(enterprises, period, asOf)),
   };
 }

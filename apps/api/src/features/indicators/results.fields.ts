@@ -19,12 +19,12 @@ import {
   type ResultRow,
   type ResultSheet,
 } from '@jointly/indicators';
-import { described, idsOf, instantSchema, later } from '@jointly/kernel';
+import { described, earliest, instantSchema, later } from '@jointly/kernel';
 import { defineDocument, enterpriseShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
-import { listMembersBefore, wasMemberBefore } from '../../core/queries/members-before';
+import { listMembersDuring } from '../../core/queries/members-during';
 import { requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
 import { smallestGroup } from '../programme/training.fields';
@@ -78,7 +78,7 @@ export const results = defineField('Query', 'results', {
   async answer(viewer, args, models) {
     const question = await permitQuestion(viewer, args, models);
     const { scope, period, asOf, listMonthEnds, currency, enterprises } = question;
-    const members = idsOf(enterprises.filter((enterprise) => wasMemberBefore(enterprise, period.until)));
+    const members = listMembersDuring(enterprises, period, asOf);
     // With `args.end`, the details count by when they were recorded. Otherwise the option `known` makes them count by
     // when they happened.
     const isAsRecorded = Boolean(args.end);
@@ -135,9 +135,12 @@ async function readRow(viewer: Viewer, subject: Pick<ResultsArgs, 'actionId' | '
   const isBeforeStart = (time: string) => start && time < start;
   const isAfterEnd = (time: string) => end && time >= end;
   const lines = (await models.results.lines(scope)).filter(({ at }) => !isBeforeStart(at) && !isAfterEnd(at));
+  const until = end ?? later(models.clock.now(), 1);
+  // A joint action's period begins with its first result, so members that had left before it don't count.
+  const from = lines.map(({ at }) => at).reduce(earliest, later(until, -1));
   const members = subject.enterpriseId
     ? [subject.enterpriseId]
-    : listMembersBefore(await listEnterprises(subject, models), end ?? later(models.clock.now(), 1));
+    : listMembersDuring(await listEnterprises(subject, models), { from, until });
   return addUpResults(lines, currency, members);
 }
 

@@ -21,7 +21,7 @@ import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
-import { listMembersBefore } from '../../core/queries/members-before';
+import { listMembersDuring } from '../../core/queries/members-during';
 import { smallestGroup } from './training.fields';
 
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
@@ -68,8 +68,8 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const period = { from: start, until: end };
     // A ratio has the form "`k` out of `n`".
     const { k: takingPart, n: members } = (await models.indicators.participationRate(period)).figure;
-    const membersAtEnd = listMembersBefore((await models.directory.enterprises(wholeList)).entries, end);
-    const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, membersAtEnd);
+    const allMembers = listMembersDuring((await models.directory.enterprises(wholeList)).entries, period);
+    const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, allMembers);
     if (Math.max(takingPart, participants.k) < smallestGroup) return null;
     const savings = {
       achieved: viewer.seesTotals ? saved : null,
