@@ -3506,7 +3506,8 @@ export type introspection_types = {
       'outcome': { name: 'outcome'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BasketLineOutcome'; ofType: null; }; } }; }; };
     'Outsiders': { name: 'Outsiders'; enumValues: 'BUYERS' | 'INVESTORS' | 'PUBLIC_BODIES' | 'SUPPLIERS'; };
     'OverpaidAdvance': { name: 'OverpaidAdvance'; enumValues: 'KEPT' | 'OWED'; };
-    'Owed': { kind: 'OBJECT'; name: 'Owed'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+    'Owed': { kind: 'OBJECT'; name: 'Owed'; fields: { 'disputed': { name: 'disputed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'overdue': { name: 'overdue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'OwnAccount': { name: 'OwnAccount'; enumValues: 'BANK' | 'CASH' | 'EQUITY' | 'LOAN' | 'LOSS' | 'MOBILE' | 'RESERVE' | 'TAX'; };

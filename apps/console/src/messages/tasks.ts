@@ -2,6 +2,7 @@
 // Their details come from the API's list of tasks that still wait for the person (`Waiting`).
 import type { MessageInput } from '@jointly/console-contract';
 import { orThrow } from '@jointly/kernel';
+import { isPastDueDay } from '../parts/money/days-overdue';
 import { nameSubject } from '../parts/tasks/describe-task';
 import { listToDos, toToDo, type ToDo } from '../parts/tasks/to-do';
 import type { Waiting } from '../parts/tasks/to-do.query';
@@ -50,9 +51,9 @@ export function tasksInWords(visit: MemberVisit, waitingTasks: readonly Waiting[
 const requireToDo = (visit: MemberVisit, waitingTask: Waiting): ToDo =>
   orThrow(toToDo(visit, waitingTask), 'the page of a task');
 
-function classifyBill(dueAt: string | null, now: string): 'open' | 'overdue' | 'due' {
+function classifyBill(dueAt: string | null, { format }: MemberVisit): 'open' | 'overdue' | 'due' {
   if (dueAt === null) return 'open';
-  return Date.parse(dueAt) <= Date.parse(now) ? 'overdue' : 'due';
+  return isPastDueDay(format, dueAt) ? 'overdue' : 'due';
 }
 
 /** The paragraph about a bill to pay, with its amount and its due date. Undefined for any other task. */
@@ -64,7 +65,7 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
   if (!isBill) return undefined;
   const title = subject.action?.title ?? subject.purpose ?? t('message.bill.otherCharges');
   const values = { title, day: dueAt ? format.lastDay(dueAt) : '' };
-  const billStatus = classifyBill(dueAt, format.now);
+  const billStatus = classifyBill(dueAt, visit);
   const { paymentReference: reference } = subject;
   const amount = withAmounts && t('message.bill.amount', { amount: format.money(subject.open) });
   return {

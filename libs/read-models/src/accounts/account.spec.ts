@@ -19,6 +19,7 @@ import type { ReadModels } from '../read-models';
 import { sealed, lookAt } from '../testing/look-at';
 import { buildBalanceSheet, sumResultsByAction } from './balance-sheet';
 import { standingAt } from './documents';
+import { dueClockAt } from './overdue';
 import type { ItemFilter } from './conditions';
 
 const first = memberId(1);
@@ -91,13 +92,16 @@ describe('A debt in the read model of accounts', () => {
     const dueAt = later(story.world.now, days(30));
     const [due] = await itemsOf(story, { party: first, open: true });
     expect(due).toMatchObject({ kind: 'CHARGE', open: etb(9_500), dueAt, settledAt: null, inFavourOf: 'ASSOCIATION' });
-    expect([standingAt(due!, dueAt), standingAt(due!, later(dueAt, 1))]).toEqual(['DUE', 'OVERDUE']);
+    expect([dueAt, later(dueAt, days(1))].map((at) => standingAt(due!, dueClockAt(at, 'UTC')))).toEqual([
+      'DUE',
+      'OVERDUE',
+    ]);
 
     const paidAt = story.wait(33).world.now;
     const paid = idIn(story.pay(first, 9_500_00), 'itemId');
     expect(await itemsOf(story, { party: first, open: true })).toEqual([]);
     const [settled] = await itemsOf(story, { party: first });
-    expect([settled!.settledAt, standingAt(settled!, paidAt)]).toEqual([paidAt, 'SETTLED']);
+    expect([settled!.settledAt, standingAt(settled!, dueClockAt(paidAt, 'UTC'))]).toEqual([paidAt, 'SETTLED']);
 
     story.reverse(first, paid);
     expect(await itemsOf(story, { open: true, party: first })).toMatchObject([

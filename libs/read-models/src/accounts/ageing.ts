@@ -1,18 +1,9 @@
 // Who owes how much, and for how long.
 import { idSchema } from '@jointly/domain';
-import {
-  addMoney,
-  days,
-  described,
-  groupBy,
-  millisecondsBetween,
-  money,
-  moneySchema,
-  orThrow,
-  type Instant,
-} from '@jointly/kernel';
+import { addMoney, described, groupBy, money, moneySchema, orThrow, type Instant } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
 import { standingAt, type ItemDocument } from './documents';
+import { overdueLongerThan, type DueClock } from './overdue';
 
 export const agedDebtShape = defineDocument(
   'AgedDebt',
@@ -32,23 +23,23 @@ export interface AgedDebt extends DocumentOf<typeof agedDebtShape> {
   readonly since: number;
 }
 
-const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
+const overdueAges = ['upTo30Days', 'upTo60Days', 'upTo90Days'] as const;
 
-function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
-  if (standingAt(item, at) !== 'OVERDUE') return 'notDue';
-  const overdueMs = millisecondsBetween(orThrow(item.dueAt, 'the due date of an overdue item'), at);
-  // The number of begun periods of 30 days is the index in `ages`: 1 for the first 30 days.
-  const begunPeriods = Math.ceil(overdueMs / days(30));
-  return ages[begunPeriods] ?? 'over90Days';
+/** @param limits the earliest due date of each of the `overdueAges` */
+function classifyAge(item: ItemDocument, clock: DueClock, limits: readonly Instant[]) {
+  if (standingAt(item, clock) !== 'OVERDUE') return 'notDue';
+  const dueAt = orThrow(item.dueAt, 'the due date of an overdue item');
+  return overdueAges[limits.findIndex((limit) => dueAt >= limit)] ?? 'over90Days';
 }
 
 /** Adds up these open items of each party, by their age at a time. */
-export function agedDebts(openItems: readonly ItemDocument[], at: Instant): AgedDebt[] {
+export function agedDebts(openItems: readonly ItemDocument[], clock: DueClock): AgedDebt[] {
+  const limits = [30, 60, 90].map((days) => overdueLongerThan(days, clock));
   return [...groupBy(openItems, ({ partyId }) => partyId)].map(([partyId, items]) => {
     const zero = money(0, orThrow(items[0], 'the first item of a party').open.currency);
     const sums = { notDue: zero, upTo30Days: zero, upTo60Days: zero, upTo90Days: zero, over90Days: zero };
     for (const item of items) {
-      const age = classifyAge(item, at);
+      const age = classifyAge(item, clock, limits);
       sums[age] = addMoney(sums[age], item.open);
     }
     const since = items.reduce((first, item) => Math.min(first, item.since), Infinity);

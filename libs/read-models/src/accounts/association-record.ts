@@ -1,8 +1,10 @@
 // The association's own record shows how often it kept its word, such as by paying suppliers on time. The record
 // consists of ratios: the cases that went well, divided by all cases. This file lists the cases that come from the
 // accounts. A case names its ratio in `of`, and says in `counts` whether it went well.
+import { endOfDueDay } from '@jointly/domain';
 import type { Observed, Period } from '@jointly/indicators';
 import { daysAfter, daysBefore, type Instant } from '@jointly/kernel';
+import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseFields, selectFields } from '../some-fields';
 import { unindexed, type Reader } from '../reader';
@@ -36,9 +38,10 @@ function owedSince(item: Item): Instant | undefined {
  * Lists the cases that one item gives. A member has to be paid within 30 days, and a supplier by the due date. Money
  * that was received has to be recorded within 7 days.
  */
-function* listCases(item: Item, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
+function* listCases(item: Item, isWrittenOff: boolean, timeZone: string): Generator<Omit<Observed, 'members'>> {
   const { kind, dueAt, settledAt, paidAt, recordedAt, disputeId } = item;
-  const wasPaidBy = (deadline: Instant): boolean => settledAt !== null && settledAt <= deadline && !isWrittenOff;
+  const wasPaidBy = (deadline: Instant): boolean =>
+    settledAt !== null && settledAt <= endOfDueDay(deadline, timeZone) && !isWrittenOff;
 
   const owedToMemberSince = owedSince(item);
   if (owedToMemberSince) {
@@ -60,6 +63,7 @@ export class PromptnessQueries {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   async cases({ from, until }: Period): Promise<ObservedItem[]> {
+    const { timeZone = 'UTC' } = (await this.reader.get('timeZones', wholeAssociation)) ?? {};
     const associationsOwnBook = null;
     const rows = await this.reader
       .from('items', { book: associationsOwnBook })
@@ -74,7 +78,8 @@ export class PromptnessQueries {
     const writtenOffIds = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
     return items.flatMap((item) => {
       const { id, partyId, actionId } = item;
-      return [...listCases(item, writtenOffIds.has(id))].map((observation) => ({ ...observation, partyId, actionId }));
+      const cases = [...listCases(item, writtenOffIds.has(id), timeZone)];
+      return cases.map((observation) => ({ ...observation, partyId, actionId }));
     });
   }
 }

@@ -3,6 +3,7 @@ import { etb, memberId, PurchaseStory, treasurer } from '@jointly/domain/testing
 import { days, later, money, type Instant } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
 import { agedDebts, type CashBookLine, type ItemDocument } from '.';
+import { dueClockAt } from './overdue';
 
 describe('The cash book', () => {
   it('lists confirmed payments and transfers by date, with running balances across pages', async () => {
@@ -34,7 +35,7 @@ it('The ageing report groups debts by how many days they are overdue', () => {
     return { ...item, dueAt: later(now, -days(overdue)) } as ItemDocument;
   };
   const items = [0, 0.5, 30, 30.5, 60, 61, 90, 91, 400].map((overdue, place) => debt(overdue, 10 ** place));
-  const [aged] = agedDebts([...items, debt(400, 2, 'dispute_1')], now);
+  const [aged] = agedDebts([...items, debt(400, 2, 'dispute_1')], dueClockAt(now, 'UTC'));
   const { notDue, upTo30Days, upTo60Days, upTo90Days, over90Days, total } = aged!;
   expect([notDue, upTo30Days, upTo60Days, upTo90Days, over90Days, total].map(({ minor }) => minor)).toEqual([
     3, 110, 11_000, 1_100_000, 110_000_000, 111_111_113,

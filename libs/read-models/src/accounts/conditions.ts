@@ -4,6 +4,7 @@ import { days, ifSet, type CommandId, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { allOf, unindexed } from '../reader';
 import type { AccountItemKind, ItemDocument, ItemStatus } from './documents';
+import type { DueClock } from './overdue';
 
 /** Absent conditions are not applied. */
 export interface ItemFilter {
@@ -22,8 +23,8 @@ export interface ItemFilter {
   readonly isReportedPaid?: true;
   /** Only open bills whose latest notice of payment was dismissed. */
   readonly isNoticeDismissed?: true;
-  /** Only open items that were due before this time and are not disputed. */
-  readonly overdueAt?: Instant;
+  /** Only open items whose due day is over at this time, and that are not disputed. */
+  readonly overdueAt?: DueClock;
   /** The period of their accounting dates. */
   readonly datedFrom?: Instant;
   readonly datedUntil?: Instant;
@@ -80,8 +81,8 @@ export function isEntryWithin(period: InBook) {
 /** The SQL for a field of an item's stored document. A nested field is named by its path, such as `$.open.minor`. */
 export const itemField = <Value>(name: string) => sql<Value>`document ->> ${sql.lit(name)}`;
 
-export const isOverdue = (at: Instant) =>
-  sql`("isOpen" = 1 AND ${itemField('dueAt')} < ${at} AND ${itemField('disputeId')} IS NULL)`;
+export const isOverdue = ({ overdueBefore }: DueClock) =>
+  sql`("isOpen" = 1 AND ${itemField('dueAt')} < ${overdueBefore} AND ${itemField('disputeId')} IS NULL)`;
 
 function hasStatus(status: ItemStatus) {
   const condition = sql`status = ${status}`;

@@ -22,6 +22,7 @@ import {
 } from '@jointly/kernel';
 import { bookId, evidence, sealedText, defineDocument, id, type DocumentOf } from '../document';
 import { paymentNoticeShape } from './notice-document';
+import type { DueClock } from './overdue';
 
 export const ledgerShape = defineDocument(
   'LedgerAccount',
@@ -278,9 +279,9 @@ export const areRemindersPaused = ({ paymentNotice }: ItemDocument, now: Instant
   paymentNotice?.pauseEndsAt ? now < paymentNotice.pauseEndsAt : false;
 
 /** The status of an item at a point in time. */
-export const standingAt = ({ open, dueAt, disputeId }: ItemDocument, asOf: Instant): ItemStanding => {
+export const standingAt = ({ open, dueAt, disputeId }: ItemDocument, clock: DueClock): ItemStanding => {
   if (open.minor === 0) return 'SETTLED';
-  const isPastDue = dueAt !== null && dueAt < asOf;
+  const isPastDue = dueAt !== null && dueAt < clock.overdueBefore;
   return isPastDue && disputeId === null ? 'OVERDUE' : 'DUE';
 };
 

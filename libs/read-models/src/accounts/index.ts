@@ -10,3 +10,4 @@ export { accounts } from './projection';
 export type { InBook, ItemFilter } from './conditions';
 export { AccountQueries } from './queries';
 export * from './years';
+export type { DueClock } from './overdue';

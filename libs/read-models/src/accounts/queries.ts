@@ -2,6 +2,7 @@
 // debt, a payment, a write-off or a transfer. It is ENTERED by one person, and counts once it is POSTED. Its `since` is
 // the number of the first event about it, and its `moved` says how much money it moves in each money account.
 import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
+import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
@@ -13,6 +14,7 @@ import { allTime } from './month-totals';
 import type { MovingItem } from './movements';
 import { readMisdirected, type MisdirectedFinder } from './outflows/member-payments';
 import { mostOutflows, readOutflows, type ReviewPeriod } from './outflows/queries';
+import { dueClockAt, type DueClock } from './overdue';
 import type { accounts } from './projection';
 import { readClosedBalances, YearQueries } from './years/queries';
 import { isOverdue, isWithin, itemField, matchesFilter, type InBook, type ItemFilter } from './conditions';
@@ -24,6 +26,7 @@ export interface Owed {
   readonly party: string;
   readonly open: number;
   readonly overdue: number;
+  readonly disputed: number;
 }
 
 /** A new entry that is compared with earlier ones, for example to find out whether it was entered twice. */
@@ -55,6 +58,11 @@ export class AccountQueries {
   /** The queries on the financial years of a book; without one, of the association's own. */
   yearsOfBook(book: string | null = null): YearQueries {
     return new YearQueries(this.reader, book);
+  }
+
+  async dueClock(now: Instant): Promise<DueClock> {
+    const { timeZone = 'UTC' } = (await this.reader.get('timeZones', wholeAssociation)) ?? {};
+    return dueClockAt(now, timeZone);
   }
 
   closedBalances() {
@@ -128,19 +136,22 @@ export class AccountQueries {
   }
 
   /** The parties that owe something, or only this one. */
-  owed(now: Instant, party?: string): Promise<Owed[]> {
+  async owed(now: Instant, party?: string): Promise<Owed[]> {
+    const clock = await this.dueClock(now);
     const open = itemField('$.open.minor');
     return this.itemsWhere({ book: null, open: true, inFavourOf: 'ASSOCIATION', party })
       .select([sql<string>`party`.as('party'), sql<number>`sum(${open})`.as('open')])
-      .select(sql<number>`sum(iif(${isOverdue(now)}, ${open}, 0))`.as('overdue'))
+      .select(sql<number>`sum(iif(${isOverdue(clock)}, ${open}, 0))`.as('overdue'))
+      .select(sql<number>`sum(iif(${itemField('disputeId')} IS NULL, 0, ${open}))`.as('disputed'))
       .groupBy('party')
       .execute();
   }
 
   /** The debts of a party, in all books, that are overdue or of which something was written off. */
   async unpaidBills(party: string, now: Instant): Promise<ItemDocument[]> {
+    const clock = await this.dueClock(now);
     const rows = await this.itemsWhere({ party, inFavourOf: 'ASSOCIATION' })
-      .where(sql<boolean>`(${isOverdue(now)} OR ${itemField('$.writtenOff.minor')} > 0)`)
+      .where(sql<boolean>`(${isOverdue(clock)} OR ${itemField('$.writtenOff.minor')} > 0)`)
       .select('document')
       .execute();
     return rows.map(parseDocument<ItemDocument>);

@@ -132,7 +132,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
     const linesWithParty = lines.filter(({ partyIds }) => partyIds[0]);
     const lookalikes = new Map(linesWithParty.map((line) => [toLookalikeKey(line), line]));
     const findCategory = categoryFinder(entries, models);
-    const itemAsOfNow = itemAt(models.clock.now());
+    const itemAsOfNow = await itemAt(models.clock.now(), models);
     // `payments`, `rows` and `matches` have the same order.
     const requireRow = (index: number) => orThrow(rows[index], 'the row of a payment');
     const matches = matchBankRows(payments, known, (index) => recorded.has(requireRow(index)));

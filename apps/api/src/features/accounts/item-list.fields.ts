@@ -100,7 +100,8 @@ export const accountItems = defineField('Query', 'accountItems', {
     const pastItems = asksForPast ? await loadPastItems(viewer, requestedArgs, models) : undefined;
     const read = async (page: PageArgs) => {
       if (pastItems) return pageAmong(pastItems, page);
-      return mapPage(await models.accounts.items(pageRequest(page), toFilter(args, now)), itemAt(now));
+      const items = await models.accounts.items(pageRequest(page), await toFilter(args, models));
+      return mapPage(items, await itemAt(now, models));
     };
 
     if (!orderBy) return pageToConnection(await read(args));
@@ -117,12 +118,12 @@ export const accountItems = defineField('Query', 'accountItems', {
 });
 
 /** Loads the items that were open at an earlier time, as they were then. @throws Fault FORBIDDEN, BAD_USER_INPUT */
-function loadPastItems(
+async function loadPastItems(
   viewer: Viewer,
   { book = null, asOf = null, openAt = null, ...filters }: ItemsArgs,
   models: ReadModels,
 ) {
-  const hasFilters = Object.keys(toFilter(filters, models.clock.now())).length > 0;
+  const hasFilters = Object.keys(await toFilter(filters, models)).length > 0;
   if ((asOf && openAt) || hasFilters) throw badInput('Give either asOf or openAt, and no other filter than book.');
   return openItems.answer(viewer, { book, asOf, periodEndsAt: openAt }, models);
 }
@@ -131,21 +132,22 @@ function loadPastItems(
  * Returns a page by accounting date. The database sorts it, since a book has too many payments to sort in memory. One
  * more item than the page holds is read, to learn whether another page follows.
  */
-async function pageByDate(args: ItemsArgs, { accounts: queries, clock }: ReadModels): Promise<Connection<Item>> {
+async function pageByDate(args: ItemsArgs, models: ReadModels): Promise<Connection<Item>> {
   // A descending list that is read from its end is in ascending order again.
   const readsLatestFirst = Boolean(args.descending) !== Boolean(args.backward);
   const page = { first: args.first + 1, backward: readsLatestFirst };
   // A cursor is `[since, date]`, and the read model takes `[date, since]`.
   const after = args.after ? readCursor(args.after).toReversed() : undefined;
-  const { items, total } = await queries.itemsByDate(page, toFilter(args, clock.now()), after);
-  return { ...sortedPage(items.map(itemAt(clock.now())), { keyOf: sortKeys.DATE }, args), totalCount: total };
+  const { items, total } = await models.accounts.itemsByDate(page, await toFilter(args, models), after);
+  const shownItems = items.map(await itemAt(models.clock.now(), models));
+  return { ...sortedPage(shownItems, { keyOf: sortKeys.DATE }, args), totalCount: total };
 }
 
-const toFilter = (args: ItemsArgs, now: Instant): ItemFilter => ({
+const toFilter = async (args: ItemsArgs, models: ReadModels): Promise<ItemFilter> => ({
   ...ifSet(pick(args, ['open', 'status', 'inFavourOf', 'actionId'])),
   ...ifSet({ party: args.partyId, datedFrom: args.periodStartsAt, datedUntil: args.periodEndsAt }),
   ...(args.book && { book: toStoredBook(args.book) }),
-  ...(args.overdue && { overdueAt: now }),
+  ...(args.overdue && { overdueAt: await models.accounts.dueClock(models.clock.now()) }),
   ...(args.kinds?.length && { kinds: uniq(args.kinds) }),
 });
 

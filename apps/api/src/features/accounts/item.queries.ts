@@ -28,16 +28,17 @@ function markLapsedNotice({ paymentNotice: notice }: ItemDocument, now: Instant)
 }
 
 /** Returns the function that adds to a stored item what the API computes, such as whether it is overdue at `now`. */
-export const itemAt =
-  (now: Instant) =>
-  (item: ItemDocument): Item => ({
+export async function itemAt(now: Instant, models: ReadModels): Promise<(item: ItemDocument) => Item> {
+  const dueClock = await models.accounts.dueClock(now);
+  return (item) => ({
     ...item,
     ...openInForeignCurrency(item),
     ...markLapsedNotice(item, now),
-    standing: standingAt(item, now),
+    standing: standingAt(item, dueClock),
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? makePaymentReference(item.id) : null,
     isPrepayment: isPrepayment(item.id),
   });
+}
 
 /** The items with these ids that the viewer may see. */
 export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
@@ -46,7 +47,7 @@ export async function itemsShownTo(viewer: Viewer, ids: readonly string[], model
     const period = await findPeriod(viewer, { partyId, book });
     return period !== undefined && isWithin(period, datedAt);
   });
-  return visible.map(itemAt(models.clock.now()));
+  return visible.map(await itemAt(models.clock.now(), models));
 }
 
 const maxChangedItems = 1000;
@@ -56,6 +57,6 @@ export const changedItems = defineQuery({
   waitsFor: [accounts],
   async answer(_viewer, { changedBy }: { readonly changedBy: CommandId }, models): Promise<Item[]> {
     const { entries } = await models.accounts.items({ first: maxChangedItems }, { changedBy });
-    return entries.map(itemAt(models.clock.now()));
+    return entries.map(await itemAt(models.clock.now(), models));
   },
 });

@@ -1,5 +1,5 @@
 // What is still owed: in a whole book, or by single enterprises.
-import { described, money, moneySchema, orThrow } from '@jointly/kernel';
+import { described, later, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
   accounts,
   associationShape,
@@ -34,7 +34,8 @@ export const openItems = defineField('Query', 'openItems', {
     const limit = upToPage(page).first;
     // `periodEndsAt` goes by accounting dates, and `asOf` by the time of recording.
     const items = await (periodEndsAt ? years.openBefore(moment, limit) : years.openAt(moment, limit));
-    return items.map(itemAt(moment));
+    // A bill that is due on a period's last day is not overdue in that period.
+    return items.map(await itemAt(periodEndsAt ? later(periodEndsAt, -1) : moment, models));
   },
 });
 
@@ -42,7 +43,7 @@ export const openItems = defineField('Query', 'openItems', {
 export async function loadBills(parties: readonly string[], models: ReadModels): Promise<Item[]> {
   const unsettledItems = await flatMapAsync(parties, (party) => models.accounts.itemsOfParty(party, { isOpen: 1 }));
   const owedItems = unsettledItems.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-  return sortBy(owedItems, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
+  return sortBy(owedItems, [({ dueAt }) => dueAt ?? '']).map(await itemAt(models.clock.now(), models));
 }
 
 export const myObligations = defineField('Query', 'myObligations', {
@@ -78,8 +79,9 @@ export const payTo = defineField(itemShape, 'payTo', {
 });
 
 const owedShape = defineDocument('Owed', 'What a member owes to the association’s own book.', {
-  open: described(moneySchema, 'The open amounts of all its bills. Its credit is not deducted.'),
+  open: described(moneySchema, 'The open amounts of all its bills, also of disputed ones. Its credit is not deducted.'),
   overdue: described(moneySchema, 'The part that is overdue and not disputed.'),
+  disputed: described(moneySchema, 'The part that is in an open dispute.'),
 });
 
 /** What an enterprise owes to the association's own book. Null for viewers who may not see its account. */
@@ -91,8 +93,8 @@ export const owedBy = defineField(enterpriseShape, 'owed', {
   async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
     const [debts] = await models.accounts.owed(models.clock.now(), id);
-    const { open = 0, overdue = 0 } = debts ?? {};
+    const { open = 0, overdue = 0, disputed = 0 } = debts ?? {};
     const { currency } = orThrow(await models.directory.association(), 'the association');
-    return { open: money(open, currency), overdue: money(overdue, currency) };
+    return { open: money(open, currency), overdue: money(overdue, currency), disputed: money(disputed, currency) };
   },
 });

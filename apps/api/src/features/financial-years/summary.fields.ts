@@ -153,8 +153,8 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
     if (openItems.length > maxOpenItems) throw badInput(`More than ${maxOpenItems} items are open. Use accountItems.`);
     const sideThatIsOwed = args.inFavourOf ?? 'ASSOCIATION';
     const debts = openItems.filter(({ inFavourOf }) => inFavourOf === sideThatIsOwed);
-    const agesAsOf = earliest(args.periodEndsAt ?? book.now, book.now);
-    const debtsByParty = agedDebts(debts, agesAsOf);
+    const agesAsOf = args.periodEndsAt ? earliest(momentBefore(args.periodEndsAt), book.now) : book.now;
+    const debtsByParty = agedDebts(debts, await models.accounts.dueClock(agesAsOf));
     return pageToConnection({ ...pageAmong(debtsByParty, args), total: debtsByParty.length });
   },
 });

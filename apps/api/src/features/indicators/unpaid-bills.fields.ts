@@ -25,8 +25,9 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
     if (!(await viewer.sees(id))) return null;
     const now = models.clock.now();
     const bills = await models.accounts.unpaidBills(id, now);
+    const dueClock = await models.accounts.dueClock(now);
     return {
-      overdue: bills.filter((bill) => standingAt(bill, now) === 'OVERDUE').length,
+      overdue: bills.filter((bill) => standingAt(bill, dueClock) === 'OVERDUE').length,
       writtenOff: bills.filter(({ writtenOff }) => writtenOff.minor > 0).length,
     };
   },

@@ -4,6 +4,7 @@ import type { MessageInput, News } from '@jointly/console-contract';
 import { mostInMessage, type Task } from '@jointly/domain';
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
+import { standingAt } from '@jointly/read-models';
 import { Viewer } from '../../core/rights/viewer';
 import { toDo } from '../joint-actions/to-do.queries';
 import type { ToDo } from '../joint-actions/tasks';
@@ -136,7 +137,8 @@ async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Pro
   const partInDecision = decidesWithoutOffice ? await findPartInDecision(subjectId, viewer, models) : 'OWN';
   if (partInDecision === 'NONE') return [];
   // The key changes when a bill becomes overdue, so a message names the bill once more.
-  const isOverdue = bill !== undefined && dueAt !== null && dueAt <= models.clock.now();
+  const isOverdue =
+    bill !== undefined && standingAt(bill, await models.accounts.dueClock(models.clock.now())) === 'OVERDUE';
   const key = joinKey(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
   return [{ key, dueAt, task: { subjectId, command, enterpriseId, standsIn: partInDecision === 'STANDS_IN' } }];
 }

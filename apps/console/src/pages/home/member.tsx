@@ -15,7 +15,8 @@ import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
-import { plus } from '../../parts/money/amounts';
+import { isAboveZero } from '../../parts/money/amounts';
+import { owedFields, OwedParts } from '../../parts/money/owed';
 
 const document = graphql(
   `
@@ -38,10 +39,13 @@ const document = graphql(
       }
       enterprise(id: $firm) {
         ...WorthFields
+        owed {
+          ...OwedFields
+        }
       }
     }
   `,
-  [cashierFields, worthFields],
+  [cashierFields, owedFields, worthFields],
 );
 
 interface Props {
@@ -103,7 +107,7 @@ const listGoodsToCollect = ({ t, linkAs }: MemberVisit, { firm, data }: Props): 
     }));
 
 /**
- * Shows what the member owes the association, and where to pay. The bills are found among the viewer's tasks
+ * Shows what the member owes the association, and where to pay. The bills to pay are among the viewer's tasks
  * (`waiting`): a bill is a task about an account item that names no command. Bills with a `book` are left out, since
  * they are paid to a consortium's own account.
  */
@@ -115,18 +119,18 @@ function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Wait
     const isOwedByFirm = enterprise?.id === firm.id;
     return isOwedToAssociation && isOwedByFirm ? [subject] : [];
   });
-  const [firstBill] = bills;
-  if (!firstBill) return null;
-  const amount = bills.map(({ open }) => open.amount).reduce(plus);
+  const owed = data.enterprise?.owed;
+  if (!owed || !isAboveZero(owed.open)) return null;
   return (
     <>
       <Card title={t('money.youOwe')}>
-        <Figure value={{ amount, currency: firstBill.open.currency }} />
+        <Figure value={owed.open} />
         <Row>
-          <LinkButton href={linkAs(firm.id, 'money')}>{t('home.seeBills', { count: bills.length })}</LinkButton>
+          <OwedParts of={owed} />
+          <LinkButton href={linkAs(firm.id, 'money')}>{t('benefits.seeBills')}</LinkButton>
         </Row>
       </Card>
-      <PayTo bills={bills} association={data.association} />
+      {bills.length > 0 && <PayTo bills={bills} association={data.association} />}
     </>
   );
 }

@@ -15,7 +15,7 @@ import { loadClusters } from '../../parts/pickers/clusters';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { Phone } from '../../parts/members/phone';
 import { withHeader } from '../../parts/page-content';
-import { isAboveZero } from '../../parts/money/amounts';
+import { OwedParts } from '../../parts/money/owed';
 
 interface EnterpriseProps {
   readonly enterprise: Enterprise;
@@ -84,15 +84,13 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
 
 /** Figures that the viewer may not see are left out. */
 function Figures({ enterprise }: EnterpriseProps) {
-  const { t, format, linkTo } = useMemberVisit();
+  const { t, linkTo } = useMemberVisit();
   const owed = unlessWithheld(() => enterprise.owed);
   const results = unlessWithheld(() => enterprise.results);
   if (!owed && !results) return null;
-  const overdueNote =
-    owed && isAboveZero(owed.overdue) && t('people.members.overdue', { amount: format.exact(owed.overdue) });
   return (
     <Stats>
-      {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdueNote} />}
+      {owed && <Stat label={t('people.members.owes')} value={owed.open} note={<OwedParts of={owed} />} />}
       {results && (
         <Stat label={t('saving.saved')} value={results.saved} isSaved>
           <Unproven of={results} />

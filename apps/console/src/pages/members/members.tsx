@@ -1,7 +1,7 @@
 // All members: their contact persons, how they take part, their record, what they saved and what they owe.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, EmptyState, LinkButton, loadPage, Table, Ticks, type Column, type FileCells } from '../../components';
+import { EmptyState, LinkButton, loadPage, Table, Ticks, type Column, type FileCells } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
@@ -9,82 +9,78 @@ import { currentMandates } from '../../parts/members/current-mandates';
 import { listTicks } from '../../parts/members/record-in-brief';
 import { Phone } from '../../parts/members/phone';
 import { membersPage } from './header';
-import { isAboveZero } from '../../parts/money/amounts';
+import { owedFields, OwedParts } from '../../parts/money/owed';
 
 /**
  * The size of a page is fixed, since 100 members with all their figures would cost more than a request may. A member's
  * `record` says that it kept `k` of its `n` commitments. Its `mandates` name the people who act for it.
  */
-const document = graphql(`
-  query Members(
-    $after: String
-    $search: String
-    $membership: Membership
-    $only: EnterpriseFilter
-    $orderBy: EnterpriseOrder
-    $descending: Boolean
-    $hasFigures: Boolean!
-  ) {
-    enterprises(
-      first: 50
-      after: $after
-      search: $search
-      membership: $membership
-      only: $only
-      orderBy: $orderBy
-      descending: $descending
+const document = graphql(
+  `
+    query Members(
+      $after: String
+      $search: String
+      $membership: Membership
+      $only: EnterpriseFilter
+      $orderBy: EnterpriseOrder
+      $descending: Boolean
+      $hasFigures: Boolean!
     ) {
-      totalCount
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-      nodes {
-        id
-        name
-        memberNumber
-        village
-        mandates {
-          end
-          endedAt
-          given
-          person {
-            name
-            phone
-          }
+      enterprises(
+        first: 50
+        after: $after
+        search: $search
+        membership: $membership
+        only: $only
+        orderBy: $orderBy
+        descending: $descending
+      ) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
         }
-        results @include(if: $hasFigures) {
-          actions
-          saved {
-            amount
-            currency
+        nodes {
+          id
+          name
+          memberNumber
+          village
+          mandates {
+            end
+            endedAt
+            given
+            person {
+              name
+              phone
+            }
           }
-        }
-        record @include(if: $hasFigures) {
-          kept {
-            k
-            n
+          results @include(if: $hasFigures) {
+            actions
+            saved {
+              amount
+              currency
+            }
           }
-          entries {
-            kind
-            result
+          record @include(if: $hasFigures) {
+            kept {
+              k
+              n
+            }
+            entries {
+              kind
+              result
+            }
           }
-        }
 
-        owed @include(if: $hasFigures) {
-          open {
-            amount
-            currency
-          }
-          overdue {
-            amount
-            currency
+          owed @include(if: $hasFigures) {
+            ...OwedFields
           }
         }
       }
     }
-  }
-`);
+  `,
+  [owedFields],
+);
 
 type Member = ResultRow<typeof document, 'enterprises'>;
 type Columns = Readonly<Record<string, Column<Member>>>;
@@ -199,7 +195,7 @@ function contactColumns(visit: MemberVisit): Columns {
 
 type FigureColumns = Readonly<Record<'tookPart' | 'record' | 'saved' | 'owed', Column<Member>>>;
 
-const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
+const figureColumns = ({ t }: MemberVisit): FigureColumns => ({
   tookPart: {
     label: t('people.members.tookPart'),
     cell: ({ results }) => (results?.actions ? t('people.members.actionCount', { count: results.actions }) : '–'),
@@ -220,11 +216,7 @@ const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
   owed: {
     label: t('people.members.owes'),
     value: ({ owed }) => owed?.open ?? '–',
-    note: ({ owed }) =>
-      owed &&
-      isAboveZero(owed.overdue) && (
-        <Badge tone="bad">{t('people.members.overdue', { amount: format.exact(owed.overdue) })}</Badge>
-      ),
+    note: ({ owed }) => owed && <OwedParts of={owed} />,
     place: 'key',
   },
 });

@@ -3,17 +3,21 @@ import { Badge, EmptyState, Task, Tasks } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { useVisit } from '../../visit';
+import { isDueToday, isPastDueDay } from '../money/days-overdue';
 import type { ToDo } from './to-do';
 
 /** A deadline needs attention on its last three days. */
 const urgentDays = 3;
 
 /** "Due 13 Nov". `at` is the first moment after the deadline. */
-function Due({ at }: { readonly at: string }) {
+function Due({ at, isByDay }: { readonly at: string; readonly isByDay: boolean }) {
   const { t, format } = useVisit();
-  const days = format.daysLeft(at);
+  const daysLeft = format.daysLeft(at);
   const day = format.shortDay(lastMomentBefore(at));
-  return <Badge tone={days < urgentDays ? 'bad' : undefined}>{t('tasks.due', { days, day })}</Badge>;
+  const isOverdue = isByDay ? isPastDueDay(format, at) : daysLeft < 0;
+  if (isOverdue) return <Badge tone="bad">{t('tasks.overdue', { day })}</Badge>;
+  if (isDueToday(format, at)) return <Badge tone="bad">{t('tasks.dueToday')}</Badge>;
+  return <Badge tone={daysLeft < urgentDays ? 'bad' : undefined}>{t('tasks.due', { day })}</Badge>;
 }
 
 export const ToDos = ({ all: toDos }: { readonly all: readonly ToDo[] }) =>
@@ -21,9 +25,9 @@ export const ToDos = ({ all: toDos }: { readonly all: readonly ToDo[] }) =>
     <EmptyState icon="check" title={useVisit().t('tasks.none')} />
   ) : (
     <Tasks>
-      {toDos.map(({ due, as, title, href, go, about, icon }) => (
+      {toDos.map(({ due, isDueByDay = false, as, title, href, go, about, icon }) => (
         <Task title={title} href={href} icon={icon ?? 'tasks'} note={joinWithDots(about ?? go, as)}>
-          {due && <Due at={due} />}
+          {due && <Due at={due} isByDay={isDueByDay} />}
         </Task>
       ))}
     </Tasks>

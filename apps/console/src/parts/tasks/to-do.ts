@@ -9,6 +9,8 @@ import type { Waiting } from './to-do.query';
 /** Something that the viewer has to do, with a link to its page. */
 export interface ToDo extends TaskWords {
   readonly due?: string | null;
+  /** True if there is time until the end of the day of `due`, as for a bill. */
+  readonly isDueByDay?: boolean;
   readonly href: string;
   readonly icon?: IconName | undefined;
 }
@@ -97,7 +99,8 @@ export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
   if (!description) return undefined;
   const { path, ...words } = description;
   const href = visit.linkAs(enterprise?.id, ...path);
-  return { due, as: enterprise?.name, icon: icons[subject?.__typename ?? ''], href, ...words };
+  const isDueByDay = subject?.__typename === 'AccountItem';
+  return { due, isDueByDay, as: enterprise?.name, icon: icons[subject?.__typename ?? ''], href, ...words };
 }
 
 /** Shows equal tasks once, with their number: several answers from one paper are confirmed together. */

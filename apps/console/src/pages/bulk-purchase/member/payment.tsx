@@ -6,6 +6,7 @@ import type { Parts } from './member.query';
 import { type MemberInvoice, hasBill } from '../outcome.query';
 import { useVisit, useMemberVisit, type Visit } from '../../../visit';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
+import { isPastDueDay } from '../../../parts/money/days-overdue';
 
 interface Props extends Parts {
   /** Whether any of the member's debt was written off. A bill that is settled may then not have been paid. */
@@ -81,7 +82,9 @@ export function Bill({
       {openBills.map(({ open, dueAt }) => (
         <Row>
           <Figure value={open} />
-          <Badge tone={dueAt > format.now ? 'wait' : 'bad'}>{t('purchase.due', { day: format.lastDay(dueAt) })}</Badge>
+          <Badge tone={isPastDueDay(format, dueAt) ? 'bad' : 'wait'}>
+            {t('purchase.due', { day: format.lastDay(dueAt) })}
+          </Badge>
         </Row>
       ))}
       <InvoiceLinks of={invoices} />

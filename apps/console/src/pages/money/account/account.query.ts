@@ -1,5 +1,6 @@
 // What a member's own money page loads: its open bills, its balance, and one page of the entries on its account.
 import { graphql, type ResultField, type ResultRow } from '../../../api/graphql';
+import { owedFields } from '../../../parts/money/owed';
 import { cashierFields } from '../../../parts/money/pay-to';
 import { noticeFields } from './notice.query';
 
@@ -17,6 +18,9 @@ export const accountDocument = graphql(
         }
       }
       enterprise(id: $firm) {
+        owed {
+          ...OwedFields
+        }
         bills {
           id
           dueAt
@@ -123,7 +127,7 @@ export const accountDocument = graphql(
       }
     }
   `,
-  [cashierFields, noticeFields],
+  [cashierFields, noticeFields, owedFields],
 );
 
 export type Bill = NonNullable<ResultField<typeof accountDocument, 'enterprise'>['bills']>[number];

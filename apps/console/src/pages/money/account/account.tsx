@@ -13,6 +13,7 @@ import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../
 import { DueBadge } from '../items/item-words';
 import { loadConsortiumAccountCard, linksToBooks } from './consortia';
 import { accountDocument, type Bill, type Entry } from './account.query';
+import { OwedParts, type Owed } from '../../../parts/money/owed';
 import { PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
 import { ReportPayments } from './report-payment';
@@ -49,7 +50,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
           </Notice>
         ))}
       {bills.length === 0 && <NothingToPay balance={latest?.nodes[0]?.balance} />}
-      <Bills firm={firm} bills={billsOfAssociation} />
+      <Bills firm={firm} bills={billsOfAssociation} owed={enterprise?.owed} />
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       <Bills firm={firm} bills={billsOfConsortia} />
       {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: nameBill(visit, bill) }))} />}
@@ -79,15 +80,15 @@ function nameBill(visit: MemberVisit, { kind, ...bill }: Bill): string {
  * Shows the total of the bills, and lists them with the earliest due date first. Either all of the bills are owed to
  * the association, or all are owed to consortia.
  */
-function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
+function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed?: Owed | null | undefined }) {
   const visit = useMemberVisit();
   const { t, linkAs } = visit;
   const [firstBill] = bills;
   if (!firstBill) return null;
   const isOwedToConsortia = Boolean(firstBill.book);
-  const note = isOwedToConsortia ? t('money.payConsortium') : undefined;
+  const note = isOwedToConsortia ? t('money.payConsortium') : owed && <OwedParts of={owed} />;
   const title = t(isOwedToConsortia ? 'money.youOweConsortium' : 'money.youOwe');
-  const total = sumValues(bills.map(({ open }) => open)) as Money;
+  const total = owed?.open ?? (sumValues(bills.map(({ open }) => open)) as Money);
   const linkToDispute = ({ id, dispute }: Bill) => (
     <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
       {t(dispute ? 'money.viewDispute' : 'money.reportProblem')}

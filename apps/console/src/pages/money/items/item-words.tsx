@@ -1,6 +1,6 @@
 // The texts and badges with which lists and pages describe an item, such as a bill or a payment. They say whom the item
 // concerns, what it is for, and what its status is.
-import { countDaysOverdue } from '../../../parts/money/days-overdue';
+import { countDaysOverdue, isDueToday } from '../../../parts/money/days-overdue';
 import { Badge } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -58,6 +58,7 @@ export function dueInWords(
 ): string | undefined {
   if (dispute) return t('money.inDispute');
   if (!dueAt) return undefined;
+  if (standing === 'DUE' && isDueToday(format, dueAt)) return t('tasks.dueToday');
   if (standing !== 'OVERDUE') return t('money.due', { day: format.shortDay(lastMomentBefore(dueAt)) });
   return t('money.overdue', { days: countDaysOverdue(format, dueAt) });
 }

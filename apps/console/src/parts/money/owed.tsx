@@ -1,0 +1,40 @@
+// What a member owes the association. Every page takes the amount and its parts from `Enterprise.owed`.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Badge } from '../../components';
+import { useVisit } from '../../visit';
+import { isAboveZero } from './amounts';
+
+export const owedFields = graphql(`
+  fragment OwedFields on Owed {
+    open {
+      amount
+      currency
+    }
+    overdue {
+      amount
+      currency
+    }
+    disputed {
+      amount
+      currency
+    }
+  }
+`);
+
+export type Owed = ResultOf<typeof owedFields>;
+
+/** Says how much of the amount is overdue, and how much is in dispute. */
+export function OwedParts({ of: { overdue, disputed } }: { readonly of: Owed }) {
+  const { t, format } = useVisit();
+  return (
+    <>
+      {isAboveZero(overdue) && (
+        <Badge tone="bad">{t('people.members.overdue', { amount: format.exact(overdue) })}</Badge>
+      )}{' '}
+      {isAboveZero(disputed) && (
+        <Badge tone="wait">{t('money.disputedPart', { amount: format.exact(disputed) })}</Badge>
+      )}
+    </>
+  );
+}
