@@ -1,6 +1,6 @@
 // Keeps the state of every stream while a log is read, so that an audit can judge each event by what came before it.
 // An export may hide events from its reader. The state of their streams is then unknown.
-import { allAggregates, allEvents, type Asset } from '@jointly/domain';
+import { allAggregates, allEvents, findTimeZone, type Asset } from '@jointly/domain';
 import {
   EventRegistry,
   indexBy,
@@ -44,6 +44,13 @@ export class History {
   private readonly hidden = new Set<StreamId>();
   /** The states from which streams go on after hidden events; see `carryOver`. */
   private readonly carriedOver = new Map<StreamId, StreamState>();
+
+  private readonly timeZones = new Map<string, string>();
+
+  /** The time zone of an event's association. Undefined if its founding is hidden. */
+  timeZoneOf({ association }: RecordedEvent): string | undefined {
+    return this.timeZones.get(association);
+  }
 
   /** A stored event in its current schema version. @throws UnknownEvent */
   upcast(event: StoredEvent): RecordedEvent {
@@ -115,6 +122,8 @@ export class History {
     const { state: before } = this.at(stream);
     const after = findAggregate(stream)?.evolve(before, event) as unknown;
     this.known.set(stream, { stream, revision, state: after });
+    const timeZone = findTimeZone(event);
+    if (timeZone) this.timeZones.set(event.association, timeZone);
     return { before, after };
   }
 }

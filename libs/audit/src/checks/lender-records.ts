@@ -1,10 +1,12 @@
 // A member can get a payment record to show to a lender. The record states the member's bills, their totals and its
 // reliability. This file computes these figures again from the member's account, and compares them with the record.
 import {
+  canRepeatReliability,
   computeAccountFigures,
   accountStream,
   associationStream,
   computePaymentReliability,
+  getCounting,
   type AccountState,
   type ActiveAssociation,
   type IssuedRecord,
@@ -25,15 +27,20 @@ export function lenderRecordRemarks(event: RecordedEvent, history: History): Rem
   );
   if (hasAccountChanged)
     return [harmless('the account changed while this payment record was made, so its figures were not compared')];
-  const { rules, currency } = history.at(associationStream(association)).state as ActiveAssociation;
+  const { rules, currency, timeZone } = history.at(associationStream(association)).state as ActiveAssociation;
   const { reliability = null, formulaVersion, ...statedTotals } = data.figures;
-  const computedReliability = computePaymentReliability(account as AccountState, data.enterpriseId, recordedAt, rules);
-  // Records up to version 3 of the formula listed their bills by less strict rules.
-  const isStrict = formulaVersion > 3;
-  const computedTotals = computeAccountFigures(account as AccountState, currency, recordedAt, isStrict);
+  const counting = getCounting(timeZone, formulaVersion);
+  const computedReliability = computePaymentReliability(
+    account as AccountState,
+    data.enterpriseId,
+    recordedAt,
+    rules,
+    counting,
+  );
+  const computedTotals = computeAccountFigures(account as AccountState, currency, recordedAt, counting);
   if (canonicalJson(statedTotals) !== canonicalJson(computedTotals))
     return [fault('the payment record states other bills or totals than the member’s account holds')];
-  if (formulaVersion !== computedReliability.formulaVersion)
+  if (!canRepeatReliability(formulaVersion))
     return [
       harmless(`the payment record used version ${formulaVersion} of reliability, which this build can’t compare`),
     ];

@@ -74,7 +74,7 @@ export function rules(hasServerFigures: boolean): Check {
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, place.association, () => new Figures());
-        const indicatorFacts = translateToStoredFacts(before, currentEvent, after);
+        const indicatorFacts = translateToStoredFacts(before, currentEvent, after, history.timeZoneOf(currentEvent));
         const resultFacts = translateToResultFacts(before, currentEvent, after);
         associationFigures.take(currentEvent, indicatorFacts, resultFacts);
       }

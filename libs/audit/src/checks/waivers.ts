@@ -1,7 +1,6 @@
 // Checks that a member was spared paying ahead only as far as its own account allowed.
-import { accountStream, bookOf, computeWaiver } from '@jointly/domain';
-import type { AccountState, ActiveAssociation, AssociationRules, Waiver } from '@jointly/domain';
-import { reliability } from '@jointly/indicators';
+import { accountStream, bookOf, canRepeatReliability, computeWaiver, getCounting } from '@jointly/domain';
+import type { AccountState, ActiveAssociation, Waiver } from '@jointly/domain';
 import { canonicalJson, orThrow, parseStreamId, type Money, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
@@ -22,6 +21,8 @@ interface EventDataWithWaiver {
   readonly estimatedCost?: Money;
 }
 
+type Settings = Pick<ActiveAssociation, 'rules' | 'timeZone'>;
+
 const emptyAccount: Revision = { revision: -1, state: { status: 'ABSENT' } };
 
 /**
@@ -30,7 +31,7 @@ const emptyAccount: Revision = { revision: -1, state: { status: 'ABSENT' } };
  */
 export function waivedByRecord(): Invariant {
   const revisionsByAccount = new Map<StreamId, readonly Revision[]>();
-  const rulesByVersion = new Map<string, AssociationRules>();
+  const rulesByVersion = new Map<string, Settings>();
   return (event, stateAfter) => {
     const { stream, revision, association } = event;
     const { category, id } = parseStreamId(stream);
@@ -40,8 +41,8 @@ export function waivedByRecord(): Invariant {
       revisionsByAccount.set(stream, revisions.slice(-revisionsKept));
     }
     if (category === 'association') {
-      const { rules: currentRules } = stateAfter as ActiveAssociation;
-      rulesByVersion.set(`${association} ${currentRules.version}`, currentRules);
+      const { rules, timeZone } = stateAfter as ActiveAssociation;
+      rulesByVersion.set(`${association} ${rules.version}`, { rules, timeZone });
     }
     const { enterpriseId, waiver } = event.data as unknown as EventDataWithWaiver;
     if (!waiver) return [];
@@ -50,7 +51,7 @@ export function waivedByRecord(): Invariant {
     const recentRevisions = revisionsByAccount.get(memberAccountStream) ?? [emptyAccount];
     const latestRevision = orThrow(recentRevisions.at(-1), 'the latest revision of the account').revision;
     const isAccountHidden = waiver.accountRevision > latestRevision;
-    const isOtherFormula = waiver.formulaVersion !== reliability.formulaVersion;
+    const isOtherFormula = !canRepeatReliability(waiver.formulaVersion);
     if (isAccountHidden || isOtherFormula) return [];
     const account = recentRevisions.find((recentRevision) => recentRevision.revision === waiver.accountRevision);
     const usedRules = rulesByVersion.get(`${association} ${waiver.rulesVersion}`);
@@ -64,11 +65,12 @@ function waiverFaults(
   { stream, recordedAt, data }: RecordedEvent,
   waiver: Waiver,
   account: Revision,
-  rules: AssociationRules,
+  { rules, timeZone }: Settings,
 ) {
   // A basket's event does not state its cost. The waived amount stands in for it, so only the allowance is tested.
   const { estimatedCost: cost = waiver.amount } = data as unknown as EventDataWithWaiver;
-  const computedWaiver = computeWaiver(account, cost, parseStreamId(stream).id, recordedAt, rules);
+  const counting = getCounting(timeZone, waiver.formulaVersion);
+  const computedWaiver = computeWaiver(account, cost, parseStreamId(stream).id, recordedAt, rules, counting);
   return canonicalJson(computedWaiver) === canonicalJson(waiver)
     ? []
     : [`it states ${describeWaiver(waiver)}, and the account gives ${describeWaiver(computedWaiver)}`];

@@ -167,7 +167,7 @@ export class Explained {
     const currentEvent = this.history.upcast(event);
     this.asOf = latest(this.asOf, event.recordedAt);
     const { before, after } = this.history.add(currentEvent);
-    const allFacts = translateToStoredFacts(before, currentEvent, after);
+    const allFacts = translateToStoredFacts(before, currentEvent, after, this.history.timeZoneOf(currentEvent));
     const ownFacts = allFacts.filter((fact) => 'enterprise' in fact && this.isAsked(fact.enterprise));
     this.computedFigures.take(currentEvent, ownFacts);
 

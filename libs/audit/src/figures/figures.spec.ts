@@ -19,7 +19,7 @@ describe('The auditor’s figures', () => {
     const figures = new Figures();
     for (const event of story.world.log) {
       const { before, after } = history.add(event);
-      figures.take(event, translateToStoredFacts(before, event, after));
+      figures.take(event, translateToStoredFacts(before, event, after, history.timeZoneOf(event)));
     }
     const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
     const { funnel, members } = figures.all(rules).participation;

@@ -38,7 +38,7 @@ export class ForecastReplay {
     const asOf = latest(soFar?.asOf ?? event.recordedAt, event.recordedAt);
     const facts = soFar?.facts ?? new Map<string, DatedObligationFact[]>();
     this.associations.set(place.association, { asOf, sequence, facts });
-    for (const fact of translateToStoredFacts(before, currentEvent, after))
+    for (const fact of translateToStoredFacts(before, currentEvent, after, this.history.timeZoneOf(currentEvent)))
       if ('obligation' in fact) getOrAdd(facts, fact.enterprise, () => []).push({ ...fact, recordedAt: asOf });
   }
 

@@ -4,7 +4,7 @@
 // Earlier data is handed over in one of two ways. If the period's events change a joint action, its earlier facts and
 // commitments ("obligations") are carried over, so that the auditor can go on from them. For any other joint action,
 // only the finished lines of results that fall into the period are handed over.
-import { carriedAccount, isWithin, type AccountState } from '@jointly/domain';
+import { carriedAccount, findTimeZone, isWithin, type AccountState } from '@jointly/domain';
 import { FoldInParts, folds, idOfPart, kindOfAction, resultLines, standingKey } from '@jointly/indicators';
 import type { Obligation, ReliabilityState } from '@jointly/indicators';
 import { addTo, getOrAdd, ifSet, parseStreamId } from '@jointly/kernel';
@@ -36,6 +36,7 @@ function identifySubject(action: ActionRef, obligationId: string): string {
 export class CarryOver {
   /** The balances before the period, by the full names of their accounts. */
   readonly balances = new Map<string, number>();
+  private timeZone = 'UTC';
   private readonly history = new History();
   private readonly earlierFacts = new Map<string, ResultFact>();
   private readonly earlierObligations = new FoldInParts(folds.reliability);
@@ -52,14 +53,15 @@ export class CarryOver {
 
   /** Takes one event. The caller passes all events in order, from the log's first one to the period's last one. */
   take(entry: Required<Entry>): void {
-    const countedEvent = countEvent(entry, this.history);
+    this.timeZone = findTimeZone(entry.event) ?? this.timeZone;
+    const countedEvent = countEvent(entry, this.history, this.timeZone);
     const isOfPeriod = isWithin(ifSet({ start: this.start }), entry.place.recordedAt);
     if (isOfPeriod) this.takeOfPeriod(countedEvent);
     else this.takeEarlier(countedEvent);
   }
 
   /** Returns the opening values other than the balances. It is called after the last event. */
-  values(times: Times): Pick<Opening, 'streams' | 'facts' | 'obligations' | 'lines'> {
+  values(times: Times): Pick<Opening, 'streams' | 'facts' | 'obligations' | 'lines' | 'timeZone'> {
     const facts = [...this.earlierFacts.values()];
     const hasChanged = ({ action }: ResultFact) => this.changedResults.has(action.id);
     const unchangedFacts = facts.filter((fact) => !hasChanged(fact));
@@ -72,7 +74,7 @@ export class CarryOver {
     // A stream with the revision -1 begins within the period, and needs no opening state.
     const streams = [...this.streams].filter(([, { revision }]) => revision >= 0).map(openingOfStream);
     const obligations = this.selectObligations({ areCarried: true });
-    return { streams, facts: facts.filter(hasChanged), obligations, lines };
+    return { streams, facts: facts.filter(hasChanged), obligations, lines, timeZone: this.timeZone };
   }
 
   private takeEarlier({ event, facts, results }: Counted): void {

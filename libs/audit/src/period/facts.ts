@@ -30,12 +30,16 @@ const isCounted = (fact: Fact): fact is FactOfMember =>
  * have to be among an export's opening values, and would reveal statements and ballots from before the period.
  * @throws if the state of its stream is unknown, or the event is impossible in it
  */
-export function countEvent(entry: Required<Entry>, history: History): Counted {
+export function countEvent(entry: Required<Entry>, history: History, timeZone: string): Counted {
   const event = history.upcast(entry.event);
   const { category } = parseStreamId(event.stream);
   const emptyState = {};
   if (category === 'dispute')
-    return { event, facts: translateToStoredFacts(emptyState, event, emptyState).filter(isCounted), results: [] };
+    return {
+      event,
+      facts: translateToStoredFacts(emptyState, event, emptyState, timeZone).filter(isCounted),
+      results: [],
+    };
   if (category === 'consortium')
     return { event, facts: [], results: translateToResultFacts(emptyState, event, emptyState) };
   const affectsFigures = category === 'enterprise' || carriedCategories.has(category);
@@ -43,7 +47,13 @@ export function countEvent(entry: Required<Entry>, history: History): Counted {
   history.admit(entry);
   const { before, after } = history.add(event);
   const results = translateToResultFacts(before, event, after).filter(({ action }) => action.kind !== duesKind);
-  return { event, before, after, facts: translateToStoredFacts(before, event, after).filter(isCounted), results };
+  return {
+    event,
+    before,
+    after,
+    facts: translateToStoredFacts(before, event, after, timeZone).filter(isCounted),
+    results,
+  };
 }
 
 /** Whether the export shows the event's content, and not only its place. */

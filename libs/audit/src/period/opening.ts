@@ -13,6 +13,8 @@ export interface Opening {
   /** The time at which commitments are judged. */
   readonly asOf: Instant;
   readonly currency: Currency;
+  /** The association's time zone, in which the due day of a bill ends. */
+  readonly timeZone: string;
   /** The balances in minor units, by group of accounts and by party. All earlier income and expenses are one sum. */
   readonly balances: Readonly<Record<string, number>>;
   /** The states at the period's start, of the joint actions and accounts that have events both before and within it. */
@@ -26,7 +28,7 @@ export interface Opening {
 }
 
 /** Writes the state of any stream as JSON, and reads it back. */
-export const stateForm = plainSnapshot<unknown>(1);
+export const stateForm = plainSnapshot<unknown>(2);
 
 export const openedStates = ({ streams }: Opening): StreamState[] =>
   streams.map((stream) => ({ ...stream, state: stateForm.fromJson(stream.state) }));

@@ -31,7 +31,7 @@ export class PeriodReplay {
     const currentEvent = this.history.upcast(entry.event);
     for (const { account, minor } of postedLines(currentEvent))
       for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
-    const countedEvent = countEvent(entry, this.history);
+    const countedEvent = countEvent(entry, this.history, this.opening.timeZone);
     this.results.push(...countedEvent.results);
     for (const fact of countedEvent.facts) {
       if ('obligation' in fact) this.obligations.take(fact);

@@ -7,7 +7,7 @@ import * as commands from './commands';
 import type { AccountEvent } from './events';
 import { currentDueDate, noAccount, type AccountState } from './state/account';
 import { openItems } from './state/balances';
-import { findDisputedBill } from './state/continued-bills';
+import { billsOfDebt } from './state/debts';
 import { evolveAccount } from './state/evolve';
 import { packOldItems } from './state/packing';
 
@@ -23,19 +23,22 @@ export const account: Aggregate<AccountState, AccountEvent> = {
 
 /**
  * Lists when the grace period of each open debt ends. The debt lapses if the member has not paid all of it by then. A
- * debt has no deadline during its first dispute. Later disputes don't postpone the deadline.
+ * debt has no deadline during its first dispute, unless it was overdue before. Later disputes don't postpone it.
  */
 function deadlines(state: AccountState): readonly Deadline[] {
   if (state.status === 'ABSENT') return [];
   return openItems(state).flatMap((item) => {
-    const { disputed, decidedBy } = findDisputedBill(state.items, item) ?? item;
-    const isInFirstDispute = disputed !== undefined && !decidedBy?.length;
-    // Only debts that count for a member's reliability have `observed`.
-    if (!item.observed || isInFirstDispute) return [];
     const dueAt = currentDueDate(state.items, item);
+    // Only debts that count for a member's reliability have `observed`.
+    if (!item.observed || !dueAt) return [];
+    const isDisputedInTime = billsOfDebt(state.items, item).some(
+      ({ disputedAt, decidedBy }) => disputedAt !== undefined && disputedAt <= dueAt && !decidedBy?.length,
+    );
     // `lapsed` is the due date whose grace period has ended already.
     const hasLapsed = item.lapsed === dueAt;
-    return dueAt && !hasLapsed ? [{ name: item.itemId, due: daysAfter(dueAt, item.observed.graceDays) }] : [];
+    return !isDisputedInTime && !hasLapsed
+      ? [{ name: item.itemId, due: daysAfter(dueAt, item.observed.graceDays) }]
+      : [];
   });
 }
 

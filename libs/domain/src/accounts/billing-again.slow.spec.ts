@@ -117,7 +117,9 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     const before = trustIn(story);
     voids(story, noteId);
     expect(debts(story)).toEqual([[1_000_00, onDay(160)]]);
-    expect(trustIn(story)).toEqual({ ...before, dueDates: [onDay(30), onDay(160)] });
+    expect(trustIn(story)).toMatchObject({ kept: before.kept, broken: before.broken, overdue: 0 });
+    paysAll(story);
+    expect(trustIn(story).commitments).toEqual(before.commitments);
   });
 
   it('does not pass its due date on to a separate invoice for freight', () => {

@@ -1,5 +1,5 @@
 // A bill is due on a day of the association's calendar, whatever time of day its `dueAt` has.
-import { instant, later, latest, type Instant } from '@jointly/kernel';
+import { instant, later, latest, type DomainEvent, type Instant } from '@jointly/kernel';
 import { localTime } from '../parts/time-zone';
 
 const quarterHourMs = 15 * 60_000;
@@ -27,3 +27,7 @@ export function endOfDueDay(dueAt: Instant, timeZone: string): Instant {
   const midnight = findNextMidnight(later(dueAt, -1), timeZone);
   return latest(dueAt, later(midnight, -1));
 }
+
+/** The association's time zone, if this event is its founding. The zone never changes. */
+export const findTimeZone = ({ type, data }: DomainEvent): string | undefined =>
+  type === 'AssociationFounded' ? (data['timeZone'] as string) : undefined;

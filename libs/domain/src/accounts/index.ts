@@ -30,4 +30,6 @@ export type { AccountState, OpenAccount } from './state/account';
 export * from './notices/commands';
 export { isLapsedNotice } from './notices/taking-up';
 export * from './years';
-export { endOfDueDay } from './due-day';
+export { endOfDueDay, findTimeZone } from './due-day';
+export { canRepeatReliability, getCounting } from './member-record/counting';
+export { billsOfDebt, findOpenDispute } from './state/debts';

@@ -5,6 +5,7 @@ import { accountStream, associationStream } from '../framework/streams';
 import type { ActiveAssociation } from '../party-states/association/state';
 import { memberId, testAssociation, type World } from '../testing';
 import { computePaymentReliability } from './member-record/payment-record';
+import { getCounting } from './member-record/counting';
 
 export const member = memberId(1);
 const stream = accountStream(testAssociation, member);
@@ -17,7 +18,7 @@ export function passDays({ world }: { readonly world: World }, dayCount: number)
 /** The reliability by the facts and by the account alone, and the due dates of the commitments that count. */
 export function trustIn({ world }: { readonly world: World }) {
   world.tick(stream);
-  const { rules } = world.state<ActiveAssociation>(associationStream(testAssociation));
+  const { rules, timeZone } = world.state<ActiveAssociation>(associationStream(testAssociation));
   const facts = world
     .facts()
     .filter((fact): fact is ObligationFact => 'obligation' in fact && fact.enterprise === member);
@@ -27,7 +28,7 @@ export function trustIn({ world }: { readonly world: World }) {
   );
   return {
     ...calculateReliability({ [member]: obligations }, member, world.now, reliabilityRules(rules)),
-    byAccount: computePaymentReliability(world.state(stream), member, world.now, rules),
+    byAccount: computePaymentReliability(world.state(stream), member, world.now, rules, getCounting(timeZone)),
     dueDates: counted.map(({ dueAt }) => dueAt).sort(),
   };
 }

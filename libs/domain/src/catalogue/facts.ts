@@ -145,17 +145,28 @@ export class UntranslatedEvent extends NamedError {
 
 /**
  * The facts that follow from an event, given the states of its stream before and after it.
+ * @param timeZone the association's, in which the due day of a bill ends. Only the events of accounts need it.
  * @throws UntranslatedEvent
  */
-export function translateToFacts(stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): readonly NewFact[] {
+export function translateToFacts(
+  stateBefore: unknown,
+  event: RecordedEvent,
+  stateAfter: unknown,
+  timeZone = 'UTC',
+): readonly NewFact[] {
   const translate = factTable[event.type];
   if (!translate) throw new UntranslatedEvent(event.type);
-  return translate(stateBefore as never, event as never, stateAfter as never);
+  return translate(stateBefore as never, event as never, stateAfter as never, timeZone);
 }
 
 /** Returns the facts of an event in the form that is stored: each with an id, the association and the event's time. */
-export const translateToStoredFacts = (stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): Fact[] =>
-  translateToFacts(stateBefore, event, stateAfter).map((fact, index) => {
+export const translateToStoredFacts = (
+  stateBefore: unknown,
+  event: RecordedEvent,
+  stateAfter: unknown,
+  timeZone: string | undefined,
+): Fact[] =>
+  translateToFacts(stateBefore, event, stateAfter, timeZone).map((fact, index) => {
     const { association, occurredAt, eventId } = event;
     return { id: `${eventId}.${index}`, ...fact, association, occurredAt };
   });

@@ -22,6 +22,7 @@ import {
   testAssociation,
   treasurer,
 } from '../testing';
+import { getCounting } from '../accounts/member-record/counting';
 
 type Story = AssetStory | PurchaseStory;
 
@@ -30,11 +31,22 @@ const rules = { version: 1, halfLifeDays: 365, minimumObservations: 1 };
 const stateOf = ({ world }: Story) => foldFacts(folds.reliability, world.facts() as Fact[]);
 const figureOf = (story: Story) => calculateReliability(stateOf(story), member, story.world.now, rules);
 const lenderFigures = (story: Story, isStrict = true) =>
-  computeAccountFigures(story.account(member), 'ETB', story.world.now, isStrict);
+  computeAccountFigures(
+    story.account(member),
+    'ETB',
+    story.world.now,
+    getCounting('Africa/Addis_Ababa', isStrict ? undefined : 3),
+  );
 
 function byPaymentsAlone(story: Story) {
   const associationRules = { ...defaultRules(etb(0).currency), version: 1, reliability: rules };
-  return computePaymentReliability(story.account(member), member, story.world.now, associationRules);
+  return computePaymentReliability(
+    story.account(member),
+    member,
+    story.world.now,
+    associationRules,
+    getCounting('Africa/Addis_Ababa'),
+  );
 }
 
 describe.each([
@@ -82,7 +94,7 @@ describe('A kept booking or run, in the member’s reliability,', () => {
       .account(member)
       .items.last()!.dues[0]!;
     expect(figureOf(story.at(dueAt)).commitments).toMatchObject({ k: 2, n: 2 });
-    story.wait(1).pay(member, 1_00);
+    story.wait(24).pay(member, 1_00);
     expect(figureOf(story).commitments).toMatchObject({ k: 0, n: 1 });
     story.pay(member, story.owes(member));
     expect(figureOf(story).commitments).toMatchObject({ k: 2, n: 3 });
@@ -136,7 +148,7 @@ describe('An owner that is billed 2,000.00 for using its own machine', () => {
   it('still has another overdue bill counted against its reliability, despite its income from that use', () => {
     const story = usesOwn((ownerStory) => bills(ownerStory, member, 300_00, -12));
     expect(figureOf(story)).toMatchObject({ overdue: 1, commitments: { k: 0, n: 1 } });
-    expect(lenderFigures(story)).toMatchObject({ billed: '300.00', arrearsTo30: '300.00', daysLate: '20.0' });
+    expect(lenderFigures(story)).toMatchObject({ billed: '300.00', arrearsTo30: '300.00', daysLate: '19.0' });
   });
 
   it('gains no reliability by paying that bill in advance, since it gets the money back', () => {

@@ -99,7 +99,8 @@ it('Mediators’ decision on a bill still applies after a later, undisputed incr
   const [lineId = ''] = Object.keys(story.openOn(ama));
   const disputes = new Disputes(story);
   const action = { kind: 'orderRound', id: story.round.roundId };
+  const dispute = disputes.opens({ enterpriseId: ama, lineId, action });
   takes(14);
-  disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(60) });
+  disputes.decides(dispute, { amount: etb(60) });
   expect([story.owes(ama) / 100, takes(10)]).toEqual([100, 60]);
 });

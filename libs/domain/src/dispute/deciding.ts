@@ -12,12 +12,16 @@ import {
   orThrow,
   streamId,
   type Command,
+  type Instant,
   type StreamState,
 } from '@jointly/kernel';
 import { isJointAction } from '../accounts/chart';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
-import { canDecideAmount } from '../accounts/rules/decided-amounts';
-import { findBillToDecide, reductionsOfDecision } from '../accounts/rules/dispute-reductions';
+import { getCounting } from '../accounts/member-record/counting';
+import { wasLateAt } from '../accounts/member-record/debt-parts';
+import { isDebtTakenBack, reductionsOfDecision } from '../accounts/rules/dispute-reductions';
+import { findItem } from '../accounts/state/account';
+import { requireExisting } from '../framework/existing';
 import { officeIn, requiresRole, getRules, type MemberLookups } from '../authority';
 import type { AccountLookups } from '../accounts/lookups';
 import { isDelegate, type Delegates } from '../authority/delegates';
@@ -108,28 +112,6 @@ const withAccount = (command: Pick<Command<Matter>, 'association' | 'data'>) => 
   account: accountStream(command.association, command.data.enterpriseId, bookOfCommand(command.data)),
 });
 
-/** Refuses a new amount if the disputed bill is voided, or was issued again in parts or with another amount. */
-function changedBillRefusal(dispute: Dispute, { account: { state } }: AccountLookups) {
-  const { of: disputeIds, amount, outcomeId: decisionId } = dispute;
-  if (!amount || state.status !== 'OPEN') return undefined;
-  const disputedItem = { lineId: disputeIds.lineId, minor: Math.abs(amount.minor), decisionId };
-  return canDecideAmount(state, disputedItem) ? undefined : refusal('BILL_VOIDED');
-}
-
-/**
- * If the disputed bill was voided and entered again, an amount can be proposed only if the new bill fits the dispute.
- * While there is no valid bill, an amount can be proposed, but not approved.
- */
-const fitsNewBill: DisputeRule<FieldValues<typeof outcomeFields>, MatterLookups & AccountLookups> = (
-  dispute,
-  { data },
-  known,
-) => {
-  const { state } = known.account;
-  const hasBill = state.status === 'OPEN' && findBillToDecide(state.items, dispute.of.lineId) !== undefined;
-  return data.amount && hasBill ? changedBillRefusal(dispute, known) : undefined;
-};
-
 export const ProposeDisputeOutcome = disputeCommand({
   type: 'ProposeDisputeOutcome',
   foundByServer: ['memberId', 'recorded'],
@@ -140,10 +122,10 @@ export const ProposeDisputeOutcome = disputeCommand({
     ...outcomeFields,
     grounds: described(reasonSchema, 'The reasons, which both sides can read.'),
   },
-  lookups: withAccount,
+  lookups: withMatter,
   allowed: [requiresRole('MEDIATOR')],
   allowedWhenClosed: true,
-  rules: [isSameDispute, hasNoPart, isNotErased, noOutcomeWaits, isPossibleAmount, fitsNewBill],
+  rules: [isSameDispute, hasNoPart, isNotErased, noOutcomeWaits, isPossibleAmount],
   decide: ({ id, data: { grounds, amount, excused } }, { of: disputeIds }) => {
     const outcome = { ...ifSet({ amount }), ...(excused && { excused }) };
     return accept({
@@ -153,8 +135,30 @@ export const ProposeDisputeOutcome = disputeCommand({
   },
 });
 
-const billIsUnchanged: DisputeRule<unknown, MatterLookups & AccountLookups> = (dispute, _command, known) =>
-  dispute.proposed?.amount && changedBillRefusal(dispute, known);
+/** While the disputed bill is voided, an amount can be proposed, but not approved. */
+const isStillBilled: DisputeRule<unknown, MatterLookups & AccountLookups> = (
+  { proposed, of: { lineId } },
+  _command,
+  { account },
+) => {
+  const bill = findItem(account.state, lineId);
+  if (!proposed?.amount || !bill) return undefined;
+  return isDebtTakenBack(requireExisting(account.state).items, bill) ? refusal('BILL_VOIDED') : undefined;
+};
+
+/**
+ * Whether the debt is late, so that the decision must not postpone it. The time of an open dispute is left out if
+ * mediators lower the amount, since the member was then right to wait.
+ */
+function isLateDebt(dispute: Dispute, now: Instant, { account, association }: MemberLookups & AccountLookups): boolean {
+  const { amount, proposed, status, openedAt, wasLate = false } = dispute;
+  const bill = findItem(account.state, dispute.of.lineId);
+  if (wasLate || !bill || bill.minor < 0) return wasLate;
+  const isLowered = amount && proposed?.amount && proposed.amount.minor < amount.minor;
+  const judgedAt = status === 'OPEN' && isLowered ? openedAt : now;
+  const counting = getCounting(requireExisting(association.state).timeZone);
+  return wasLateAt(requireExisting(account.state), bill, judgedAt, counting);
+}
 
 /** Whether the outcome with this id lowered the disputed item, and that reduction still applies. */
 const isReductionInForce = ({ state }: AccountLookups['account'], outcomeId: string | undefined): boolean =>
@@ -172,16 +176,24 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
     type: 'ApproveDisputeOutcome',
     description: 'Another person who has no part in the matter agrees with the mediator. This decides the dispute.',
     lookups: withAccount,
-    rules: [isNotErased, billIsUnchanged],
-    decide: (
-      { now },
-      { of: disputeIds, proposed: proposedOutcome, outcomeId: earlierOutcomeId },
-      { association, account },
-    ) => {
+    rules: [isNotErased, isStillBilled],
+    decide: ({ now }, dispute, known) => {
+      const { of: disputeIds, proposed: proposedOutcome, outcomeId: earlierOutcomeId } = dispute;
+      const { association, account } = known;
       const outcome = omit(orThrow(proposedOutcome, 'the proposed outcome'), ['by']);
       const dueAt = daysAfter(now, getRules(association).paymentDueDays);
       const liftsReduction = isReductionInForce(account, earlierOutcomeId) || undefined;
-      const data = { ...disputeIds, ...outcome, ...ifSet({ replaces: earlierOutcomeId, liftsReduction }), dueAt };
+      const debt = ifSet({
+        disputed: outcome.amount && dispute.amount,
+        wasLate: isLateDebt(dispute, now, known) || undefined,
+      });
+      const data = {
+        ...disputeIds,
+        ...outcome,
+        ...debt,
+        ...ifSet({ replaces: earlierOutcomeId, liftsReduction }),
+        dueAt,
+      };
       return accept({ type: 'DisputeDecided', data });
     },
   },

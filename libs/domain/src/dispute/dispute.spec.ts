@@ -91,10 +91,11 @@ describe('A dispute about a bill', () => {
     expect([story.owes(first), story.balance(/^use/)]).toEqual([0, 0]);
     disputes.decides(opened, { amount: etb(300) });
     expect(story.owes(first)).toBe(300_00);
+    const dueAt = later(story.world.now, days(30));
     story.wait(24 * 90);
     disputes.decides(opened, { amount: etb(200) });
     const { items } = story.world.state<OpenAccount>(accountStream(testAssociation, first));
-    expect(currentDueDate(items, items.get(line.lineId)!)).toBe(later(story.world.now, days(30)));
+    expect(currentDueDate(items, items.get(line.lineId)!)).toBe(dueAt);
     disputes.decides(opened);
     expect([story.owes(first), story.balance(/^use/)]).toEqual([800_00, before]);
   });

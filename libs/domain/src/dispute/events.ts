@@ -113,7 +113,12 @@ export const DisputeDecided = defineEvent(
     ...outcomeFields,
     replaces: optional(idSchema, 'The earlier outcome, which this one replaces.'),
     liftsReduction: optionalFlag('The earlier outcome had lowered the item, so the member owes that part again.'),
-    dueAt: described(instantSchema, 'When the rest of the item is due, if its amount was decided or raised again.'),
+    disputed: optional(moneySchema, 'With `amount`: the amount of the debt when it was disputed.'),
+    wasLate: optionalFlag('The debt was late already, so it keeps its due dates.'),
+    dueAt: described(
+      instantSchema,
+      'When the rest of the item is due, if its amount was decided or raised again and it was not late.',
+    ),
   },
 );
 

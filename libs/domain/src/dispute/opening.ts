@@ -16,8 +16,7 @@ import {
   type Policy,
 } from '@jointly/kernel';
 import { findItem } from '../accounts/state/account';
-import { isOnHold } from '../accounts/state/continued-bills';
-import { signedAmountLeft } from '../accounts/state/items';
+import { billsOfDebt, isOnHold, sumOfDebt } from '../accounts/state/debts';
 import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf } from '../authority';
 import type { AccountLookups } from '../accounts/lookups';
 import { requireExisting } from '../framework/existing';
@@ -96,11 +95,19 @@ const speaksForEitherSide: Policy<OnBehalf, unknown, MemberLookups> = (...policy
   return speaksFor('ASSOCIATION')(...policyArguments);
 };
 
-/** The disputed item of the account; undefined if there is none, or if all of it was reversed. */
-const findDisputedItem = ({ account }: Lookups, id: string) => {
+/** The disputed item with the amount of its whole debt; undefined if there is none, or if all of it was reversed. */
+function findDisputedItem({ account }: Lookups, id: string) {
   const item = findItem(account.state, id);
-  return item?.kind === 'OBLIGATION' && item.undoes === undefined && item.left > 0 ? item : undefined;
-};
+  if (item?.kind !== 'OBLIGATION' || item.undoes !== undefined) return undefined;
+  const left = sumOfDebt(requireExisting(account.state).items, item, 'left');
+  return left > 0 ? { against: item.against, minor: Math.sign(item.minor) * left } : undefined;
+}
+
+/** Whether mediators have decided on the debt, and nothing was billed for it since. */
+function isDecidedDebt({ account }: Lookups, id: string): boolean {
+  const item = findItem(account.state, id);
+  return item !== undefined && billsOfDebt(requireExisting(account.state).items, item).every((bill) => bill.isDecided);
+}
 
 /**
  * The API must have found the line. The association can only dispute an amount that it owes, which is below zero on
@@ -117,12 +124,13 @@ const isRecent: Rule = ({ data: { line }, now }) => {
   return now <= until ? undefined : refusal('DISPUTE_TOO_LATE', { until: until.slice(0, 10) });
 };
 
-const isNotDisputed: Rule = ({ data }, { status }, { account: { state } }) => {
-  // A bill that was issued again is on hold while a dispute about the earlier bill is open.
-  const isHeld = state.status === 'OPEN' && isOnHold(state.items, findItem(state, data.lineId));
-  const isHeldByEarlierDispute = isHeld && status === 'ABSENT';
-  if (status === 'OPEN' || isHeldByEarlierDispute) return refusal('DISPUTED_ALREADY');
-  return status === 'DECIDED' ? refusal('DISPUTED_ONCE') : undefined;
+/** A dispute can name any bill of a debt, so its own status does not tell whether the debt is disputed. */
+const isNotDisputed: Rule = ({ data }, { status }, known) => {
+  const { state } = known.account;
+  const item = findItem(state, data.lineId);
+  const isHeldByOtherDispute = state.status === 'OPEN' && !item?.disputed && isOnHold(state.items, item);
+  if (status === 'OPEN' || isHeldByOtherDispute) return refusal('DISPUTED_ALREADY');
+  return status === 'DECIDED' || isDecidedDebt(known, data.lineId) ? refusal('DISPUTED_ONCE') : undefined;
 };
 
 /** Without a `line`, the item does not exist. `lineExists` then refuses the command, so a wrong id does no harm. */
@@ -153,7 +161,7 @@ export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, Dispute
     const { action, handledBy } = orThrow(line, 'the disputed line');
     // The price of a share can't be disputed, since a reduction would count as paid capital.
     const hasAmount = item && item.against !== 'capital';
-    const amount = hasAmount && money(signedAmountLeft(item), requireExisting(known.account.state).currency);
+    const amount = hasAmount && money(item.minor, requireExisting(known.account.state).currency);
     const disputeFields = {
       disputeId: deriveDisputeId(data),
       action,

@@ -26,10 +26,7 @@ export const disputeRefusals = {
     'amount',
     'WAIT',
   ],
-  BILL_VOIDED: [
-    'The invoice behind this was voided. Wait until the corrected invoice is recorded. If that changes the bill’s amount or due date, end this dispute without an amount. The member can then dispute the new bill.',
-    'WAIT',
-  ],
+  BILL_VOIDED: ['The invoice behind this was voided. Wait until the corrected invoice is recorded.', 'WAIT'],
   ABOVE_DISPUTED: ['A dispute can’t make anybody owe more. Enter {most} at most.', 'amount'],
 } as const satisfies RefusalTable;
 

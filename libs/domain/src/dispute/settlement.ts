@@ -1,4 +1,4 @@
-import { negateMoney, type Instant } from '@jointly/kernel';
+import { ifSet, negateMoney, type Instant } from '@jointly/kernel';
 import type { AccountEvent, Posting } from '../accounts/events';
 import { memberParty, postCancellation, postTransfer } from '../accounts/settlement/postings';
 import { cancellationId, isChangeByDispute } from '../accounts/state/item-ids';
@@ -14,7 +14,7 @@ export const disputeSettlementProcess = defineProcessManager<DisputeEvent | Acco
   DisputeWithdrawn: ({ data }) => [markItem(data)],
   DisputeLapsed: ({ data }) => [markItem(data)],
   DisputeDecided: ({ data }) => {
-    const newDueDate = data.amount || data.liftsReduction ? { dueAt: data.dueAt } : undefined;
+    const newDueDate = (data.amount || data.liftsReduction) && !data.wasLate ? { dueAt: data.dueAt } : undefined;
     return [...cancelEarlierDecision(data), ...reduceItem(data), markItem(data, newDueDate)];
   },
   ItemPosted: ({ data }) => bookLossOfSharedCost(data),
@@ -35,9 +35,15 @@ const cancelEarlierDecision = ({ enterpriseId, action, replaces: earlierId }: Ou
     : postCancellation(memberParty(enterpriseId), { itemId: cancellationId(earlierId), action, undoes: earlierId });
 
 /** Cancels the part of the item that is above the decided amount. The reduction gets the id of the outcome. */
-const reduceItem = ({ enterpriseId, action, lineId, outcomeId, amount: stillOwed }: Outcome): Reaction[] =>
+const reduceItem = ({ enterpriseId, action, lineId, outcomeId, amount: stillOwed, disputed }: Outcome): Reaction[] =>
   stillOwed
-    ? postCancellation(memberParty(enterpriseId), { itemId: outcomeId, action, undoes: lineId, leaves: stillOwed })
+    ? postCancellation(memberParty(enterpriseId), {
+        itemId: outcomeId,
+        action,
+        undoes: lineId,
+        leaves: stillOwed,
+        ...ifSet({ disputed }),
+      })
     : [];
 
 /**

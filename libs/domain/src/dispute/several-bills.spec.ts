@@ -1,5 +1,5 @@
 // Decisions in a purchase with several invoices. Amounts are the first member's third, in birr.
-import { sumBy } from 'es-toolkit';
+import { sum, sumBy } from 'es-toolkit';
 import { daysAfter } from '@jointly/kernel';
 import { currentDueDate } from '../accounts/state/account';
 import { openItems } from '../accounts/state/balances';
@@ -154,9 +154,9 @@ it.each(['A', 'B'])(
     disputes.decides(dispute, { amount: etb(0) });
     expect(owed()).toBe(0);
     disputes.decides(dispute, { amount: etb(4_000) });
-    expect([owed(), overdue()]).toEqual([4_000, 0]);
+    expect([owed(), overdue()]).toEqual([4_000, 4_000]);
     disputes.decides(dispute);
-    expect([owed(), overdue(), story.balance('loss'), story.world.startOver()]).toEqual([9_000, 0, 0, []]);
+    expect([owed(), overdue(), story.balance('loss'), story.world.startOver()]).toEqual([9_000, 9_000, 0, []]);
   },
 );
 
@@ -168,29 +168,20 @@ describe.each([
     ['is higher', [9_400], 0],
     ['has two invoices', [4_500, 4_500], 0],
     ['is partly due anew', [9_000], 40],
-  ])(
-    'no amount can be decided if the new bill %s, but the member can dispute that bill',
-    (_title, amounts, daysUntilEntry) => {
-      const { story, disputes, bills, opens, voids, owed } = delivered();
-      const goods = bills('A', 9_000);
-      const dispute = opens('A');
-      if (decided) disputes.decides(dispute, { amount: etb(decided) });
-      voids(goods);
-      story.wait(daysUntilEntry);
-      for (const [index, birr] of amounts.entries()) bills(`B${index}`, birr);
-      const before = owed();
-      const proposed = disputes.proposes(dispute, { amount: etb(3_000) });
-      expect([(proposed.refusal ?? disputes.approves(proposed).refusal)?.code, owed()]).toEqual([
-        'BILL_VOIDED',
-        before,
-      ]);
-      if (!proposed.refusal) disputes.turnsDown(proposed);
-      disputes.decides(dispute);
-      const billed = owed();
-      expect(disputes.decides(opens('B0'), { amount: etb(0) }).refusal).toBeUndefined();
-      expect(owed()).toBeLessThan(billed);
-    },
-  );
+  ])('the decision covers the whole debt if the new bill %s', (_title, amounts, daysUntilEntry) => {
+    const { story, disputes, bills, opens, voids, owed } = delivered();
+    const goods = bills('A', 9_000);
+    const dispute = opens('A');
+    if (decided) disputes.decides(dispute, { amount: etb(decided) });
+    voids(goods);
+    story.wait(daysUntilEntry);
+    for (const [index, birr] of amounts.entries()) bills(`B${index}`, birr);
+    disputes.decides(dispute, { amount: etb(3_000) });
+    const increase = sum(amounts) - 9_000;
+    expect([owed(), opens('B0').refusal?.code]).toEqual([3_000 + increase, 'DISPUTED_ONCE']);
+    disputes.decides(dispute);
+    expect([owed(), story.balance('loss'), story.world.startOver()]).toEqual([sum(amounts), 0, []]);
+  });
 });
 
 it('If mediators lift a reduction, the restored amount gets a new due date, even if the reissued bill was disputed separately', () => {

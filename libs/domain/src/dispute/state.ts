@@ -16,6 +16,9 @@ export interface Dispute {
   /** Who opened the dispute: the member or the association. */
   readonly side: Opened['side'];
   readonly amount?: Money;
+  readonly openedAt: Instant;
+  /** Set once a decision found that the debt was late. No later decision postpones it. */
+  readonly wasLate?: true;
   readonly endsAt: Instant;
   /** Everybody who recorded the disputed line or made a statement. They can't decide the dispute. */
   readonly parties: Set<PersonId>;
@@ -33,7 +36,7 @@ export type DisputeState = Absent | Dispute;
 
 export const evolveDispute = evolveByType<DisputeState, DisputeEvent>({
   DisputeOpened: {
-    creates: ({ data, metadata }, before) => {
+    creates: ({ data, metadata, occurredAt: openedAt }, before) => {
       const { disputeId, enterpriseId, action, lineId, side, amount, endsAt, handledBy } = data;
       // People who made a statement in an earlier dispute about the line can't decide now either.
       const earlierParties = before.status === 'ABSENT' ? Set<PersonId>() : before.parties;
@@ -41,6 +44,7 @@ export const evolveDispute = evolveByType<DisputeState, DisputeEvent>({
         status: 'OPEN',
         of: { disputeId, enterpriseId, action, lineId },
         side,
+        openedAt,
         endsAt,
         statements: 1,
         ...ifSet({ amount }),
@@ -59,8 +63,9 @@ export const evolveDispute = evolveByType<DisputeState, DisputeEvent>({
     proposed: { outcomeId, by, ...ifSet({ amount }), ...(excused && { excused }) },
   }),
   DisputeOutcomeTurnedDown: (dispute) => ({ ...dispute, proposed: undefined }),
-  DisputeDecided: (dispute, { data: { outcomeId, excused } }) => ({
+  DisputeDecided: (dispute, { data: { outcomeId, excused, wasLate } }) => ({
     ...dispute,
+    ...ifSet({ wasLate }),
     status: 'DECIDED',
     proposed: undefined,
     outcomeId,

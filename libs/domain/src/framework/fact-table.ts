@@ -18,6 +18,7 @@ export type FactTable<State, E extends DomainEvent> = {
     stateBefore: State,
     event: RecordedEventOfType<E, Type>,
     stateAfter: Existing<State>,
+    timeZone: string,
   ) => readonly NewFact[];
 };
 

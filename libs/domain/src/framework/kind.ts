@@ -14,7 +14,9 @@ export interface Kind {
   /** The module that exports its events, or a list of them. */
   readonly events: object;
   /** The facts that follow from each event type. The indicators are computed from them. */
-  readonly facts: Readonly<Record<string, (before: never, event: never, after: never) => readonly NewFact[]>>;
+  readonly facts: Readonly<
+    Record<string, (before: never, event: never, after: never, timeZone: string) => readonly NewFact[]>
+  >;
   /** What some of its event types say about results: who did something, and what a bill is compared with. */
   readonly results?: Readonly<
     Partial<Record<string, (before: never, event: never, after: never) => readonly ResultFact[]>>

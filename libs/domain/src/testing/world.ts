@@ -12,6 +12,7 @@ import { LinkIdentity } from '../parties/identity/commands';
 import { decideOn } from './deciding';
 import { printGolden } from './golden';
 import { consequencesOf } from './consequences';
+import { associationStream } from '../framework/streams';
 
 /** The association and the person in most tests. */
 export const testAssociation = 'reop' as AssociationId;
@@ -77,7 +78,8 @@ export class World {
   facts(events: readonly RecordedEvent[] = this.log): NewFact[] {
     return events.flatMap((event) => {
       const [before, after] = this.states.get(event)!;
-      return translateToFacts(before, event, after);
+      const { timeZone } = this.state<{ timeZone?: string }>(associationStream(event.association));
+      return translateToFacts(before, event, after, timeZone);
     });
   }
 

@@ -17,6 +17,8 @@ export interface Duty {
   readonly of: Extract<ObligationFact, { fact: 'obligationDue' }>['of'];
   readonly dueAt: Instant;
   readonly metAt: Instant | null;
+  /** Set if it was met after `dueAt` and yet on time: later on its due day, or by the due day of an increase. */
+  readonly isMetInTime?: true;
   /** The discharges so far. The list is emptied once the obligation is met. */
   readonly discharges: readonly Discharge[];
   /** Whether the obligation was set aside, which means excused in a dispute. */
@@ -47,7 +49,11 @@ function withDischarge(duty: Duty, fact: Extract<ObligationFact, { fact: 'obliga
   if (duty.metAt !== null) return duty;
   const discharges = addDischarge(duty.discharges, fact);
   const completedAt = metAt(discharges);
-  return { ...duty, metAt: completedAt, discharges: completedAt === null ? discharges : [] };
+  if (completedAt === null) return { ...duty, discharges };
+  const isPunctual = ({ outcome, paidAt }: Discharge) =>
+    outcome === neutral || (outcome === '1' && paidAt !== undefined);
+  const isMetInTime = completedAt > duty.dueAt && discharges.every(isPunctual);
+  return { ...duty, metAt: completedAt, discharges: [], ...(isMetInTime && { isMetInTime }) };
 }
 
 export const isMet = (duty: Duty, asOf: Instant): boolean => duty.metAt !== null && duty.metAt <= asOf;
@@ -60,7 +66,8 @@ export const isMissed = ({ discharges }: Duty): boolean =>
   discharges.some(({ outcome }) => outcome !== neutral && Number(outcome) === 0);
 
 /** Whether the duty was met by `asOf`, and no later than its due date. */
-export const isOnTime = (duty: Duty, asOf: Instant): boolean => isMet(duty, asOf) && isMet(duty, duty.dueAt);
+export const isOnTime = (duty: Duty, asOf: Instant): boolean =>
+  isMet(duty, asOf) && (duty.isMetInTime ?? isMet(duty, duty.dueAt));
 
 /** Whether the duty counts neither for nor against the enterprise. A dispute or its own discharges may excuse it. */
 export function isLeftOut(duty: Duty, asOf: Instant): boolean {

@@ -12,6 +12,7 @@ import {
   type Instant,
   type Money,
   type NewFact,
+  type UnpaidPart,
 } from '@jointly/kernel';
 
 /** How an obligation or a part of it was kept; see the fact `obligationDischarged`. */
@@ -45,6 +46,7 @@ export interface Obligation extends Marks {
   readonly unpaid: number;
   /** The part of `unpaid` that was written off. */
   readonly writtenOff?: number;
+  readonly unpaidParts?: readonly UnpaidPart[];
   /** Whether the enterprise could still get the money back, as with a prepayment that is not billed yet. */
   readonly unbilled?: boolean;
   readonly discharges: readonly Discharge[];
@@ -92,11 +94,11 @@ function stateObligation(
   fact: Extract<ObligationFact, { fact: 'obligationDue' | 'otherDebt' }>,
   existingObligation: Obligation | undefined,
 ): Obligation {
-  const { enterprise, action, dueAt, value, unpaid = 0, writtenOff } = fact;
+  const { enterprise, action, dueAt, value, unpaid = 0, writtenOff, unpaidParts } = fact;
   // The fact `otherDebt` has none of these three fields.
   const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
-  // Of the earlier fields, those that are set below are overwritten. `writtenOff` is not always set, so it is removed.
-  const earlierFields = existingObligation && omit(existingObligation, ['writtenOff']);
+  // Of the earlier fields, those that are set below are overwritten. Two are not always set, so they are removed.
+  const earlierFields = existingObligation && omit(existingObligation, ['writtenOff', 'unpaidParts']);
   return {
     ...earlierFields,
     of,
@@ -106,7 +108,7 @@ function stateObligation(
     graceDays,
     value,
     unpaid,
-    ...ifSet({ writtenOff }),
+    ...ifSet({ writtenOff, unpaidParts }),
     unbilled,
     discharges: [],
   };
@@ -117,8 +119,8 @@ export function addDischarge(
   discharges: readonly Discharge[],
   fact: Extract<ObligationFact, { fact: 'obligationDischarged' }>,
 ): readonly Discharge[] {
-  const { id: factId = '', supersedes, outcome, share, observedAt, paidAt, unpaid } = fact;
-  const newDischarge = { factId, outcome, share, observedAt, ...ifSet({ paidAt, unpaid }) };
+  const { id: factId = '', supersedes, outcome, share, observedAt, paidAt, lateAfter, unpaid } = fact;
+  const newDischarge = { factId, outcome, share, observedAt, ...ifSet({ paidAt, lateAfter, unpaid }) };
   return [...discharges.filter((earlier) => earlier.factId !== supersedes), newDischarge];
 }
 
@@ -135,12 +137,19 @@ export function observedParts(
   return observedDischarges.filter(({ outcome }) => outcome === '1');
 }
 
-/** Whether a part of the obligation is unpaid after its due date. No dispute, excuse or write-off changes this. */
-export const isUnpaid = ({ unpaid, dueAt }: Obligation, asOf: Instant): boolean => unpaid > 0 && dueAt < asOf;
+/** The parts that are open or written off after their due day, the earliest first. */
+export function listLateParts({ unpaid, writtenOff = 0, dueAt, unpaidParts }: Obligation, asOf: Instant): UnpaidPart[] {
+  if (unpaid === 0) return [];
+  const parts = unpaidParts ?? [{ dueAt, lateAfter: dueAt, minor: unpaid, writtenOff }];
+  return parts.filter(({ lateAfter }) => lateAfter < asOf);
+}
 
-/** The minor units that the enterprise still has to pay after the due date. */
-export const calculateOverdueMinor = ({ unpaid, writtenOff = 0, dueAt }: Obligation, asOf: Instant): number =>
-  dueAt < asOf ? unpaid - writtenOff : 0;
+/** Whether a part of the obligation is unpaid after its due day. No dispute, excuse or write-off changes this. */
+export const isUnpaid = (obligation: Obligation, asOf: Instant): boolean => listLateParts(obligation, asOf).length > 0;
+
+/** The minor units that the enterprise still has to pay after their due day. */
+export const calculateOverdueMinor = (obligation: Obligation, asOf: Instant): number =>
+  sumBy(listLateParts(obligation, asOf), ({ minor, writtenOff }) => minor - writtenOff);
 
 /** An obligation that can enter the reliability figure, and so has a value. */
 export type WeightedObligation = Obligation & { readonly value: Money };

@@ -4,7 +4,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, moneySchema, named, nullable, orThrow, paymentOutcome, type Instant } from '@jointly/kernel';
 import { count, decimal } from '../figure';
-import { isUnpaid, calculateOverdueMinor, type Obligation } from './obligations';
+import { isUnpaid, listLateParts, calculateOverdueMinor, type Obligation } from './obligations';
 import { isHighEnough, calculatePublishedFigure, type ReliabilityRules } from './reliability';
 import { monthNumber, observe, startOfMonth, usualAmount, type Observed } from './reliability-months';
 
@@ -40,20 +40,20 @@ const requireValue = ({ value }: Obligation) => orThrow(value, 'the value of an 
 
 /**
  * Returns the obligation as it would be if the enterprise paid the rest now. A discharge reports how a share of an
- * obligation ended. The discharges that report the rest as unpaid are replaced by one for the late payment.
+ * obligation ended. The discharges that report the rest as unpaid are replaced by late payments.
  */
 function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
-  const { dueAt, graceDays, unpaid, discharges } = obligation;
-  const share = new Decimal(unpaid).div(requireValue(obligation).minor).toFixed(6);
-  const latePayment = {
+  const { graceDays, discharges } = obligation;
+  const latePayments = listLateParts(obligation, asOf).map(({ dueAt, lateAfter, minor }) => ({
     factId: '',
     outcome: paymentOutcome(dueAt, asOf, graceDays),
-    share,
+    share: new Decimal(minor).div(requireValue(obligation).minor).toFixed(6),
     observedAt: asOf,
     paidAt: asOf,
-  };
+    lateAfter,
+  }));
   const otherDischarges = discharges.filter((discharge) => !discharge.unpaid);
-  return { ...obligation, unpaid: 0, discharges: [...otherDischarges, latePayment] };
+  return { ...obligation, unpaid: 0, discharges: [...otherDischarges, ...latePayments] };
 }
 
 /**

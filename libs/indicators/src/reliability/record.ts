@@ -12,10 +12,11 @@ import {
   named,
   nullable,
   orThrow,
+  sumMinor,
   type Instant,
 } from '@jointly/kernel';
 import { count, id, ratioShape } from '../figure';
-import { hasWeight, isUnpaid, calculateOverdueMinor, type Obligation, type Obligations } from './obligations';
+import { hasWeight, isUnpaid, listLateParts, type Obligation, type Obligations } from './obligations';
 import { calculateOutlook, outlookShape } from './outlook';
 import type { ReliabilityRules } from './reliability';
 import {
@@ -90,21 +91,20 @@ export const recordShape = named(
 export type MemberRecord = Static<typeof recordShape>;
 
 /**
- * Counts the days from the due date to the last payment, or to `asOf` while something is overdue. A day that has begun
- * counts. The result is null if no payment was late.
+ * Counts the days from the due day to the payment, or to `asOf` while something is overdue. Of a debt's parts, the
+ * longest delay counts. The result is null if no payment was late.
  */
 function calculateDaysLate(obligation: Obligation, asOf: Instant): number | null {
-  const paymentTimes = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
-  const lastPaidAt = paymentTimes.sort().at(-1);
-  const isOverdue = calculateOverdueMinor(obligation, asOf) > 0;
-  const until = isOverdue ? asOf : lastPaidAt;
-  if (!until) return null;
-  const daysLate = countDaysLate(obligation.dueAt, until);
+  const ofPayments = obligation.discharges.map(({ outcome, paidAt, lateAfter = obligation.dueAt }) =>
+    paidAt && outcome !== '1' ? countDaysLate(lateAfter, paidAt) : 0,
+  );
+  const overdueParts = listLateParts(obligation, asOf).filter(({ minor, writtenOff }) => minor > writtenOff);
+  const daysLate = Math.max(0, ...ofPayments, ...overdueParts.map(({ lateAfter }) => countDaysLate(lateAfter, asOf)));
   return daysLate === 0 ? null : daysLate;
 }
 
 function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf: Instant): RecordEntry {
-  const { of: kind, action, dueAt, value, unpaid, disputed = false } = obligation;
+  const { of: kind, action, dueAt, value, disputed = false } = obligation;
   return {
     lineId,
     kind,
@@ -113,7 +113,7 @@ function buildEntry(lineId: string, obligation: Obligation, result: Result, asOf
     result,
     value,
     unpaid: isUnpaid(obligation, asOf)
-      ? money(unpaid, orThrow(value, 'the value of an unpaid obligation').currency)
+      ? money(sumMinor(listLateParts(obligation, asOf)), orThrow(value, 'the value of an unpaid obligation').currency)
       : null,
     daysLate: calculateDaysLate(obligation, asOf),
     isDisputed: disputed,

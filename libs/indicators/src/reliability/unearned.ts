@@ -10,10 +10,13 @@ import { isUnpaid, observedParts, type Discharge, type Obligation } from './obli
 const longestDelay = days(90);
 
 /** Whether a share of a payment has the outcome 0, and the enterprise did not pay it within `longestDelay`. */
-export function isMissedPayment({ of: kind, dueAt }: Obligation, { outcome, paidAt }: Discharge): boolean {
+export function isMissedPayment(
+  { of: kind, dueAt }: Obligation,
+  { outcome, paidAt, lateAfter = dueAt }: Discharge,
+): boolean {
   if (kind !== 'PAYMENT' || Number(outcome) !== 0) return false;
   if (!paidAt) return true;
-  return paidAt > later(dueAt, longestDelay);
+  return paidAt > later(lateAfter, longestDelay);
 }
 
 /** Returns a key that a booking or a joint run has in common with its bill. */

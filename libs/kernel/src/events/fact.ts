@@ -19,6 +19,15 @@ export interface ActionRef {
   readonly part?: string;
 }
 
+/** What is open or written off of the part of a debt that has one due date, in minor units. */
+export interface UnpaidPart {
+  readonly dueAt: Instant;
+  /** The last moment at which a payment is on time: the end of the local due day. */
+  readonly lateAfter: Instant;
+  readonly minor: number;
+  readonly writtenOff: number;
+}
+
 export type SavingStage = 'ESTIMATED' | 'CONTRACTED' | 'REALISED' | 'VERIFIED';
 
 /**
@@ -68,6 +77,8 @@ export type FactBody =
       readonly unpaid?: number;
       /** The part of `unpaid` that was written off. Absent if there is none. */
       readonly writtenOff?: number;
+      /** `unpaid` by its due dates, the earliest first. If absent, all of it is late after `dueAt`. */
+      readonly unpaidParts?: readonly UnpaidPart[];
       /** Present if the enterprise could get the money back: a prepayment that is not billed yet, or use of its own asset. */
       readonly unbilled?: true;
     }
@@ -92,6 +103,8 @@ export type FactBody =
       readonly unpaid: number;
       /** The part of `unpaid` that was written off. Absent if there is none. */
       readonly writtenOff?: number;
+      /** `unpaid` by its due dates, the earliest first. If absent, all of it is late after `dueAt`. */
+      readonly unpaidParts?: readonly UnpaidPart[];
     }
   | {
       readonly fact: 'obligationDischarged';
@@ -105,6 +118,8 @@ export type FactBody =
       readonly observedAt: Instant;
       /** Present if the enterprise paid this part itself: when it counts as paid. */
       readonly paidAt?: Instant;
+      /** For a late payment: the last moment at which this part would have been on time. If absent, the due time. */
+      readonly lateAfter?: Instant;
       /** Present if nobody has paid this part: its grace period has ended, or it was written off. */
       readonly unpaid?: true;
     }

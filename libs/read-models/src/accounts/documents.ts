@@ -255,10 +255,8 @@ export interface ItemDocument extends Omit<
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */
   readonly worth?: number;
-  /** The ids of the bills that were issued in its place, after it was taken back. */
-  readonly continuedBy?: readonly string[];
-  /** Set once it was disputed itself. It then shares no dispute of an earlier bill. */
-  readonly hasOwnDispute?: true;
+  /** For a debt that was corrected: the ids of all its bills, in the order of posting. */
+  readonly debtBillIds?: readonly string[];
   /** For a payment: the ids of the bills that the member had reported as paid, and that this payment is for. */
   readonly takesUp?: readonly string[];
   /** The original content of its row in an imported bank statement, if somebody corrected that row. */

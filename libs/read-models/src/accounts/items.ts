@@ -10,7 +10,6 @@ import { describeMovement } from './movements';
 import { dateOpenAmounts } from './open-by-date';
 import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
-import { continueBill } from './disputes';
 import { classifyItem, describeOwnBusiness } from './item-kind';
 
 /** Marks an item as changed by the event's command, so that the answer to the command lists it. */
@@ -94,7 +93,7 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
 
 /** Stores an item as posted, so that it takes effect. An item from a joint action was not entered first. */
 export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
-  const { itemId, undoes, continues, amount, lines } = event.data;
+  const { itemId, undoes, amount, lines } = event.data;
   const enteredItem = tables.items.get(itemId);
   const date = getAccountingDate(event);
   // A date in a closed year moves to the first open day. A posting without lines changes no balance, so it stays.
@@ -108,8 +107,6 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   const paymentId = paymentOfDifference(itemId);
   if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);
   else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
-  // A bill that is issued in place of an earlier one takes over its dispute.
-  if (continues) continueBill(itemId, continues.billId, tables);
 }
 
 /** Takes back a part of an item. If the item is itself a reversal, what it had taken back is restored. */

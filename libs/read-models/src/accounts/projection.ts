@@ -1,9 +1,10 @@
 // Computes the read model of accounts from their events.
-import type { AccountEvent, AssociationEvent, BatchEvent, YearEvent } from '@jointly/domain';
-import { defineProjection, type Recorded } from '@jointly/projections';
+import { account } from '@jointly/domain';
+import type { AccountEvent, AssociationEvent, BatchEvent, OpenAccount, YearEvent } from '@jointly/domain';
+import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { applyFold, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
-import { setDispute } from './disputes';
+import { updateDebt } from './debts';
 import { enterIntoBooks } from './books';
 import { noteTimeZone } from './days';
 import { updateAnsweredNotices, noticeFolds } from './notices';
@@ -30,12 +31,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
     updateOpenAmounts(event, tables);
   },
   AdvancesFreed: freeAdvances,
-  ItemDisputed: (event, tables) => {
-    const { itemId, disputeId = null } = event.data;
-    updateOpenAmounts(event, tables);
-    tables.items.update(itemId, { hasOwnDispute: true });
-    setDispute(itemId, disputeId, tables);
-  },
+  ItemDisputed: updateOpenAmounts,
   ReductionReplaced: documentsUnchanged,
   ...evidenceFolds,
   ...noticeFolds,
@@ -56,13 +52,15 @@ function retitleItems({ type, data }: Recorded<BatchEvent>, { items }: AccountTa
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 30,
+  foldVersion: 31,
   categories: ['account', 'association', 'financialYears', 'batch'],
+  aggregates: [account],
   tables,
-  fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent | BatchEvent>, tables) {
+  fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent | BatchEvent>, tables, { after }: StreamStates) {
     if (event.stream.startsWith('association-')) noteTimeZone(event as Recorded<AssociationEvent>, tables);
     else if (event.stream.startsWith('financialYears-')) applyFold(yearFolds, event as Recorded<YearEvent>, tables);
     else if (event.stream.startsWith('batch-')) retitleItems(event as Recorded<BatchEvent>, tables);
     else applyFold(folds, event as Recorded<AccountEvent>, tables);
+    if (event.type === 'ItemPosted' || event.type === 'ItemDisputed') updateDebt(event, after as OpenAccount, tables);
   },
 });

@@ -86,4 +86,5 @@ export interface AssociationTime {
   readonly asOf: Instant;
   /** Null before the association was founded. */
   readonly rules: AssociationRules | null;
+  readonly timeZone?: string;
 }

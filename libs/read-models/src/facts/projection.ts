@@ -18,10 +18,11 @@ import {
   allAggregates,
   translateToStoredFacts,
   findOrderOutcome,
+  findTimeZone,
   translateToResultFacts,
   type AssociationEvent,
 } from '@jointly/domain';
-import { latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
+import { ifSet, latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import {
   defineProjection,
   documents,
@@ -124,18 +125,18 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 28,
+  foldVersion: 29,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
   fold(event: Recorded, tables, { before, after }: StreamStates) {
-    const asOf = noteTime(event, tables.times);
+    const { asOf, timeZone } = noteTime(event, tables.times);
     noteOutcome(event, after, tables.outcomes);
     const time = { sequence: event.sequence, asOf };
     for (const fact of translateToResultFacts(before, event, after)) storeResultFact(fact, time, tables);
     const changedParts: ChangedParts = new Map();
     // A fact that an enterprise is a duplicate is repeated for each joint action that the duplicate was invited to.
-    const eventFacts = translateToStoredFacts(before, event, after).flatMap((fact) =>
+    const eventFacts = translateToStoredFacts(before, event, after, timeZone).flatMap((fact) =>
       spreadOverInvitations(fact, tables.invitations),
     );
     for (const fact of eventFacts) storeFact(fact, time, changedParts, tables);
@@ -268,13 +269,15 @@ function noteOutcome(event: Recorded, after: unknown, outcomes: Documents<Outcom
   outcomes.putLazily([outcome.actionId, outcome.of], () => ({ ...outcome, isKept: outcome.isKept() }));
 }
 
-/** Stores the association's last event, time and rules, and returns the time. The time never runs backwards. */
-function noteTime(event: Recorded, times: Documents<AssociationTime>): Instant {
+/** Stores the association's last event, time, rules and time zone. The time never runs backwards. */
+function noteTime(event: Recorded, times: Documents<AssociationTime>): AssociationTime {
   const { sequence, recordedAt } = event;
   const previous = times.get(wholeAssociation);
   const asOf = previous ? latest(previous.asOf, recordedAt) : recordedAt;
-  times.put(wholeAssociation, { sequence, asOf, rules: findRules(event) ?? previous?.rules ?? null });
-  return asOf;
+  const timeZone = previous?.timeZone ?? findTimeZone(event);
+  const time = { sequence, asOf, rules: findRules(event) ?? previous?.rules ?? null, ...ifSet({ timeZone }) };
+  times.put(wholeAssociation, time);
+  return time;
 }
 
 function findRules(event: DomainEvent): AssociationTime['rules'] | undefined {

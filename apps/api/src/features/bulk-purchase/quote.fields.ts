@@ -11,6 +11,7 @@ import {
   quoteRefusal,
   quoteShape,
   computeWaiver,
+  getCounting,
   type AccountState,
   type Purchase,
   type Quote,
@@ -27,6 +28,7 @@ import { loadPurchase } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
 import { seesTotals } from './purchase.fields';
+import { requireAssociation } from '../../core/queries/states';
 
 class QuoteArgs {
   @Arg(ID, 'The purchase, as `bulkPurchases` lists it.')
@@ -82,8 +84,9 @@ async function calculatePrepayment(
   member: EnterpriseId,
   estimatedCost: Money,
   viewer: Viewer,
-  { load, clock }: ReadModels,
+  models: ReadModels,
 ) {
+  const { load, clock } = models;
   const { terms, thresholdMet, purchaseId } = purchase;
   const hasReachedThreshold = thresholdMet !== undefined;
   if (!terms.prepayment || hasReachedThreshold) return null;
@@ -91,7 +94,10 @@ async function calculatePrepayment(
   const account = terms.prepayment.waivedForGoodRecord
     ? await load<AccountState>(accountStream(viewer.association, member, bookOf(purchaseId)))
     : undefined;
-  const waiver = account ? computeWaiver(account, estimatedCost, purchaseId, clock.now(), viewer.rules) : undefined;
+  const counting = getCounting((await requireAssociation(models)).timeZone);
+  const waiver = account
+    ? computeWaiver(account, estimatedCost, purchaseId, clock.now(), viewer.rules, counting)
+    : undefined;
   const minor = calculatePurchasePrepayment(purchase, { estimatedCost, ...ifSet({ waiver }) });
   return {
     amount: money(minor, purchase.currency),

@@ -9,7 +9,7 @@ import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { buildReversal } from '../rules/postings';
 import { currentDueDate, findItem, type AccountState } from '../state/account';
-import { isOnHold } from '../state/continued-bills';
+import { billsOfDebt, isOnHold, sumOfDebt } from '../state/debts';
 import { dateField, dateRefusal } from '../state/dates';
 import { accountCommand, type AccountRule } from './account-command';
 import { entryAmountRefusal, newItemId, type OnItem } from './entries';
@@ -31,19 +31,26 @@ function correctionDateField(state: AccountState, itemId: string, now: Instant, 
 const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ data, now }, state) => {
   const item = findItem(state, data.itemId);
   if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
-  if (item.open === 0) return refusal('NOTHING_OPEN');
   const { items } = requireExisting(state);
+  const openBills = billsOfDebt(items, item).filter(({ open }) => open > 0);
+  if (openBills.length === 0) return refusal('NOTHING_OPEN');
   if (isOnHold(items, item)) return refusal('ITEM_DISPUTED');
-  const dueAt = currentDueDate(items, item);
+  const [dueAt] = openBills.flatMap((bill) => currentDueDate(items, bill) ?? []).sort();
   if (dueAt === undefined || dueAt <= now || data.beforeDue) return undefined;
   const dueDay = dueAt.slice(0, 'YYYY-MM-DD'.length);
   return refusal('NOT_OVERDUE', { due: dueDay });
 };
 
+/** What is open of the whole debt that an item belongs to. */
+function sumOpen(state: AccountState, itemId: string): number {
+  const item = findItem(state, itemId);
+  return item ? sumOfDebt(requireExisting(state).items, item, 'open') : 0;
+}
+
 const isWithinOpenAmount: AccountRule<OnItem & { readonly amount?: Money }> = ({ data }, state, { association }) => {
   const { amount, itemId } = data;
   if (!amount) return undefined;
-  const open = money(findItem(state, itemId)?.open ?? 0, amount.currency);
+  const open = money(sumOpen(state, itemId), amount.currency);
   const amountRefusal = entryAmountRefusal(association.state, amount);
   if (amountRefusal) return amountRefusal;
   return amount.minor > open.minor ? refusal('ABOVE_OPEN', { open }) : undefined;
@@ -54,7 +61,10 @@ export const WriteOff = accountCommand({
   description:
     'A treasurer or coordinator writes off the open amount of an item that is due. Once another person confirms it, the item counts as settled but not as kept. If it was for the use of a member’s own asset, the owner is still owed its part: write that off on the owner’s account too, unless the association bears it.',
   fields: {
-    itemId: described(idSchema, 'The debt, or the lost advance, to write off.'),
+    itemId: described(
+      idSchema,
+      'The debt, or the lost advance, to write off. Any bill of a corrected debt names all of it.',
+    ),
     reason: described(reasonSchema, 'Why it will not be paid.'),
     beforeDue: optional(Type.Boolean(), 'True to write it off although it is not due yet.'),
     amount: optional(moneySchema, 'The part that is written off. Absent for all that is open.'),
@@ -64,9 +74,10 @@ export const WriteOff = accountCommand({
   rules: [canReplace, onceReplaced(isOverdue), onceReplaced(isWithinOpenAmount), isDatedAfterItem],
   decide: ({ id, now, data }, state) => {
     const { itemId: writtenOffId, reason, datedAt, replaces } = data;
-    const { whose, items, currency } = requireExisting(withoutReplaced(state, data, now));
-    const { minor, open, action, bound, kind } = getOrThrow(items, writtenOffId);
-    const writtenOffMinor = data.amount?.minor ?? open;
+    const account = requireExisting(withoutReplaced(state, data, now));
+    const { whose, items, currency } = account;
+    const { minor, action, bound, kind } = getOrThrow(items, writtenOffId);
+    const writtenOffMinor = data.amount?.minor ?? sumOpen(account, writtenOffId);
     const oppositeSign = -Math.sign(minor);
     const amount = money(oppositeSign * writtenOffMinor, currency);
     const item = {

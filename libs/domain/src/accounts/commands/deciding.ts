@@ -12,7 +12,7 @@ import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem, type AccountState, type Entered } from '../state/account';
-import { isOnHold } from '../state/continued-bills';
+import { isOnHold } from '../state/debts';
 import { accountApproval, type AccountRule, hasInterest } from './account-command';
 import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';

@@ -29,7 +29,8 @@ export const DisputeItem = systemCommand({
     const changesNothing = item?.disputed === disputeId && item?.excused === excused && dueAt === undefined;
     if (!item || !agreesWithDispute || changesNothing) return accept();
     const account = requireExisting(state);
-    const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, excused }) };
+    const isDecided = dispute.state.status === 'DECIDED' || undefined;
+    const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, excused, isDecided }) };
     return accept({ type: 'ItemDisputed', data: { ...disputedItem, ...effectsOfDispute(account, data, now) } });
   },
 });

@@ -7,18 +7,19 @@ import { accept, money, ifSet, type Cause, type Instant, type Money } from '@joi
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import type { AssociationRules } from '../../party-states/association/rules';
-import type { AccountEvent } from '../events';
+import type { AccountEvent, NewItem } from '../events';
 import { buildItemsOfDebt, redateReplacement } from '../rules/billing-again';
-import { adjustReductions, nextItemId, reduceEarlierItems } from '../rules/correcting-postings';
+import { adjustReductions, nextItemId, postDecision, reduceEarlierItems } from '../rules/correcting-postings';
 import { calculateAmountToCancel } from '../rules/corrections';
-import { findBillToDecide, isStandingDecision } from '../rules/dispute-reductions';
+import { isStandingDecision } from '../rules/dispute-reductions';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
 import { getMatches } from '../state/balances';
 import { ownCharges } from '../state/continued-bills';
 import { postingDateField } from '../state/dates';
-import { isChangeByDispute } from '../state/item-ids';
+import { chooseDebtId } from '../state/debt-of-bill';
+import { isChangeByDispute, isPostedByDecision } from '../state/item-ids';
 import { partyAndBook } from './account-command';
 import { systemCommand } from './system-command';
 
@@ -35,15 +36,17 @@ export const PostObligation = systemCommand({
   lookups: withAssociation,
   decide: (command, state, { association }: AssociationLookups) => {
     const { now, data, cause } = command;
-    const obligation = withCurrentBill(withoutPaidCredit(data, state), state);
-    const amount = obligation.amount ?? findCancelledAmount(state, data, obligation, cause);
-    if (!amount) return accept(...replacedReductionEvents(state, data));
-    const isPostedAlready = findItem(state, data.itemId) !== undefined;
-    if (amount.minor === 0 || isPostedAlready) return accept();
+    const obligation = withoutPaidCredit(data, state);
+    const isPostedAlready = findItem(state, data.itemId) !== undefined || isDecisionPosted(state, data, cause);
+    if (isPostedAlready) return accept();
 
-    const { document, formerDocuments, purpose } = data;
+    const { document, formerDocuments, purpose, leaves } = data;
+    const namedItem = findItem(state, data.undoes);
+    const lowersDebtByDecision = isPostedByDecision(data.itemId) && leaves && namedItem && namedItem.minor > 0;
+    const amount = lowersDebtByDecision ? leaves : (obligation.amount ?? findCancelledAmount(state, obligation));
+    if (!amount) return accept(...replacedReductionEvents(state, data));
     // The cancellation of a mistake gets the accounting date of that mistake.
-    const voidedAt = data.isVoid && findItem(state, data.undoes)?.datedAt;
+    const voidedAt = data.isVoid && namedItem?.datedAt;
     const details = {
       ...postingDateField(command),
       ...ifSet({ document, formerDocuments, purpose, datedAt: voidedAt }),
@@ -52,25 +55,15 @@ export const PostObligation = systemCommand({
     const matchesOnce = true;
     const account = openAccount(state, { ...partyAndBook(data), amount });
     const postings = new Postings(account, now, details, matchesOnce);
-    postChanges(postings, obligation, amount, now, getRules(association));
+    if (lowersDebtByDecision) postDecision(postings, obligation, namedItem, amount.minor);
+    else if (amount.minor !== 0) postChanges(postings, obligation, amount, now, getRules(association));
     return accept(...postings.events.map(markChangeByDispute));
   },
 });
 
-/**
- * Finds the amount of a cancellation. Returns undefined if there is nothing to cancel.
- * @param sent the obligation as the command has it
- * @param adjusted the same obligation, pointed at the item that it cancels now
- */
-function findCancelledAmount(
-  state: AccountState,
-  sent: Obligation,
-  adjusted: Obligation,
-  cause: Cause | undefined,
-): Money | undefined {
-  if (state.status !== 'OPEN' || isDecisionPosted(state, sent, cause)) return undefined;
-  return calculateAmountToCancel(state, adjusted);
-}
+/** Finds the amount of a cancellation. Returns undefined if there is nothing to cancel. */
+const findCancelledAmount = (state: AccountState, obligation: Obligation): Money | undefined =>
+  state.status === 'OPEN' ? calculateAmountToCancel(state, obligation) : undefined;
 
 /** Takes the amount off earlier items, posts the rest as a new debt, and then adjusts what depends on these bills. */
 function postChanges(
@@ -86,10 +79,16 @@ function postChanges(
     const debt = newDebt({ ...obligation, itemId }, money(remainingAmount, amount.currency), now, rules);
     // What an owner earns by using its own asset pays for that use, and for no older bill.
     for (const item of buildItemsOfDebt(postings.account, obligation, debt, now))
-      postings.post(item, ownCharges(postings.account.items, itemId));
+      postings.post(withDebtId(postings.account, obligation, item), ownCharges(postings.account.items, itemId));
   }
   redateReplacement(postings, obligation, now);
   adjustReductions(postings, obligation);
+}
+
+function withDebtId({ items }: OpenAccount, obligation: Obligation, bill: NewItem): NewItem {
+  const { party, document, formerDocuments, corrects = false, replaces, undoes } = obligation;
+  const billWithDocuments = { ...bill, ...ifSet({ document, formerDocuments }) };
+  return { ...bill, debtId: chooseDebtId(items, party, billWithDocuments, { corrects, namedId: replaces ?? undoes }) };
 }
 
 const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>
@@ -105,7 +104,7 @@ function replacedReductionEvents(state: AccountState, { undoes: itemId }: Obliga
 }
 
 /** Whether the decision that caused this command was posted already. `decidedBy` lists the events of such decisions. */
-const isDecisionPosted = (account: OpenAccount, { undoes }: Obligation, cause?: Cause): boolean =>
+const isDecisionPosted = (account: AccountState, { undoes }: Obligation, cause?: Cause): boolean =>
   cause !== undefined && findItem(account, undoes)?.decidedBy?.includes(cause.eventId) === true;
 
 /**
@@ -120,10 +119,4 @@ function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
     ({ debit, minor }) => minor > 0 && findItem(state, debit)?.kind === 'PAYMENT',
   );
   return isPaid ? omit(data, ['undoes']) : data;
-}
-
-/** Points a cancellation at the bill that has replaced the named one, so that a decision on a dispute reaches it. */
-function withCurrentBill(data: Obligation, state: AccountState): Obligation {
-  if (state.status !== 'OPEN' || data.undoes === undefined || data.amount !== undefined) return data;
-  return { ...data, undoes: findBillToDecide(state.items, data.undoes) ?? data.undoes };
 }

@@ -150,6 +150,14 @@ export const ItemPosted = defineEvent(
         unsigned: optional(positiveIntegerSchema),
       }),
     ),
+    debtId: optional(
+      idSchema,
+      'For a bill: the first bill of its debt, which may be this one. Earlier versions left it out.',
+    ),
+    decision: optional(
+      objectSchema({ reduction: positiveIntegerSchema, undisputed: countSchema }),
+      'On the first posting of a decision on a dispute: the minor units that it takes off the whole debt, and those that were added to the debt since the dispute began.',
+    ),
     continues: optional(
       objectSchema({ billId: idSchema, minor: positiveIntegerSchema }),
       'The earlier bill of which so many minor units were taken back and are now billed again. On a reversal, this and `dueAt` hold for the bill that it restores.',
@@ -200,6 +208,7 @@ export const ItemDisputed = defineEvent(
     ...ofAccount,
     itemId: idSchema,
     disputeId: optional(idSchema),
+    isDecided: optionalFlag('Mediators decided the dispute. Earlier versions left it out.'),
     excused: optionalFlag('The dispute ended with an excuse. The item is still owed.'),
     ...effects,
   },

@@ -36,6 +36,7 @@ import {
   type LenderRecordState,
   type LenderRecordEvent,
 } from './state';
+import { getCounting } from '../member-record/counting';
 
 export const recordRefusals = {
   OTHER_REGISTRATION_NUMBER: [
@@ -112,10 +113,17 @@ export const IssuePaymentRecord = defineCommand<
   policies: [isOwnDelegate, statesOwnRegistrationNumber],
   decide({ data, now }, record, { association, account }) {
     if (isCurrent(record, account, now)) return refuse(refusal('RECORD_IS_CURRENT'));
-    const { rules, currency } = requireExisting(association.state);
-    const figures = computeAccountFigures(account.state, currency, now);
+    const { rules, currency, timeZone } = requireExisting(association.state);
+    const counting = getCounting(timeZone);
+    const figures = computeAccountFigures(account.state, currency, now, counting);
     if (figures.bills.length > maxBills) return refuse(refusal('TOO_MANY_BILLS', { most: maxBills }));
-    const { expected, formulaVersion } = computePaymentReliability(account.state, data.enterpriseId, now, rules);
+    const { expected, formulaVersion } = computePaymentReliability(
+      account.state,
+      data.enterpriseId,
+      now,
+      rules,
+      counting,
+    );
     const reliability = { ...ifSet({ reliability: expected }), formulaVersion };
     return accept({
       type: 'PaymentRecordIssued',

@@ -1,7 +1,6 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
-// An item's `left` is the part that was not reversed, and `open` is the unsettled part of `left`. New records are
-// "strict". `isStrict` is false only to repeat a record of formula 3; `computeAccountFigures` lists the differences.
-import { sortBy, sumBy } from 'es-toolkit';
+// An item's `left` is the part that was not reversed, and `open` is the unsettled part of `left`.
+import { sortBy } from 'es-toolkit';
 import {
   countDaysLate,
   days,
@@ -14,16 +13,18 @@ import {
   sumMinor,
   type Instant,
 } from '@jointly/kernel';
-import { isOwnUse, isUnbilled, settlingCredits } from '../facts';
+import { isLeadingBill, isOwnUse, isUnbilled } from '../member-record/commitment';
+import type { Counting } from '../member-record/counting';
+import { listParts, type DebtPart } from '../member-record/debt-parts';
 import { isPrepayment } from '../rules/waiver';
-import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
-import { findDisputedBill } from '../state/continued-bills';
+import type { AccountState, Item, OpenAccount } from '../state/account';
 import { allItems, requireItemDate } from '../state/items';
 import type { PaymentFigures, RecordedBill } from './schema';
 
 /** A part of a bill, with the item that settled it. The open part has none. */
 interface Part {
   readonly minor: number;
+  readonly lateAfter: Instant;
   readonly by?: Item;
   /** When it was paid or set off. Absent if it is open or was written off. */
   readonly settledAt?: Instant;
@@ -34,9 +35,14 @@ interface Bill {
   readonly billedAt: Instant;
   readonly dueAt: Instant;
   readonly parts: readonly Part[];
-  /** The disputed item: the bill itself, or an earlier bill that it replaces. */
-  readonly disputed: Item | undefined;
+  readonly disputed: readonly Item[];
 }
+
+/**
+ * Records of formula 3 were not strict. They listed prepayments that were not billed, believed dates without evidence,
+ * and had no totals of what the member never paid.
+ */
+const isStrictFormula = ({ formulaVersion }: Counting): boolean => formulaVersion > 3;
 
 const unpaidAmount = ({ parts }: Bill): number => sumMinor(parts.filter(({ settledAt }) => !settledAt));
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
@@ -51,34 +57,35 @@ function settlementDate(credit: Item, isStrict: boolean): Instant {
   return credit.paidAt ?? requireItemDate(credit);
 }
 
-function splitBySettlement(account: OpenAccount, item: Item, isStrict: boolean): Part[] {
-  const { open } = item;
-  const settledParts = settlingCredits(account, item).map(({ credit, minor }): Part => {
-    if (credit.kind === 'WRITE_OFF') return { minor, by: credit };
-    return { minor, by: credit, settledAt: settlementDate(credit, isStrict) };
+function splitBySettlement({ open, credits, lateAfter }: DebtPart, isStrict: boolean): Part[] {
+  const settledParts = credits.map(({ credit, minor }): Part => {
+    if (credit.kind === 'WRITE_OFF') return { minor, lateAfter, by: credit };
+    return { minor, lateAfter, by: credit, settledAt: settlementDate(credit, isStrict) };
   });
-  return open > 0 ? [...settledParts, { minor: open }] : settledParts;
+  return open > 0 ? [...settledParts, { minor: open, lateAfter }] : settledParts;
 }
 
-/** Returns the item as a bill of the record, or undefined if it does not belong there. */
-function toBill(account: OpenAccount, item: Item, isStrict: boolean): Bill | undefined {
-  const isDebt = item.minor > 0 && item.left > 0 && !item.undoes;
-  const dueAt = isDebt ? currentDueDate(account.items, item) : undefined;
+/** Returns the debt that the item leads as a bill of the record, or undefined if it does not belong there. */
+function toBill(account: OpenAccount, item: Item, counting: Counting): Bill | undefined {
+  const isStrict = isStrictFormula(counting);
+  const bills = counting.listBillsOfRow(account.items, item);
+  const debtParts = item.minor > 0 && isLeadingBill(item, bills) ? listParts(account, bills, counting) : [];
+  const dueAt = debtParts[0]?.dueAt;
   if (!dueAt) return undefined;
   // A prepayment is listed only once its purchase is billed.
   if (isStrict && isUnbilled(account, item)) return undefined;
   // An owner earns what it pays for using its own asset, so only the unpaid parts of such a bill are listed.
   const isOnlyIfUnpaid = isStrict && isOwnUse(account, item);
-  const allParts = splitBySettlement(account, item, isStrict);
+  const allParts = debtParts.flatMap((part) => splitBySettlement(part, isStrict));
   const parts = isOnlyIfUnpaid ? allParts.filter(({ settledAt }) => !settledAt) : allParts;
   if (parts.length === 0) return undefined;
-  return { item, billedAt: requireItemDate(item), dueAt, parts, disputed: findDisputedBill(account.items, item) };
+  return { item, billedAt: requireItemDate(item), dueAt, parts, disputed: counting.listDisputed(account.items, item) };
 }
 
 /** Lists the bills since `startsAt`, and older ones that are unpaid, by their due dates. */
-function listBills(account: AccountState, startsAt: Instant, isStrict: boolean): Bill[] {
+function listBills(account: AccountState, startsAt: Instant, counting: Counting): Bill[] {
   if (account.status === 'ABSENT') return [];
-  const bills = allItems(account.items).flatMap((item) => toBill(account, item, isStrict) ?? []);
+  const bills = allItems(account.items).flatMap((item) => toBill(account, item, counting) ?? []);
   const listedBills = bills.filter((bill) => latest(bill.billedAt, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
   return sortBy(listedBills, [(bill) => Date.parse(bill.dueAt)]);
 }
@@ -107,12 +114,12 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
     amount: format(sumMinor(parts)),
     unpaid: format(unpaidAmount(bill)),
     payments,
-    daysPastDue: Math.max(0, ...parts.map(({ settledAt }) => countDaysLate(dueAt, settledAt ?? now))),
+    daysPastDue: Math.max(0, ...parts.map(({ lateAfter, settledAt }) => countDaysLate(lateAfter, settledAt ?? now))),
     isPrepaid: isPrepayment(item.itemId) || parts.every(wasPaidBeforeBill),
     isWrittenOff: parts.some(isWrittenOff),
     isPaidByOthers: parts.some(isPaidByOthers),
-    isDisputed: bill.disputed !== undefined,
-    isExcused: bill.disputed?.excused === true,
+    isDisputed: bill.disputed.length > 0,
+    isExcused: bill.disputed.some(({ excused }) => excused),
   };
 }
 
@@ -139,11 +146,11 @@ function highestBalance(bills: readonly Bill[]): number {
 function averageDaysLate(bills: readonly Bill[], now: Instant): string {
   let weightedDays = new Decimal(0);
   let totalAmount = 0;
-  for (const { dueAt, parts } of bills)
-    for (const { minor, settledAt } of parts) {
-      const isOpenAndNotDue = !settledAt && dueAt >= now;
+  for (const { parts } of bills)
+    for (const { minor, lateAfter, settledAt } of parts) {
+      const isOpenAndNotDue = !settledAt && lateAfter >= now;
       if (isOpenAndNotDue) continue;
-      weightedDays = weightedDays.plus(new Decimal(minor).times(countDaysLate(dueAt, settledAt ?? now)));
+      weightedDays = weightedDays.plus(new Decimal(minor).times(countDaysLate(lateAfter, settledAt ?? now)));
       totalAmount += minor;
     }
   if (totalAmount === 0) return '0.0';
@@ -154,28 +161,23 @@ const twoYears = days(731);
 
 export type AccountFigures = Omit<PaymentFigures, 'reliability' | 'formulaVersion'>;
 
-/**
- * Computes the bills and the totals of the last 24 months.
- * @param isStrict false repeats a record of formula 3. It listed prepayments that were not billed, believed dates
- * without evidence, and had no totals of what the member never paid.
- */
+/** Computes the bills and the totals of the last 24 months. */
 export function computeAccountFigures(
   account: AccountState,
   currency: string,
   now: Instant,
-  isStrict = true,
+  counting: Counting,
 ): AccountFigures {
   const startsAt = later(now, -twoYears);
-  const bills = listBills(account, startsAt, isStrict);
+  const bills = listBills(account, startsAt, counting);
   const format = (minor: number): string => formatMoney(money(minor, currency));
-  const openAndLateBy = (leastDays: number, mostDays: number): string => {
-    const billsInRange = bills.filter(
-      ({ dueAt }) => countDaysLate(dueAt, now) >= leastDays && countDaysLate(dueAt, now) <= mostDays,
-    );
-    return format(sumBy(billsInRange, ({ item }) => item.open));
-  };
   const formatTotal = (isCounted: (part: Part) => boolean) =>
     format(sumMinor(bills.flatMap(({ parts }) => parts).filter(isCounted)));
+  const openAndLateBy = (leastDays: number, mostDays: number): string =>
+    formatTotal(({ by, lateAfter }) => {
+      const daysLate = countDaysLate(lateAfter, now);
+      return !by && daysLate >= leastDays && daysLate <= mostDays;
+    });
   return {
     currency,
     startsAt,
@@ -189,6 +191,9 @@ export function computeAccountFigures(
     arrearsTo90: openAndLateBy(61, 90),
     arrearsOver90: openAndLateBy(91, Infinity),
     daysLate: averageDaysLate(bills, now),
-    ...(isStrict && { writtenOff: formatTotal(isWrittenOff), paidByOthers: formatTotal(isPaidByOthers) }),
+    ...(isStrictFormula(counting) && {
+      writtenOff: formatTotal(isWrittenOff),
+      paidByOthers: formatTotal(isPaidByOthers),
+    }),
   };
 }

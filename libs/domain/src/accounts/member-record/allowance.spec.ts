@@ -20,6 +20,7 @@ import {
 import type { World } from '../../testing';
 import { amountPaidAhead, computeWaiver } from './allowance';
 import type { Waiver } from '../rules/waiver';
+import { getCounting } from './counting';
 
 const first = memberId(1);
 const second = memberId(2);
@@ -43,8 +44,14 @@ const waiverIn = (story: PurchaseStory, value = '100', member = first) =>
 /** What the first member could order in another purchase. */
 function allowance(story: PurchaseStory | RoundStory): number {
   const rules = { version: 1, reliability: { halfLifeDays: 365, minimumObservations: 3 } } as never;
-  return computeWaiver({ state: story.account(first), revision: 0 }, etb(1), 'another', story.world.now, rules)
-    .allowance.minor;
+  return computeWaiver(
+    { state: story.account(first), revision: 0 },
+    etb(1),
+    'another',
+    story.world.now,
+    rules,
+    getCounting('Africa/Addis_Ababa'),
+  ).allowance.minor;
 }
 
 describe('In a purchase that waives prepayment for members with a good payment record', () => {
@@ -55,7 +62,7 @@ describe('In a purchase that waives prepayment for members with a good payment r
       amount: etb(6_000),
       allowance: etb(6_000),
       expected: '0.935501',
-      formulaVersion: 4,
+      formulaVersion: 5,
       rulesVersion: 1,
       accountRevision,
     });

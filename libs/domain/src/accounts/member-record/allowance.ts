@@ -3,7 +3,7 @@
 // part of the allowance that one joint action uses is a waiver. All of this follows from the member's account alone.
 // An item's `left` is the part that was not reversed. Only debts that count for reliability have `observed`.
 import { sumBy } from 'es-toolkit';
-import { monthNumber, monthsLookedBack, reliability, secondLargest } from '@jointly/indicators';
+import { monthNumber, monthsLookedBack, secondLargest } from '@jointly/indicators';
 import {
   groupBy,
   ifSet,
@@ -17,16 +17,19 @@ import {
   type StreamId,
   type StreamState,
 } from '@jointly/kernel';
-import { getRules, type AssociationLookups } from '../../authority';
+import type { AssociationLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
 import { accountStream, bookOf } from '../../framework/streams';
 import type { AssociationRules } from '../../party-states/association/rules';
 import type { Action } from '../events';
-import { isUnbilled, paidOnTime } from '../facts';
 import { isPrepayment, type Waiver } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
 import { creditForAction, openItems } from '../state/balances';
 import { allItems } from '../state/items';
 import { computePaymentReliability } from './payment-record';
+import { isUnbilled } from './commitment';
+import { getCounting, type Counting } from './counting';
+import { paidOnTime } from './debt-parts';
 
 const purchaseKinds: ReadonlySet<string | undefined> = new Set(['bulkPurchase', 'orderRound']);
 
@@ -39,7 +42,7 @@ const purchaseDebts = ({ items }: OpenAccount): Item[] =>
  * time. This is at most half of all that it paid. A prepayment counts once its purchase is billed. Until then the
  * member could take it back.
  */
-function calculateProvenAmount(account: OpenAccount, debts: readonly Item[], now: Instant): number {
+function calculateProvenAmount(account: OpenAccount, debts: readonly Item[], now: Instant, counting: Counting): number {
   const ageInMonths = (debt: Item): number => {
     const dueAt = orThrow(currentDueDate(account.items, debt), 'the due date of a debt');
     return monthNumber(now) - monthNumber(dueAt);
@@ -47,7 +50,7 @@ function calculateProvenAmount(account: OpenAccount, debts: readonly Item[], now
   const isRecent = (debt: Item): boolean => ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack;
   const countedDebts = debts.filter((debt) => !isUnbilled(account, debt) && isRecent(debt));
   const months = groupBy(countedDebts, (debt) => String(ageInMonths(debt))).values();
-  const paidOnTimeByMonth = [...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt)));
+  const paidOnTimeByMonth = [...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt, counting)));
   return secondLargest(paidOnTimeByMonth) ?? 0;
 }
 
@@ -72,13 +75,19 @@ const isDebt = ({ minor, kind }: Item): boolean => minor > 0 && kind !== 'WRITE_
 /**
  * Returns the member's reliability by its account (`expected`), and its allowance for a joint action in minor units.
  */
-function computeAllowance(account: AccountState, actionId: string, now: Instant, rules: AssociationRules) {
+function computeAllowance(
+  account: AccountState,
+  actionId: string,
+  now: Instant,
+  rules: AssociationRules,
+  counting: Counting,
+) {
   if (account.status === 'ABSENT') return { expected: null, allowance: 0 };
   const memberId = account.whose.party.id as EnterpriseId;
-  const { expected, goodRecord } = computePaymentReliability(account, memberId, now, rules);
+  const { expected, goodRecord } = computePaymentReliability(account, memberId, now, rules, counting);
   if (!goodRecord) return { expected, allowance: 0 };
   const debts = purchaseDebts(account);
-  const provenAmount = calculateProvenAmount(account, debts, now);
+  const provenAmount = calculateProvenAmount(account, debts, now, counting);
   const usedAmount = amountInUse(account, debts, actionId);
   return { expected, allowance: Math.max(0, provenAmount - usedAmount) };
 }
@@ -90,13 +99,14 @@ export function computeWaiver(
   actionId: string,
   now: Instant,
   rules: AssociationRules,
+  counting: Counting,
 ): Waiver {
-  const { expected, allowance } = computeAllowance(state, actionId, now, rules);
+  const { expected, allowance } = computeAllowance(state, actionId, now, rules, counting);
   return {
     amount: money(Math.min(cost, allowance), currency),
     allowance: money(allowance, currency),
     ...ifSet({ expected }),
-    formulaVersion: reliability.formulaVersion,
+    formulaVersion: counting.formulaVersion,
     rulesVersion: rules.version,
     accountRevision,
   };
@@ -120,7 +130,9 @@ export function waiverFields(
   now: Instant,
   { account, association }: AssociationLookups & { readonly account?: StreamState<AccountState> },
 ): { readonly waiver?: Waiver } {
-  return account ? { waiver: computeWaiver(account, cost, actionId, now, getRules(association)) } : {};
+  if (!account) return {};
+  const { rules, timeZone } = requireExisting(association.state);
+  return { waiver: computeWaiver(account, cost, actionId, now, rules, getCounting(timeZone)) };
 }
 
 /**

@@ -15,6 +15,7 @@ import {
 } from '../../testing';
 import { AddPaymentEvidence, ConfirmPaymentEvidence, RejectPaymentEvidence } from '../commands/evidence';
 import { listObligations, computePaymentReliability } from './payment-record';
+import { getCounting } from './counting';
 
 const member = memberId(1);
 const party = { kind: 'MEMBER' as const, id: member };
@@ -33,7 +34,9 @@ function after(story: PurchaseStory, dayCount: number): PurchaseStory {
 }
 
 const outcomes = (story: PurchaseStory) =>
-  listObligations(story.account(member))['bill']!.discharges.map(({ outcome }) => outcome);
+  listObligations(story.account(member), getCounting('Africa/Addis_Ababa'))['bill']!.discharges.map(
+    ({ outcome }) => outcome,
+  );
 
 describe('A payment that is entered late', () => {
   it.each([
@@ -89,28 +92,41 @@ describe('A payment that is entered late', () => {
 });
 
 describe('A disputed bill', () => {
-  function disputed() {
-    const { story } = dueSince(20);
+  function disputed(daysOverdue = 20) {
+    const { story } = dueSince(daysOverdue);
     const disputes = new Disputes(story);
     const opens = () =>
       disputes.opens({ enterpriseId: member, lineId: 'bill', action: { kind: 'orderRound', id: 'round_bill' } });
     return { story, disputes, opens };
   }
 
+  it('gets no longer grace period if it was overdue before the dispute', () => {
+    const { story, opens } = disputed();
+    opens();
+    expect(outcomes(after(story, 15))).toEqual(['0']);
+  });
+
   it('gets a longer grace period during its first dispute, but not during a second one', () => {
-    const once = disputed();
+    const once = disputed(0);
     once.opens();
-    expect(outcomes(after(once.story, 15))).toEqual([]);
-    const twice = disputed();
+    expect(outcomes(after(once.story, 35))).toEqual([]);
+    const twice = disputed(0);
     twice.disputes.withdraws(twice.opens(), delegateOf(member));
     twice.opens();
-    expect(outcomes(after(twice.story, 15))).toEqual(['0']);
+    expect(outcomes(after(twice.story, 35))).toEqual(['0']);
   });
 
   it('stops lowering the member’s reliability once mediators excuse the delay', () => {
     const { story, disputes, opens } = disputed();
     const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
-    const figure = () => computePaymentReliability(story.account(member), member, story.world.now, rules);
+    const figure = () =>
+      computePaymentReliability(
+        story.account(member),
+        member,
+        story.world.now,
+        rules,
+        getCounting('Africa/Addis_Ababa'),
+      );
     after(story, 15);
     const opened = opens();
     expect(figure()).toMatchObject({ n: 1, disputed: 1, overdue: 1 });

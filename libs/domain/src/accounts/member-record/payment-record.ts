@@ -4,24 +4,19 @@ import type { Obligation, Obligations, Reliability } from '@jointly/indicators';
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
 import type { AssociationRules } from '../../party-states/association/rules';
-import { factsAboutItem } from '../facts';
-import { isExcused } from '../state/continued-bills';
 import { allItems } from '../state/items';
 import type { AccountState } from '../state/account';
+import { factsAboutBill } from './commitment';
+import type { Counting } from './counting';
 
 /** The debts on a member's account as the indicators see them, by the ids of their items. */
-export function listObligations(account: AccountState): Obligations {
+export function listObligations(account: AccountState, counting: Counting): Obligations {
   if (account.status === 'ABSENT') return {};
   const obligations: Record<string, Obligation> = {};
   for (const item of allItems(account.items)) {
-    const facts = factsAboutItem(account, item, associationBook);
+    const facts = factsAboutBill(account, item, associationBook, counting);
     const obligation = facts.reduce(noteObligation, {})[item.itemId];
-    if (obligation)
-      obligations[item.itemId] = {
-        ...obligation,
-        aside: isExcused(account.items, item),
-        disputed: Boolean(item.disputed),
-      };
+    if (obligation) obligations[item.itemId] = obligation;
   }
   return obligations;
 }
@@ -35,4 +30,6 @@ export const computePaymentReliability = (
   member: EnterpriseId,
   asOf: Instant,
   rules: AssociationRules,
-): Reliability => calculateReliability({ [member]: listObligations(account) }, member, asOf, reliabilityRules(rules));
+  counting: Counting,
+): Reliability =>
+  calculateReliability({ [member]: listObligations(account, counting) }, member, asOf, reliabilityRules(rules));

@@ -5,13 +5,14 @@
 // Example: a bill of 900, due on 1 March, is voided and issued again for 1,000. The account gets an item of 900 that is
 // due on 1 March, and an item of 100 with the new due date.
 //
-// A "debt" is a first bill with all bills that continue it. An item's `left` is the part that was not reversed, and
+// A "chain" is a first bill with all bills that continue it. An item's `left` is the part that was not reversed, and
 // `nth` is its place in the order of posting. Only bills that count for reliability have `observed`.
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
 import { currentDueDate, findItem, type Item, type OpenAccount } from '../state/account';
-import { findDebtId, findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
+import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
+import { wasDisputed } from '../state/debts';
 import { billPartId, cancellationId, isChangeByDispute, toObligationId, redatingId } from '../state/item-ids';
 import { decisionsOnBill, calculateMissingReduction } from './decided-amounts';
 import type { Obligation } from './obligation';
@@ -39,7 +40,7 @@ interface Part {
 type ReductionCalculator = (bill: Item, available: number) => number;
 
 /**
- * Divides a new debt among the earlier bills that it continues. The oldest debt is served first, so prepayments come
+ * Divides a new debt among the earlier bills that it continues. The oldest chain is served first, so prepayments come
  * first, as they did on the first bill. What no earlier bill can take is an increase.
  */
 function divideAmongEarlierBills(
@@ -51,9 +52,9 @@ function divideAmongEarlierBills(
 ): Part[] {
   const { items } = account;
   let remainingAmount = debt.amount.minor;
-  const debtNumber = (bill: Item): number => firstBill(items, bill).nth;
-  const latestOfEachDebt = uniqBy(bills.toReversed(), debtNumber);
-  const shares = sortBy(latestOfEachDebt, [debtNumber]).map((earlier) => ({
+  const chainNumber = (bill: Item): number => firstBill(items, bill).nth;
+  const latestOfEachChain = uniqBy(bills.toReversed(), chainNumber);
+  const shares = sortBy(latestOfEachChain, [chainNumber]).map((earlier) => ({
     minor: 0,
     earlier,
     dueAt: currentDueDate(items, earlier) ?? now,
@@ -70,7 +71,7 @@ function divideAmongEarlierBills(
   }
 
   // Each bill first gets what the latest correction took off it, and then as much as it has room for.
-  const upToLastCorrection = findLastTakenBack(account, latestOfEachDebt);
+  const upToLastCorrection = findLastTakenBack(account, latestOfEachChain);
   const withoutLimit = () => Infinity;
   fillShares(upToLastCorrection);
   fillShares(withoutLimit);
@@ -118,8 +119,8 @@ function buildBillItems({ items }: OpenAccount, debt: NewItem, parts: readonly P
 }
 
 /**
- * Calculates what decisions on disputes will take off a new part of this bill's debt. They first reduce what the
- * obligation has already restored of that debt.
+ * Calculates what decisions on disputes will take off a new part of this bill's chain. They first reduce what the
+ * obligation has already restored of that chain.
  */
 function calculateComingReduction(
   { items }: OpenAccount,
@@ -130,9 +131,9 @@ function calculateComingReduction(
   const decisions = decisionsOnBill(items, obligation, bill.itemId);
   if (decisions.length === 0) return 0;
   const isPostedByObligation = (item: Item) => toObligationId(item.itemId) === obligation.itemId;
-  const raisesThisDebt = (item: Item) =>
-    item.minor > 0 && !isChangeByDispute(item) && findDebtId(items, item) === findDebtId(items, bill);
-  const restored = itemsForSameThing(items, obligation).filter(isPostedByObligation).filter(raisesThisDebt);
+  const raisesThisChain = (item: Item) =>
+    item.minor > 0 && !isChangeByDispute(item) && findChainId(items, item) === findChainId(items, bill);
+  const restored = itemsForSameThing(items, obligation).filter(isPostedByObligation).filter(raisesThisChain);
   const missingReduction = sumBy(decisions, (decision) =>
     calculateMissingReduction(items, obligation, decision, unpostedAmount),
   );
@@ -146,8 +147,8 @@ function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[
   const bills = billsForSameThing(items, obligation);
   if (obligation.document === undefined) return bills;
   const replaced = itemsForSameThing(items, obligation).filter((item) => sharesDocument(item, obligation));
-  const debtIds = replaced.map((item) => findDebtId(items, item));
-  return bills.filter((bill) => debtIds.includes(findDebtId(items, bill)));
+  const chainIds = replaced.map((item) => findChainId(items, item));
+  return bills.filter((bill) => chainIds.includes(findChainId(items, bill)));
 }
 
 /**
@@ -187,7 +188,7 @@ function findReplacement({ account: { items }, events }: Postings, obligation: O
   const isUntouched = (item: Item) =>
     item.left === item.minor &&
     !item.continues &&
-    !findDisputedBill(items, item) &&
+    !wasDisputed(items, item) &&
     partsOfBill(items, item.itemId).length === 1;
   const hasReplacingDocument = (item: Item) => replacedBy.includes(item.document ?? '');
   const isPostedAfterWrongBills = (item: Item) => lowered.every(({ nth }) => nth < item.nth);

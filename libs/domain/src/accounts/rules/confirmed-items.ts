@@ -1,11 +1,13 @@
 // Posts an entry that a second person has confirmed. A payment can bring a second item, its "difference": a gain or
 // loss from exchange rates, or a small rest that is written off.
-import { omit } from 'es-toolkit';
+import { omit, sortBy, sumBy, uniq } from 'es-toolkit';
 import { ifSet, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
-import { reversalChain, type Entered } from '../state/account';
+import { currentDueDate, reversalChain, type Entered, type Items } from '../state/account';
 import { partsOfBill } from '../state/continued-bills';
+import { chooseDebtId } from '../state/debt-of-bill';
+import { billsOfDebt } from '../state/debts';
 import { differenceId, replacedReversalId } from '../state/item-ids';
 import type { PostingOptions } from './effects';
 import { findExchangeDifference } from './exchange-difference';
@@ -34,14 +36,37 @@ export function postEntry(postings: Postings, entry: Entered, smallDifferenceLim
   if (replaces && !item.movedFrom)
     reverseReplaced(postings, replacedReversalId(item.itemId), replaces, { isFollowed: true });
   const namedIds = firstBill === undefined ? [] : [firstBill, ...furtherBills];
-  const bills = item.kind === 'PAYMENT' ? namedIds.flatMap((id) => partsOfBill(postings.account.items, id)) : namedIds;
+  const { items, whose } = postings.account;
+  const bills = listBillsToSettle(items, entry, namedIds);
+  const debtField = replaces &&
+    item.kind === 'OBLIGATION' && {
+      debtId: chooseDebtId(items, whose.party, item, { corrects: false, namedId: replaces }),
+    };
   const exchangeDifference = findExchangeDifference(entry);
   if (exchangeDifference) postWithExchangeDifference(postings, item, exchangeDifference, bills);
-  else postings.post(item, bills);
+  else postings.post({ ...item, ...debtField }, bills);
 
   if (item.kind !== 'PAYMENT' || item.foreignAmount) return;
   const smallDifference = findSmallDifference(postings.account, item.itemId, smallDifferenceLimit);
   if (smallDifference) postings.post(smallDifference.writeOff, [smallDifference.openItemId]);
+}
+
+/**
+ * Lists the bills of the named debts, each debt's by their due dates. The named bills come first if the amount is
+ * exactly theirs, or is in their foreign currency.
+ */
+function listBillsToSettle(
+  items: Items,
+  { kind, amount, settledAmount }: Entered,
+  namedIds: readonly string[],
+): string[] {
+  // One invoice can also bill a prepayment again, which is another debt.
+  const ids = kind === 'PAYMENT' ? namedIds.flatMap((id) => partsOfBill(items, id)) : namedIds;
+  const wholeDebts = ids
+    .flatMap((id) => sortBy(billsOfDebt(items, getOrThrow(items, id)), [(bill) => currentDueDate(items, bill)]))
+    .map(({ itemId }) => itemId);
+  const isExact = sumBy(namedIds, (id) => getOrThrow(items, id).open) === Math.abs(amount.minor);
+  return uniq(isExact || settledAmount ? [...namedIds, ...wholeDebts] : wholeDebts);
 }
 
 function postWithExchangeDifference(

@@ -11,7 +11,8 @@ import type { Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
 import { findOriginalItemId, type Item, type Items } from '../state/account';
-import { findDebtId } from '../state/continued-bills';
+import { findChainId } from '../state/continued-bills';
+import { billsOfDebt, sumOfDebt } from '../state/debts';
 import { numberedId, toObligationId } from '../state/item-ids';
 import { listItemsToReduce, reductionsToTakeBack } from './corrections';
 import {
@@ -108,6 +109,22 @@ function swapReduction(postings: Postings, obligation: Obligation, { reductionId
   return swappedAmount;
 }
 
+/** Lowers the disputed amount of a debt to what mediators decided. What was added since the dispute began stays owed. */
+export function postDecision(postings: Postings, obligation: Obligation, disputedBill: Item, decided: number): void {
+  const { items } = postings.account;
+  const billed = sumOfDebt(items, disputedBill, 'left');
+  const disputed = Math.min(billed, obligation.disputed?.minor ?? disputedBill.minor);
+  const decision = { reduction: disputed - decided, undisputed: billed - disputed };
+  const hasSameChain = (bill: Item) => findChainId(items, bill) === findChainId(items, disputedBill);
+  let remainingAmount = decision.reduction;
+  for (const { itemId, left } of sortBy(billsOfDebt(items, disputedBill), [trueFirst(hasSameChain)])) {
+    if (left === 0 || remainingAmount <= 0) continue;
+    const reduction = nextReversal(postings, obligation, itemId, remainingAmount);
+    postings.post(postings.events.length === 0 ? { ...reduction, decision } : reduction);
+    remainingAmount += reduction.amount.minor;
+  }
+}
+
 /** Gives each decision's reduction the size that it has to have, once the obligation is posted. */
 export function adjustReductions(postings: Postings, obligation: Obligation): void {
   for (const decision of listDecisions(postings.account.items, obligation)) {
@@ -132,13 +149,13 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
 }
 
 /**
- * Lists the bills on which a reduction can grow, in the order in which they are reduced. Bills of the disputed debt
+ * Lists the bills on which a reduction can grow, in the order in which they are reduced. Bills with the old due date
  * come before increases that have a new due date. Within each group, the bill that this obligation posted comes first,
  * and then the bill that the decision named.
  */
 const billsToReduce = (items: Items, obligation: Obligation, decision: Decision): Item[] =>
   sortBy(listDecidedBills(items, obligation, decision), [
-    trueFirst((bill: Item) => findDebtId(items, bill) === findDebtId(items, decision)),
+    trueFirst((bill: Item) => findChainId(items, bill) === findChainId(items, decision)),
     trueFirst((bill: Item) => toObligationId(bill.itemId) === obligation.itemId),
     trueFirst((bill: Item) => bill.itemId === decision.undoes),
   ]);

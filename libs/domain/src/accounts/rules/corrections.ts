@@ -5,11 +5,10 @@
 import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import type { OpenAccount } from '../state/account';
-import { findDebtId, firstBill } from '../state/continued-bills';
+import { findChainId, firstBill } from '../state/continued-bills';
 import { isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
 import type { Item, Items } from '../state/items';
-import { listDecisions } from './decided-amounts';
-import { findCurrentBill, reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
+import { reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal } from './postings';
 import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
@@ -56,19 +55,11 @@ function listBillsToLower(items: Items, obligation: Obligation, undoneIds: reado
   return uniq([...increases.map(toId), ...namedIds, ...remainingBills.map(toId)]);
 }
 
-/**
- * Lists the credits that an increase reverses. If a credit note is voided, these are the credits of that note. If a
- * disputed bill is computed again (`revises`), they are the credits that lowered it since the decision. The bill then
- * stays one item, which a later decision needs.
- */
-function creditsToTakeBack(items: Items, obligation: Obligation): Item[] {
-  const credits = itemsForSameThing(items, obligation).filter((item) => item.minor < 0 && !isChangeByDispute(item));
-  if (!obligation.revises) return credits.filter(({ itemId }) => toObligationId(itemId) === obligation.undoes);
-  return listDecisions(items, obligation).flatMap((decision) => {
-    const billId = findCurrentBill(items, decision.undoes);
-    return credits.filter(({ nth, undoes, document }) => nth > decision.nth && undoes === billId && !document);
-  });
-}
+/** Lists the credits of the credit note that the obligation voids. */
+const creditsToTakeBack = (items: Items, obligation: Obligation): Item[] =>
+  itemsForSameThing(items, obligation).filter(
+    (item) => item.minor < 0 && !isChangeByDispute(item) && toObligationId(item.itemId) === obligation.undoes,
+  );
 
 /**
  * Lists the debts in the order in which a credit note or a voided invoice lowers them:
@@ -87,7 +78,7 @@ function listDebtsInOrderOfDocument(items: Items, obligation: Obligation): Item[
   const debts = itemsForSameThing(items, obligation).filter(
     (item) => item.minor > 0 && (item.undoes === undefined || isRestored(item)),
   );
-  const isPrepaid = (item: Item) => isPrepayment(findDebtId(items, item));
+  const isPrepaid = (item: Item) => isPrepayment(findChainId(items, item));
   // A voided credit note restores a bill, and can also post a new one. Both come first, the newest before the others.
   const firstRestoredPosition = debts.find(({ undoes }) => undoes !== undefined)?.nth ?? Infinity;
   const followsVoidedCreditNote = (item: Item) => isRestored(item) && item.nth >= firstRestoredPosition;

@@ -5,25 +5,19 @@
 // reduction shrinks to 100 and the member still pays 800. If it is corrected to 1,100, the member pays 900.
 //
 // A reduction is an item below zero that `undoes` a part of its bill. An item's `left` is the part that was not
-// reversed, and `nth` is its place in the order of posting. A "debt" is a first bill with all bills that were issued
-// again in its place and kept its due date. A bill that is "due anew" has a new due date, and starts a debt of its own.
+// reversed, and `nth` is its place in the order of posting.
 // An "obligation" is what a joint action asks the account to post, such as a corrected bill or a credit note.
 import { sumBy } from 'es-toolkit';
-import { ifSet, sumMinor } from '@jointly/kernel';
+import { sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { findOriginalItemId, type OpenAccount } from '../state/account';
-import { findDebtId } from '../state/continued-bills';
+import { findOriginalItemId } from '../state/account';
+import { findChainId } from '../state/continued-bills';
+import { findDebtId } from '../state/debts';
 import { findDecisionId, isChangeByDispute, redatingId } from '../state/item-ids';
 import { itemsOfDecisions, type Item, type Items } from '../state/items';
-import {
-  findBillToDecide,
-  isBillTakenBack,
-  isStandingDecision,
-  reductionsOfBill,
-  reductionsOfDecision,
-} from './dispute-reductions';
+import { isDebtTakenBack, isStandingDecision, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
-import { billsForSameThing, listDocumentNumbers, isForSameThing, itemsForSameThing } from './same-thing';
+import { billsForSameThing, sharesDocument, isForSameThing, itemsForSameThing } from './same-thing';
 
 /** The first reduction of a decision, which names the disputed bill. */
 export type Decision = Item & { readonly undoes: string };
@@ -36,28 +30,16 @@ export function listDecisions(items: Items, obligation: Obligation): Decision[] 
     .filter((item) => isForSameThing(item, obligation) && isStandingDecision(items, item.itemId));
 }
 
-/**
- * Lists the bills to which a decision applies: the disputed bill, and those that charge again what was taken off it.
- * An invoice for something else, such as freight, is not among them.
- */
+/** Lists the bills to which a decision applies: those of the disputed debt, and of an invoice that took its place. */
 export function listDecidedBills(items: Items, obligation: Obligation, decision: Decision): Item[] {
   const relatedItems = itemsForSameThing(items, obligation);
   const reductions = relatedItems.filter(({ itemId }) => findDecisionId(itemId) === decision.itemId);
   const debtIds = new Set(reductions.map((reduction) => findDebtId(items, reduction)));
-  const laterItems = relatedItems.filter((item) => item.nth > decision.nth && !isChangeByDispute(item));
-  // The numbers of the documents that have lowered a decided bill since the decision.
-  const loweringDocuments = new Set<string | undefined>();
-  for (const item of laterItems) {
-    const lowersDecidedBill = item.minor < 0 && debtIds.has(findDebtId(items, item));
-    if (lowersDecidedBill) for (const document of listDocumentNumbers(item)) loweringDocuments.add(document);
-    // A bill that keeps the due date belongs to the same debt anyway. One that is due anew is known by its document.
-    const isDueAnew = item.minor > 0 && item.undoes === undefined && !item.continues;
-    if (isDueAnew && listDocumentNumbers(item).some((document) => loweringDocuments.has(document)))
-      debtIds.add(item.itemId);
-  }
   // The right invoice can be approved before the wrong one is taken back.
-  const isReplaced = loweringDocuments.has(obligation.document) && isBillTakenBack(items, decision.undoes);
-  const replacingDocuments = isReplaced ? (obligation.replacedBy ?? []) : [];
+  const isCorrected = relatedItems.some(
+    (item) => debtIds.has(findDebtId(items, item)) && sharesDocument(item, obligation),
+  );
+  const replacingDocuments = isCorrected && isDebtTakenBack(items, decision) ? (obligation.replacedBy ?? []) : [];
   const isReplacing = ({ document = '', nth }: Item): boolean =>
     replacingDocuments.includes(document) && nth > getOrThrow(items, decision.undoes).nth;
   return billsForSameThing(items, obligation).filter(
@@ -78,33 +60,45 @@ export function calculateMissingReduction(
   const changes = changesSinceDecision(items, obligation, decision);
   // The reduction grows beyond the decided one only if a credit note from before the decision was a mistake.
   const mostGrowth = sumBy(changes, (change) => (voidsEarlierCredit(items, change, decision) ? change.left : 0));
-  const growth = Math.min(sumMinor(changes) + unpostedAmount, mostGrowth);
-  const decidedReduction = -decision.minor;
-  const requiredReduction = Math.max(0, decidedReduction + growth);
+  const { reduction, undisputed } = decision.decision ?? describeOlderDecision(items, obligation, decision);
+  const growth = Math.min(undisputed + sumMinor(changes) + unpostedAmount, mostGrowth);
+  const requiredReduction = Math.max(0, reduction + growth);
   const postedReduction = sumBy(reductionsOfDecision(items, decision.itemId), ({ left }) => left);
   return requiredReduction - postedReduction;
 }
 
-/** The items that make the decided bills differ from the disputed one. A bill that took its place counts as a whole. */
+/** In earlier releases, a decision was about one bill and those that continued it. The debt's others were undisputed. */
+function describeOlderDecision(items: Items, obligation: Obligation, decision: Decision) {
+  const otherItems = itemsForSameThing(items, obligation).filter(
+    (item) => wasInDebt(items, item, decision) && findChainId(items, item) !== findChainId(items, decision),
+  );
+  return { reduction: -decision.minor, undisputed: sumMinor(otherItems) };
+}
+
+/** Whether an item belonged to the debt at the decision. A bill that got the old due date later joined only then. */
+function wasInDebt(items: Items, item: Item, decision: Decision): boolean {
+  const redatingPosition = items.get(redatingId(findOriginalItemId(items, item.itemId)))?.nth ?? 0;
+  return Math.max(item.nth, redatingPosition) < decision.nth && findDebtId(items, item) === findDebtId(items, decision);
+}
+
+/**
+ * The items that changed the decided bills since the decision. The reduction of an earlier dispute counts as a part of
+ * the bill, so that a correction is not taken off two reductions.
+ */
 function changesSinceDecision(items: Items, obligation: Obligation, decision: Decision): Item[] {
-  const bills = listDecidedBills(items, obligation, decision);
-  const isPartOfDisputedDebt = (bill: Item): boolean => {
-    if (findDebtId(items, bill) !== findDebtId(items, decision)) return false;
-    // A bill that was given the old due date after the decision joined the debt only then.
-    const redatingPosition = items.get(redatingId(bill.itemId))?.nth ?? 0;
-    return redatingPosition < decision.nth;
+  const billIds = listDecidedBills(items, obligation, decision).map(({ itemId }) => itemId);
+  const isOfEarlierDecision = ({ itemId, undoes = '' }: Item): boolean => {
+    const itsDecision = items.get(findDecisionId(itemId) ?? findDecisionId(undoes) ?? '');
+    return itsDecision !== undefined && itsDecision.nth < decision.nth;
   };
-  return itemsForSameThing(items, obligation).filter((item) => {
-    const bill = bills.find(({ itemId }) => itemId === findOriginalItemId(items, item.itemId));
-    if (bill === undefined || isChangeByDispute(item)) return false;
-    const isPostedAfterDecision = item.nth > decision.nth;
-    return isPostedAfterDecision || !isPartOfDisputedDebt(bill);
-  });
+  return itemsForSameThing(items, obligation)
+    .filter((item) => billIds.includes(findOriginalItemId(items, item.itemId)) && !wasInDebt(items, item, decision))
+    .filter((item) => !isChangeByDispute(item) || isOfEarlierDecision(item));
 }
 
 /** Whether the item was posted after the decision, and reverses a credit from before the decision. */
 function voidsEarlierCredit(items: Items, { minor, undoes: creditId, nth }: Item, decision: Decision): boolean {
-  const reversesCredit = minor > 0 && creditId !== undefined;
+  const reversesCredit = minor > 0 && creditId !== undefined && !findDecisionId(creditId);
   const isPostedAfterDecision = nth > decision.nth;
   if (!reversesCredit || !isPostedAfterDecision) return false;
   return getOrThrow(items, creditId).nth < decision.nth;
@@ -115,38 +109,3 @@ export const decisionsOnBill = (items: Items, obligation: Obligation, billId: st
   listDecisions(items, obligation).filter((decision) =>
     listDecidedBills(items, obligation, decision).some(({ itemId }) => itemId === billId),
   );
-
-interface Disputed {
-  readonly lineId: string;
-  readonly minor: number;
-  /** The decision that stands so far, if there is one. */
-  readonly decisionId: string | undefined;
-}
-
-/**
- * Whether mediators can decide on the amount of a disputed bill. A decision changes one item. So a bill that was issued
- * again must be one item with the disputed amount. After an earlier decision it can also be lower.
- */
-export function canDecideAmount(account: OpenAccount, disputed: Disputed): boolean {
-  const { lineId: disputedBillId, minor: disputedAmount, decisionId } = disputed;
-  const { items, whose } = account;
-  const billId = findBillToDecide(items, disputedBillId);
-  if (billId === undefined) return false;
-  const wasIssuedAgain = billId !== disputedBillId;
-  if (!wasIssuedAgain) return true;
-
-  const amountBeforeReductions = ({ itemId, left }: Item): number =>
-    left + sumBy(reductionsOfBill(items, itemId), (item) => item.left);
-  const { action, against, ...bill } = getOrThrow(items, billId);
-  const currentAmount = amountBeforeReductions(bill);
-  if (currentAmount === disputedAmount) return true;
-  if (currentAmount > disputedAmount || !action) return false;
-
-  // The bill is lower. It can be decided only if it is all that the earlier decision applies to. That decision is
-  // looked up as for a correction of this bill.
-  const obligation = { party: whose.party, itemId: billId, action, ...ifSet({ against }), corrects: true as const };
-  const decision = listDecisions(items, obligation).find(({ itemId }) => itemId === decisionId);
-  if (!decision) return false;
-  const decidedBills = listDecidedBills(items, obligation, decision);
-  return sumBy(decidedBills, amountBeforeReductions) === currentAmount;
-}

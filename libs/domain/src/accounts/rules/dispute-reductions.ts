@@ -4,7 +4,7 @@
 //
 // A reduction names its bill in `undoes`. An item's `left` is the part that was not reversed, so a reduction is "in
 // force" while `left` is above zero. An item's `nth` is its place in the order of posting.
-import { listReplacingBills } from '../state/continued-bills';
+import { billsOfDebt } from '../state/debts';
 import { findDecisionId, cancellationId, isPostedByDecision } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions, type Item, type Items } from '../state/items';
 
@@ -30,34 +30,9 @@ export const reductionsOfBill = (items: Items, billId: string): Item[] =>
 export const reductionsOfDecision = (items: Items, decisionId: string): Item[] =>
   reductionsInForce(items).filter(({ itemId }) => findDecisionId(itemId) === decisionId);
 
-/** Follows a bill's reduction to the bill on which it was last repeated. Returns `billId` if it was never repeated. */
-export function findCurrentBill(items: Items, billId: string): string {
-  const lastRepetition = itemsOfDecisions(items).findLast((item) => {
-    const decisionId = findDecisionId(item.itemId);
-    const isRepeated = decisionId !== undefined && decisionId !== item.itemId && item.minor < 0;
-    return isRepeated && items.get(decisionId)?.undoes === billId;
-  });
-  const nextBillId = lastRepetition?.undoes;
-  if (nextBillId === undefined || nextBillId === billId) return billId;
-  return findCurrentBill(items, nextBillId);
-}
-
-/** Whether a bill was taken back, and no corrected bill has the reduction that a dispute gave on it. */
-export function isBillTakenBack(items: Items, billId: string): boolean {
-  const currentId = findCurrentBill(items, billId);
-  return items.get(currentId)?.left === 0 && reductionsOfBill(items, currentId).length === 0;
-}
-
-/**
- * The id of the bill that a decision changes: the disputed one, or one that took its place. Undefined while none is
- * owed.
- */
-export function findBillToDecide(items: Items, disputedId: string): string | undefined {
-  if (!isBillTakenBack(items, disputedId)) return findCurrentBill(items, disputedId);
-  return listReplacingBills(items, disputedId).findLast(
-    ({ itemId, left }) => left > 0 || reductionsOfBill(items, itemId).length > 0,
-  )?.itemId;
-}
+/** Whether corrections took back all bills of an item's debt. A debt that mediators lowered to zero still stands. */
+export const isDebtTakenBack = (items: Items, item: Item): boolean =>
+  billsOfDebt(items, item).every(({ itemId, left }) => left === 0 && reductionsOfBill(items, itemId).length === 0);
 
 /**
  * A correction can take the place of a reduction: `swapReduction` reverses the reduction and posts the correction right

@@ -36,6 +36,12 @@ export class Draft {
     return minor;
   }
 
+  /** Matches two items. The sign of the second item says which of the two is the debit. */
+  matchPair(id: string, otherId: string): void {
+    if (this.item(otherId).minor > 0) this.match(otherId, id);
+    else this.match(id, otherId);
+  }
+
   /** Reduces a match by up to this amount. */
   reduce(match: Match, limit: number): void {
     const existingMatch = this.getMatches(match.debit).find((candidate) => isSameMatch(match, candidate));

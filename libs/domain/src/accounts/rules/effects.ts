@@ -14,7 +14,8 @@ import {
   findOriginalItemId,
   type OpenAccount,
 } from '../state/account';
-import { withSuccessors } from '../state/continued-bills';
+import { settlingCredits } from '../state/balances';
+import { billsOfDebt } from '../state/debts';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
@@ -23,6 +24,7 @@ import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchUnnamedPayment, releaseLaterPayments, releaseLaterSetOffs } from './members-payments';
 import { settleAsBefore } from './taken-back';
+import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
 
 export interface PostingOptions {
   /** Set for one of two reversals that cancel each other out. It undoes no match. */
@@ -33,7 +35,7 @@ export interface PostingOptions {
 
 /**
  * Computes everything that a new item changes on its account. A reversal first undoes matches. Then the item is matched
- * with the items `settlesFirst`. Last, free credit is matched with what is owed.
+ * with the items `settlesFirst`. Last, unused write-offs and free credit are matched with what is owed.
  */
 export function computePosting(
   before: OpenAccount,
@@ -51,7 +53,11 @@ export function computePosting(
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
-  if (!isFollowed) matchOpenItems(draft);
+  if (!isFollowed) {
+    applyWriteOffs(draft);
+    if (kind === 'OBLIGATION') returnPaymentsToDebt(draft, itemId);
+    matchOpenItems(draft);
+  }
 
   // People reverse payments and write-offs, and may name a new due date. Only the system reverses obligations.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
@@ -110,20 +116,28 @@ export function effectsOfRejection(before: OpenAccount, itemId: string, now: Ins
 
 /**
  * The changes when an item is disputed, or when the dispute ends. After the dispute, the item is matched like any other
- * again. It may have a later due date, and so may a bill that took its place.
+ * again. All bills of its debt may have a later due date.
  */
 export function effectsOfDispute(
   { items, ...account }: OpenAccount,
   { itemId, disputeId, dueAt }: Disputing,
   now: Instant,
 ): Effects {
-  const billIds = dueAt ? withSuccessors(items, getOrThrow(items, itemId)).map((bill) => bill.itemId) : [itemId];
+  const bills = billsOfDebt(items, getOrThrow(items, itemId));
+  const billIds = bills.map((bill) => bill.itemId);
   let changedItems = updateOrThrow(items, itemId, { disputed: disputeId });
-  if (dueAt) for (const billId of billIds) changedItems = withLaterDueDate(changedItems, billId, dueAt);
+  const needsTime = dueAt && !bills.every((bill) => isPaidBeforeDue({ ...account, items }, bill));
+  if (needsTime) for (const billId of billIds) changedItems = withLaterDueDate(changedItems, billId, dueAt);
   const before = { ...account, items: changedItems };
   const draft = new Draft(before, itemId);
   matchOpenItems(draft);
   return collectEffects(before, draft, billIds, { now });
+}
+
+function isPaidBeforeDue(account: OpenAccount, bill: Item): boolean {
+  const dueAt = currentDueDate(account.items, bill) ?? '';
+  const isInTime = ({ countsFrom, datedAt }: Item) => (countsFrom ?? datedAt ?? '') <= dueAt;
+  return bill.open === 0 && settlingCredits(account, bill).every(({ credit }) => isInTime(credit));
 }
 
 function withLaterDueDate(items: Items, itemId: string, dueAt: Instant): Items {

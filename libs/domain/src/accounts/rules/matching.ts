@@ -8,11 +8,12 @@ import { associationBook } from '../../framework/streams';
 import type { NewItem } from '../events';
 import { currentDueDate, isOfAction, findOriginalItemId, type Item, type OpenAccount } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
-import { isOnHold } from '../state/continued-bills';
+import { isOnHold } from '../state/debts';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
 import { Draft } from './draft';
 import { findWriteOff } from './lines';
+import { replaceWriteOffs } from './write-offs';
 
 /** Undoes the matches of an item that is reversed, and restores those that it had reduced. */
 export function undoMatches(draft: Draft, reversedId: string): void {
@@ -27,23 +28,10 @@ export function undoMatches(draft: Draft, reversedId: string): void {
   for (const match of writeOffsFirst) draft.reduce(match, excess());
 }
 
-/** Matches two items. The sign of the second item says which of the two is the debit. */
-const matchPair = (draft: Draft, id: string, otherId: string): number =>
-  draft.item(otherId).minor > 0 ? draft.match(otherId, id) : draft.match(id, otherId);
-
 /** Matches a new item with one that it names. A payment also replaces a write-off of that item. */
 export function matchWith(draft: Draft, { itemId, kind }: NewItem, id: string): void {
-  matchPair(draft, id, itemId);
+  draft.matchPair(id, itemId);
   if (kind === 'PAYMENT') replaceWriteOffs(draft, id, itemId);
-}
-
-/** Matches what was written off of an item with another item instead, such as a late payment. */
-function replaceWriteOffs(draft: Draft, id: string, otherId: string): void {
-  const writeOffMatches = draft.getMatches(id).filter((match) => findWriteOff(draft, match));
-  for (const match of writeOffMatches.toReversed()) {
-    draft.reduce(match, draft.item(otherId).open);
-    matchPair(draft, id, otherId);
-  }
 }
 
 /**

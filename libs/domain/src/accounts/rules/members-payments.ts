@@ -6,7 +6,8 @@ import { sortBy } from 'es-toolkit';
 import { days } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
-import { firstBill, isExcused, isOnHold, ownCharges } from '../state/continued-bills';
+import { firstBill, ownCharges } from '../state/continued-bills';
+import { isExcused, isOnHold } from '../state/debts';
 import { differenceId } from '../state/item-ids';
 import type { Draft } from './draft';
 

@@ -49,6 +49,8 @@ export const obligationFields = {
   isVoid: optionalFlag(),
   /** The part of the cancelled item that is still owed. */
   leaves: optional(amountSchema),
+  /** For the decision on a dispute: the amount of the debt when it was disputed. */
+  disputed: optional(moneySchema),
   /**
    * Set if the amount changes earlier bills. A decrease is taken off what the party owes for the joint action. An
    * increase first bills again what was taken back before, with its old due date.

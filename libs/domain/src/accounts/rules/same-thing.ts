@@ -2,30 +2,30 @@
 // income.
 import { intersection } from 'es-toolkit';
 import { isOfAction, itemsOfAction, type Item, type Items } from '../state/items';
-import type { Obligation } from './obligation';
+import type { Action, NewItem } from '../events';
 
-export const isForSameThing = (item: Item, { action, against }: Obligation): boolean =>
+type Thing = Pick<NewItem, 'against'> & { readonly action: Action };
+type Documents = Pick<NewItem, 'document' | 'formerDocuments'>;
+
+export const isForSameThing = (item: Item, { action, against }: Thing): boolean =>
   item.kind === 'OBLIGATION' &&
   isOfAction(item, action) &&
   item.action?.part === action.part &&
   item.against === against;
 
 /** Bills, credits and their corrections, in the order of posting. */
-export const itemsForSameThing = (items: Items, obligation: Obligation): Item[] =>
+export const itemsForSameThing = (items: Items, obligation: Thing): Item[] =>
   itemsOfAction(items, obligation.action).filter((item) => isForSameThing(item, obligation));
 
-export const billsForSameThing = (items: Items, obligation: Obligation): Item[] =>
+export const billsForSameThing = (items: Items, obligation: Thing): Item[] =>
   itemsForSameThing(items, obligation).filter(({ undoes, minor }) => undoes === undefined && minor > 0);
 
 /**
  * Lists the number of an item's document, and the numbers of those that it credits or replaces. The first entry is
  * undefined for an item without a document, such as the difference after a hand-out.
  */
-export const listDocumentNumbers = ({
-  document,
-  formerDocuments = [],
-}: Pick<Obligation, 'document' | 'formerDocuments'>) => [document, ...formerDocuments];
+export const listDocumentNumbers = ({ document, formerDocuments = [] }: Documents) => [document, ...formerDocuments];
 
 /** Whether both go back to the same invoice. */
-export const sharesDocument = (item: Item, obligation: Obligation): boolean =>
+export const sharesDocument = (item: Item, obligation: Documents): boolean =>
   item.document !== undefined && intersection(listDocumentNumbers(item), listDocumentNumbers(obligation)).length > 0;

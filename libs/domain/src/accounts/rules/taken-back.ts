@@ -5,23 +5,23 @@
 // as far as the old payment settles it again at once. If the member got 400 back meanwhile, those 400 are due anew.
 //
 // An item's `left` is the part that was not reversed, `open` the unmatched part of that, and `nth` its place in the
-// order of posting. Its `changed` lists the changes that its posting made to earlier matches. A "debt" is a first bill
+// order of posting. Its `changed` lists the changes that its posting made to earlier matches. A "chain" is a first bill
 // with all bills that charge its amount again ("continue" it).
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
-import { billsOfSameDebt, findDebtId } from '../state/continued-bills';
+import { billsOfChain, findChainId } from '../state/continued-bills';
 import { isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
 import { isPrepayment } from './waiver';
 
-/** Lists the corrections that lowered a bill's debt, without decisions on disputes and returns of prepayments. */
+/** Lists the corrections that lowered a bill's chain, without decisions on disputes and returns of prepayments. */
 function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
-  const billIds = billsOfSameDebt(items, bill).map(({ itemId }) => itemId);
+  const billIds = billsOfChain(items, bill).map(({ itemId }) => itemId);
   if (!bill.action) return [];
   return itemsOfAction(items, bill.action).filter(
     ({ itemId, undoes = '' }) => billIds.includes(undoes) && !isPostedByDecision(itemId) && !isPrepayment(itemId),
@@ -33,7 +33,7 @@ const isRedating = ({ itemId, undoes = '' }: Item): boolean => itemId === redati
 
 /**
  * Finds the latest voided invoice or credit note that lowered any of these bills. Returns a function that tells how
- * much this document took off a bill's debt since that bill was posted.
+ * much this document took off a bill's chain since that bill was posted.
  */
 export function findLastTakenBack(account: OpenAccount, bills: readonly Item[]): (bill: Item) => number {
   const correctionsSince = (bill: Item) =>
@@ -66,7 +66,7 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
   const { items } = account;
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
-    if (findDebtId(items, bill) === findDebtId(items, correction)) return false;
+    if (findChainId(items, bill) === findChainId(items, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
     const fellDue = (correction.datedAt ?? now) < dueAt && dueAt < now;
     if (bill.kind !== 'OBLIGATION' || fellDue) return false;
@@ -76,7 +76,7 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
 }
 
 /** The open part of a credit, unless a refund has reserved it. */
-function spareAmount(account: OpenAccount, creditId: string): number {
+export function spareAmount(account: OpenAccount, creditId: string): number {
   const { kind, bound, payer, open } = getOrThrow(account.items, creditId);
   // A write-off and an advance (`bound`) are no free credit, so no refund can reserve them.
   if (kind === 'WRITE_OFF' || bound) return open;
@@ -94,7 +94,7 @@ function calculateAmountsNotRebilled(
   corrections: readonly Item[],
 ): Map<string, number> {
   const amounts = new Map(corrections.map(({ itemId, left }) => [itemId, left]));
-  for (const { itemId, nth, continues } of billsOfSameDebt(items, bill)) {
+  for (const { itemId, nth, continues } of billsOfChain(items, bill)) {
     const billPosition = items.get(redatingId(itemId))?.nth ?? nth;
     let remainingAmount = continues?.minor ?? 0;
     for (const correction of corrections.filter((earlier) => earlier.nth < billPosition).reverse()) {
@@ -107,14 +107,14 @@ function calculateAmountsNotRebilled(
 }
 
 /**
- * Calculates how much of a bill's debt can be billed again with its old due date. Once that date has passed, this is
+ * Calculates how much of a bill's chain can be billed again with its old due date. Once that date has passed, this is
  * only what was overdue already or is settled again at once. So a correction never makes a member late.
  * @param reduction what a decision on a dispute will take off the debt again
  */
 export function calculateContinuableAmount(account: OpenAccount, bill: Item, reduction: number, now: Instant): number {
   const dueAt = currentDueDate(account.items, bill) ?? now;
   const corrections = listCorrections(account, bill).filter((correction) => !isRedating(correction));
-  const rebilledAmount = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
+  const rebilledAmount = sumBy(billsOfChain(account.items, bill), ({ continues }) => continues?.minor ?? 0);
   const takenBackAmount = sumBy(corrections, ({ left }) => left) - rebilledAmount;
   if (dueAt >= now) return takenBackAmount;
   const amountsNotRebilled = calculateAmountsNotRebilled(account, bill, corrections);
@@ -166,7 +166,7 @@ export function calculateRestorableAmount(account: OpenAccount, creditId: string
 }
 
 /**
- * Settles a bill with the credits that had settled the earlier bills of its debt. If such a credit has paid other bills
+ * Settles a bill with the credits that had settled the earlier bills of its chain. If such a credit has paid other bills
  * since, it is taken back from them.
  */
 export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {

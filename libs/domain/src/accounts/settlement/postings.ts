@@ -47,7 +47,7 @@ export const postCredit = (party: Party, { amount, ...item }: Owed): Reaction[] 
 /** Cancels the item with the id `undoes`. If `leaves` is given, that amount of the item stays owed. */
 export const postCancellation = (
   party: Party,
-  item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes' | 'datedAt' | 'purpose' | 'isVoid'> & {
+  item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes' | 'datedAt' | 'purpose' | 'isVoid' | 'disputed'> & {
     readonly leaves?: Money;
   },
 ): Reaction[] => [commandOnAccount('PostObligation', party, item)];

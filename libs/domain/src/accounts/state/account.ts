@@ -11,6 +11,8 @@ import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
+import { chooseDebtId } from './debt-of-bill';
+import { withJoinedDebt } from './debts';
 import { isSmallDifference } from './item-ids';
 import { isOfAction, itemsOfAction, type Item, type Items } from './items';
 import type { Absent } from '../../framework/existing';
@@ -133,9 +135,10 @@ export function withEffects(before: OpenAccount, { matches, standing }: Effects,
  */
 export function withPostedItem(
   before: OpenAccount,
-  { amount, undoes, dueAt, continues, ...details }: NewItem,
+  posted: NewItem,
   changedMatches: Item['changed'] = [],
 ): OpenAccount {
+  const { amount, undoes, dueAt, continues, debtId: recordedDebtId, ...details } = posted;
   const size = Math.abs(amount.minor);
   const isOriginal = undoes === undefined;
   const openAmount = isOriginal && details.kind !== 'TRANSFER' ? size : 0;
@@ -152,7 +155,14 @@ export function withPostedItem(
     dues: isOriginal && dueAt ? [{ by: details.itemId, dueAt }] : [],
   };
   const account = withItem(isOriginal ? before : withReducedItem(before, undoes, size), item);
-  const items = continues && dueAt ? withContinuation(account.items, details.itemId, continues, dueAt) : account.items;
+  let { items } = account;
+  if (isOriginal && item.kind === 'OBLIGATION')
+    items = withJoinedDebt(
+      items,
+      item.itemId,
+      recordedDebtId ?? chooseDebtId(before.items, before.whose.party, posted),
+    );
+  if (continues && dueAt) items = withContinuation(items, item.itemId, continues, dueAt);
   return { ...account, items, entered: account.entered.delete(details.itemId) };
 }
 
@@ -167,7 +177,7 @@ function withContinuation(
   const { continuedBy = [] } = getOrThrow(items, continues.billId);
   const lapsedDueDate = findLapsedDate(items, continues.billId);
   const linkedItems = updateOrThrow(items, continues.billId, { continuedBy: [...continuedBy, billId] });
-  return updateOrThrow(linkedItems, billId, {
+  return updateOrThrow(withJoinedDebt(linkedItems, billId, continues.billId), billId, {
     continues,
     dues: [{ by: billId, dueAt }],
     ...ifSet({ lapsed: lapsedDueDate }),

@@ -6,6 +6,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import type { Action, Party, WholeAction } from '../events';
 import { isOfAction, type AccountState, type Entered, type Item, type Match, type OpenAccount } from './account';
 import { inPostingOrder, itemsOfAction, itemsOfDocument, itemsOfReserve, signedAmountLeft } from './items';
+import { paymentOfDifference } from './item-ids';
 
 /** The matches of an item, in the order in which they were made. */
 export const getMatches = ({ items, matches }: OpenAccount, id: string): Match[] =>
@@ -82,3 +83,13 @@ export const hasDocument = (state: AccountState, number: string): boolean =>
 /** Whether nothing is owed in either direction, and no entry waits for a decision. */
 export const isSettled = (state: AccountState): boolean =>
   state.status === 'ABSENT' || (sumOpen(state, () => true) === 0 && state.entered.isEmpty());
+
+/** The items that settled an obligation, such as payments, each with the amount that it settled. */
+export const settlingCredits = (account: OpenAccount, { matchedBy }: Item) =>
+  matchedBy
+    .map((key) => getOrThrow(account.matches, key))
+    .filter(({ minor }) => minor > 0)
+    .map(({ credit, minor }) => ({ credit: payingItem(account, credit), minor }));
+
+/** A small difference that was let go, or a difference of exchange rates, counts as a part of its payment. */
+const payingItem = ({ items }: OpenAccount, id: string): Item => getOrThrow(items, paymentOfDifference(id) ?? id);

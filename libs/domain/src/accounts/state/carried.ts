@@ -8,7 +8,8 @@ import { pick } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isJointAction } from '../chart';
 import type { Match, OpenAccount } from './account';
-import { billsOfSameDebt, ownCharges } from './continued-bills';
+import { ownCharges } from './continued-bills';
+import { billsOfDebt } from './debts';
 import { ownersPartId, paymentOfDifference, wholeBillId } from './item-ids';
 import { allItems, type Item, type Items } from './items';
 
@@ -23,7 +24,18 @@ export function entersResults({ kind, observed, action, undoes }: Item): boolean
 
 /** These fields say how an item is linked with other items, and how it settled a bill. */
 const outlineFields = [
-  ...(['itemId', 'nth', 'kind', 'undoes', 'continues', 'continuedBy', 'dues', 'lapsed'] as const),
+  ...([
+    'itemId',
+    'nth',
+    'kind',
+    'undoes',
+    'continues',
+    'continuedBy',
+    'debtId',
+    'laterBills',
+    'dues',
+    'lapsed',
+  ] as const),
   ...(['paidAt', 'countsFrom', 'datedAt', 'guaranteed', 'payer'] as const),
 ];
 
@@ -43,11 +55,11 @@ function toOutline(item: Item): Item {
   };
 }
 
-/** A bill with its amounts, and without its texts. */
+/** A bill with its amounts, and the invoice numbers by which later bills find their debt. */
 const toBillWithAmounts = (item: Item): Item => ({
   ...toOutline(item),
   ...pick(item, ['minor', 'left', 'open', 'lost', 'matchedBy', 'action', 'against', 'observed']),
-  ...pick(item, ['disputed', 'excused', 'decidedBy']),
+  ...pick(item, ['disputed', 'excused', 'decidedBy', 'document', 'formerDocuments']),
 });
 
 /** Collects the items with these ids, and all items that `listLinks` leads to from them, directly or not. */
@@ -69,7 +81,7 @@ function collectLinkedItems(
 const listIdsChangedTogether = (items: Items, item: Item) => [
   item.undoes,
   ...ownCharges(items, item.itemId),
-  ...billsOfSameDebt(items, item).map(({ itemId }) => itemId),
+  ...billsOfDebt(items, item).map(({ itemId }) => itemId),
 ];
 
 /** Lists the ids of the items that are read when the figures of this item are calculated. */

@@ -1,6 +1,6 @@
-// When a bill is taken back and issued again, the new bill "continues" the old one: both stand for the same debt.
-// The new bill names the old one in `continues`, and the old bill lists the new ones in `continuedBy`.
-// These functions follow such links, for example to apply a dispute about the old bill to the new bill.
+// When a bill is taken back and issued again, the new bill "continues" the old one, and keeps its due date. Such bills
+// form a "chain" within their debt. The new bill names the old one in `continues`, and the old bill lists the new ones
+// in `continuedBy`.
 import { getOrThrow } from '../../framework/get-or-throw';
 import { findOriginalItemId } from './account';
 import { billPartId, chargeOfOwnersPart } from './item-ids';
@@ -26,39 +26,20 @@ const findContinuedBill = (items: Items, { continues }: Item): Item | undefined 
   continues && items.get(continues.billId);
 
 /** Lists the bill and all bills that continue it, directly or not. */
-export const withSuccessors = (items: Items, bill: Item): Item[] => [
+const withSuccessors = (items: Items, bill: Item): Item[] => [
   bill,
   ...(bill.continuedBy ?? []).flatMap((id) => withSuccessors(items, getOrThrow(items, id))),
 ];
 
-/** The bill with which a debt began. */
+/** The bill with which a chain began. */
 export function firstBill(items: Items, item: Item): Item {
   const earlierBill = findContinuedBill(items, item);
   return earlierBill ? firstBill(items, earlierBill) : item;
 }
 
-/** Names the debt that an item bills or corrects, by the id of its first bill. */
-export const findDebtId = (items: Items, { itemId }: Item): string =>
+/** Names the chain that an item bills or corrects, by the id of its first bill. */
+export const findChainId = (items: Items, { itemId }: Item): string =>
   firstBill(items, getOrThrow(items, findOriginalItemId(items, itemId))).itemId;
 
-/** All items that ever stood for the same debt, beginning with the first. */
-export const billsOfSameDebt = (items: Items, item: Item): Item[] => withSuccessors(items, firstBill(items, item));
-
-/** Finds the bill whose open or ended dispute applies to this item: the item itself, or the nearest earlier bill. */
-export function findDisputedBill(items: Items, item: Item): Item | undefined {
-  if (item.disputed !== undefined || item.decidedBy?.length) return item;
-  const earlierBill = findContinuedBill(items, item);
-  return earlierBill && findDisputedBill(items, earlierBill);
-}
-
-/** The bills that continue a disputed one, and that have no dispute of their own. */
-export const listReplacingBills = (items: Items, disputedId: string): Item[] =>
-  withSuccessors(items, getOrThrow(items, disputedId)).filter(
-    (bill) => bill.itemId !== disputedId && findDisputedBill(items, bill)?.itemId === disputedId,
-  );
-
-export const isExcused = (items: Items, item: Item): boolean => findDisputedBill(items, item)?.excused === true;
-
-/** Whether a dispute about the item, or about a bill that it continues, is open. */
-export const isOnHold = (items: Items, item: Item | undefined): boolean =>
-  item !== undefined && findDisputedBill(items, item)?.disputed !== undefined;
+/** All bills of a chain, beginning with the first. */
+export const billsOfChain = (items: Items, item: Item): Item[] => withSuccessors(items, firstBill(items, item));

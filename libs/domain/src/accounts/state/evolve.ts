@@ -18,6 +18,7 @@ import {
   type OpenAccount,
 } from './account';
 import { getAccountingDate } from './dates';
+import { billsOfDebt } from './debts';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
 const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName'] as const;
@@ -50,6 +51,22 @@ function withRecordedPosting(
   return withChangedItem(account, data.itemId, { ...paymentFields, ...advanceFields });
 }
 
+/** An event without a `disputeId` records that the dispute has ended. */
+function withDispute(
+  before: OpenAccount,
+  { data, metadata, occurredAt }: RecordedAccountEvent<'ItemDisputed'>,
+): OpenAccount {
+  const { itemId, disputeId, excused, isDecided } = data;
+  const item = getOrThrow(before.items, itemId);
+  const { decidedBy: earlierEndings = [] } = item;
+  const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
+  const disputedAt = disputeId === undefined ? undefined : occurredAt;
+  let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, excused, decidedBy });
+  if (isDecided)
+    for (const bill of billsOfDebt(before.items, item)) account = withChangedItem(account, bill.itemId, { isDecided });
+  return withEffects(account, data);
+}
+
 /** An event with `creates` can be the first of its stream, and then opens the account. */
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: { creates: withWaitingEntry },
@@ -58,12 +75,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemRejected: ({ entered, rejected, ...account }, { data: { itemId, ...effects } }) =>
     withEffects({ ...account, entered: entered.delete(itemId), rejected: rejected.set(itemId, true) }, effects),
   AdvancesFreed: (account, { data: { action, ...effects } }) => withEffects(withoutBinding(account, action), effects),
-  ItemDisputed: (account, { data: { itemId, disputeId, excused, ...effects }, metadata }) => {
-    // An event without a `disputeId` records that the dispute has ended.
-    const { decidedBy: earlierEndings = [] } = getOrThrow(account.items, itemId);
-    const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
-    return withEffects(withChangedItem(account, itemId, { disputed: disputeId, excused, decidedBy }), effects);
-  },
+  ItemDisputed: withDispute,
   ReductionReplaced: (account, { data: { itemId } }) => withChangedItem(account, itemId, { replaced: true }),
   ObligationLapsed: (account, { data: { itemId } }) =>
     withChangedItem(account, itemId, { lapsed: currentDueDate(account.items, getOrThrow(account.items, itemId)) }),

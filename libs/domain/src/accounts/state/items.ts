@@ -36,6 +36,12 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly lapsed?: Instant | undefined;
   /** The id of the open dispute about the item. */
   readonly disputed?: string | undefined;
+  /** When that dispute was opened. */
+  readonly disputedAt?: Instant | undefined;
+  /** Set if its debt had this bill when mediators decided on it. */
+  readonly isDecided?: true;
+  /** For the first bill of a debt: the ids of its other bills, which name it in `debtId`. */
+  readonly laterBills?: readonly string[];
   /** Set if a dispute excused it. */
   readonly excused?: true | undefined;
   /** The ids of the events that ended disputes about the item. */

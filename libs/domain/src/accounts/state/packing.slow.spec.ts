@@ -14,6 +14,7 @@ import { listObligations } from '../member-record/payment-record';
 import { beginnings, history, stepsOf } from '../settlement/any-history.fixture';
 import type { OpenAccount } from './account';
 import { calculateNetReceived } from './takings';
+import { getCounting } from '../member-record/counting';
 
 const isOfAccount = ({ stream }: RecordedEvent): boolean => parseStreamId(stream).category === account.category;
 
@@ -50,9 +51,16 @@ function answersOf(state: OpenAccount, { now }: World) {
         .map((match) => JSON.stringify(match))
         .sort(),
     ],
-    obligations: listObligations(state),
-    waiver: computeWaiver({ state, revision: 0 }, etb(1e9), 'another', now, { ...defaultRules('ETB'), version: 1 }),
-    forLender: computeAccountFigures(state, 'ETB', now),
+    obligations: listObligations(state, getCounting('Africa/Addis_Ababa')),
+    waiver: computeWaiver(
+      { state, revision: 0 },
+      etb(1e9),
+      'another',
+      now,
+      { ...defaultRules('ETB'), version: 1 },
+      getCounting('Africa/Addis_Ababa'),
+    ),
+    forLender: computeAccountFigures(state, 'ETB', now, getCounting('Africa/Addis_Ababa')),
     reserve: freeReserve(state),
     documents: all.map(({ document = '' }) => hasDocument(state, document)),
     advances: actions.map((action) => [totalAdvanced(state, action), calculateNetReceived(state, action, 'advance')]),

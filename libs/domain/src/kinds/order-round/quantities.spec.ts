@@ -6,6 +6,7 @@ import * as rounds from '.';
 import { listObligations } from '../../accounts/member-record/payment-record';
 import { accountStream } from '../../framework/streams';
 import { article, etb, memberId, RoundStory, testAssociation, type Quantities } from '../../testing';
+import { getCounting } from '../../accounts/member-record/counting';
 
 const ama = memberId(1);
 const bekele = memberId(2);
@@ -112,7 +113,9 @@ describe('goods beyond its order that a member did not sign for', () => {
     if (paid > 0) story.pay(ama, paid);
     story.world.now = later(story.world.now, days(200));
     story.world.tick(accountStream(testAssociation, ama));
-    const debts = Object.values(listObligations(story.world.state(accountStream(testAssociation, ama))));
+    const debts = Object.values(
+      listObligations(story.world.state(accountStream(testAssociation, ama)), getCounting('Africa/Addis_Ababa')),
+    );
     const missed = debts.flatMap(({ discharges, value }) =>
       discharges.map(({ outcome, share }) => (outcome === '0' ? Math.round(Number(share) * value!.minor) : 0)),
     );

@@ -1,0 +1,48 @@
+// The loss on a debt is the smaller of what was approved to be written off, and what is unpaid. A write-off keeps its
+// approved amount in `left`, and counts in the books only as far as it is matched.
+import { uniq } from 'es-toolkit';
+import type { Item } from '../state/account';
+import { openItems } from '../state/balances';
+import { billsOfDebt } from '../state/debts';
+import { isSmallDifference } from '../state/item-ids';
+import type { Draft } from './draft';
+import { findWriteOff } from './lines';
+import { spareAmount } from './taken-back';
+
+/** The items that are or once were matched with this one. */
+const listCounterparts = (draft: Draft, { itemId }: Item): Item[] =>
+  draft.getMatches(itemId).map(({ debit, credit }) => draft.item(debit === itemId ? credit : debit));
+
+/** Matches what was written off of an item with another item instead, such as a late payment. */
+export function replaceWriteOffs(draft: Draft, id: string, otherId: string): void {
+  const writeOffMatches = draft.getMatches(id).filter((match) => findWriteOff(draft, match));
+  for (const match of writeOffMatches.toReversed()) {
+    draft.reduce(match, draft.item(otherId).open);
+    draft.matchPair(id, otherId);
+  }
+}
+
+/** Lets the unused part of each write-off cover what is open of its debt, as after a corrected credit note. */
+export function applyWriteOffs(draft: Draft): void {
+  const writeOffs = openItems(draft.account).filter((item) => item.kind === 'WRITE_OFF' && !isSmallDifference(item));
+  for (const writeOff of writeOffs) {
+    const [writtenOffBill] = listCounterparts(draft, writeOff);
+    if (!writtenOffBill) continue;
+    for (const { itemId } of billsOfDebt(draft.account.items, writtenOffBill)) draft.matchPair(itemId, writeOff.itemId);
+  }
+}
+
+/**
+ * Gives a corrected debt its own payments back, in place of its write-offs. Otherwise a lower bill could leave the
+ * party a credit while the book has a loss.
+ */
+export function returnPaymentsToDebt(draft: Draft, correctionId: string): void {
+  const bills = billsOfDebt(draft.account.items, draft.item(correctionId));
+  for (const { itemId } of bills.filter(({ lost }) => lost > 0)) {
+    const counterparts = uniq(bills.flatMap((bill) => listCounterparts(draft, bill)));
+    for (const payment of counterparts.filter(({ kind }) => kind !== 'WRITE_OFF')) {
+      const isReservedForRefund = payment.minor < 0 && spareAmount(draft.account, payment.itemId) < payment.open;
+      if (!isReservedForRefund) replaceWriteOffs(draft, itemId, payment.itemId);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+// Decides which debt a new bill belongs to. A posting records the answer in `debtId`. Earlier releases did not, so the
+// fold finds it for their postings in the same way.
+import { maxBy } from 'es-toolkit';
+import type { NewItem, Party } from '../events';
+import { itemsForSameThing, listDocumentNumbers, sharesDocument } from '../rules/same-thing';
+import { isPrepayment } from '../rules/waiver';
+import { billsOfDebt, findDebtId } from './debts';
+import { wholeBillId } from './item-ids';
+import type { Item, Items } from './items';
+
+/** What a joint action says about a bill. */
+interface Intent {
+  /** Whether it changes earlier bills for the same thing. */
+  readonly corrects: boolean;
+  /** The item that it replaces or raises. */
+  readonly namedId?: string | undefined;
+}
+
+const isOfPurchase = ({ action }: NewItem): boolean => action?.kind === 'bulkPurchase' || action?.kind === 'orderRound';
+
+/** Earlier releases corrected the bills for purchases, rounds, contributions, the use of assets, and lots of sales. */
+function inferIntent(bill: NewItem): Intent {
+  const { action, against } = bill;
+  if (action?.part === undefined) return { corrects: isOfPurchase(bill) };
+  if (action.part.startsWith('funding_')) return { corrects: against === 'capital' };
+  return { corrects: action.kind === 'jointSale' || (action.kind === 'sharedAsset' && against !== 'income') };
+}
+
+/** Returns the id of the debt that a bill joins, or the bill's own id if it begins a debt. */
+export function chooseDebtId(items: Items, party: Party, bill: NewItem, intent = inferIntent(bill)): string {
+  const earlierBill = findEarlierBill(items, party, bill, intent);
+  return earlierBill ? findDebtId(items, earlierBill) : bill.itemId;
+}
+
+function findEarlierBill(items: Items, party: Party, bill: NewItem, { corrects, namedId }: Intent): Item | undefined {
+  const isOwedToParty = bill.amount.minor < 0;
+  if (isOwedToParty && party.kind === 'MEMBER') return undefined;
+  const linkedBill = [bill.continues?.billId, wholeBillId(bill.itemId), namedId]
+    .flatMap((id = '') => items.get(id) ?? [])
+    .find((item) => isBillLike(item, bill));
+  if (linkedBill) return linkedBill;
+  if (isOwedToParty) return party.kind === 'SUPPLIER' ? findVoidedInvoice(items, bill) : undefined;
+  return corrects ? findCorrectedBill(items, bill) : undefined;
+}
+
+const isBillLike = ({ kind, undoes, minor }: Item, { amount }: NewItem): boolean =>
+  kind === 'OBLIGATION' && undoes === undefined && Math.sign(minor) === Math.sign(amount.minor);
+
+function listEarlierBills(items: Items, bill: NewItem): Item[] {
+  const { action } = bill;
+  return action ? itemsForSameThing(items, { ...bill, action }).filter((item) => isBillLike(item, bill)) : [];
+}
+
+/** A prepayment and the final bill are two debts. So are the bills for two invoices, such as goods and freight. */
+function findCorrectedBill(items: Items, bill: NewItem): Item | undefined {
+  const candidates = listEarlierBills(items, bill).filter(
+    (earlier) => isPrepayment(findDebtId(items, earlier)) === isPrepayment(bill.itemId),
+  );
+  // A change without an invoice, as after a hand-out, is mostly about the goods.
+  if (bill.document === undefined) return maxBy(candidates, ({ minor }) => minor);
+  const isOfAnotherInvoice = ({ left, document }: Item) =>
+    left > 0 && document !== undefined && !listDocumentNumbers(bill).includes(document);
+  return candidates.findLast(
+    (earlier) => sharesDocument(earlier, bill) && !billsOfDebt(items, earlier).some(isOfAnotherInvoice),
+  );
+}
+
+/** A supplier's invoice replaces a voided one with its number or its amount. In a purchase, both may have been wrong. */
+function findVoidedInvoice(items: Items, bill: NewItem): Item | undefined {
+  const voided = listEarlierBills(items, bill).filter(({ left }) => left === 0);
+  const unreplaced = voided.filter((earlier) => billsOfDebt(items, earlier).every(({ left }) => left === 0));
+  return (
+    voided.findLast((earlier) => sharesDocument(earlier, bill)) ??
+    unreplaced.findLast(({ minor }) => minor === bill.amount.minor) ??
+    (isOfPurchase(bill) ? unreplaced.at(-1) : undefined)
+  );
+}
