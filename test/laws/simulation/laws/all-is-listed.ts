@@ -75,13 +75,16 @@ const readReviews = (world: SimulatedWorld) =>
     ] as const;
   });
 
-/** Whether a reversal takes back another reversal. */
-const undoesReversal = (undoes: string | undefined, items: Items): boolean =>
-  items.get(undoes ?? '')?.undoes !== undefined;
+type LinesByItem = ReadonlyMap<string, ReviewLine | undefined>;
 
-function checkPosting(posting: Posting, line: ReviewLine | undefined, items: Items): void {
+/** Whether the review has a line for this item, or for one that it reverses. */
+const hasLine = (itemId: string | undefined, review: LinesByItem, items: Items): boolean =>
+  itemId !== undefined && (review.get(itemId) !== undefined || hasLine(items.get(itemId)?.undoes, review, items));
+
+function checkPosting(posting: Posting, review: LinesByItem, items: Items): void {
   const { itemId, kind, undoes, party, action, lines } = posting;
   const item = items.get(itemId);
+  const line = review.get(itemId);
   const subject = `The posting ${itemId} ${JSON.stringify(lines)}`;
   const leavesAnAccount = lines.some(({ account, minor }) => moneyAccounts.test(account) && minor < 0);
   const givenUp = calculateValueGivenUp(posting, items);
@@ -93,7 +96,7 @@ function checkPosting(posting: Posting, line: ReviewLine | undefined, items: Ite
   const moneyOut = undoes || action?.kind === 'openingList' ? 0 : paidOut;
   requireSame(subject, { moneyOut: line?.moneyOut }, { moneyOut });
   // Nothing counts twice. What a posting restores is part of what is left of the earlier line, and is checked there.
-  const countedHere = undoesReversal(undoes, items) ? 0 : Math.min(givenUp, left);
+  const countedHere = hasLine(undoes, review, items) ? 0 : Math.min(givenUp, left);
   requireSame(subject, { givenUp: line?.givenUp }, { givenUp: countedHere });
   const paysBills = kind === 'PAYMENT' && party.kind !== 'MEMBER' && item?.open === 0;
   requireThat(line?.routine !== 'APPROVED_BILL' || paysBills, `${subject} is routine, and pays no supplier's bill.`);
@@ -106,8 +109,9 @@ export const allIsListed: Law = {
     const [reviewOfAllTime] = reviews;
     const linesByEventNumber = indexBy(reviewOfAllTime.lines, 'since');
     const items = indexBy(listItems(world), 'itemId');
-    for (const posting of listNumberedPostings(world))
-      checkPosting(posting, linesByEventNumber.get(posting.since), items);
+    const postings = listNumberedPostings(world);
+    const linesByItem = new Map(postings.map(({ itemId, since }) => [itemId, linesByEventNumber.get(since)]));
+    for (const posting of postings) checkPosting(posting, linesByItem, items);
     for (const { lines, cashBooks } of reviews)
       for (const { book, moneyOut } of cashBooks) {
         const listed = sumBy(lines, (line) => (line.book === book ? line.moneyOut : 0));
