@@ -75,20 +75,20 @@ const readReviews = (world: SimulatedWorld) =>
     ] as const;
   });
 
-type LinesByItem = ReadonlyMap<string, ReviewLine | undefined>;
+const isOutflow = (posting: Posting, items: Items): boolean =>
+  posting.lines.some(({ account, minor }) => moneyAccounts.test(account) && minor < 0) ||
+  calculateValueGivenUp(posting, items) !== 0;
 
-/** Whether the review has a line for this item, or for one that it reverses. */
-const hasLine = (itemId: string | undefined, review: LinesByItem, items: Items): boolean =>
-  itemId !== undefined && (review.get(itemId) !== undefined || hasLine(items.get(itemId)?.undoes, review, items));
+/** Lists the item that this one reverses, the item that that one reverses, and so on. */
+function listUndoneIds(itemId: string, items: Items): string[] {
+  const undoneId = items.get(itemId)?.undoes;
+  return undoneId === undefined ? [] : [undoneId, ...listUndoneIds(undoneId, items)];
+}
 
-function checkPosting(posting: Posting, review: LinesByItem, items: Items): void {
+function checkOutflow(posting: Posting, line: ReviewLine | undefined, items: Items, outflowIds: Set<string>): void {
   const { itemId, kind, undoes, party, action, lines } = posting;
   const item = items.get(itemId);
-  const line = review.get(itemId);
   const subject = `The posting ${itemId} ${JSON.stringify(lines)}`;
-  const leavesAnAccount = lines.some(({ account, minor }) => moneyAccounts.test(account) && minor < 0);
-  const givenUp = calculateValueGivenUp(posting, items);
-  if (!leavesAnAccount && givenUp === 0) return;
   requireThat(line !== undefined, `${subject} is not in the review.`);
   // What was reversed has not left. Money that a reversal takes out had come in by mistake.
   const left = item?.left ?? 0;
@@ -96,7 +96,8 @@ function checkPosting(posting: Posting, review: LinesByItem, items: Items): void
   const moneyOut = undoes || action?.kind === 'openingList' ? 0 : paidOut;
   requireSame(subject, { moneyOut: line?.moneyOut }, { moneyOut });
   // Nothing counts twice. What a posting restores is part of what is left of the earlier line, and is checked there.
-  const countedHere = hasLine(undoes, review, items) ? 0 : Math.min(givenUp, left);
+  const changesEarlierLine = listUndoneIds(itemId, items).some((id) => outflowIds.has(id));
+  const countedHere = changesEarlierLine ? 0 : Math.min(calculateValueGivenUp(posting, items), left);
   requireSame(subject, { givenUp: line?.givenUp }, { givenUp: countedHere });
   const paysBills = kind === 'PAYMENT' && party.kind !== 'MEMBER' && item?.open === 0;
   requireThat(line?.routine !== 'APPROVED_BILL' || paysBills, `${subject} is routine, and pays no supplier's bill.`);
@@ -109,9 +110,9 @@ export const allIsListed: Law = {
     const [reviewOfAllTime] = reviews;
     const linesByEventNumber = indexBy(reviewOfAllTime.lines, 'since');
     const items = indexBy(listItems(world), 'itemId');
-    const postings = listNumberedPostings(world);
-    const linesByItem = new Map(postings.map(({ itemId, since }) => [itemId, linesByEventNumber.get(since)]));
-    for (const posting of postings) checkPosting(posting, linesByItem, items);
+    const outflows = listNumberedPostings(world).filter((posting) => isOutflow(posting, items));
+    const outflowIds = new Set(outflows.map(({ itemId }) => itemId));
+    for (const posting of outflows) checkOutflow(posting, linesByEventNumber.get(posting.since), items, outflowIds);
     for (const { lines, cashBooks } of reviews)
       for (const { book, moneyOut } of cashBooks) {
         const listed = sumBy(lines, (line) => (line.book === book ? line.moneyOut : 0));
