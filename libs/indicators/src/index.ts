@@ -33,3 +33,5 @@ export * from './results/row-shape';
 export * from './results/rows';
 export { addUpLists } from './results/sums';
 export { standingKey } from './results/standing-facts';
+export { isFundingForUpkeep } from './results/saved/funders';
+export { followStock, type StockUse } from './results/saved/stock';

@@ -48,6 +48,8 @@ export class CarryOver {
    * enterprise's share in a joint action, such as one booking.
    */
   private readonly changedSubjectsAndParts = new Set<string>();
+  /** The books in which a round of the period may recover earlier leftovers or return earlier deposits. */
+  private readonly booksUsingStock = new Set<string>();
 
   constructor(private readonly start: Opening['start']) {}
 
@@ -74,7 +76,13 @@ export class CarryOver {
     // A stream with the revision -1 begins within the period, and needs no opening state.
     const streams = [...this.streams].filter(([, { revision }]) => revision >= 0).map(openingOfStream);
     const obligations = this.selectObligations({ areCarried: true });
-    return { streams, facts: facts.filter(hasChanged), obligations, lines, timeZone: this.timeZone };
+    const carriedFacts = facts.filter((fact) => hasChanged(fact) || this.isUsedStock(fact));
+    return { streams, facts: carriedFacts, obligations, lines, timeZone: this.timeZone };
+  }
+
+  private isUsedStock(fact: ResultFact): boolean {
+    if (fact.fact !== 'stock' || !this.booksUsingStock.has(fact.book)) return false;
+    return [fact.leftovers, fact.margin, fact.deposits].some((minor) => minor !== 0);
   }
 
   private takeEarlier({ event, facts, results }: Counted): void {
@@ -86,7 +94,10 @@ export class CarryOver {
 
   private takeOfPeriod({ event, before, facts, results }: Counted): void {
     const obligations = facts.filter((fact) => 'obligation' in fact);
-    for (const { action } of results) this.changedResults.add(action.id);
+    for (const fact of results) {
+      this.changedResults.add(fact.action.id);
+      if (fact.fact === 'stock' && (fact.margin !== 0 || fact.deposits !== 0)) this.booksUsingStock.add(fact.book);
+    }
     for (const fact of obligations) {
       this.changedSubjectsAndParts.add(identifySubject(fact.action, fact.obligation));
       this.changedSubjectsAndParts.add(idOfPart(fact));

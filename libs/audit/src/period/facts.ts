@@ -34,12 +34,10 @@ export function countEvent(entry: Required<Entry>, history: History, timeZone: s
   const event = history.upcast(entry.event);
   const { category } = parseStreamId(event.stream);
   const emptyState = {};
-  if (category === 'dispute')
-    return {
-      event,
-      facts: translateToStoredFacts(emptyState, event, emptyState, timeZone).filter(isCounted),
-      results: [],
-    };
+  if (category === 'dispute') {
+    const facts = translateToStoredFacts(emptyState, event, emptyState, timeZone).filter(isCounted);
+    return { event, facts, results: translateToResultFacts(emptyState, event, emptyState) };
+  }
   if (category === 'consortium')
     return { event, facts: [], results: translateToResultFacts(emptyState, event, emptyState) };
   const affectsFigures = category === 'enterprise' || carriedCategories.has(category);

@@ -2,14 +2,21 @@
 // under a heading such as "billed" or "earned". A `borne` fact is a cost that the association bears itself.
 // An item's `left` is the part that was not reversed, `open` the unsettled part, and `lost` the part that was written
 // off. `against` is the ledger account on the other side of the item.
-import { sumMinor, type AccountHeading, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
+import {
+  ifSet,
+  sumMinor,
+  type AccountHeading,
+  type EnterpriseId,
+  type Instant,
+  type ResultFact,
+} from '@jointly/kernel';
 import type { ResultTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
 import { duesKind, incomeAccount, isJointAction } from './chart';
 import type { AccountEvent, Action, RecordedAccountEvent } from './events';
 import { findItem, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getAccountingDate } from './state/dates';
-import { isChangeByDispute, ownersPartId } from './state/item-ids';
+import { findDecisionId, isChangeByDispute, ownersPartId } from './state/item-ids';
 import { signedAmountLeft } from './state/items';
 
 type ChangeOfItems = RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>;
@@ -106,20 +113,38 @@ function associationCostFacts(itemBefore: Item | undefined, item: Item, at: Inst
   if (!canLowerSavings(action)) return [];
   const costBefore = itemBefore ? calculateAssociationCost(itemBefore) : 0;
   if (minor === costBefore) return [];
-  const borneFact: ResultFact = { fact: 'borne', action, id, minor, at };
-  return against === 'grant' ? [borneFact, { fact: 'granted', action, id, minor: -minor }] : [borneFact];
+  const amount = { action, id, minor, at };
+  const borneFact: ResultFact = { fact: 'borne', ...amount, ...financingField(action, against) };
+  if (against === 'grant') return [borneFact, { fact: 'granted', action, id, minor: -minor }];
+  if (action.kind !== 'sharedAsset' || action.part) return [borneFact];
+  if (against === 'income') return [borneFact, { fact: 'sold', ...amount, minor: -minor }];
+  return against === 'cost'
+    ? [borneFact, { fact: 'upkeep', ...amount, dueAt: item.dues[0]?.dueAt ?? at }]
+    : [borneFact];
+}
+
+/** Marks what changes a machine's capital, a shared surplus, or the loan of somebody who advances a grant. */
+function financingField(action: Action, against = '') {
+  const isCapital = against === 'capital' || against === 'grant';
+  const isFinancing = isCapital ? action.kind !== 'campaign' : against === 'surplus' || isOfFunding(action);
+  return isFinancing && { isFinancing: true as const };
 }
 
 /**
- * States the facts of the posting itself: a change of a member's bill by a dispute, or a transfer to or from the
- * reserve. Such a transfer is a fee or a cost that the association bears, unless it puts a surplus aside.
+ * States the facts of the posting itself: a change of a member's bill by a dispute, a machine's wear, or a transfer to
+ * or from the reserve. Such a transfer is a fee or a cost that the association bears, unless it puts a surplus aside.
  */
 function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
-  const { itemId: id, kind, party, action, amount, against, to, lines } = event.data;
+  const { itemId: id, kind, party, action, amount, against, to, lines, undoes = '' } = event.data;
   if (!canLowerSavings(action)) return [];
-  if (party.kind === 'MEMBER' && isChangeByDispute(event.data))
-    return [{ fact: 'disputed', action, enterprise: party.id as EnterpriseId, id, minor: amount.minor }];
+  if (party.kind === 'MEMBER' && isChangeByDispute(event.data)) {
+    const change = { id, minor: amount.minor, ...ifSet({ decision: findDecisionId(undoes) ?? findDecisionId(id) }) };
+    return [{ fact: 'disputed', action, enterprise: party.id as EnterpriseId, ...change }];
+  }
   if (kind !== 'TRANSFER' || [against, to].includes('surplus')) return [];
+  const at = getAccountingDate(event);
+  if (against === 'asset' && (to === 'cost' || to === 'grant'))
+    return [{ fact: 'worn', action, id, minor: amount.minor, at, isGranted: to === 'grant' }];
   const minor = sumMinor(lines.filter(({ account }) => account === 'reserve' || account === 'loss'));
-  return minor === 0 ? [] : [{ fact: 'borne', action, id, minor, at: getAccountingDate(event) }];
+  return minor === 0 ? [] : [{ fact: 'borne', action, id, minor, at, ...financingField(action) }];
 }

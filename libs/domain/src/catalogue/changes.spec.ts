@@ -73,6 +73,7 @@ const notListed = Object.values({
   'It says how the statement is laid out, and is set for every new closing': [
     'YearClosed.isGross',
     'YearClosed.showsResults',
+    'YearClosed.resultsVersion',
   ],
   'It says when depreciation is posted, and is set for every new purchase': ['AssetAcquired.isDepreciatedMonthly'],
   'The kind of the proposal says it': ['BasketSet.byPhone'],

@@ -5,6 +5,7 @@ import * as disputeEvents from './events';
 import { disputeFacts } from './facts';
 import { disputeProposals } from './proposals';
 import { disputeRefusals } from './refusals';
+import { disputeResults } from './results';
 import { disputeSettlementProcess } from './settlement';
 
 export const disputeKind = defineKind({
@@ -12,6 +13,7 @@ export const disputeKind = defineKind({
   aggregates: [dispute],
   events: disputeEvents,
   facts: disputeFacts,
+  results: disputeResults,
   proposals: disputeProposals,
   process: disputeSettlementProcess,
 });

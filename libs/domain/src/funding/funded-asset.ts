@@ -2,6 +2,7 @@
 // No event says which is which, so this file infers it from dates and amounts. The answer decides whether a funding
 // can be cancelled while the asset is shared, and how much of a loss its givers bear. Amounts are in minor units.
 import { sumBy } from 'es-toolkit';
+import { isFundingForUpkeep } from '@jointly/indicators';
 import type { Instant, Money } from '@jointly/kernel';
 import { totalRaised } from './rules';
 import type { Funding, FundingHistory } from './state';
@@ -28,19 +29,14 @@ const fullPrice = ({ acquisition }: FundedAsset): number =>
 const otherFundings = ({ fundings }: FundingHistory, funding: Funding): Funding[] =>
   [...fundings.values()].filter((candidate) => candidate !== funding && candidate.isRaised);
 
-/**
- * Whether a funding is for the asset's upkeep. It must have been opened after the asset went into service. Even then,
- * it is not for upkeep if a part of the price was still unfunded, and it raised enough to cover that part.
- */
 export function isForUpkeep(fund: FundingHistory, funding: Funding, asset: FundedAsset): boolean {
-  if (!asset.commissionedAt || funding.openedAt < asset.commissionedAt) return false;
   // A cancelled funding returned all its money except `lost`, so only that amount can have paid for the asset.
   const paidByOthers = sumBy(
     otherFundings(fund, funding),
     (otherFunding) => otherFunding.lost?.minor ?? totalRaised(otherFunding),
   );
   const unfundedPrice = fullPrice(asset) - paidByOthers;
-  return unfundedPrice <= 0 || totalRaised(funding) < unfundedPrice;
+  return isFundingForUpkeep({ ...funding, raised: totalRaised(funding) }, asset.commissionedAt, unfundedPrice);
 }
 
 /** Whether a funding paid for the asset. It did unless it is for upkeep, or the other fundings cover the price. */

@@ -18,6 +18,8 @@ export type ResultAmounts = Record<
   | 'softSaved'
   | 'reportedSales'
   | 'borneByAssociation'
+  | 'uncompared'
+  | 'uncounted'
   | 'deeds'
   | 'due'
   | 'kept',

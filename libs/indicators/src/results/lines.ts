@@ -2,25 +2,32 @@
 // saving or a kept commitment. Every figure of a period is a sum of such lines.
 //
 // `facts.named(name)` returns a joint action's facts of one name. An `item` is an entry on a member's account.
-// `compared` is a purchase, sale or use whose price is compared with acting alone. `borne` is a cost or fee of the
-// association.
-import { sortBy, sumBy } from 'es-toolkit';
-import { earliest, groupBy, latest, orThrow, type Instant, type ResultFact } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { earliest, groupBy, orThrow, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ReliabilityState } from '../reliability/reliability';
 import { findCountedResult } from '../reliability/results';
 import { withoutUnearned } from '../reliability/unearned';
 import type { ResultLine } from './line';
-import { savingLines } from './saving-lines';
+import { buildSavings } from './saved/saved';
+import { followStock, type StockUse } from './saved/stock';
+import { buildSavingsOfVersion3 } from './saved/version-3';
 import { placeKey, StandingFacts } from './standing-facts';
 
 /**
- * Must be raised with every change of how lines are made or added up. Version 1 added up all hard baselines. Version 2
- * kept a member's gain in a sale after its advance was corrected.
+ * Must be raised with every change of how lines are made or added up. A closed statement names its version, so the
+ * savings of each version from 3 on must stay computable.
  */
-export const resultsFormulaVersion = 3;
+export const resultsFormulaVersion = 4;
 
-/** The association's own lines have this in place of an enterprise. */
-const noMember = null;
+/** The oldest version that can be computed. A statement that names no version has this one. */
+export const oldestResultsFormulaVersion = 3;
+
+export interface LineOptions {
+  /** The version of the formula for savings. Absent for the present one. */
+  readonly version?: number | undefined;
+  /** The result of `followStock` for the whole book. Absent if the facts contain all of the book's `stock`. */
+  readonly stockUse?: ReadonlyMap<string, StockUse>;
+}
 
 /**
  * Builds all lines: those that follow from facts, and those for commitments whose result is known.
@@ -31,24 +38,21 @@ export const resultLines = (
   facts: readonly ResultFact[],
   obligations: ReliabilityState,
   now: Instant,
-): ResultLine[] => [...linesOfFacts(facts), ...commitmentLines(obligations, now)];
+  options?: LineOptions,
+): ResultLine[] => [...linesOfFacts(facts, options), ...commitmentLines(obligations, now)];
 
 /** The lines that don't change as time passes. */
-export function linesOfFacts(facts: readonly ResultFact[]): ResultLine[] {
-  const factsByAction = groupBy(facts, ({ action }) => action.id);
-  return [...factsByAction.values()].flatMap(buildActionLines).filter(hasAnyAmount);
-}
-
-function buildActionLines(factsOfAction: readonly ResultFact[]): ResultLine[] {
-  // `StandingFacts` keeps only the facts that no later fact has replaced.
-  const facts = new StandingFacts(factsOfAction);
-  return [
-    ...buildDeedLines(facts),
-    ...buildContributionLines(facts),
-    ...savingLines(facts),
-    ...buildAccountLines(facts),
-    ...buildBurdenLines(facts),
-  ];
+export function linesOfFacts(
+  recorded: readonly ResultFact[],
+  { version, stockUse = followStock(recorded) }: LineOptions = {},
+): ResultLine[] {
+  const lines = [...groupBy(recorded, ({ action }) => action.id)].flatMap(([actionId, factsOfAction]) => {
+    // `StandingFacts` keeps only the facts that no later fact has replaced.
+    const facts = new StandingFacts(factsOfAction);
+    const savings = version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId));
+    return [...buildDeedLines(facts), ...buildContributionLines(facts), ...savings, ...buildAccountLines(facts)];
+  });
+  return lines.filter(hasAnyAmount);
 }
 
 const hasAnyAmount = ({ amounts }: ResultLine): boolean => Object.values(amounts).some((amount) => amount !== 0);
@@ -97,51 +101,6 @@ function buildAccountLines(facts: StandingFacts): ResultLine[] {
     const at = heading === 'dividends' ? item.at : facts.dateOf(item);
     return { action, enterprise, at, amounts };
   });
-}
-
-/**
- * Returns the time of the last use of a machine on each bill. A monthly invoice can have several uses. The
- * association's fee is dated by this time, since the member's cost is dated by the use too.
- */
-function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
-  const lastUses = new Map<string | undefined, Instant>();
-  for (const use of facts.named('compared')) {
-    const [invoicing] = facts.about(use, 'invoiced');
-    // A use that is on no monthly invoice has a bill of its own.
-    const bill = invoicing?.invoice ?? use.action.part;
-    const at = facts.dateOf(use);
-    if (bill) lastUses.set(bill, latest(at, lastUses.get(bill) ?? at));
-  }
-  return lastUses;
-}
-
-/**
- * Builds the lines of the association's burden: what a joint action has cost the association so far, less its fees.
- * Each line is a change of the burden, so a machine's later fees make up for an earlier repair. A repair of 500 and
- * later fees of 200 and 400 give the lines +500, −200 and −300, because the burden never falls below zero.
- */
-function buildBurdenLines(facts: StandingFacts): ResultLine[] {
-  const lastUses = findLastUseByBill(facts);
-  const datedEntries = facts.named('borne').map((costOrFee) => {
-    const lastUseOnBill = lastUses.get(costOrFee.action.part);
-    return { ...costOrFee, at: lastUseOnBill ?? facts.dateOf(costOrFee) };
-  });
-  const entries = sortBy(datedEntries, ['at']);
-  const lines: ResultLine[] = [];
-  // What a dispute took off a prepayment that no bill has used is no burden: the member would get it back anyway.
-  const reductionsOfPrepayments = sumBy(facts.named('prepaid'), (prepaid) => facts.unbilledReduction(prepaid));
-  let balance = -reductionsOfPrepayments;
-  let previousBurden = 0;
-  for (const [index, { action, at, minor }] of entries.entries()) {
-    balance += minor;
-    // Entries of the same moment make one line.
-    const isLastOfMoment = entries[index + 1]?.at !== at;
-    if (!isLastOfMoment) continue;
-    const burden = Math.max(0, balance);
-    lines.push({ action, enterprise: noMember, at, amounts: { borneByAssociation: burden - previousBurden } });
-    previousBurden = burden;
-  }
-  return lines;
 }
 
 /**

@@ -47,12 +47,20 @@ export const resultRowShape = named(
     ),
     borneByAssociation: described(
       moneySchema,
-      'What the association or a consortium bore beyond each joint action’s fees: excess costs, reductions, write-offs and a machine’s running costs. Negative if fees made up for an earlier period. Zero in a member’s figures.',
+      'What the association or a consortium bore: leftovers, excess costs, reductions, write-offs, and the running costs and wear of machines, less fees. Negative if it kept more than it bore. Zero in a member’s figures.',
+    ),
+    uncounted: described(
+      moneySchema,
+      'What the association took in that is no saving, and so does not lower `borneByAssociation`: grants for wear and losses, and its gain on things without a hard baseline.',
+    ),
+    uncompared: described(
+      moneySchema,
+      'The worth of things without a hard baseline, plus deposits and tax that members paid. Negative for such proceeds. It is no saving, and reconciles the costs with the books.',
     ),
     costAlone: described(moneySchema, 'What the compared things would have cost, each by its lowest hard baseline.'),
     costTogether: described(
       moneySchema,
-      'What members’ own bills ask for these things. The written-off share of a bill is in neither cost.',
+      'What members’ own bills ask for these things, without tax. It includes what members paid and got nothing for, and the wear and repairs that they funded, less surpluses that they got back. The written-off share of a bill is in neither cost.',
     ),
     subsidy: described(moneySchema, 'What grants paid for these things. It is no saving.'),
     incomeAlone: described(moneySchema, 'What traders would have paid for the goods that members sold together.'),

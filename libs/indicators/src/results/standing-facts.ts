@@ -1,5 +1,5 @@
 import { clamp } from 'es-toolkit';
-import { groupBy, latest, sumMinor, type Instant, type ResultFact } from '@jointly/kernel';
+import { groupBy, latest, orThrow, sumMinor, type ActionRef, type Instant, type ResultFact } from '@jointly/kernel';
 
 // Looks up the facts from which a joint action's results are computed. Each fact says how something stands, such as a
 // member's bill. A later fact about the same thing replaces it. The facts that remain are the "standing" facts.
@@ -23,19 +23,32 @@ export const standingKey = (fact: ResultFact): string => `${slotKey(fact)}/${'id
 
 /** The facts about one joint action that no later fact has replaced. */
 export class StandingFacts {
-  private readonly facts: readonly ResultFact[];
+  readonly all: readonly ResultFact[];
+  private readonly byName: ReadonlyMap<string, readonly ResultFact[]>;
   private readonly bySlot: ReadonlyMap<string, readonly ResultFact[]>;
 
   /** @param recorded in the order of their recording */
   constructor(recorded: readonly ResultFact[]) {
     const latestFacts = new Map(recorded.map((fact) => [standingKey(fact), fact]));
-    this.facts = [...latestFacts.values()];
-    this.bySlot = groupBy(this.facts, slotKey);
+    this.all = [...latestFacts.values()];
+    this.byName = groupBy(this.all, ({ fact }) => fact);
+    this.bySlot = groupBy(this.all, slotKey);
+  }
+
+  /** The joint action as a whole. */
+  get action(): ActionRef {
+    const { kind, id } = orThrow(this.all[0], 'a fact of the joint action').action;
+    return { kind, id };
+  }
+
+  /** Returns these facts with further ones, which may replace some. */
+  with(further: readonly ResultFact[]): StandingFacts {
+    return further.length === 0 ? this : new StandingFacts([...this.all, ...further]);
   }
 
   /** Returns all facts of this name. */
-  named<Wanted extends Name>(name: Wanted): FactNamed<Wanted>[] {
-    return this.facts.filter((fact): fact is FactNamed<Wanted> => fact.fact === name);
+  named<Wanted extends Name>(name: Wanted): readonly FactNamed<Wanted>[] {
+    return (this.byName.get(name) ?? []) as readonly FactNamed<Wanted>[];
   }
 
   /** Returns the facts of this name about exactly this place. */

@@ -53,6 +53,8 @@ export class ResultSums {
       membersSaved: money(membersSaved, currency),
       gained: money(gained, currency),
       borneByAssociation: amount('borneByAssociation'),
+      uncounted: amount('uncounted'),
+      uncompared: amount('uncompared'),
       costAlone: amount('costAlone'),
       costTogether: amount('costTogether'),
       subsidy: amount('subsidy'),

@@ -79,8 +79,9 @@ export function savingChanges(before: SavingsState, after: SavingsState, recorde
     .map((line) => ({ ...omit(line, ['factId', 'stage', 'baseline', 'quantity']), recordedAt }));
 }
 
-const negated = ({ baselineCost, jointCost, ...line }: SavingLine): SavingLine => ({
+const negated = ({ baselineCost, jointCost, tax, ...line }: SavingLine): SavingLine => ({
   ...line,
+  ...(tax !== undefined && { tax: -tax }),
   baselineCost: { ...baselineCost, minor: -baselineCost.minor },
   jointCost: { ...jointCost, minor: -jointCost.minor },
 });

@@ -19,7 +19,7 @@ export type SavingsState = ByParty<SavingLine>;
  */
 export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = {
   name: 'savings',
-  formulaVersion: 6,
+  formulaVersion: 7,
   initial: {},
 
   evolve(state: SavingsState, fact: Fact): SavingsState {
@@ -40,7 +40,7 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
       quantity,
       baselineCost,
       jointCost,
-      ...ifSet({ subsidy }),
+      ...ifSet({ subsidy, tax: fact.tax }),
     };
     return { ...remainingLines, [key]: newLine };
   },

@@ -160,6 +160,8 @@ export type FactBody =
       readonly jointCost: Money;
       /** The part of `jointCost` that others paid, such as a municipality. It is no saving. */
       readonly subsidy?: Money;
+      /** The suppliers' tax that the member pays on top of `jointCost`, in minor units. Early statements count it. */
+      readonly tax?: number;
     }
   /** How much the enterprise has committed itself to pay, and the part of it that is secured. */
   | {

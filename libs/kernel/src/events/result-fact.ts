@@ -1,6 +1,8 @@
 // The facts from which the results of a period are computed: what members were billed, what they saved, and what the
 // association bore. Each fact says how something stands, and replaces the earlier fact about the same thing. So a
 // corrected mistake leaves nothing behind. Amounts are in minor units, such as cents.
+//
+// Closed statements are computed again from these facts. So a field keeps its meaning, and a new meaning gets a new one.
 import type { Instant } from '../values/clock';
 import type { EnterpriseId } from '../values/ids';
 import type { ActionRef } from './fact';
@@ -21,7 +23,20 @@ interface MemberFacts {
   /** The times at which the member got goods, used a machine, delivered or voted. Empty if it did not after all. */
   tookPart: { times: readonly Instant[]; isUnconfirmed?: boolean };
   /** `bill` is the member's whole bill before disputes. `compared` is the part of it that the `baselines` cover. */
-  compared: { bill: number; compared: number; baselines: readonly AmountAlone[]; at: Instant };
+  compared: {
+    bill: number;
+    compared: number;
+    baselines: readonly AmountAlone[];
+    at: Instant;
+    /** The suppliers' tax that is contained in `compared`. */
+    tax?: number;
+    /** In a round: the part of the bill that the association keeps for things without a hard baseline. */
+    margin?: number;
+  };
+  /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets. */
+  accrued: { id: string; minor: number; rent: number; at: Instant; invoice?: string };
+  /** What the member was asked to give to a machine's funding, before any money was returned. */
+  called: { minor: number };
   /** The bill for a part of the action, such as a booking, is on a monthly invoice. That invoice is another part. */
   invoiced: { invoice: string };
   /** A correction of an invoiced bill is on the monthly invoice with this id. */
@@ -42,7 +57,11 @@ interface MemberFacts {
   /** The amount that the member was asked to pay ahead, and that no bill has used yet. */
   prepaid: { minor: number };
   /** A decision on a dispute changed the member's bill. */
-  disputed: { id: string; minor: number };
+  disputed: { id: string; minor: number; decision?: string };
+  /** A dispute was opened. `isNotOurs` says that the bill concerns somebody else. */
+  claimed: { id: string; isNotOurs: boolean };
+  /** The decision with this id ended a dispute. */
+  decided: { id: string; dispute: string };
 }
 
 /** Facts about a joint action as a whole. */
@@ -53,11 +72,37 @@ interface ActionFacts {
    * The members' contributions paid for something that they share. `spent` is its cost. `compared` is the part of that
    * cost which is compared with what each of the `users` would have paid alone.
    */
-  pooled: { spent: number; compared: number; baselines: readonly AmountAlone[]; users: readonly EnterpriseId[] };
+  pooled: {
+    spent: number;
+    compared: number;
+    baselines: readonly AmountAlone[];
+    users: readonly EnterpriseId[];
+    isCancelled?: true;
+  };
   /** A grant towards what was spent. */
   granted: { id: string; minor: number };
-  /** A cost or a loss of the association. Negative for a fee or other money that covers such costs. */
-  borne: { id: string; minor: number; at: Instant };
+  /**
+   * A cost or a loss of the association. Negative for a fee or other money that covers such costs. `isFinancing` is set
+   * if only capital or a loan changed, and nothing was used up.
+   */
+  borne: { id: string; minor: number; at: Instant; isFinancing?: true };
+  /**
+   * What a purchase or round adds to the leftovers of its book, at cost. `margin` is what the association keeps for
+   * things without a hard baseline, such as goods from its shelf. `deposits` are those on such goods, less refunds.
+   */
+  stock: { book: string; leftovers: number; margin: number; deposits: number; at: Instant };
+  /** A machine's price without grants, the grants for it, and when it went into service. */
+  acquired: { price: number; granted: number; commissionedAt?: Instant };
+  /** A machine lost value. `isGranted` is set for the part that a grant or a gift paid. */
+  worn: { id: string; minor: number; at: Instant; isGranted: boolean };
+  /** What a machine was sold for. */
+  sold: { id: string; minor: number; at: Instant };
+  /** A running cost of a machine, such as a repair. */
+  upkeep: { id: string; minor: number; at: Instant; dueAt: Instant };
+  /** A machine's funding reached its target. `lost` is what its givers bear once the rest was returned. */
+  raised: { id: string; openedAt: Instant; called: number; granted: number; lost?: number };
+  /** What was left of the funding with this id went back to its givers. */
+  returned: { id: string; at: Instant };
 }
 
 /** Turns a table of facts into a union, in which `fact` holds the name: `{ fact: 'prepaid', minor }` and so on. */

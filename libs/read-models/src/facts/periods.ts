@@ -32,7 +32,7 @@ interface PeriodRequest {
    * If this is set, a fact counts in the period in which it happened, provided that it was recorded by `asOf`. Without
    * `asOf`, all facts so far are used. If this is absent, a fact counts in the period in which it was recorded.
    */
-  readonly known?: { readonly asOf: Instant | undefined };
+  readonly known?: { readonly asOf: Instant | undefined; readonly version?: number | undefined };
 }
 
 interface ResultTimeLimits {

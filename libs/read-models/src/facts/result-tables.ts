@@ -7,6 +7,9 @@ import type { ActionTimes, FactRow } from './documents';
 /** The value in the column `enterprise` for a fact that concerns the results of every member. */
 export const everyMember = '*';
 
+/** The value in that column for a fact about leftovers, which concerns the later rounds of its book. */
+export const stockFacts = 'stock';
+
 export type ResultTimes = ActionTimes & { readonly kind: string };
 
 export const resultTables = {
@@ -27,10 +30,14 @@ export const resultTables = {
 type Tables = Writers<typeof resultTables>;
 type EventTime = Pick<ResultTimes, 'sequence' | 'asOf'>;
 
+/** Says in whose results a fact is read. The association's costs and leftovers are in no member's. */
+function findReader({ fact, enterprise }: ResultFact): string | null {
+  if (fact === 'stock') return stockFacts;
+  return fact === 'borne' ? null : (enterprise ?? everyMember);
+}
+
 export function storeResultFact(fact: ResultFact, time: EventTime, tables: Tables): void {
-  // A `borne` fact is a cost that the association bears, which is in no member's results. Every other fact without an
-  // enterprise concerns all members.
-  const enterprise = fact.enterprise ?? (fact.fact === 'borne' ? null : everyMember);
+  const enterprise = findReader(fact);
   tables.resultFacts.append({ actionId: fact.action.id, enterprise, asOf: time.asOf, body: JSON.stringify(fact) });
   noteResultChange(fact, time, tables);
 }

@@ -62,7 +62,8 @@ describe.each([
   it('counts in the results on the day of the use, before it is paid', async () => {
     const period = { from: january(7, '00:00'), until: january(8, '00:00') };
     expect(await resultsOf(billed().story, {}, { period })).toMatchObject({
-      saved: etb(200),
+      membersSaved: etb(200),
+      saved: etb(600 - 80),
       participants: { k: 1, n: 3 },
     });
   });
@@ -101,7 +102,7 @@ describe('Booked hours whose use nobody confirmed', () => {
     story.pay(first, 300_00);
     expect(await resultsOf(story)).toMatchObject({ saved: etb(0), softSaved: etb(200) });
     story.pay(first, 100_00);
-    expect(await resultsOf(story)).toMatchObject({ saved: etb(200), softSaved: etb(0) });
+    expect(await resultsOf(story)).toMatchObject({ membersSaved: etb(200), softSaved: etb(0) });
   });
 
   it('are left out of the results once the booking is excused', async () => {
@@ -111,7 +112,7 @@ describe('Booked hours whose use nobody confirmed', () => {
   });
 });
 
-it('The results show a machine’s repair as a cost to the association until usage fees cover it', async () => {
+it('The results show a machine’s repair as the association’s cost, and its usage fees as its gain', async () => {
   const story = press();
   const repair = { category: 'MAINTENANCE', variable: false, amount: etb(500) } as const;
   story.does(RecordAssetCost, repair, treasurer);
@@ -120,7 +121,7 @@ it('The results show a machine’s repair as a cost to the association until usa
   story.wait(24).does(VoidAssetCost, { costId, reason: 'Recorded twice.' }, treasurer);
   const period = { from: january(1, '00:00'), until: january(8, '00:00') };
   expect(await resultsOf(story, {}, { period })).toMatchObject({ borneByAssociation: etb(100), saved: etb(100) });
-  expect(await resultsOf(story)).toMatchObject({ borneByAssociation: etb(0), saved: etb(400) });
+  expect(await resultsOf(story)).toMatchObject({ borneByAssociation: etb(-300), saved: etb(700) });
 });
 
 it('Dues that were written off do not count as a cost in a member’s results', async () => {

@@ -7,8 +7,11 @@ import {
   commitmentLines,
   FoldInParts,
   folds,
+  followStock,
   linesOfFacts,
   resultLines,
+  resultsFormulaVersion,
+  type LineOptions,
   type Period,
   type ReliabilityState,
   type ResultLine,
@@ -24,7 +27,7 @@ import {
 import { allOf, type Reader } from '../reader';
 import type { facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
-import { cacheVersion, everyMember, type ResultTimes } from './result-tables';
+import { cacheVersion, everyMember, stockFacts, type ResultTimes } from './result-tables';
 
 type Subject = Pick<Scope, 'action' | 'enterprise'>;
 
@@ -34,7 +37,7 @@ interface KnowledgeLimit {
   readonly upTo?: number | undefined;
 }
 
-type Times = KnowledgeLimit & { readonly period?: Period | undefined };
+type Times = KnowledgeLimit & Pick<LineOptions, 'version'> & { readonly period?: Period | undefined };
 
 const pageSize = 2_000;
 
@@ -46,7 +49,7 @@ const afterAllTimes = 'Z';
 const concatLines = (lists: readonly (readonly ResultLine[])[]) => ([] as ResultLine[]).concat(...lists);
 
 /** `oncePerState` remembers a function's result for each list of facts, for as long as that same list is in use. */
-const buildLinesOnce = oncePerState(linesOfFacts);
+const buildLinesOnce = oncePerState((recordedFacts: readonly ResultFact[]) => linesOfFacts(recordedFacts));
 
 const buildAccountOnce = oncePerState((recordedFacts: readonly ResultFact[]) => ({
   items: new Map(recordedFacts.filter((fact) => fact.fact === 'item').map((item) => [item.id, item])),
@@ -70,10 +73,13 @@ export class ResultQueries {
   }
 
   /** The lines of what happened in a period, or at any time. */
-  async lines({ action, enterprise }: Subject = {}, { period, ...requestedLimit }: Times = {}): Promise<ResultLine[]> {
+  async lines(
+    { action, enterprise }: Subject = {},
+    { period, version, ...requestedLimit }: Times = {},
+  ): Promise<ResultLine[]> {
     const lines = enterprise
-      ? await this.linesOfMember(enterprise, action, { ...requestedLimit, ...this.limit })
-      : concatLines(await this.linesByAction(action, { period, ...requestedLimit }));
+      ? await this.linesOfMember(enterprise, action, { ...requestedLimit, ...this.limit }, version)
+      : concatLines(await this.linesByAction(action, { period, version, ...requestedLimit }));
     return period ? lines.filter(({ at }) => at >= period.from && at < period.until) : lines;
   }
 
@@ -97,8 +103,15 @@ export class ResultQueries {
     knowledgeLimit: KnowledgeLimit,
   ): Promise<readonly ResultFact[]> {
     const factCount = await this.reader.count('resultFacts', { enterprise: [enterprise, everyMember] });
-    const read = () => this.resultFacts({ enterprise }, knowledgeLimit);
+    const read = () => this.resultFacts({ enterprise: [enterprise, everyMember] }, knowledgeLimit);
     return this.reader.cached(['resultFacts', enterprise, knowledgeLimit], read, `${factCount}`);
+  }
+
+  /** Returns what each round recovers of its book's leftovers. */
+  private async stockUse(knowledgeLimit: KnowledgeLimit) {
+    const factCount = await this.reader.count('resultFacts', { enterprise: stockFacts });
+    const read = async () => followStock(await this.resultFacts({ enterprise: [stockFacts] }, knowledgeLimit));
+    return this.reader.cached(['stockUse', knowledgeLimit], read, `${factCount}`);
   }
 
   /** Returns the lines of one member, without reading the facts of other members. */
@@ -106,10 +119,12 @@ export class ResultQueries {
     enterprise: EnterpriseId,
     action: Scope['action'],
     knowledgeLimit: KnowledgeLimit,
+    version: LineOptions['version'],
   ): Promise<ResultLine[]> {
     const now = await this.judgedAt(knowledgeLimit);
+    const ownFacts = await this.factsOfMember(enterprise, knowledgeLimit);
     const lines = [
-      ...buildLinesOnce(await this.factsOfMember(enterprise, knowledgeLimit)),
+      ...(version === undefined ? buildLinesOnce(ownFacts) : linesOfFacts(ownFacts, { version })),
       ...commitmentLines(await this.obligations({ enterprise }, knowledgeLimit), now),
     ];
     const wantedActionIds = action === undefined ? undefined : new Set([action].flat());
@@ -124,7 +139,7 @@ export class ResultQueries {
    */
   async linesByAction(
     actionId?: Scope['action'],
-    { period, ...requestedLimit }: Times = {},
+    { period, version, ...requestedLimit }: Times = {},
   ): Promise<(readonly ResultLine[])[]> {
     const knowledgeLimit = { ...requestedLimit, ...this.limit };
     const periodStart = period?.from ?? beforeAllTimes;
@@ -132,16 +147,19 @@ export class ResultQueries {
     const timeCondition = sql`AND "lastAt" >= ${periodStart} AND since <= ${knownUntil}`;
     const actions = await this.reader.find('resultTimes', { actionId }, timeCondition);
     const now = await this.judgedAt(knowledgeLimit);
+    const hasRounds = actions.some(({ kind }) => kind === 'orderRound');
+    const options = { version, ...(hasRounds && { stockUse: await this.stockUse(knowledgeLimit) }) };
     const lines: ResultLine[][] = [];
-    for (const action of actions) lines.push(await this.linesOfAction(action, knowledgeLimit, now));
+    for (const action of actions) lines.push(await this.linesOfAction(action, knowledgeLimit, now, options));
     return lines;
   }
 
   /** Returns the lines of one joint action. Each joint action is cached apart, since an event changes only one. */
   private linesOfAction(
-    { actionId, sequence, asOf, lastAt }: ResultTimes,
+    { actionId, kind, sequence, asOf, lastAt }: ResultTimes,
     knowledgeLimit: KnowledgeLimit,
     now: Instant,
+    options: LineOptions,
   ) {
     const isWithinTimeLimit = asOf <= (knowledgeLimit.asOf ?? asOf);
     const isWithinEventLimit = sequence <= (knowledgeLimit.upTo ?? sequence);
@@ -150,13 +168,21 @@ export class ResultQueries {
     const limit = isAllKnown ? {} : knowledgeLimit;
     const read = async () => {
       await nextTurn();
-      const lines = await this.read({ action: actionId }, limit, now);
+      const lines = await this.read(actionId, limit, now, options);
       const isUnchanged = (await this.reader.get('resultTimes', actionId))?.sequence === sequence;
       if (isUnchanged || !isAllKnown) return lines;
       // An event arrived during the reading, and only some queries may have seen it. The lines are read without it.
-      return this.read({ action: actionId }, { upTo: sequence }, now);
+      return this.read(actionId, { upTo: sequence }, now, options);
     };
-    return this.reader.cached(['resultLines', actionId, limit], read, cacheVersion({ sequence, lastAt }, now));
+    const version = options.version ?? resultsFormulaVersion;
+    const cacheKey = [
+      'resultLines',
+      actionId,
+      limit,
+      version,
+      kind === 'orderRound' && options.stockUse?.get(actionId),
+    ];
+    return this.reader.cached(cacheKey, read, cacheVersion({ sequence, lastAt }, now));
   }
 
   /** The time at which obligations are judged. It is never after the association's last event. */
@@ -165,18 +191,27 @@ export class ResultQueries {
     return earliest(asOf ?? lastEventAt, lastEventAt);
   }
 
-  private async read(subject: Subject, knowledgeLimit: KnowledgeLimit, now: Instant): Promise<ResultLine[]> {
+  private async read(
+    actionId: string,
+    knowledgeLimit: KnowledgeLimit,
+    now: Instant,
+    options: LineOptions,
+  ): Promise<ResultLine[]> {
     return resultLines(
-      await this.resultFacts(subject, knowledgeLimit),
-      await this.obligations(subject, knowledgeLimit),
+      await this.resultFacts({ actionId }, knowledgeLimit),
+      await this.obligations({ action: actionId }, knowledgeLimit),
       now,
+      options,
     );
   }
 
-  private async resultFacts({ action, enterprise }: Subject, { asOf, upTo }: KnowledgeLimit): Promise<ResultFact[]> {
+  private async resultFacts(
+    filter: { actionId: string } | { enterprise: string[] },
+    { asOf, upTo }: KnowledgeLimit,
+  ): Promise<ResultFact[]> {
     const place = sql<number>`rowid`;
     const query = this.reader
-      .from('resultFacts', { actionId: action, enterprise: enterprise && [enterprise, everyMember] })
+      .from('resultFacts', filter)
       .select(['body', place.as('place')])
       .where(allOf([asOf && sql`"asOf" <= ${asOf}`, upTo !== undefined && sql`sequence <= ${upTo}`]))
       .orderBy(place)

@@ -1,8 +1,8 @@
 // The savings that an annual statement shows, for its year and for the year before. Hard and soft savings are shown
 // separately.
-import { partition } from 'es-toolkit';
+import { partition, sumBy } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
-import { addUpResults, addUpSavings } from '@jointly/indicators';
+import { addUpResults, addUpSavings, type SavingChange } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { campaignSales, idsOf, later, money, type Instant } from '@jointly/kernel';
 import type { AnnualStatement, Closing } from '@jointly/read-models';
@@ -31,12 +31,16 @@ export async function readSavedInYear(book: Book, years: TwoYears, models: ReadM
   return { ...figures, membersSaved };
 }
 
-/** Adds up the savings with the present formula. For a closed year, only events up to its closing count. */
+/** Adds up the savings of `results`. A closed year keeps the events and the formula that it had at its closing. */
 async function readResults(book: Book, years: TwoYears, { results }: ReadModels): Promise<SavedInYear> {
   const listActionsInBook = async () => idsOf(await results.actions()).filter((id) => bookOf(id) === book.id);
   const scope = book.id === associationBook ? {} : { action: await listActionsInBook() };
   const period = { from: years.previousStartsAt, until: years.endsAt };
-  const lines = await results.lines(scope, { period, upTo: years.closing?.sequence });
+  const lines = await results.lines(scope, {
+    period,
+    upTo: years.closing?.sequence,
+    version: years.closing?.resultsVersion,
+  });
   const [ofThisYear, ofPreviousYear] = partition(lines, ({ at }) => at >= years.startsAt);
   const thisYear = addUpResults(ofThisYear, book.currency);
   const previousYear = addUpResults(ofPreviousYear, book.currency);
@@ -54,6 +58,10 @@ async function readResults(book: Book, years: TwoYears, { results }: ReadModels)
   };
 }
 
+/** Earlier releases counted the suppliers' tax in a purchase as a cost. */
+const addUpAfterTax = (changes: readonly SavingChange[]): number =>
+  addUpSavings(changes) - sumBy(changes, ({ tax = 0 }) => tax);
+
 /** Adds up the savings as earlier releases did: against every baseline, and in the year in which they were recorded. */
 async function readRecordedSavings(book: Book, years: TwoYears, { periods }: ReadModels): Promise<SavedInYear> {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
@@ -67,8 +75,8 @@ async function readRecordedSavings(book: Book, years: TwoYears, { periods }: Rea
     const [ofThisYear, ofPreviousYear] = partition(changesOfClass, ({ recordedAt }) => recordedAt > years.startsAt);
     return {
       isHard: savingClass === 'HARD',
-      amount: money(addUpSavings(ofThisYear), book.currency),
-      previous: money(addUpSavings(ofPreviousYear), book.currency),
+      amount: money(addUpAfterTax(ofThisYear), book.currency),
+      previous: money(addUpAfterTax(ofPreviousYear), book.currency),
     };
   });
   return { membersSaved, borneByAssociation: null, saved: null };

@@ -114,6 +114,7 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
     listMonthEnds: once(() => [...listMonthEnds(from, until, timeZone)]),
     currency,
     permitEnd,
+    version: args.formulaVersion ?? undefined,
   };
 }
 export type ResultsQuestion = Awaited<ReturnType<typeof permitQuestion>>;
@@ -122,8 +123,8 @@ export type ResultsQuestion = Awaited<ReturnType<typeof permitQuestion>>;
  * Reads the result lines. An auditor sees the lines of joint actions with all that was recorded later, but sees dues
  * only as they stood at the end of the permit.
  */
-async function readLines({ scope, period, asOf, permitEnd }: ResultsQuestion, { results }: ReadModels) {
-  const lines = await results.lines(scope, { period, asOf });
+async function readLines({ scope, period, asOf, permitEnd, version }: ResultsQuestion, { results }: ReadModels) {
+  const lines = await results.lines(scope, { period, asOf, version });
   if (!permitEnd) return lines;
   const linesAtPermitEnd = await results.lines(scope, { period, asOf: earliest(asOf ?? permitEnd, permitEnd) });
   // Lines without a kind of joint action are those of dues.

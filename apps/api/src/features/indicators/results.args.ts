@@ -1,5 +1,11 @@
-import { ID } from '@nestjs/graphql';
-import { jointActionKindSchema, type JointActionKind } from '@jointly/indicators';
+import { ID, Int } from '@nestjs/graphql';
+import { Max, Min } from 'class-validator';
+import {
+  jointActionKindSchema,
+  oldestResultsFormulaVersion,
+  resultsFormulaVersion,
+  type JointActionKind,
+} from '@jointly/indicators';
 import type { Instant } from '@jointly/kernel';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
@@ -48,4 +54,12 @@ export class ResultsArgs {
 
   @OptionalArg(DateTime, 'The end of that period, exclusive. What was recorded later does not count.')
   end?: Instant | null;
+
+  @OptionalArg(
+    Int,
+    'The version of the formula for savings. Absent for the present one. Version 3 leaves out the association’s gains and the wear of machines. Participation and kept commitments always follow the present rules.',
+  )
+  @Min(oldestResultsFormulaVersion, { message: 'must be $constraint1 or more' })
+  @Max(resultsFormulaVersion, { message: 'must be $constraint1 or less' })
+  formulaVersion?: number | null;
 }

@@ -77,17 +77,17 @@ export const results = defineField('Query', 'results', {
   waitsFor,
   async answer(viewer, args, models) {
     const question = await permitQuestion(viewer, args, models);
-    const { scope, period, asOf, listMonthEnds, currency, enterprises } = question;
+    const { scope, period, asOf, listMonthEnds, currency, enterprises, version } = question;
     const members = listMembersDuring(enterprises, period, asOf);
     // With `args.end`, the details count by when they were recorded. Otherwise the option `known` makes them count by
     // when they happened.
     const isAsRecorded = Boolean(args.end);
-    const detailOptions = isAsRecorded ? { currency, members } : { currency, members, known: { asOf } };
+    const detailOptions = isAsRecorded ? { currency, members } : { currency, members, known: { asOf, version } };
     const loadSheet = once(() => readSheet(question, models));
     return {
       periodStartsAt: period.from,
       periodEndsAt: period.until,
-      formulaVersion: resultsFormulaVersion,
+      formulaVersion: version ?? resultsFormulaVersion,
       addUp: memoize(addUpInTurns(loadSheet)),
       details: once(() => models.periods.results(scope, period, { ...detailOptions, monthEnds: listMonthEnds() })),
     };

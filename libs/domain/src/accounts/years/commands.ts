@@ -1,6 +1,7 @@
 // The commands that close and reopen a financial year of a book. One person proposes, and another person approves.
 // Closing a year does not lock the accounts, which are separate streams. Instead, the balances of a closed year are
 // those of the postings that come before its closing in the log.
+import { resultsFormulaVersion } from '@jointly/indicators';
 import {
   accept,
   described,
@@ -130,7 +131,8 @@ export const [ConfirmYearChange, RejectYearChange] = yearApproval({
       const year = { ...data, yearStartsAt, yearEndsAt };
       if (isReopening) return accept({ type: 'YearReopened', data: year });
       const statementNumber = (closingCounts[yearStartsAt] ?? 0) + 1;
-      return accept({ type: 'YearClosed', data: { ...year, statementNumber, isGross: true, showsResults: true } });
+      const layout = { isGross: true, showsResults: true, resultsVersion: resultsFormulaVersion } as const;
+      return accept({ type: 'YearClosed', data: { ...year, statementNumber, ...layout } });
     },
   },
   reject: {

@@ -52,6 +52,7 @@ export const YearClosed = defineEvent(
     showsResults: optionalFlag(
       'Set if its statement has the savings of `results`. Otherwise it adds up every baseline, by the day of recording.',
     ),
+    resultsVersion: optional(positiveIntegerSchema, 'The version of the formula for these savings. Absent for 3.'),
   },
 );
 

@@ -8,6 +8,7 @@ import { withoutFacts, type FactTable, type FactWithoutAction } from '../../fram
 import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
+import { withoutTax } from './rules/tax';
 import { memberCostWith, memberCostOf } from './state/evolve/settlement';
 import type { Commitment, Purchase } from './state/purchase';
 import { factsOfLeftTie, leftoverFacts, movedPartFacts } from './moved-facts';
@@ -217,10 +218,10 @@ function tieFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CostsAl
  * the only invoice for the goods was voided, the saving is zero until a new invoice is shared.
  */
 function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>): NewFact[] {
-  const { cost, includesGoods } = memberCostWith(purchase, data);
+  const { cost, supplierTax, includesGoods } = memberCostWith(purchase, data);
   if (!includesGoods) return [];
   return areGoodsBilled(purchase)
-    ? savingFacts(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost)
+    ? withoutTax(savingFacts(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost), supplierTax)
     : zeroSavingFacts(purchase, data.enterpriseId, 'REALISED');
 }
 
@@ -233,7 +234,7 @@ function restatedSavingFacts(before: Purchase, after: Purchase): NewFact[] {
     const hasLostPrice = commitment.baselines.length < getOrThrow(before.commitments, enterprise).baselines.length;
     return listSavingStages(after, enterprise).flatMap(({ stage, quantity, cost }) => [
       ...(hasLostPrice ? zeroSavingFacts(before, enterprise, stage) : []),
-      ...savingFacts(after, stage, enterprise, quantity, cost),
+      ...withoutTax(savingFacts(after, stage, enterprise, quantity, cost), memberCostOf(after, enterprise).supplierTax),
     ]);
   });
 }

@@ -1,5 +1,6 @@
 // Translates the events of a purchase into facts for the members' results: when it took place, who got goods, what was
 // prepaid, and how each bill compares with buying alone.
+import { sumBy } from 'es-toolkit';
 import {
   Decimal,
   latest,
@@ -13,8 +14,10 @@ import {
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { amountAt } from '../../framework/price';
+import { bookOf } from '../../framework/streams';
 import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent } from './events';
+import { sharedCost } from './rules/tax';
 import { memberCostOf } from './state/evolve/settlement';
 import type { Purchase } from './state/purchase';
 
@@ -43,6 +46,18 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
 
   CommitmentCorrected: (_before, { data: { enterpriseId: enterprise, quantity } }, purchase) =>
     Number(quantity.value) === 0 ? [{ fact: 'tookPart', action: actionOf(purchase), enterprise, times: [] }] : [],
+
+  CostsAllocated: (before, { occurredAt }, purchase) => {
+    const leftovers = calculateSurplusCost(purchase);
+    const hadSurplus = before.invoices.some(({ sharedBy, sharedBefore }) =>
+      Boolean(sharedBy?.surplus ?? sharedBefore?.surplus),
+    );
+    if (leftovers === 0 && !hadSurplus) return [];
+    const stock = { book: bookOf(purchase.purchaseId), leftovers, margin: 0, deposits: 0 };
+    return [
+      { fact: 'stock', action: actionOf(purchase), ...stock, at: listArrivals(purchase).sort().at(-1) ?? occurredAt },
+    ];
+  },
 
   MemberCostAllocated: (_before, { data, occurredAt }, purchase) => [
     compareBill(purchase, data.enterpriseId, data.acceptedQuantity, occurredAt),
@@ -85,16 +100,32 @@ function billsGoods({ invoices }: Purchase): boolean {
   return sumAmounts(goodsLines) > 0;
 }
 
+/** What the association paid for accepted goods that no member took, in minor units. */
+function calculateSurplusCost({ invoices }: Purchase): number {
+  return sumBy([...invoices.values()], (invoice) => {
+    const { accepted, surplus } = invoice.sharedBy ?? {};
+    if (invoice.allocationId === undefined || !accepted || !surplus) return 0;
+    const quantity = accepted.reduce((total, { value }) => total.plus(value), new Decimal(surplus.value));
+    const cost = sumBy(invoice.lines, (line) => (line.kind === 'GOODS' ? sharedCost(invoice, line).minor : 0));
+    return quantity.isZero() ? 0 : new Decimal(cost).times(surplus.value).divToInt(quantity).toNumber();
+  });
+}
+
 /** Compares a member's bill with the baselines that were fixed when the member committed. */
 function compareBill(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, at: Instant): ResultFact {
-  const { charged, tax, includesGoods } = memberCostOf(purchase, enterprise);
+  const { cost, charged, tax, supplierTax = 0, includesGoods } = memberCostOf(purchase, enterprise);
   const frozenBaselines =
     includesGoods && billsGoods(purchase) ? getOrThrow(purchase.commitments, enterprise).baselines : [];
   const baselines = frozenBaselines.map(({ baselineId, unitPrice }) => {
     const { basis } = getOrThrow(purchase.baselines, baselineId);
     return { basis, class: baselineClass[basis], minor: amountAt(unitPrice, quantity).minor };
   });
-  // The bill includes tax, but the amount that is compared with the baselines does not.
-  const amounts = { bill: charged.minor + tax.minor, compared: charged.minor };
+  // What the association bears above the member's maximum price pays the suppliers' tax first, as in a round.
+  const taxPassedOn = supplierTax - (cost.minor - charged.minor);
+  const amounts = {
+    bill: charged.minor + tax.minor,
+    compared: charged.minor,
+    ...(taxPassedOn > 0 && { tax: taxPassedOn }),
+  };
   return { fact: 'compared', action: actionOf(purchase), enterprise, ...amounts, baselines, at };
 }

@@ -16,7 +16,16 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
     const action = { kind, id };
     const { alone, compared } = comparedSpending(campaign);
     const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
-    const pooled: ResultFact = { fact: 'pooled', action, spent: spent.minor, compared, baselines, users };
+    const cancelledField = data.reason !== undefined && { isCancelled: true as const };
+    const pooled: ResultFact = {
+      fact: 'pooled',
+      action,
+      spent: spent.minor,
+      compared,
+      baselines,
+      users,
+      ...cancelledField,
+    };
     // Ending it again corrects its figures, and not its day.
     return requireExisting(before).ended ? [pooled] : [{ fact: 'happened', action, at }, pooled];
   },

@@ -45,5 +45,6 @@ export * from './rules/order';
 export { describePlace, findPlace } from './rules/places';
 export * from './rules/quantities';
 export { createUnsignedMeter } from './rules/slips';
+export { calculateStock } from './rules/stock';
 export { heaviestFor, isWeighed, lightestFor } from './rules/weighing';
 export * from './state';

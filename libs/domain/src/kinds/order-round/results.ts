@@ -1,10 +1,12 @@
 import { sumMinor, type ResultFact } from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { bookOf } from '../../framework/streams';
 import { baselineClass } from '../../joint-action/baseline';
 import type { RoundEvent } from './events';
 import { isDepositOnly } from './extras/articles';
 import { listTakenQuantities } from './rules/quantities';
+import { calculateMargin, calculateStock } from './rules/stock';
 import { listTakerBaskets, type Basket, type MemberBill, type Round, type RoundState } from './state';
 
 /**
@@ -32,7 +34,13 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
     const baselines = sums.covered > 0 ? [{ basis, class: baselineClass[basis], minor: sums.alone }] : [];
     // This is what the compared goods cost in the round, with their part of all charges.
     const compared = sums.alone - sums.saving - calculateFurtherRelief(lines, sums);
-    return [{ fact: 'compared', action: actionOf(round), enterprise, bill, compared, baselines, at }];
+    const margin = calculateMargin(round, getOrThrow(round.bills, enterprise));
+    return [{ fact: 'compared', action: actionOf(round), enterprise, bill, compared, margin, baselines, at }];
+  },
+
+  RoundBillingFinished: (_before, { occurredAt }, round) => {
+    const at = round.receipt?.receivedAt ?? occurredAt;
+    return [{ fact: 'stock', action: actionOf(round), book: bookOf(round.roundId), ...calculateStock(round), at }];
   },
 };
 

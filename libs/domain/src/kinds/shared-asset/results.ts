@@ -2,13 +2,13 @@
 // compared with hiring elsewhere, and which invoice it is on. Each entry gets the asset as it was before the event, and
 // returns facts. A fact is about one "part" of the asset: a booking, a run, or an issue or transfer of shares.
 import { xor } from 'es-toolkit';
-import type { EnterpriseId, ResultFact } from '@jointly/kernel';
+import { ifSet, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
 import { tookPart, type ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
 import { hireBaselineClass } from './facts/usage';
 import type { Asset } from './state/asset';
-import { usesOfNextInvoice } from './state/uninvoiced';
+import { calculateBillDifference, usesOfNextInvoice } from './state/uninvoiced';
 
 type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered'>;
 
@@ -17,6 +17,9 @@ const tookPartAtStartOfUse = (asset: Asset, { data }: UseEvent) => [
 ];
 
 export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
+  AssetAcquired: (_before, _event, asset) => acquiredFacts(asset),
+  AssetCommissioned: (_before, _event, asset) => acquiredFacts(asset),
+
   AssetHandedOver: (asset, { data: { bookingId, enterpriseId, at, isAsBooked = false } }) => [
     { ...tookPart(toActionPart(asset, bookingId), enterpriseId, at), isUnconfirmed: isAsBooked },
   ],
@@ -28,14 +31,21 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   BookingExcused: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
   UseWithdrawn: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
 
-  UsageBilled: comparedUse,
+  UsageBilled: (asset, event) => [
+    ...comparedUse(asset, event),
+    ...(event.data.invoiceAt ? [accruedFact(asset, event.data, event.occurredAt)] : []),
+  ],
   UseComparedAgain: comparedUse,
   UsesInvoiced: (asset, { data: { enterpriseId: enterprise, memberInvoice } }) =>
-    usesOfNextInvoice(asset).map(({ bookingId, replaces }) => {
+    usesOfNextInvoice(asset).flatMap((bill): ResultFact[] => {
+      const { bookingId, replaces } = bill;
       const use = { action: toActionPart(asset, bookingId), enterprise };
       const invoice = memberInvoice.corrects ?? memberInvoice.billingId;
       const correctsCharge = replaces !== undefined && replaces.amount.minor !== 0;
-      return correctsCharge ? { fact: 'invoicedAgain', ...use, id: invoice } : { fact: 'invoiced', ...use, invoice };
+      return [
+        correctsCharge ? { fact: 'invoicedAgain', ...use, id: invoice } : { fact: 'invoiced', ...use, invoice },
+        { ...accruedFact(asset, bill, bill.start), invoice },
+      ];
     }),
 
   RunCompleted: (asset, { data: { runId, at, absent } }) =>
@@ -81,6 +91,19 @@ function comparedUse(
   }));
   const amounts = { bill: amount.minor, compared: amount.minor };
   return [{ fact: 'compared', action: toActionPart(asset, bookingId), enterprise, ...amounts, baselines, at }];
+}
+
+/** States a charge for a monthly invoice. A correction counts with its difference. */
+function accruedFact(asset: Asset, bill: RecordedSharedAssetEvent<'UsageBilled'>['data'], at: Instant) {
+  const { bookingId, enterpriseId: enterprise, chargeId: id, owner, replaces } = bill;
+  const rent = owner ? owner.amount.minor - (replaces?.ownersAmount.minor ?? 0) : 0;
+  const action = toActionPart(asset, bookingId);
+  return { fact: 'accrued', action, enterprise, id, minor: calculateBillDifference(bill), rent, at } as const;
+}
+
+function acquiredFacts({ assetId: id, acquisition, commissionedAt }: Asset): ResultFact[] {
+  const amounts = { price: acquisition?.price.minor ?? 0, granted: acquisition?.granted?.minor ?? 0 };
+  return [{ fact: 'acquired', action: { kind: 'sharedAsset', id }, ...amounts, ...ifSet({ commissionedAt }) }];
 }
 
 /** Takes back an earlier `tookPart`, by stating it again without any times. */

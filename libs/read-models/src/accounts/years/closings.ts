@@ -1,5 +1,6 @@
 // Stores the closings of each book's financial years. A closed year never changes. So a posting that is dated in a
 // closed year counts on the first day after the closed years, and returns to its own date if its year is reopened.
+import { oldestResultsFormulaVersion } from '@jointly/indicators';
 import { associationBook, type YearEvent } from '@jointly/domain';
 import { latest, orThrow, type Instant } from '@jointly/kernel';
 import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
@@ -68,7 +69,11 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
       const { sequence, recordedAt: closedAt, metadata, data } = event;
       const previousSequence = standingClosings(bookYears).at(-1)?.sequence ?? null;
       const approval = { sequence, previousSequence, closedAt, approvedById: metadata.actor, reopenedAt: null };
-      const layout = { isGross: data.isGross === true, showsResults: data.showsResults === true };
+      const layout = {
+        isGross: data.isGross === true,
+        showsResults: data.showsResults === true,
+        resultsVersion: data.resultsVersion ?? oldestResultsFormulaVersion,
+      };
       const proposal = orThrow(bookYears.proposed, 'the proposal to close the year');
       const closing = { ...proposal, ...approval, number: data.statementNumber, ...layout };
       return { closings: [...bookYears.closings, closing], proposed: null, waiting: null };

@@ -23,6 +23,8 @@ export interface Closing extends ProposedClosing {
   readonly isGross: boolean;
   /** Whether the statement shows savings as the query `results` does. Earlier releases added up every baseline. */
   readonly showsResults: boolean;
+  /** The version of the formula for these savings. */
+  readonly resultsVersion: number;
   readonly closedAt: Instant;
   readonly approvedById: PersonId;
   readonly reopenedAt: Instant | null;

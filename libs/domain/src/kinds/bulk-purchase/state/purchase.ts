@@ -170,6 +170,8 @@ export interface MemberCost {
   readonly charged: Money;
   /** Tax that is added to it. */
   readonly tax: Money;
+  /** The suppliers' tax that is contained in `cost`, in minor units. Absent if there is none. */
+  readonly supplierTax?: number;
   /** What its billings have used of its prepayment, and what their invoices state of it, in minor units. */
   readonly prepaid?: readonly { readonly billingId: string; readonly used: number; readonly stated: number }[];
   /** Whether it includes goods, and not only freight or fees. */

@@ -18,6 +18,7 @@ import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent } from '../../events';
 import { type BulkPurchaseState, type Invoice, type MemberCost, type Purchase, type Delivery } from '../purchase';
 import type * as settlementEvents from '../../events/settlement';
+import { sumSupplierTax } from '../../rules/tax';
 import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 
@@ -201,10 +202,12 @@ export function memberCostWith(
   const prepaidParts = prepaidPart ? [...(before.prepaid ?? []), prepaidPart] : before.prepaid;
   const invoiceLines = memberInvoice?.lines ?? [];
   const quantities = invoiceLines.map(({ quantity }) => quantity).filter((quantity) => quantity !== undefined);
+  const supplierTax = (before.supplierTax ?? 0) + sumSupplierTax(purchase, lines);
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
     charged: addMoney(before.charged, amount),
     tax: tax ? addMoney(before.tax, tax) : before.tax,
+    ...(supplierTax !== 0 && { supplierTax }),
     ...ifSet({ prepaid: prepaidParts }),
     includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
     billings: memberInvoice ? [...before.billings, memberInvoice.billingId] : before.billings,

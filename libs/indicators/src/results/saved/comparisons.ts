@@ -1,14 +1,15 @@
 // Calculates what each member saved: the lowest hard baseline, less what its own bill asks for the compared things.
 // A baseline is what these things would have cost alone, and it is hard if it has independent proof. With hard
 // baselines of 1,200 and 1,100 and a bill of 1,000, the saving is 100. All amounts are in minor units.
+// Version 3 of the formula uses this file too, so a change here would change closed statements.
 //
 // A "use" is a fact `compared`: one purchase, sale or use of a machine by one member, with its baselines.
 // `facts.named(name)` returns all facts of that name, and `facts.about(place, name)` those about one member and part.
 import { clamp, maxBy, minBy, sumBy, uniq } from 'es-toolkit';
-import { campaignSales, Decimal, gatePrice, groupBy, sumMinor } from '@jointly/kernel';
+import { campaignSales, Decimal, gatePrice, groupBy, latest, sumMinor } from '@jointly/kernel';
 import type { ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
-import type { ResultLine } from './line';
-import { placeKey, type FactNamed, type StandingFacts } from './standing-facts';
+import type { ResultLine } from '../line';
+import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
 
 /** A member's bill after all corrections. The total is positive if the member pays, and negative if it is credited. */
 interface Bill {
@@ -31,24 +32,40 @@ interface Comparison {
 /** Says where a bill is: the member, and the part of the joint action, such as a booking or a monthly invoice. */
 interface BillPlace {
   readonly enterprise: EnterpriseId;
-  readonly action: { readonly part: string | undefined };
+  readonly action: { readonly part?: string | undefined };
 }
 
-export function savingLines(facts: StandingFacts): ResultLine[] {
+export function compareBills(facts: StandingFacts): ResultLine[] {
   const comparisons = [...listBilledComparisons(facts), ...listPooledComparisons(facts)];
   return comparisons.filter(({ baselines }) => baselines.length > 0).map(toResultLine);
 }
 
 /** Returns minor × part / whole, rounded. If the whole is zero, the amount stays as it is. */
-function scale(minor: number, part: number, whole: number): number {
+export function scale(minor: number, part: number, whole: number): number {
   if (part === whole || whole === 0) return minor;
   return new Decimal(minor).times(part).div(whole).round().toNumber();
 }
 
 /** Returns where the bill for a use is: on a monthly invoice if the use was put on one, or else with the use itself. */
-function locateBill(facts: StandingFacts, use: FactNamed<'compared'>): BillPlace {
+export function locateBill(facts: StandingFacts, use: BillPlace): BillPlace {
   const invoiceId = facts.about(use, 'invoiced')[0]?.invoice;
   return { enterprise: use.enterprise, action: { part: invoiceId ?? use.action.part } };
+}
+
+/**
+ * Returns the time of the last use of a machine on each bill. A monthly invoice can have several uses. The
+ * association's fee is dated by this time, since the member's cost is dated by the use too.
+ */
+export function findLastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
+  const lastUses = new Map<string | undefined, Instant>();
+  for (const use of facts.named('compared')) {
+    const [invoicing] = facts.about(use, 'invoiced');
+    // A use that is on no monthly invoice has a bill of its own.
+    const bill = invoicing?.invoice ?? use.action.part;
+    const at = facts.dateOf(use);
+    if (bill) lastUses.set(bill, latest(at, lastUses.get(bill) ?? at));
+  }
+  return lastUses;
 }
 
 /** Lists the purchases, sales and uses that members have bills for. Several uses can be on one monthly invoice. */

@@ -1,0 +1,81 @@
+// Calculates what a billed round leaves on the association's shelf, and what it takes in for goods whose saving nobody
+// has proved. Results set the two against each other across rounds. Amounts are in minor units, and include tax unless
+// the association is registered for it.
+import { sumBy, union } from 'es-toolkit';
+import { Decimal, groupBy, sumDecimalsBy, sumMinor } from '@jointly/kernel';
+import { sumWithTax, type BilledLine } from '../../../invoices/content';
+import { baselineClass } from '../../../joint-action/baseline';
+import type { Sums } from '../events/billing';
+import { sharesCharges } from '../extras/articles';
+import { minorAt } from '../price-list/article';
+import type { MemberBill, Round } from '../state';
+import { combineRecordedInvoices, linesByArticle } from './invoice';
+import { getReceivedQuantity } from './quantities';
+
+const sumInBooks = ({ salesTax }: Round, amounts: readonly { minor: number; taxRate: string }[]): number =>
+  salesTax === undefined ? sumWithTax(amounts) : sumMinor(amounts);
+
+/** Adds up a bill's lines of these kinds for goods that did not come with this round's delivery. */
+function sumFromShelf(round: Round, { lines }: MemberBill, ...kinds: BilledLine['kind'][]): number {
+  const amounts = lines.flatMap(({ kind, code = '', minor }) => {
+    const extra = round.extras?.get(code);
+    if (!extra || sharesCharges(round, code) || !kinds.includes(kind)) return [];
+    const { taxRate, depositTaxRate = '0' } = extra;
+    return { minor, taxRate: kind === 'GOODS' ? taxRate : depositTaxRate };
+  });
+  return sumInBooks(round, amounts);
+}
+
+/** The part of an amount that falls on goods without a hard baseline, by their value. */
+function calculateUncomparedPart(
+  { basis }: Round,
+  { goods, covered }: Pick<Sums, 'goods' | 'covered'>,
+  minor: number,
+): number {
+  if (baselineClass[basis] !== 'HARD' || covered === 0) return minor;
+  return minor - new Decimal(minor).times(covered).div(goods).round().toNumber();
+}
+
+/** What the association keeps of a bill: goods from its shelf, and its fee on goods without a hard baseline. */
+export const calculateMargin = (round: Round, bill: MemberBill): number =>
+  sumFromShelf(round, bill, 'GOODS') + calculateUncomparedPart(round, bill.sums, bill.sums.fee);
+
+/** The cost of the goods that arrived, and that no member took at the round's own prices. */
+function calculateLeftovers(round: Round, bills: readonly MemberBill[]): number {
+  const invoiced = linesByArticle(combineRecordedInvoices(round));
+  const goodsLines = bills.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'));
+  const takenByCode = groupBy(goodsLines, ({ code = '' }) => code);
+  const codes = union([...invoiced.keys()], [...(round.order?.lines.keys() ?? [])]);
+  const amounts = codes.flatMap((code) => {
+    const taken = sumDecimalsBy(takenByCode.get(code) ?? [], ({ quantity = '0' }) => quantity);
+    const rest = new Decimal(getReceivedQuantity(round, code)).minus(taken);
+    const line = invoiced.get(code) ?? round.order?.lines.get(code);
+    if (!line || rest.lte(0)) return [];
+    return { minor: minorAt(line.unitPrice, rest.toFixed()), taxRate: invoiced.get(code)?.taxRate ?? '0' };
+  });
+  return sumInBooks(round, amounts);
+}
+
+/** Suppliers' charges and credits that members don't share, such as a credit for crates. */
+function sumOwnFreeLines(round: Round): number {
+  const ownLines = combineRecordedInvoices(round).freeLines.filter(({ borneBy }) => borneBy === 'ASSOCIATION');
+  return sumInBooks(
+    round,
+    ownLines.map(({ amount: { minor }, taxRate }) => ({ minor, taxRate })),
+  );
+}
+
+export function calculateStock(round: Round) {
+  const bills = [...round.bills.values()];
+  const fromShelf = (...kinds: BilledLine['kind'][]) => sumBy(bills, (bill) => sumFromShelf(round, bill, ...kinds));
+  const deposits = fromShelf('DEPOSIT', 'EMPTIES');
+  // Members can pay more for the delivery than it cost, as when their scales show more than the supplier's.
+  const unpaidDelivery = (round.billing?.borne.minor ?? 0) + fromShelf('GOODS') + deposits - sumOwnFreeLines(round);
+  const values = { goods: sumBy(bills, ({ sums }) => sums.goods), covered: sumBy(bills, ({ sums }) => sums.covered) };
+  const overpaid = calculateUncomparedPart(round, values, Math.max(0, -unpaidDelivery));
+  return {
+    leftovers: Math.min(calculateLeftovers(round, bills), Math.max(0, unpaidDelivery)),
+    margin: sumBy(bills, (bill) => calculateMargin(round, bill)) + overpaid,
+    deposits,
+  };
+}

@@ -1,0 +1,101 @@
+// Accounts for what members pay beyond the things that are compared with a hard baseline. Mostly they get something
+// for it, such as other goods or a deposit, or it is tax. Then it is `uncompared`. Otherwise it is their loss.
+import { getOrAdd, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
+import type { ResultLine } from '../line';
+import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
+import { findLastUseByBill, locateBill } from './comparisons';
+
+interface Place {
+  readonly enterprise: EnterpriseId;
+  readonly action: { readonly part?: string | undefined };
+}
+
+/** What is left of one member's bill, in minor units. */
+interface Rest extends Place {
+  readonly at: Instant;
+  minor: number;
+  /** The uses of a machine that it has, if it is a monthly invoice. */
+  readonly monthlyUses: Place[];
+}
+
+/** Lists the places of the purchases, sales and uses that have a hard baseline, by `placeKey`. */
+export const listHardPlaces = (lines: readonly ResultLine[]): Set<string> =>
+  new Set(
+    lines.flatMap(({ enterprise, action, amounts }) =>
+      enterprise && (amounts.costAlone ?? amounts.incomeAlone) !== undefined ? placeKey({ enterprise, action }) : [],
+    ),
+  );
+
+/** A member that lets its machine is its supplier, so its rent is no part of its bills. */
+const isOnBill = ({ heading, action }: FactNamed<'item'>): boolean =>
+  heading === 'billed' || (heading === 'earned' && action.kind === 'jointSale');
+
+function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Rest[] {
+  const rests = new Map<string, Rest>();
+  const restAt = ({ enterprise, action: { part } }: Place, at: Instant): Rest => {
+    // The fundings of a campaign all pay for the same things.
+    const place = { enterprise, action: facts.action.kind === 'campaign' ? {} : { part } };
+    return getOrAdd(rests, placeKey(place), () => ({ ...place, at, minor: 0, monthlyUses: [] }));
+  };
+  for (const item of facts.named('item').filter(isOnBill)) restAt(item, item.at).minor += item.minor - item.lost;
+  // A monthly charge counts with its use, and not with the invoice that posts it.
+  for (const charge of facts.named('accrued')) {
+    const { enterprise, invoice, minor, at } = charge;
+    restAt(locateBill(facts, charge), at).minor += minor;
+    if (!invoice) continue;
+    const ofInvoice = restAt({ enterprise, action: { part: invoice } }, at);
+    ofInvoice.minor -= minor;
+    ofInvoice.monthlyUses.push(charge);
+  }
+  for (const { enterprise, action, at, amounts } of comparisons) {
+    const { costTogether = 0, incomeTogether = 0 } = amounts;
+    if (enterprise) restAt(locateBill(facts, { enterprise, action }), at).minor -= costTogether - incomeTogether;
+  }
+  for (const prepaid of facts.named('prepaid')) {
+    const rest = rests.get(placeKey(prepaid));
+    if (rest) rest.minor -= prepaid.minor - facts.unbilledReduction(prepaid);
+  }
+  return [...rests.values()].filter(({ minor }) => minor !== 0);
+}
+
+/** Whether the member got nothing for the rest of its bill, as with a cancelled fair or a fee for staying away. */
+function isLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet<string>): boolean {
+  // Only odd cents are left of a monthly invoice whose uses are all compared.
+  if (rest.monthlyUses.length > 0) return rest.monthlyUses.every((use) => hardPlaces.has(placeKey(use)));
+  const { kind } = facts.action;
+  if (kind === 'campaign') return facts.named('pooled').some(({ isCancelled }) => isCancelled);
+  const gotNothing = facts.about(rest, 'tookPart').every(({ times }) => times.length === 0);
+  const isBilledPurchase = kind === 'bulkPurchase' && facts.about(rest, 'compared').length > 0;
+  return gotNothing && (isBilledPurchase || kind === 'sharedAsset');
+}
+
+export function buildRestLines(facts: StandingFacts, comparisons: readonly ResultLine[]): ResultLine[] {
+  const hardPlaces = listHardPlaces(comparisons);
+  const lastUses = findLastUseByBill(facts);
+  return listRests(facts, comparisons).map((rest) => ({
+    action: { ...facts.action, ...ifSet({ part: rest.action.part }) },
+    enterprise: rest.enterprise,
+    at: lastUses.get(rest.action.part) ?? facts.dateOf(rest),
+    amounts: isLoss(facts, rest, hardPlaces) ? { costTogether: rest.minor } : { uncompared: rest.minor },
+  }));
+}
+
+/**
+ * Builds the lines by which a machine's surplus returns savings from the association to members. If none of a member's
+ * uses is compared, the association's gain on them was no saving. Then its return is none either.
+ */
+export function buildSurplusLines(facts: StandingFacts, comparisons: readonly ResultLine[]): ResultLine[] {
+  const shares = facts.named('item').filter(({ heading }) => heading === 'dividends');
+  const users = new Set(facts.named('compared').map(({ enterprise }) => enterprise));
+  const savers = new Set(comparisons.filter(({ amounts }) => amounts.costAlone).map(({ enterprise }) => enterprise));
+  return shares.flatMap(({ action, enterprise, at, minor, lost }) => {
+    const returned = lost - minor;
+    const isSaving = savers.has(enterprise) || !users.has(enterprise);
+    const ofMember = isSaving ? { costTogether: -returned } : { uncompared: -returned };
+    const ofAssociation = isSaving ? { borneByAssociation: returned } : { uncompared: returned, uncounted: -returned };
+    return [
+      { action, enterprise, at, amounts: ofMember },
+      { action, enterprise: null, at, amounts: ofAssociation },
+    ];
+  });
+}

@@ -1,0 +1,36 @@
+// The one rule for savings: saved is what the things that members got would have cost alone, less what outsiders
+// charged for everything that was used up or lost. Money between members and the association only changes who saved.
+//
+// So each amount that outsiders charged is in exactly one of four places: a member's `costTogether`, the association's
+// `borneByAssociation`, `subsidy`, or `uncompared`. A sale has the opposite signs. Amounts are in minor units.
+import type { ResultLine } from '../line';
+import { kindOfAction } from '../rows';
+import type { StandingFacts } from '../standing-facts';
+import { buildAssociationLines, buildGrantLines, withholdGain } from './association';
+import { compareBills } from './comparisons';
+import { buildFunderLines } from './funders';
+import { buildRestLines, buildSurplusLines } from './rest-of-bills';
+import { restateBills } from './restated-bills';
+import { withholdMargin, type StockUse } from './stock';
+
+export function buildSavings(recorded: StandingFacts, stockUse?: StockUse): ResultLine[] {
+  if (!hasSavings(recorded)) return [];
+  const facts = restateBills(recorded);
+  const comparisons = compareBills(facts);
+  const lines = [
+    ...comparisons,
+    ...buildRestLines(facts, comparisons),
+    ...buildAssociationLines(facts),
+    ...buildGrantLines(facts, comparisons),
+  ];
+  // A thing without a hard baseline is worth at most its cost, so the association's gain on it is no saving.
+  const withheld = facts.action.kind === 'orderRound' ? withholdMargin(facts, stockUse) : withholdGain(facts, lines);
+  return [...lines, ...withheld, ...buildFunderLines(facts), ...buildSurplusLines(facts, comparisons)];
+}
+
+/** Dues and a consortium's own business are overheads. A campaign counts at its end, when it is known who got what. */
+function hasSavings(facts: StandingFacts): boolean {
+  const kind = kindOfAction(facts.action);
+  if (kind === 'CAMPAIGN') return facts.named('happened').length > 0;
+  return kind !== null && kind !== 'CONSORTIUM';
+}
