@@ -42,7 +42,7 @@ function chooseCuts({ history, play }: Played): Instant[] {
 async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<void> {
   const { lines, period } = sheet;
   const associationRow = addUpResultLines(lines.filter(({ enterprise }) => enterprise === null));
-  // Exception: dues and opening balances belong to no joint action.
+  // Kinds and joint actions add up to everything but the dues.
   const actionLines = lines.filter(({ action }) => kindOfAction(action) !== null);
   requireSum('the members and the association', [...rowsByMember(sheet), associationRow], lines);
   requireSum('the months', rowsByMonth(sheet), lines);
@@ -58,7 +58,8 @@ async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<vo
       { actions: addUpResultLines(memberLines).actions },
       { actions: row.actions },
     );
-    const hasSaved = row.membersSaved.minor > 0 || row.softSaved.minor > 0;
+    // A surplus or a machine's sale can return money later, without a deed.
+    const hasSaved = row.costAlone.minor > 0 || row.gained.minor > 0 || row.softSaved.minor > 0;
     requireThat(!hasSaved || row.participants.k === 1, `${row.enterpriseId} saved without taking part.`);
   }
 }

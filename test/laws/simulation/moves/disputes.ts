@@ -16,7 +16,13 @@ function dispute(play: Play) {
   const enterpriseId = whose.party.id as EnterpriseId;
   // The API finds this in the log.
   const line = { action, dueAt: dues.at(-1)?.dueAt ?? play.now, handledBy: [treasurer] };
-  const claim = { enterpriseId, lineId, line, reason: 'WRONG_FIGURE' as const, statement: reason };
+  const claim = {
+    enterpriseId,
+    lineId,
+    line,
+    reason: play.dice.pick(['WRONG_FIGURE', 'NOT_OURS'] as const),
+    statement: reason,
+  };
   return { enterpriseId, action, left, disputeId: created(play.member(domain.OpenDispute, claim), 'disputeId') };
 }
 

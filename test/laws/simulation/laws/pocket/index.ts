@@ -1,0 +1,31 @@
+// Law 1, the law of the pocket. What members and the association are said to have paid is what outsiders charged for
+// all that was used up or lost. The results are compared with the postings, the accounts and the members' invoices.
+import { uniqBy } from 'es-toolkit';
+import { isJointAction } from '@jointly/domain';
+import { listPostings } from '../../books';
+import { members } from '../../founding';
+import type { Law } from '../law';
+import { checkComparisons } from './comparisons';
+import { checkMember } from './member';
+import { checkDays, checkOutsiders } from './outsiders';
+import { narrowToMember, readPocket } from './pocket';
+import { checkLeftovers, checkUncounted } from './uncounted';
+
+export const pocket: Law = {
+  title: 'Law 1, pocket',
+  async check({ play, figures }) {
+    const lines = await figures.results.lines();
+    const actions = [...lines, ...listPostings(play.world)].flatMap(({ action }) => action ?? []).filter(isJointAction);
+    const pockets = uniqBy(actions, ({ id }) => id).map((action) => readPocket(play, action, lines));
+    for (const whole of pockets) {
+      for (const member of members) {
+        checkMember(narrowToMember(whole, member), whole);
+        checkComparisons(narrowToMember(whole, member), whole);
+      }
+      checkOutsiders(whole);
+      checkDays(whole);
+      checkUncounted(whole);
+    }
+    checkLeftovers(pockets);
+  },
+};
