@@ -8,7 +8,7 @@ import { signIn, type Page } from '../driver';
 
 const text = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
 
-test('When a bill is raised from 40.00 to 50.00, the original 40.00 and the added 10.00 are disputed separately', async () => {
+test('When a bill is raised from 40.00 to 50.00, it is disputed as one debt', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 2);
@@ -29,12 +29,11 @@ test('When a bill is raised from 40.00 to 50.00, the original 40.00 and the adde
   const [treasurer, member, mediator] = await signIn(server, village, [by.treasurer, delegate, proposer]);
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
 
-  await step('says that a write-off or a dispute covers only one part, and links to the other', async () => {
+  await step('says that a write-off or a dispute covers both parts', async () => {
     await open(treasurer, `money/items/${billId}`);
-    expect(await text(treasurer)).toContain('covers only this one. Open the part of 10.00 ETB');
+    expect(await text(treasurer)).toContain('covers all its parts. Open the part of 10.00 ETB');
     await open(member, `disputes/${billId}`);
-    await member.getByRole('link', { name: 'Open the part of 10.00 ETB' }).click();
-    expect(await text(member)).toMatch(/Open the part of 40\.00 ETB.*Open dispute/);
+    expect(await text(member)).toMatch(/50\.00.*Open dispute/);
   });
 
   await step('is named in the annual statement’s figures once mediators reduce it', async () => {

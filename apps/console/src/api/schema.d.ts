@@ -55,6 +55,7 @@ export type introspection_types = {
       'correction': { name: 'correction'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'countedAt': { name: 'countedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'datedAt': { name: 'datedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'debt': { name: 'debt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Debt'; ofType: null; }; } };
       'decidedBy': { name: 'decidedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'difference': { name: 'difference'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'dispute': { name: 'dispute'; type: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; } };
@@ -1614,6 +1615,11 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'Debt': { kind: 'OBJECT'; name: 'Debt'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'bills': { name: 'bills'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'writtenOff': { name: 'writtenOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'DecideInput': { kind: 'INPUT_OBJECT'; name: 'DecideInput'; isOneOf: false; inputFields: [{ name: 'decisions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'DecisionInput'; ofType: null; }; }; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'DecidePayload': { kind: 'OBJECT'; name: 'DecidePayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };

@@ -7,7 +7,7 @@ export interface OpenItem {
   readonly partyId: string;
   /** The direction of the payment that settles it. */
   readonly direction: Direction;
-  /** The open amount, as decimal text. */
+  /** The open amount, as decimal text. If a row has the debt's reference, this includes what was written off. */
   readonly open: string;
 }
 
@@ -28,6 +28,8 @@ export interface Bill {
   readonly id: string;
   readonly partyId: string;
   readonly paymentReference: string;
+  /** For a debt that was corrected: the ids of all its bills. The reference names all of them. */
+  readonly debtBillIds?: readonly string[];
 }
 
 /** Everything that the rows of a list are compared with. */

@@ -146,3 +146,21 @@ it.each([
 ])('recurringWords gives the same words for the bank texts "%s" and "%s": %s', (left, right, isSame) => {
   expect(recurringWords(left) === recurringWords(right)).toBe(isSame);
 });
+
+it('The reference of a voided bill matches the bills that replace it, until rows have paid all of them', () => {
+  const paymentReference = makePaymentReference('voided');
+  const debt: Partial<Known> = {
+    bills: [{ id: 'voided', partyId: 'abay', paymentReference, debtBillIds: ['voided', 'again', 'increase'] }],
+    items: [
+      { id: 'again', partyId: 'abay', direction: 'IN', open: '800.00' },
+      { id: 'increase', partyId: 'abay', direction: 'IN', open: '10.00' },
+    ],
+  };
+  const rows = ['900', '300', '510', '1'].map((amount) => row(paymentReference, amount));
+  expect(matched(rows, debt)).toEqual([
+    'CHOOSE abay again increase',
+    'SURE abay again',
+    'SURE abay again increase',
+    'UNKNOWN abay',
+  ]);
+});

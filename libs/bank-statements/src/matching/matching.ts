@@ -44,8 +44,10 @@ export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded
 export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
   findPaymentReferences(`${text} | ${reference}`);
 
+const isOfDebt = ({ id, debtBillIds = [id] }: Bill, itemId: string): boolean => debtBillIds.includes(itemId);
+
 /**
- * Matches rows by payment reference. A match is sure if the row names one bill and pays no more than its open amount,
+ * Matches rows by payment reference. A match is sure if the row names one debt and pays no more than its open amount,
  * so a bill that was paid or cancelled is never sure. It is also sure if the row equals the bills that it names, or
  * all bills of the party.
  */
@@ -58,11 +60,13 @@ function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRo
     if (!bill) return undefined;
     const partyIds = uniq(namedBills.map(({ partyId }) => partyId));
     const partyItems = openItems.of(partyIds, 'IN');
-    const unpaidNamedItems = partyItems.filter(({ id }) => namedBills.some((namedBill) => namedBill.id === id));
-    const isSure = namedBills.length === 1 && Number(row.amount) <= openItems.leftOf(bill.id);
+    const unpaidNamedItems = partyItems.filter(({ id }) => namedBills.some((namedBill) => isOfDebt(namedBill, id)));
+    const namesOneDebt = namedBills.every(({ id }) => isOfDebt(bill, id));
+    const paidItems = namesOneDebt ? openItems.takeFromDebt(row, unpaidNamedItems, bill.id) : [];
+    if (paidItems.length > 0) return { certainty: 'SURE', itemIds: idsOf(paidItems), partyId: bill.partyId };
 
-    const areAllNamedBillsUnpaid = unpaidNamedItems.length >= namedBills.length;
-    const mayPaySeveral = !isSure && partyIds.length === 1 && areAllNamedBillsUnpaid;
+    const areAllUnpaid = namedBills.every((namedBill) => unpaidNamedItems.some(({ id }) => isOfDebt(namedBill, id)));
+    const mayPaySeveral = partyIds.length === 1 && areAllUnpaid;
     if (mayPaySeveral) {
       if (openItems.allAddUpTo(row, unpaidNamedItems)) return settleSeveral(unpaidNamedItems, openItems);
       if (openItems.allAddUpTo(row, partyItems)) return settleSeveral(partyItems, openItems);
@@ -70,7 +74,7 @@ function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRo
 
     // If the named bills are paid already, the row may be for another open item of these parties.
     const items = unpaidNamedItems.length > 0 ? unpaidNamedItems : partyItems;
-    return applySuggestion(row, { isSure, items, partyIds }, openItems);
+    return applySuggestion(row, { isSure: false, items, partyIds }, openItems);
   };
 }
 

@@ -79,6 +79,25 @@ export class OpenItems {
     return this.openAmounts.get(id) ?? 0;
   }
 
+  /**
+   * Subtracts a payment from the bills of one debt, and returns those that it pays. It pays none if it exceeds the debt,
+   * and only the named bill if it is exactly that bill's amount.
+   */
+  takeFromDebt({ amount }: Paid, bills: readonly OpenItem[], namedId: string): OpenItem[] {
+    let rest = Number(amount);
+    if (rest > sumBy(bills, ({ id }) => this.leftOf(id)) + roundingTolerance) return [];
+    const meantBills = rest === this.leftOf(namedId) ? bills.filter(({ id }) => id === namedId) : bills;
+    const paidBills: OpenItem[] = [];
+    for (const bill of meantBills) {
+      if (rest < roundingTolerance) break;
+      const part = Math.min(rest, this.leftOf(bill.id));
+      this.take(bill.id, `${part}`);
+      paidBills.push(bill);
+      rest -= part;
+    }
+    return paidBills;
+  }
+
   /** Subtracts a payment from the open amount of an item. */
   take(id: string, amount: string): void {
     // The result is rounded, since floating-point subtraction is not exact.

@@ -1,6 +1,7 @@
 // Every way in which a member's bill is changed by mistake and then put right.
 import { daysAfter } from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
+import { CloseFunding, CorrectFundingTarget, OpenFunding, Pledge } from '../funding';
 import { VoidInvoice } from '../kinds/bulk-purchase';
 import { CheeseStory } from '../kinds/bulk-purchase/hand-out/cheese.fixture';
 import { CompleteRun, CorrectRunCost, CorrectUse, JoinRun, ScheduleRun } from '../kinds/shared-asset';
@@ -116,6 +117,28 @@ const inRun =
     const correct = (birr: number) => story.does(CorrectRunCost, { runId, cost: etb(birr) });
     return { story, errAndMend: () => costs.forEach(correct), daysToPay: 3 };
   };
+
+const inFunding: Mistake = () => {
+  const story = new AssetStory();
+  story.does(OpenFunding, { target: etb(600), closesAt: daysAfter(story.world.now, 10) });
+  story.does(Pledge, { enterpriseId: member, amount: etb(900) }, delegateOf(member));
+  story.does(CloseFunding, {});
+  return { story, errAndMend: () => story.does(CorrectFundingTarget, { target: etb(800) }) };
+};
+
+/** Corrections that leave the bill higher than it was. */
+export const increases: [string, Mistake][] = [
+  ['an invoice', inPurchase((story, id) => [voids(story, id), story.invoice(goods(60_000_00), 'B')])],
+  [
+    'an invoice that is voided last',
+    inPurchase((story, id) => [story.invoice(goods(60_000_00), 'B'), voids(story, id)]),
+  ],
+  ['a round’s bill', inRound(12, 14)],
+  ['a hand-out', inHandOut(14)],
+  ['a use', inUse('15:00')],
+  ['a run’s cost', inRun(1000)],
+  ['a contribution', inFunding],
+];
 
 const inCampaign: Mistake = () => {
   const story = new CampaignStory().budgets(900).raises(900, 300);

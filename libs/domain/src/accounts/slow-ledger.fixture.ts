@@ -166,6 +166,12 @@ export class SlowItem {
     return this.due ?? this.on;
   }
 
+  get isWriteOffOfLateBill(): boolean {
+    const isLateBill = ({ kind, amount, left, place }: SlowItem) =>
+      kind === 'OBLIGATION' && amount > 0 && left > 0 && place < this.on;
+    return this.kind === 'WRITE_OFF' && this.matches.some(({ pair }) => pair.some(isLateBill));
+  }
+
   get isOpenDebt(): boolean {
     return this.open > 0 && this.amount > 0 && !this.bound;
   }

@@ -234,6 +234,12 @@ export class AccountQueries {
     return this.reader.byIds('items', ids);
   }
 
+  /** Returns all bills of the debts that these items belong to, including those that were taken back. */
+  async billsOfDebts(ids: readonly string[]): Promise<ItemDocument[]> {
+    const items = await this.itemsById(ids);
+    return this.itemsById([...new Set(items.flatMap(({ id, debtBillIds = [id] }) => debtBillIds))]);
+  }
+
   private itemsWhere(filter: ItemFilter) {
     return this.reader.from('items').where(matchesFilter(filter));
   }

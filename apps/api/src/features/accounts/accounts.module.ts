@@ -11,6 +11,7 @@ import * as bankComparisonFields from './bank-comparison.fields';
 import * as bankQuestionsFields from './bank-questions.fields';
 import * as bankRowsFields from './bank-rows.fields';
 import * as cashBookFields from './cash-book.fields';
+import * as debtFields from './debt.fields';
 import * as doubtsFields from './doubts.fields';
 import * as itemListFields from './item-list.fields';
 import * as openItemsFields from './open-items.fields';
@@ -29,6 +30,7 @@ import { itemsShownTo } from './item.queries';
       bankQuestionsFields,
       bankRowsFields,
       cashBookFields,
+      debtFields,
       doubtsFields,
       itemListFields,
       openItemsFields,

@@ -61,7 +61,7 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
   ),
   items: described(
     Type.Array(itemShape),
-    'The open items that it may pay, 4 at most. If it is sure, all that it pays.',
+    'The open items that it may pay, 4 at most. If it is sure, all that it pays. A reference also finds a bill that was written off.',
   ),
   partyId: nullable(idSchema, 'The party that the text names, or whose payment the last one with this text was.'),
   categoryAccount: nullable(Type.String(), 'The category in which a row with the same words was entered last.'),

@@ -1,8 +1,9 @@
 // Collects what an association knows about the payments on a bank statement.
-import { formatMoney, indexBy } from '@jointly/kernel';
+import { sortBy, uniqBy } from 'es-toolkit';
+import { addMoney, formatMoney, idsOf, ifSet, indexBy } from '@jointly/kernel';
 import { wholeList, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { recurringWords, referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
+import { recurringWords, referencesIn, type BankRow, type Known } from '@jointly/bank-statements';
 import { loadDelegateNames } from '../parties/delegates';
 
 /** Debts of the association to a supplier or a member. Other items in a party's favour are payments and corrections. */
@@ -21,18 +22,29 @@ export async function readKnownForRows(
   // `book: null` is the association's own book.
   const { entries } = await models.accounts.items(wholeList, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
+  const namedBills = await models.accounts.billsReferredTo(rows.flatMap(referencesIn), book);
+  const billsOfNamedDebts = indexBy(await models.accounts.billsOfDebts(idsOf(namedBills)), 'id');
+  // A payment with a debt's reference also pays what was written off of it.
+  const writtenOffBills = [...billsOfNamedDebts.values()].filter(({ writtenOff }) => writtenOff.minor > 0);
+  const payableItems = sortBy(
+    uniqBy([...owedItems, ...writtenOffBills], ({ id }) => id),
+    ['since'],
+  );
   const known: Known = {
-    items: owedItems.map(({ id, partyId, inFavourOf, open: openAmount }) => ({
+    items: payableItems.map(({ id, partyId, inFavourOf, open, writtenOff }) => ({
       id,
       partyId,
-      open: formatMoney(openAmount),
+      open: formatMoney(billsOfNamedDebts.has(id) ? addMoney(open, writtenOff) : open),
       direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
     })),
     parties: await loadKnownParties(models),
     payments: earlierEntries.map(({ partyId, reference }) => ({ partyId, reference: models.name(reference) ?? '' })),
-    bills: await billsNamedBy(rows, models, book),
+    bills: namedBills.map((bill) => ({
+      ...bill,
+      ...ifSet({ debtBillIds: billsOfNamedDebts.get(bill.id)?.debtBillIds }),
+    })),
   };
-  return { known, items: indexBy(owedItems, 'id') };
+  return { known, items: indexBy(payableItems, 'id') };
 }
 
 /** All members and suppliers. A member is listed again with the name of each person who represents it. */
@@ -59,9 +71,4 @@ export function categoryFinder(earlierEntries: readonly ItemDocument[], models: 
     if (words) lastCategories.set(toKey(direction, words), categoryAccount);
   }
   return ({ direction, text }: BankRow) => lastCategories.get(toKey(direction, recurringWords(text))) ?? null;
-}
-
-/** The bills whose payment references appear in the rows. */
-function billsNamedBy(rows: readonly BankRow[], { accounts }: ReadModels, book?: string): Promise<Bill[]> {
-  return accounts.billsReferredTo(rows.flatMap(referencesIn), book);
 }

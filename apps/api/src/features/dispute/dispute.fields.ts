@@ -1,4 +1,5 @@
 // The queries for disputes. A member disputes a charge or an obligation, and a mediator proposes an outcome.
+import { sortBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { ApproveDisputeOutcome, buildDisputeId, ProposeDisputeOutcome } from '@jointly/domain';
@@ -128,8 +129,8 @@ export const disputeOfItem = defineField(itemShape, 'lastDispute', {
     const [item] = await models.accounts.itemsById([id]);
     if (!item?.actionId) return null;
     // The id of a dispute follows from its item, so a dispute is found even if the item does not name it.
-    const disputeId = item.disputeId ?? buildDisputeId(item.partyId, id, item.actionId);
-    const [dispute] = await disputesShownTo(viewer, [disputeId], models);
-    return dispute ?? null;
+    const { partyId, actionId, disputeId, debtBillIds = [id] } = item;
+    const disputeIds = disputeId ? [disputeId] : debtBillIds.map((billId) => buildDisputeId(partyId, billId, actionId));
+    return sortBy(await disputesShownTo(viewer, disputeIds, models), ['endsAt']).at(-1) ?? null;
   },
 });

@@ -27,30 +27,21 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
     const bills = await models.accounts.unpaidBills(id, now);
     const dueClock = await models.accounts.dueClock(now);
     return {
-      overdue: bills.filter((bill) => standingAt(bill, dueClock) === 'OVERDUE').length,
-      writtenOff: bills.filter(({ writtenOff }) => writtenOff.minor > 0).length,
+      overdue: countDebts(bills.filter((bill) => standingAt(bill, dueClock) === 'OVERDUE')),
+      writtenOff: countDebts(bills.filter(({ writtenOff }) => writtenOff.minor > 0)),
     };
   },
 });
 
-/**
- * Whether an item counts as the same commitment as a bill. A bill that was issued again can have several items. Items
- * with the same joint action, booking and due date are one commitment.
- */
-function isOneCommitment(bill: ItemDocument, item: ItemDocument): boolean {
-  if (item.id === bill.id) return true;
-  if (bill.actionId === null) return false;
-  return item.actionId === bill.actionId && item.bookingId === bill.bookingId && item.dueAt === bill.dueAt;
-}
+/** A corrected bill has several items, and counts once. */
+const countDebts = (bills: readonly ItemDocument[]): number =>
+  new Set(bills.map(({ id, debtBillIds }) => debtBillIds?.[0] ?? id)).size;
 
 const writtenOffOfBill = defineQuery({
   waitsFor: [accounts],
   // Whoever sees an entry of a record may see its bill.
   async answer(_viewer, { id }: Identified, models): Promise<number> {
-    const [bill] = await models.accounts.itemsById([id]);
-    if (!bill) return 0;
-    const unpaidItems = await models.accounts.unpaidBills(bill.partyId, models.clock.now());
-    return sumBy(unpaidItems, (item) => (isOneCommitment(bill, item) ? item.writtenOff.minor : 0));
+    return sumBy(await models.accounts.billsOfDebts([id]), ({ writtenOff }) => writtenOff.minor);
   },
 });
 

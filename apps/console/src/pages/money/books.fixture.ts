@@ -9,14 +9,19 @@ export const etb = (amount: string) => ({ amount, currency: 'ETB' });
 export const member = (name: string) => ({ __typename: 'Enterprise', id: name, name });
 export const union = { __typename: 'Supplier', id: 'supplier_1', name: 'Union' };
 
-/** An unpaid bill of 100.00, with these differences. */
-export const item = (differences: object) => ({
+const unpaidBill = (differences: object) => ({
   ...{ __typename: 'AccountItem', id: 'item_1', kind: 'CHARGE', status: 'POSTED', standing: 'DUE' },
-  ...{ purpose: null, categoryAccount: null, batch: null, furtherParts: [] },
+  ...{ purpose: null, categoryAccount: null, batch: null },
   ...{ inFavourOf: 'ASSOCIATION', party: member('Mill'), action: null, dueAt: null },
   ...{ belongsAt: null, datedAt: '2026-02-01T08:00:00Z', recordedAt: '2026-02-01T08:00:00Z' },
   ...{ amount: etb('100.00'), open: etb('100.00'), ...differences },
 });
+
+/** An unpaid bill of 100.00, with these differences. It is its debt's only bill. */
+export function item(differences: object) {
+  const bill = unpaidBill(differences);
+  return { ...bill, debt: { amount: bill.amount, open: bill.open, writtenOff: etb('0.00'), bills: [bill] } };
+}
 
 export const page = (nodes: readonly object[]) => ({ nodes, pageInfo: noMore });
 

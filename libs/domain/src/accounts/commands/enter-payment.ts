@@ -9,7 +9,10 @@ import { evidenceSchema } from '../../parts/evidence';
 import { moneyPlaceSchema } from '../chart';
 import { ItemEntered } from '../events';
 import { fieldsFromNotices } from '../notices/taking-up';
-import { findItem, type Item } from '../state/account';
+import { findPaymentReferences, makePaymentReference } from '../rules/payment-reference';
+import { findItem, type AccountState, type Item } from '../state/account';
+import { billsOfDebt } from '../state/debts';
+import { allItems } from '../state/items';
 import { accountCommand, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
 import { isCovered } from './cover';
 import { isValidAmount, isPaidAlready, newItemId, statementFields, type PaymentInput } from './entries';
@@ -88,6 +91,19 @@ const isForActionInSameBook: AccountRule<PaymentInput> = ({ data }, _state, { ad
   return isInThisBook ? undefined : noSuch('joint action in this book', 'advanceFor');
 };
 
+/** Finds the written-off debt whose payment reference the payment has. Unless it named that debt, it would be credit. */
+function findWrittenOffBill(
+  state: AccountState,
+  { direction, advanceFor, reference }: PaymentInput & { readonly reference: string },
+): string | undefined {
+  const references = findPaymentReferences(reference);
+  if (state.status === 'ABSENT' || direction !== 'IN' || advanceFor || references.length === 0) return undefined;
+  return allItems(state.items)
+    .filter(({ minor, lost }) => minor > 0 && lost > 0)
+    .flatMap((bill) => billsOfDebt(state.items, bill))
+    .find(({ itemId }) => references.includes(makePaymentReference(itemId)))?.itemId;
+}
+
 export const EnterPayment = accountCommand({
   type: 'EnterPayment',
   description:
@@ -102,7 +118,10 @@ export const EnterPayment = accountCommand({
       evidenceSchema,
       'The bank statement or receipt. Without it, a member’s payment counts for its reliability as made 7 days before its entry at the earliest.',
     ),
-    obligationId: optional(idSchema, 'The item that it pays. Absent for the item that is due first.'),
+    obligationId: optional(
+      idSchema,
+      'Any bill of the debt that it pays. Absent for a written-off bill whose payment reference is in `reference`, or else for the item that is due first.',
+    ),
     furtherObligationIds: optional(
       listSchema(idSchema, 50),
       'For one payment of several items: those that it pays after `obligationId`, in this order.',
@@ -134,8 +153,9 @@ export const EnterPayment = accountCommand({
     isCovered,
   ],
   decide: ({ id, now, data }, state, known) => {
-    const { obligationId: meantFor, furtherObligationIds: alsoFor = [], advanceFor: action, ...paymentInput } = data;
+    const { obligationId, furtherObligationIds: alsoFor = [], advanceFor: action, ...paymentInput } = data;
     const { direction, amount, through = 'BANK', ...payment } = omit(paymentInput, ['formerParty']);
+    const meantFor = obligationId ?? findWrittenOffBill(withoutReplaced(state, data, now), data);
     const replacedItem = findItem(accountOfReplaced(state, known), data.replaces);
     const settledAmount = settledForeignAmount(withoutReplaced(state, data, now), data);
     // An item is below zero if it is in the party's favour.

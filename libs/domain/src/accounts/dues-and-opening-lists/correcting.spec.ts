@@ -38,6 +38,17 @@ describe('An approved run of dues', () => {
     expect([first, second, memberId(3)].map(openBills)).toEqual([50, 90, 70].map((open) => [[open, inDays(60)]]));
   });
 
+  it('keeps a write-off through a correction, and the first line’s id still names the debt', () => {
+    const { story, books, propose } = charged();
+    const [obligationId = ''] = Object.keys(story.openOn(first));
+    story.world.now = inDays(40);
+    story.writeOff(first, obligationId);
+    books.approve(propose({ amounts: [dues(100, 120)] }));
+    expect([story.owes(first), story.balance('loss')]).toEqual([20_00, 100_00]);
+    story.pay(first, 120_00, { obligationId });
+    expect([story.owes(first), story.balance('loss')]).toEqual([0, 0]);
+  });
+
   it('can be corrected again, and then withdrawn', () => {
     const { story, books, propose, openBills } = charged();
     books.approve(propose({ dueAt: inDays(10) }));

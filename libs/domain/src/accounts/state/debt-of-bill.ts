@@ -40,7 +40,9 @@ function findEarlierBill(items: Items, party: Party, bill: NewItem, { corrects, 
     .find((item) => isBillLike(item, bill));
   if (linkedBill) return linkedBill;
   if (isOwedToParty) return party.kind === 'SUPPLIER' ? findVoidedInvoice(items, bill) : undefined;
-  return corrects ? findCorrectedBill(items, bill) : undefined;
+  // A member owes a sale only what it was credited too much, however often the proceeds are shared.
+  const isOwedToSale = party.kind === 'MEMBER' && bill.action?.kind === 'jointSale';
+  return corrects || isOwedToSale ? findCorrectedBill(items, bill) : undefined;
 }
 
 const isBillLike = ({ kind, undoes, minor }: Item, { amount }: NewItem): boolean =>

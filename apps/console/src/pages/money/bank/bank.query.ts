@@ -70,6 +70,10 @@ const document = graphql(
             id
             name
           }
+          writtenOff {
+            amount
+            currency
+          }
           open {
             amount
             currency

@@ -11,6 +11,7 @@ import { ifSet, orThrow } from '@jointly/kernel';
 import { rowText } from '@jointly/tables';
 import type { TableColumns } from '../../../components';
 import type { TakenRow } from '../../../parts/lists/list-preview';
+import { isAboveZero } from '../../../parts/money/amounts';
 import { billFor } from '../../../parts/money/bill';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -203,7 +204,11 @@ function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) 
     note:
       furtherItems.length > 0
         ? t('money.bank.paysBills', { count: items.length })
-        : joinWithCommas(format.exact(item.open), billFor({ t, format }, item)),
+        : joinWithCommas(
+            isAboveZero(item.open) && format.exact(item.open),
+            isAboveZero(item.writtenOff) && `${t('benefits.writtenOff')} ${format.exact(item.writtenOff)}`,
+            billFor({ t, format }, item),
+          ),
   });
   if (certainty === 'SURE') {
     const optionForAllItems = toOption(orThrow(items[0], 'the item of a sure match'), items.slice(1));

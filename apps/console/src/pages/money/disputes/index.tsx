@@ -4,7 +4,6 @@ import type { Page } from '../../../page';
 import { seesMoney, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { disputeDocument, type Dispute, type DisputeOrLine } from './query';
-import { noteOtherParts } from '../items/other-parts';
 import { disputes } from './list';
 import { Statements } from './statements';
 import { DisputeForm, Steps } from './steps';
@@ -25,7 +24,7 @@ export const dispute: Page = async (visit, id) => {
   const { node, lineActions, proposals } = await visit.query(disputeDocument, { id, firm: firm?.id ?? '-', isLine });
   if (!node) return undefined;
   const latestDispute = findDispute(node, id, firm);
-  const amount = latestDispute?.amount ?? (node.__typename === 'AccountItem' ? node.charged : null);
+  const amount = latestDispute?.amount ?? (node.__typename === 'AccountItem' ? node.debt.amount : null);
   return withHeader(
     {
       back: seesMoney(visit) ? [linkTo('money'), t('navigation.to.money')] : undefined,
@@ -34,7 +33,6 @@ export const dispute: Page = async (visit, id) => {
     },
     <>
       {latestDispute && <ProposalsToDecide all={proposalsAbout(latestDispute.id, proposals)} />}
-      {node.__typename === 'AccountItem' && (await noteOtherParts(visit, id, (partId) => linkTo('disputes', partId)))}
       <Columns>
         <Stack>
           {amount && (

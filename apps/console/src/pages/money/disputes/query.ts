@@ -77,9 +77,11 @@ export const disputeDocument = graphql(
         ... on AccountItem {
           id
           kind
-          charged: amount {
-            amount
-            currency
+          debt {
+            amount {
+              amount
+              currency
+            }
           }
           invoiceNumber
           booking {

@@ -3,7 +3,9 @@
 import { Card, Field, FoldedForm, Form, Input, type WithChildren } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
+import { isAboveZero } from '../../../parts/money/amounts';
 import type { Book } from '../book';
+import type { Debt } from './debt';
 import type { Item } from './items.query';
 import { isCredit, getItemWords } from './item-words';
 import { AccountingDate, PaymentFields, toPaymentValues } from '../payments/pay';
@@ -54,12 +56,13 @@ export function PayForm({ amount, ...props }: ItemProps & { readonly amount: str
   );
 }
 
-export function WriteOffForm({ item, then }: ItemProps) {
+export function WriteOffForm({ item, debt, then }: ItemProps & { readonly debt: Debt }) {
   const { t, format } = useVisit();
-  const { id, open, dueAt, dispute, inFavourOf } = item;
+  const { id, dispute, inFavourOf } = item;
   if (dispute) return <small>{t('money.writeOff.afterDispute')}</small>;
-  const isNotDueYet = dueAt !== null && Date.parse(dueAt) > Date.parse(format.now);
-  const amount = format.money(open);
+  const [dueAt] = debt.bills.flatMap((bill) => (isAboveZero(bill.open) && bill.dueAt) || []).sort();
+  const isNotDueYet = dueAt !== undefined && Date.parse(dueAt) > Date.parse(format.now);
+  const amount = format.money(debt.open);
   return (
     <FoldedForm
       mutation="writeOff"

@@ -1,5 +1,6 @@
 // The page of one item of a book: a bill, a payment or a correction. It shows the item's details and the forms for it.
 // An item with the status `ENTERED` waits for a second person's approval, and a `POSTED` item is approved.
+import { idsOf } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -16,7 +17,7 @@ import { EvidenceForm } from './evidence-form';
 import { itemFields } from './items.query';
 import { noticeFields } from '../account/notice.query';
 import { isAboveZero } from '../../../parts/money/amounts';
-import { noteOtherParts } from './other-parts';
+import { debtFields, OtherParts } from './debt';
 import { withCostNotes } from './unnamed-costs';
 import { waitingFor, loadWaiting } from './waiting';
 import { withHeader } from '../../../parts/page-content';
@@ -32,6 +33,9 @@ const document = graphql(
             party {
               id
             }
+          }
+          debt {
+            ...DebtFields
           }
           paymentReference
           waitsForMember
@@ -73,7 +77,7 @@ const document = graphql(
       }
     }
   `,
-  [itemFields, differenceFields, noticeFields],
+  [itemFields, debtFields, differenceFields, noticeFields],
 );
 
 type ItemDetails = Extract<ResultField<typeof document, 'node'>, { __typename: 'AccountItem' }>;
@@ -87,7 +91,11 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   // with that note.
   const itemsWithNotes = book.consortium ? [] : await withCostNotes(visit, [node]);
   const item = itemsWithNotes[0] ?? node;
-  const waitingEntries = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
+  const waitingEntries = waitingFor(
+    item,
+    await loadWaiting(visit, book.id, item.party?.id ?? book.id),
+    idsOf(node.debt.bills),
+  );
   const { name, kind, details } = getItemWords(visit, book, item);
   // A flaw is the reason why the item does not count, for example because it was rejected or reversed.
   const flaw = findFlaw(item);
@@ -121,13 +129,19 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       )}
       {hasWaitingCorrection && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
       {showFacts(visit, node)}
-      {item.kind === 'CHARGE' && (await noteOtherParts(visit, id, (partId) => visit.linkTo('money', 'items', partId)))}
+      <OtherParts debt={node.debt} itemId={id} />
       {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
       {isChangeable && node.countedAt && item.status === 'POSTED' && (
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
       )}
       {isChangeable && !hasWaitingCorrection && (
-        <OfferedForms {...props} waiting={waitingEntries} foreignOpen={node.foreignOpen} line={node.batchLine} />
+        <OfferedForms
+          {...props}
+          debt={node.debt}
+          waiting={waitingEntries}
+          foreignOpen={node.foreignOpen}
+          line={node.batchLine}
+        />
       )}
     </>,
   );
@@ -157,6 +171,7 @@ function showFacts(visit: MemberVisit, item: ItemDetails) {
           [t('money.item.enteredBy'), namePerson(item.enteredBy)],
           [decisionLabel, !item.isWithdrawn && namePerson(item.decidedBy)],
           [t('common.amount'), item.amount],
+          [t('benefits.writtenOff'), isAboveZero(item.debt.writtenOff) && item.debt.writtenOff],
           [t('change.field.aboveLimit'), item.aboveLimit],
           ...factsOfDifference(visit, item),
         ]}

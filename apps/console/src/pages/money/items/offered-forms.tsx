@@ -2,10 +2,11 @@
 // is entered twice. If a bill of 100 has a waiting payment of 60, the form proposes to pay the "uncovered" 40. The item
 // can be corrected only if no entry waits.
 import { Card, Notice } from '../../../components';
-import { less } from '../../../parts/money/amounts';
+import { isAboveZero, less } from '../../../parts/money/amounts';
 import type { Money } from '../../../texts/formatter';
 import { useMemberVisit } from '../../../visit';
 import { CorrectButton, mayChangeAccount, mayCorrect } from '../correct/offer';
+import type { Debt } from './debt';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
 import { PayForm, ReverseForm, WithdrawLineForm, WriteOffForm, type ItemProps } from './item-forms';
 import { isCredit } from './item-words';
@@ -13,6 +14,7 @@ import type { Item } from './items.query';
 import type { Waiting } from './waiting';
 
 interface OfferedFormsProps extends ItemProps {
+  readonly debt: Debt;
   /** Set if the item is a line of a run of dues or of an opening list. */
   readonly line: { readonly party: { readonly id: string } | null } | null;
   /** The entries about this item that wait for a second person's approval. */
@@ -23,22 +25,25 @@ interface OfferedFormsProps extends ItemProps {
 
 export function OfferedForms({ waiting: waitingEntries, foreignOpen, line: batchLine, ...props }: OfferedFormsProps) {
   const visit = useMemberVisit();
-  const { book, item } = props;
-  const uncoveredAmount = calculateUncovered(item, waitingEntries);
+  const { book, item, debt } = props;
+  const uncoveredAmount = calculateUncovered(debt, waitingEntries);
   const hasUncovered = Number(uncoveredAmount) > 0;
   const mayChange = waitingEntries.length === 0 && mayChangeAccount(visit, book, item.party);
   const canBeWrittenOff = hasUncovered && !isReservedCredit(item) && !item.undoes;
+  const canBePaidLate =
+    !hasUncovered && waitingEntries.length === 0 && item.inFavourOf === 'ASSOCIATION' && isAboveZero(debt.writtenOff);
   return (
     <>
       {hasUncovered && <PaymentForms {...props} uncoveredAmount={uncoveredAmount} foreignOpen={foreignOpen} />}
+      {canBePaidLate && <PayForm {...props} amount={debt.writtenOff.amount} />}
       {mayChange && <CorrectionForms {...props} line={batchLine} canBeWrittenOff={canBeWrittenOff} />}
     </>
   );
 }
 
-/** What stays open of the item if all waiting entries are approved. */
-function calculateUncovered(item: Item, waitingEntries: readonly Waiting[]): string {
-  let remainingAmount = item.open.amount;
+/** What stays open of the debt if all waiting entries are approved. */
+function calculateUncovered(debt: Debt, waitingEntries: readonly Waiting[]): string {
+  let remainingAmount = debt.open.amount;
   for (const { amount, foreignAmount } of waitingEntries) {
     // A payment in another currency is taken to cover all that is open.
     const coveredAmount = foreignAmount ? remainingAmount : amount.amount;
@@ -84,7 +89,8 @@ function isReversible({ id, kind, paidAt, categoryAccount, batch, party, action 
   return kind === 'TRANSFER' && !action;
 }
 
-type CorrectionFormsProps = ItemProps & Pick<OfferedFormsProps, 'line'> & { readonly canBeWrittenOff: boolean };
+type CorrectionFormsProps = ItemProps &
+  Pick<OfferedFormsProps, 'line' | 'debt'> & { readonly canBeWrittenOff: boolean };
 
 function CorrectionForms({ line: batchLine, canBeWrittenOff, ...props }: CorrectionFormsProps) {
   const visit = useMemberVisit();

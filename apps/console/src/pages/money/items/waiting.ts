@@ -57,11 +57,16 @@ export function loadWaiting({ query }: MemberVisit, book: string, partyId: strin
 /**
  * Returns the waiting entries that would settle or reverse this item. Most entries name their item. A payment that
  * names none is included if it has the item's party, the opposite direction, and exactly the item's open amount.
+ * @param debtBillIds the ids of all bills of the item's debt
  */
-export const waitingFor = (item: Item, waitingEntries: readonly Waiting[]): Waiting[] =>
+export const waitingFor = (
+  item: Item,
+  waitingEntries: readonly Waiting[],
+  debtBillIds: readonly string[] = [item.id],
+): Waiting[] =>
   waitingEntries.filter(({ undoes, settles, furtherBills, kind, party, amount, inFavourOf }) => {
     const namedItem = undoes ?? settles;
-    if (namedItem) return namedItem.id === item.id || furtherBills.some(({ id }) => id === item.id);
+    if (namedItem) return [namedItem, ...furtherBills].some(({ id }) => debtBillIds.includes(id));
     const isPayment = kind.startsWith('PAYMENT');
     const hasSameParty = party?.id === item.party?.id;
     const hasOppositeDirection = inFavourOf !== item.inFavourOf;

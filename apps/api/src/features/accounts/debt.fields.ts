@@ -1,0 +1,35 @@
+import { sumBy } from 'es-toolkit';
+import { described, idsOf, money, moneySchema, orThrow } from '@jointly/kernel';
+import { Type } from '@sinclair/typebox';
+import { accounts, defineDocument, itemShape } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { itemsShownTo } from './item.queries';
+
+const debtShape = defineDocument('Debt', 'A first bill with all bills that replace or raise it.', {
+  bills: described(
+    Type.Array(itemShape),
+    'Its bills, each with its own due date, including those that were taken back.',
+  ),
+  amount: described(moneySchema, 'What is billed, after corrections and decisions.'),
+  open: described(moneySchema, 'What is neither paid nor written off.'),
+  writtenOff: described(moneySchema, 'What is written off, and was not paid later.'),
+});
+
+export const debtOfItem = defineField(itemShape, 'debt', {
+  description:
+    'The whole debt that a payment, a dispute or a write-off covers if it names this item. Unless the item is a corrected bill, this is the item alone.',
+  type: debtShape,
+  cost: 2,
+  waitsFor: [accounts],
+  async answer(viewer, { id }, models) {
+    const allBills = await models.accounts.billsOfDebts([id]);
+    const { currency } = orThrow(allBills[0], 'the first bill of a debt').amount;
+    const bills = await itemsShownTo(viewer, idsOf(allBills), models);
+    const addUp = (field: 'amount' | 'open' | 'writtenOff') =>
+      money(
+        sumBy(bills, (bill) => bill[field].minor),
+        currency,
+      );
+    return { bills, amount: addUp('amount'), open: addUp('open'), writtenOff: addUp('writtenOff') };
+  },
+});

@@ -1,0 +1,66 @@
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { cheeseDelivered } from '../../support/scenes/cheese';
+import { birr, evidence, found } from '../../support/scenes/village';
+import { confirmColumns, send, signIn } from '../driver';
+
+test('A raised bill is written off as a whole, and later payments leave nothing owed and nothing lost', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const { by, supplierId } = village;
+  const { by: delegate, enterpriseId } = village.members[0]!;
+  const invoice = { purchaseId: await cheeseDelivered(server, village), supplierId, number: 'D-1', evidence };
+  const record = (total: number) =>
+    by.treasurer.does(
+      'recordInvoice',
+      { ...invoice, lines: [{ kind: 'GOODS', amount: birr(total) }] },
+      'bulkPurchase { invoices { id } }',
+    );
+  const invoiceId = (await record(80)).bulkPurchase.invoices[0].id;
+  await caughtUp(server);
+  const [firstBill] = (await delegate.ask('{ myObligations { id paymentReference } }')).myObligations;
+  await moveClock(server, '2026-06-21T08:00:00.000Z');
+  await by.treasurer.does('voidInvoice', { invoiceId, reason: 'Too low.' });
+  await record(100);
+  await caughtUp(server);
+  const [bill] = (await delegate.ask('{ myObligations { id } }')).myObligations;
+  const [treasurer] = await signIn(server, village, [by.treasurer]);
+  const open = (path: string) => treasurer.goto(`${server.url}/village/money/${path}`);
+
+  async function approveAndReadLoss(): Promise<string> {
+    await caughtUp(server);
+    await by.cashier.does('decide', verdict(await by.cashier.ask(`{ ${proposals} }`)));
+    const { node, accountItems } = await by.cashier.ask(`{
+      node(id: "${firstBill.id}") { ... on AccountItem { debt { writtenOff { amount } } } }
+      accountItems(first: 5, partyId: "${enterpriseId}", open: true) { nodes { id } }
+    }`);
+    expect(accountItems.nodes).toEqual([]);
+    return node.debt.writtenOff.amount;
+  }
+
+  await step('writes off both parts', async () => {
+    await open(`items/${bill.id}`);
+    await treasurer.getByText('Write off the rest').click();
+    await send(treasurer, 'Write off 50.00 ETB', { Reason: 'Closed down.' });
+    expect(await approveAndReadLoss()).toBe('50.00');
+  });
+
+  await step('matches a bank row by the reference of the first bill', async () => {
+    await open('bank');
+    const list = `Date,Description,Credit\n2026-06-21,TRANSFER ${firstBill.paymentReference},30.00`;
+    await send(treasurer, 'Preview', { 'Or paste its rows': list });
+    await confirmColumns(treasurer);
+    expect(await treasurer.locator('main').innerText()).toContain('Written off 40.00');
+    await treasurer.getByRole('button', { name: /^Enter/ }).click();
+    expect(await approveAndReadLoss()).toBe('20.00');
+  });
+
+  await step('takes the rest on the page of the bill', async () => {
+    await open(`items/${bill.id}`);
+    await send(treasurer, 'Record payment', { Reference: 'Receipt 7' });
+    expect(await approveAndReadLoss()).toBe('0.00');
+  });
+});
