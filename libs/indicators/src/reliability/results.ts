@@ -22,6 +22,8 @@ export type Result = Static<typeof resultSchema>;
  */
 export function classifyCommitment(obligation: Obligation, asOf: Instant): Result | undefined {
   const { of: kind, aside: isExcused, unpaid, discharges } = obligation;
+  const isWithoutPromise = kind === 'QUANTITY' && obligation.value?.minor === 0;
+  if (isWithoutPromise) return undefined;
   // `aside` is not passed on, because `observedParts` would then hide the broken parts. They are needed here: an
   // excused obligation is shown as EXCUSED only if something of it was broken or is unpaid.
   const parts = observedParts({ discharges }, asOf);
