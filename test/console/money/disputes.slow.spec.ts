@@ -39,7 +39,7 @@ test('When a bill is raised from 40.00 to 50.00, it is disputed as one debt', as
   await step('is named in the annual statement’s figures once mediators reduce it', async () => {
     const claim = { enterpriseId, lineId: billId, reason: 'WRONG_FIGURE', statement: 'Too much.' };
     const { disputeId } = await delegate.does('openDispute', claim, 'disputeId');
-    const outcome = { disputeId, amount: birr(25), grounds: 'It was mouldy.' };
+    const outcome = { disputeId, amount: birr(35), grounds: 'It was mouldy.' };
     await approver.does('decide', verdict(await proposer.does('proposeDisputeOutcome', outcome, proposals)));
     await caughtUp(server);
     const { annualStatement } = await by.treasurer.ask(

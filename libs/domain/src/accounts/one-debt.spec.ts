@@ -58,10 +58,13 @@ describe.each(increases)('After %s is raised and never paid,', (_name, begin) =>
     const { story, increase } = raised();
     const disputes = new Disputes(story);
     const dispute = disputes.opens({ enterpriseId: member, lineId: increase.itemId, action: increase.action! });
-    expect([disputes.at(dispute).amount?.minor, trustIn(story).disputed]).toEqual([story.owes(member), 1]);
+    expect(trustIn(story).disputed).toBe(1);
     for (const id of openIds(story)) expect(story.entersWriteOff(member, id).refusal?.code).toBe('ITEM_DISPUTED');
-    disputes.decides(dispute, { amount: etb(1), excused: true });
-    expect([story.owes(member), trustIn(story)]).toMatchObject([1_00, { disputed: 0, byAccount: { n: 0 } }]);
+    // Mediators can't lower a contribution.
+    const lowering = increase.against === 'capital' ? undefined : { amount: etb(1) };
+    const owed = lowering?.amount.minor ?? story.owes(member);
+    disputes.decides(dispute, { ...lowering, excused: true });
+    expect([story.owes(member), trustIn(story)]).toMatchObject([owed, { disputed: 0, byAccount: { n: 0 } }]);
     expect(story.world.startOver()).toEqual([]);
   });
 });

@@ -81,7 +81,7 @@ function divideAmongEarlierBills(
 
 /**
  * Adds the increase as a part of its own. It joins the last part instead if their due dates are less than a day apart,
- * and that part is not overdue.
+ * and that part is neither overdue nor a prepayment.
  */
 function withIncrease(parts: readonly Part[], added: number, dueAt: Instant, now: Instant): Part[] {
   const last = parts.at(-1);
@@ -89,7 +89,8 @@ function withIncrease(parts: readonly Part[], added: number, dueAt: Instant, now
   if (last?.dueAt === undefined) return withSeparateIncrease;
   const isOverdue = last.dueAt < now;
   const isDueMuchEarlier = daysAfter(last.dueAt, 1) <= dueAt;
-  if (isOverdue || isDueMuchEarlier) return withSeparateIncrease;
+  const isPrepaid = last.earlier !== undefined && isPrepayment(last.earlier.debtId ?? last.earlier.itemId);
+  if (isOverdue || isDueMuchEarlier || isPrepaid) return withSeparateIncrease;
   const increasedLast = { ...last, minor: last.minor + added, added };
   return [...parts.slice(0, -1), increasedLast];
 }

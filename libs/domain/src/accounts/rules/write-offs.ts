@@ -38,11 +38,11 @@ export function applyWriteOffs(draft: Draft): void {
  */
 export function returnPaymentsToDebt(draft: Draft, correctionId: string): void {
   const bills = billsOfDebt(draft.account.items, draft.item(correctionId));
-  for (const { itemId } of bills.filter(({ lost }) => lost > 0)) {
-    const counterparts = uniq(bills.flatMap((bill) => listCounterparts(draft, bill)));
-    for (const payment of counterparts.filter(({ kind }) => kind !== 'WRITE_OFF')) {
-      const isReservedForRefund = payment.minor < 0 && spareAmount(draft.account, payment.itemId) < payment.open;
-      if (!isReservedForRefund) replaceWriteOffs(draft, itemId, payment.itemId);
-    }
+  if (bills.every(({ lost }) => lost === 0)) return;
+  for (const payment of uniq(bills.flatMap((bill) => listCounterparts(draft, bill)))) {
+    const isReservedForRefund = payment.minor < 0 && spareAmount(draft.account, payment.itemId) < payment.open;
+    if (payment.kind === 'WRITE_OFF' || isReservedForRefund) continue;
+    for (const { itemId } of bills) draft.matchPair(itemId, payment.itemId);
+    for (const { itemId } of bills) replaceWriteOffs(draft, itemId, payment.itemId);
   }
 }
