@@ -38,6 +38,10 @@ const longest: Readonly<Record<string, number>> = {
   'RoundInvoiceRecorded.grounds': 6,
   'ArticleAllotted.shares': baskets,
   'RoundBilled.weights': baskets,
+  'RoundComparedAgain.members': baskets,
+  // A round and a new list in every week of fifty years.
+  'PriceAloneCorrected.priceListIds': 2_600,
+  'PriceAloneCorrected.roundIds': 2_600,
   'RoundBilled.members': baskets,
   'RoundBilled.invoiceWeights': 30,
   'RoundBilled.invoiceWeights.weights': baskets,

@@ -1,4 +1,6 @@
 import { proposals, verdict } from '../harness/client';
+import { caughtUp } from '../harness/caught-up';
+import type { SpawnedServer } from '../harness/spawned-server';
 import { birr, evidence, kg, type Village } from './village';
 
 const grades = ['fermented', 'ordinary'];
@@ -20,4 +22,35 @@ export async function contractCocoa({ by, supplierId }: Village, saleId: string)
   await coordinator.does('recordSaleOffer', { saleId, ...offer, deliveryDueAt: '2026-03-01T00:00:00Z' });
   const chosen = { saleId, buyerId: supplierId, reason: 'It pays most.' };
   await approver.does('decide', verdict(await coordinator.does('proposeSaleContract', chosen, proposals)));
+}
+
+/** The first member delivers 100 kg, and the buyer is billed 300 for the lot W-1. Resolves to the sale's id. */
+export async function cocoaBilled(village: Village): Promise<string> {
+  const { coordinator, inspector } = village.by;
+  const { enterpriseId, by: delegate } = village.members[0]!;
+  const saleId = await openCocoa(village);
+  const goods = { grade: 'ordinary', quantity: kg(100) };
+  await delegate.does('promiseToSell', { saleId, enterpriseId, promised: [goods] });
+  await contractCocoa(village, saleId);
+  const delivery = { saleId, enterpriseId, ...goods, weighedAt: '2026-01-05T01:00:00Z', evidence };
+  await coordinator.does('decide', verdict(await inspector.does('recordSaleDelivery', delivery, proposals)));
+  const { jointSale } = await coordinator.ask(
+    `{ jointSale(id: "${saleId}") { parts(first: 5) { nodes { deliveries { deliveryId: id } } } } }`,
+  );
+  const { deliveries } = jointSale.parts.nodes[0];
+  const { lotId } = await inspector.does('sendSaleLot', { saleId, reference: 'W-1', deliveries }, 'lotId');
+  await coordinator.does('recordSaleLotResult', { lotId, accepted: kg(100), evidence });
+  await coordinator.does('closeSaleDeliveries', { saleId });
+  return saleId;
+}
+
+export async function buyerPays(server: SpawnedServer, { by, supplierId }: Village, amount: number): Promise<void> {
+  await caughtUp(server);
+  const party = { kind: 'SUPPLIER', id: supplierId };
+  const payment = { party, direction: 'IN', amount: birr(amount), paidAt: '2026-01-05T02:00:00Z', reference: 'Cocoa' };
+  await by.cashier.does(
+    'decide',
+    verdict(await by.treasurer.does('enterPayments', { payments: [payment] }, proposals)),
+  );
+  await caughtUp(server);
 }

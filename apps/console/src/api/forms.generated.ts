@@ -175,11 +175,11 @@ const CorrectedAmountInput: Fields = [
 ];
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
-const RunSharing = ['EQUAL', 'PROPORTIONAL'];
 const UnitPriceInput: Fields = [
   { name: 'amount', type: 'Decimal', isRequired: true },
   { name: 'currency', type: 'String', isRequired: true },
 ];
+const RunSharing = ['EQUAL', 'PROPORTIONAL'];
 const PromisedGradeInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
   { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
@@ -514,6 +514,10 @@ const SelectionCriterionInput: Fields = [
 ];
 const TariffBasis = ['BOOKING', 'HOUR', 'METER'];
 const DutyOutcome = ['KEPT', 'MISSED', 'OPEN', 'WITHDRAWN'];
+const LotPartPaymentInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'lotId', type: 'ID', isRequired: true },
+];
 
 export const forms = {
   absorbExcessCost: [
@@ -941,6 +945,15 @@ export const forms = {
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'onlyPaid', type: 'Boolean' },
+  ] as Fields,
+  correctPriceAlone: [
+    { name: 'agreementId', type: 'ID', isRequired: true },
+    { name: 'article', type: 'String', isRequired: true },
+    { name: 'fromVersion', type: 'Int' },
+    { name: 'priceAlone', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+    { name: 'priceListId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'untilVersion', type: 'Int' },
   ] as Fields,
   correctRegistration: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
@@ -2141,6 +2154,7 @@ export const forms = {
     { name: 'outcome', type: 'DutyOutcome', isRequired: true, codes: DutyOutcome },
   ] as Fields,
   shareSaleProceeds: [
+    { name: 'partPayments', type: 'LotPartPaymentInput', isList: true, fields: LotPartPaymentInput },
     { name: 'saleId', type: 'ID', isRequired: true },
   ] as Fields,
   showPaymentRecord: [

@@ -184,7 +184,8 @@ export class Explained {
       this.savingsState = savings.evolve(this.savingsState, fact);
       this.sequenceByFact.set(fact.id, sequence);
     }
-    if (!this.isListedAsStep(currentEvent)) return;
+    const isComparedAgain = currentEvent.type === 'RoundComparedAgain' && ownFacts.length > 0;
+    if (!isComparedAgain && !this.isListedAsStep(currentEvent)) return;
     const actionId = parseStreamId(place.stream).id;
     getOrAdd(this.eventsByAction, actionId, () => []).push(numberedEvent);
   }

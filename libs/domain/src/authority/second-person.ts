@@ -59,11 +59,11 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
 });
 
 /**
- * Picks the fields that say what a change is about: all ids, and `role`, `startsAt` and `shares`. Prices that begin at
- * different times are different matters. So are different numbers of shares, since shares add up.
+ * Picks the fields that say what a change is about: all ids, and `article`, `role`, `startsAt` and `shares`. Prices
+ * that begin at different times are different matters. So are different numbers of shares, since shares add up.
  */
 const pickMatter = (input: JsonObject) =>
-  pickBy(input, (_value, field) => /Id$|^(role|startsAt|shares)$/.test(`${field}`));
+  pickBy(input, (_value, field) => /Id$|^(article|role|startsAt|shares)$/.test(`${field}`));
 
 /**
  * Finds the id of the person, firm or asset that an input is about. If the input names none but has a personal text,

@@ -34,7 +34,7 @@ const subjectFields = [
 
 /** Describes a command that waits because it takes two people, or because it favours its sender's firm. */
 export function describeProposedChange({ changeId, command, said: input, ownFirmId }: ProposedChange): Proposal {
-  const subjectId = (input['actionId'] ?? input['roundId']) as string | undefined;
+  const subjectId = (input['actionId'] ?? input['roundId'] ?? input['agreementId']) as string | undefined;
   const party = input['party'] as { readonly id: EnterpriseId } | undefined;
   // All commands that favour their sender's firm share one pair of deciding commands.
   // Any other command has its own pair, which is named after it.

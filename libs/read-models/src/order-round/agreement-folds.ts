@@ -86,6 +86,8 @@ function addVersion(event: RecordedOfType<AgreementEvent, 'SupplyTermsProposed'>
 export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
   ArticlesListed: addArticles,
   SupplyTermsProposed: addVersion,
+  ListedPriceAloneCorrected: documentsUnchanged,
+  PriceAloneCorrected: documentsUnchanged,
   RoundOrderCounted: documentsUnchanged,
   RoundDateSkipped: documentsUnchanged,
   RoundDateRestored: documentsUnchanged,

@@ -41,16 +41,20 @@ import {
 } from '../document';
 import type { Listed } from '../documents';
 
-export const priceListShape = defineDocument('PriceList', 'A supplier’s price list. It never changes.', {
-  id,
-  bookId,
-  supplierId: supplierIdSchema,
-  articleCount: described(Type.Integer(), 'The number of its articles.'),
-  hasPricesAlone: described(Type.Boolean(), 'Whether any of its articles has a price alone.'),
-  isComplete: described(Type.Boolean(), 'Whether its import was finished. Only then can terms name it.'),
-  importedAt: described(instantSchema, 'When its import began.'),
-  file: optional(evidence, 'The unchanged file that it was imported from. Null if it was not imported from a file.'),
-});
+export const priceListShape = defineDocument(
+  'PriceList',
+  'A supplier’s price list. It changes only by `correctPriceAlone`.',
+  {
+    id,
+    bookId,
+    supplierId: supplierIdSchema,
+    articleCount: described(Type.Integer(), 'The number of its articles.'),
+    hasPricesAlone: described(Type.Boolean(), 'Whether any of its articles has a price alone.'),
+    isComplete: described(Type.Boolean(), 'Whether its import was finished. Only then can terms name it.'),
+    importedAt: described(instantSchema, 'When its import began.'),
+    file: optional(evidence, 'The unchanged file that it was imported from. Null if it was not imported from a file.'),
+  },
+);
 
 const versionShape = defineDocument('SupplyVersion', 'A price list with terms, as one version of an agreement.', {
   version: described(versionNumberSchema, 'Its number, from 1.'),

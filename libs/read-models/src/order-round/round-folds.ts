@@ -160,6 +160,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   RoundTakingWithdrawn: documentsUnchanged,
   RoundFigureAccepted: documentsUnchanged,
   RoundMemberBilled: documentsUnchanged,
+  RoundComparedAgain: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
   TextEdited: documentsUnchanged,
   ...changeFolds(updateRound)({

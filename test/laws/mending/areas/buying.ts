@@ -45,7 +45,8 @@ export const buying: Area = {
   RecordBidDeadlineTold: toldToSuppliers,
 
   ImportPriceList: sentAgain(),
-  ProposeSupplyTerms: sentAgain('EndSupplyAgreement'),
+  ProposeSupplyTerms: sentAgain('EndSupplyAgreement', 'CorrectPriceAlone'),
+  CorrectPriceAlone: sentAgain(),
   EndSupplyAgreement: by('ProposeSupplyTerms'),
   StateSupplierInterest: by('EndSupplierInterest'),
   EndSupplierInterest: by('StateSupplierInterest'),

@@ -6,6 +6,7 @@ import { created, type Deed, type Play } from '../play';
 import { leave } from './association';
 import { advance, anyBook, bookField, ending, reason, type Course, type Detours } from './course';
 import { payIn } from './payments';
+import { correctShopPrice } from './prices-alone';
 import { correctBasket } from './round-correcting';
 import { otherPapers } from './round-papers';
 import { assignPlace, choosePlaces } from './round-places';
@@ -27,7 +28,7 @@ type InBook = ReturnType<typeof anyBook>;
 const importList = (play: Play, list: domain.Article[], inBook: InBook): string =>
   created(play.officer(domain.ImportPriceList, { supplierId, articles: list, isLast: true, ...inBook }), 'priceListId');
 
-function agree(play: Play, inBook: InBook): void {
+export function agree(play: Play, inBook: InBook, isAlwaysProven = false): void {
   const terms: domain.SupplyTerms = {
     freight: etb(play.dice.pick([0, 10])),
     freightTaxRate: '0',
@@ -39,7 +40,7 @@ function agree(play: Play, inBook: InBook): void {
     expiresAt: play.inDays(360),
     slipFrom: etb(100),
   };
-  const proof = !play.dice.oneIn(6) && { pricesAlone: { quotedAt: play.now, evidence: paper } };
+  const proof = (isAlwaysProven || !play.dice.oneIn(6)) && { pricesAlone: { quotedAt: play.now, evidence: paper } };
   const priceListId = importList(play, [...articles, yeast], inBook);
   play.officer(domain.ProposeSupplyTerms, { supplierId, code: 'MILL', priceListId, terms, evidence: paper, ...proof });
 }
@@ -55,17 +56,25 @@ function dropYeast(play: Play): void {
   play.officer(domain.ProposeSupplyTerms, { ...proposed, priceListId } as never);
 }
 
-function open(play: Play): string {
-  const inBook = anyBook(play);
+function findNextRound(play: Play, inBook: InBook) {
   const agreementId = domain.agreementIdOf(supplierId, inBook?.book);
   const opened = play.world.log.filter(
     ({ type, data }) => type === 'OrderRoundOpened' && data['agreementId'] === agreementId,
   );
-  const number = opened.length + 1;
+  return { agreementId, number: opened.length + 1 };
+}
+
+export function openNextRound(play: Play, inBook: InBook): string {
+  const opening = { ...findNextRound(play, inBook), clusterId: oilCluster, closesAt: play.inDays(20) };
+  return created(play.officer(domain.OpenOrderRound, opening), 'roundId');
+}
+
+function open(play: Play): string {
+  const inBook = anyBook(play);
+  const { number } = findNextRound(play, inBook);
   if (number === 1 || play.dice.oneIn(4)) agree(play, inBook);
   else if (!play.dice.oneIn(2)) play.aside('an article that nobody orders leaves the list', () => dropYeast(play));
-  const opening = { agreementId, number, clusterId: oilCluster, closesAt: play.inDays(20) };
-  return created(play.officer(domain.OpenOrderRound, opening), 'roundId');
+  return openNextRound(play, inBook);
 }
 
 const anyBasket = ({ dice }: Play) =>
@@ -142,6 +151,7 @@ export const round: Course = {
       {
         'a basket is corrected after the order': correctBasket,
         'a basket is taken out after the order': takeOutBasket,
+        'a shop price is corrected after the order': correctShopPrice,
       },
     ],
     [
@@ -158,7 +168,12 @@ export const round: Course = {
     ],
     [
       invoiceAndBill,
-      { ...afterBilling, ...extrasAfterBilling, 'a basket is taken out after the bills': takeOutDeliveredBasket },
+      {
+        ...afterBilling,
+        ...extrasAfterBilling,
+        'a basket is taken out after the bills': takeOutDeliveredBasket,
+        'a shop price is corrected after the bills': correctShopPrice,
+      },
     ],
   ],
 };

@@ -18,6 +18,8 @@ import { leave } from './association';
 import { anyBook, ending, reason, type Course, type Detours } from './course';
 import { settleAction } from './payments';
 import { movePromise } from './sale-moving';
+import { correctGatePrice } from './prices-alone';
+import { payShort } from './sale-paid-short';
 
 const grade = 'ordinary';
 const sellers = members.slice(0, 3);
@@ -96,6 +98,11 @@ function send(play: Play, saleId: string): void {
 }
 
 function share(play: Play, saleId: string): void {
+  settleAction(play, saleId);
+  play.officer(domain.ShareSaleProceeds, { saleId });
+  // A lot that awaits its corrected bill is shared only once that is issued and paid.
+  if (!saleOf(play, saleId).lots.some(({ correctedContract }) => correctedContract !== undefined)) return;
+  judge(play, saleId);
   settleAction(play, saleId);
   play.officer(domain.ShareSaleProceeds, { saleId });
 }
@@ -183,6 +190,7 @@ const afterSharing: Detours = {
     correctPrice(play, saleId);
     share(play, saleId);
   },
+  'the gate price is corrected after the sharing': correctGatePrice,
   'the proceeds are shared again': share,
   'the gain is rejected after a late cost': (play, saleId) => {
     recordCost(play, saleId);
@@ -200,7 +208,7 @@ export const sale: Course = {
     [promise, { 'a member leaves the association': leave }],
     [contract, afterContract],
     [deliver, afterDelivery],
-    [send, { 'the contract’s price is corrected': correctPrice }],
+    [send, { 'the buyer pays too little': payShort, 'the contract’s price is corrected': correctPrice }],
     [share, afterSharing],
   ],
 };

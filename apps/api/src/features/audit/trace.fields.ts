@@ -176,7 +176,7 @@ const typesLike = (pattern: RegExp): string[] => allEvents.map(({ type }) => typ
 
 /** The types of event at each step, by the words that all kinds of joint action use for them. */
 const typesOfStep = {
-  BASELINE: typesLike(/BaselineDeclared$/),
+  BASELINE: typesLike(/BaselineDeclared$|RoundComparedAgain/),
   OFFER: typesLike(
     /OfferRecorded$|PaperBidEntered|(Award|Contract|SupplyTerms)Proposed|TariffSet|RoundOrder(Placed|Corrected)/,
   ),

@@ -63,6 +63,7 @@ const laterActions = new Set([
   'withdrawRoundTaking',
   'takeNewerPrices',
   'answerNewPrices',
+  'correctPriceAlone',
 ]);
 
 export function inReleasedOrder(actions: readonly ViewerAction[]): ViewerAction[] {

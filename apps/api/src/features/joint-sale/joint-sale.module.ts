@@ -12,9 +12,10 @@ import { returns, saleMutations } from './sale.mutations';
 import * as previewFields from './preview.fields';
 import * as saleFields from './sale.fields';
 import { salesShownTo } from './sale.fields';
+import * as sharingFields from './sharing.fields';
 
 /** Members sell together. */
-@Module({ providers: [...saleMutations, ...collectFields(saleFields), ...collectFields(previewFields)] })
+@Module({ providers: [...saleMutations, ...collectFields(saleFields, sharingFields), ...collectFields(previewFields)] })
 @RegisterCommands(jointSale, returns)
 @RegisterKind(saleKind)
 @RegisterEntities({

@@ -63,18 +63,20 @@ function findTotals(round: Round, articles: Articles) {
 }
 
 /** Calculates all figures of the billing. The result is cached for each state of the round. */
-const billingFigures = oncePerState((round: Round, articles: Articles) => {
-  const { currency, isUnbilled } = round;
-  const invoice = standingInvoice(round, articles);
-  const { sums, ...totals } = findTotals(round, articles);
-  const amounts = {
-    ...totals,
-    agreed: agreedAmount(round, articles),
-    invoiced: calculateInvoiceNet(invoice),
-    supplierFreight: invoice.freight,
-  };
-  return { isBilled: !isUnbilled, ...toShownSums(sums, currency), ...asMoney(amounts, currency) };
-});
+const billingFigures = oncePerState((round: Round) =>
+  oncePerState((articles: Articles) => {
+    const { currency, isUnbilled } = round;
+    const invoice = standingInvoice(round, articles);
+    const { sums, ...totals } = findTotals(round, articles);
+    const amounts = {
+      ...totals,
+      agreed: agreedAmount(round, articles),
+      invoiced: calculateInvoiceNet(invoice),
+      supplierFreight: invoice.freight,
+    };
+    return { isBilled: !isUnbilled, ...toShownSums(sums, currency), ...asMoney(amounts, currency) };
+  }),
+);
 
 export const billing = defineField(orderRoundShape, 'billing', {
   description: 'What is billed, or would be. Null before the receipt, or if the viewer may not see totals.',
@@ -84,7 +86,7 @@ export const billing = defineField(orderRoundShape, 'billing', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    return viewer.seesTotals && round.receipt ? billingFigures(round, articles) : null;
+    return viewer.seesTotals && round.receipt ? billingFigures(round)(articles) : null;
   },
 });
 

@@ -1,6 +1,7 @@
 // The mutations on price lists, supply agreements and order rounds that need options. The module generates the others.
 
 import {
+  CorrectPriceAlone,
   evidenceSchema,
   ImportPriceList,
   newRoundInvoiceId,
@@ -18,6 +19,7 @@ import { otherRoundsField, recordInvoice } from './invoice-rounds';
 import { importPriceListFile } from './price-import/import-file.mutations';
 import { proposeTerms } from './propose-terms';
 import { SetBaskets, setEachBasket } from './set-baskets';
+import { correctPriceAlone } from './correct-price-alone';
 
 const listOptions = { returns: [changedEntity(priceListShape)], creates: ['priceListId', idOfStream] } as const;
 
@@ -40,6 +42,7 @@ export const roundMutations = [
     handle: proposeTerms,
   }),
   mutation(ProposePriceChange, { returns: agreementReturns, handle: changePrices }),
+  mutation(CorrectPriceAlone, { returns: agreementReturns, omit: ['wrongPrice'], handle: correctPriceAlone }),
   mutation(OpenOrderRound, { returns, creates: ['roundId', idOfStream] }),
   mutation(SetBaskets, { returns, handle: setEachBasket }),
   mutation(RecordRoundInvoice, {

@@ -20,6 +20,7 @@ import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import { withArticleNames } from '../order-round/proposed-articles';
 import { closingFigures } from '../financial-years/closing-figures';
+import { reachOfCorrectedPrice } from '../order-round/correct-price-alone';
 import { proposedOrder } from '../order-round/proposed-order';
 import { proposedPrices } from '../order-round/proposed-prices';
 import { auditorInterests } from './auditor-interests';
@@ -66,7 +67,8 @@ async function listOpenChanges(
   const changes = await nameArticles(listProposalChanges(event, present), proposal, models);
   const figures = await closingFigures(event, models);
   const order = await proposedOrder(event, models);
-  return [...changes, ...prices, ...interests, ...figures, ...order];
+  const reach = await reachOfCorrectedPrice(event, models);
+  return [...changes, ...reach, ...prices, ...interests, ...figures, ...order];
 }
 
 /** Lists the changes of a decided proposal. They have no old values, since those come from the present state. */

@@ -223,7 +223,9 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
           />
         </FieldGroup>
       ))}
-      <small>{t('campaign.aloneHelp')}</small>
+      <small>
+        {t('campaign.aloneHelp')} {t('campaign.aloneTax')}
+      </small>
       {bookableAssets.length > 0 && (
         <CheckboxList name="assetIds" label={t('campaign.bookable')} options={bookableAssets} ticked={assets} />
       )}

@@ -1,11 +1,11 @@
 // The forms in a joint sale's table of offers. They move the contract's deadline for deliveries, correct or withdraw a
 // buyer's offer, and correct the prices that traders pay.
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Input } from '../../components';
+import { FoldedForm, Input, Notice } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
 import { GatePriceFields, OfferFields, type GatePrices, type Offer } from './price-fields';
-import type { OfSale, StaffData } from './staff.query';
+import type { GradePrice, OfSale, StaffData } from './staff.query';
 
 export function MoveDate({ sale }: OfSale) {
   const { t } = useVisit();
@@ -94,5 +94,23 @@ export function CorrectGatePrices({ sale, noted }: OfSale & { readonly noted: Ga
       {(sale.offers.length > 0 || sale.contract) && <small>{t('sale.correct.gateHelp')}</small>}
       <GatePriceFields sale={sale} wrong={noted} />
     </FoldedForm>
+  );
+}
+
+/** Shows what corrected gate prices change, to the person who puts them into effect by sharing the proceeds again. */
+export function WaitingGatePrices({ sale: { gateCorrection } }: OfSale) {
+  const { t, format } = useVisit();
+  if (!gateCorrection) return null;
+  const describe = (prices: readonly GradePrice[]) =>
+    format.list(prices.map(({ grade, unitPrice }) => `${format.money(unitPrice)} (${grade})`));
+  return (
+    <Notice tone="wait" title={t('sale.correct.gateWaits')}>
+      {t('sale.correct.gateEffect', {
+        formerPrices: describe(gateCorrection.formerPrices),
+        prices: describe(gateCorrection.prices),
+        formerAlone: format.money(gateCorrection.formerAlone),
+        alone: format.money(gateCorrection.alone),
+      })}
+    </Notice>
   );
 }

@@ -54,6 +54,7 @@ export function GatePriceFields({ sale, wrong }: OfSale & { readonly wrong?: Gat
   const latestOtherPrices = sale.gatePrices.findLast((noted) => noted !== wrong);
   return (
     <>
+      <small>{t('common.enterWithoutTax')}</small>
       <Prices sale={sale} currency={sale.currency} recorded={wrong?.prices} expected={latestOtherPrices?.prices} />
       <Input name="notedAt" day="start" label={t('purchase.fields.quotedOn')} value={wrong?.notedAt ?? format.now} />
       <EarlierPaper of={wrong?.evidence} />

@@ -192,6 +192,45 @@ const staffDocument = graphql(
             id
           }
         }
+        unsettledLots {
+          id
+          reference
+          billed {
+            amount
+            currency
+          }
+          paid {
+            amount
+            currency
+          }
+          shared {
+            amount
+            currency
+          }
+          openBills {
+            id
+            open {
+              amount
+              currency
+            }
+          }
+        }
+        gateCorrection {
+          formerPrices {
+            ...PriceFields
+          }
+          prices {
+            ...PriceFields
+          }
+          formerAlone {
+            amount
+            currency
+          }
+          alone {
+            amount
+            currency
+          }
+        }
         ...RejectedPapers
         ...DueFields
         viewerActions {

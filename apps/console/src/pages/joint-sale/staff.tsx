@@ -13,7 +13,9 @@ import { Deliveries } from './deliveries';
 import { Lots } from './lots';
 import { PromiseOnPaper } from './member-mending';
 import { Members, Shares } from './members';
+import { WaitingGatePrices } from './offer-mending';
 import { Offers } from './offers';
+import { PartPayments } from './part-payments';
 import { loadStaffData, type OfSale } from './staff.query';
 import { SaleStages } from './stage';
 import { Steps } from './steps';
@@ -40,6 +42,8 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <RejectedPapers of={sale} />
       <FindSupplier of={data.suppliers} />
       <Shares sale={sale} />
+      <PartPayments sale={sale} />
+      <WaitingGatePrices sale={sale} />
       <Waiting of={sale} />
       <Steps {...data} />
       <PromiseOnPaper {...data} />

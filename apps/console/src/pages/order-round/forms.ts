@@ -27,6 +27,7 @@ export const orderRoundForms = [
   defineForm('chooseRoundPlace'),
   defineForm('confirmRoundHandOuts'),
   defineForm('correctBasket', { questions: [showCorrection], replacesRecord: true }),
+  defineForm('correctPriceAlone', { questions: [showCorrection] }),
   defineForm('endSupplierInterest'),
   defineForm('endSupplyAgreement'),
   defineForm('importPriceListFile', { checks: [requireShown] }),

@@ -127,6 +127,7 @@ export const assetDocument = graphql(
           id
           basis
           quotedAt
+          corrects
           isReplaced
           isCorrectedAfterUse
           evidence {

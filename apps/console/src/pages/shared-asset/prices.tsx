@@ -12,17 +12,30 @@ import { useVisit, type Visit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { BasisInput, fees, findCurrentTariff, isTariffReplaced, rateInWords, TariffFields, type Per } from './tariff';
 import { correctableSince } from './use-forms';
+import { hasRightTo } from '../../parts/funding/rights';
 
 type Tariff = Asset['tariffs'][number];
 type HirePrice = Asset['hireBaselines'][number];
 
-/** Lists the hire price in force, and a later hire price if one waits for a verifier. */
-function listHirePrices({ hireBaselines }: Asset): HirePrice[] {
-  const priceInForce = hireBaselines.findLast(({ verifiedAt, isReplaced }) => verifiedAt && !isReplaced);
-  const latestPrice = hireBaselines.at(-1);
-  const waitingPrice = latestPrice?.verifiedAt ? undefined : latestPrice;
-  return compact([priceInForce, waitingPrice]);
+const mayCorrectHirePrices = (asset: Asset): boolean => hasRightTo(asset, 'declareHireBaseline', 'ASSET_RETIRED');
+
+/** Finds the time from which a hire price applies. A correction applies from the same time as the wrong price did. */
+function findStart(asset: Asset, { verifiedAt, corrects }: HirePrice): string | null {
+  const wrong = asset.hireBaselines.find(({ id }) => id === corrects);
+  return verifiedAt && wrong ? findStart(asset, wrong) : verifiedAt;
 }
+
+/** Finds the time from which a newer hire price applied in place of this one. */
+function findEnd(asset: Asset, hire: HirePrice): string | undefined {
+  const ownStart = findStart(asset, hire);
+  const ofSameBasis = asset.hireBaselines.filter(({ basis }) => basis === hire.basis);
+  const starts = compact(ofSameBasis.map((other) => findStart(asset, other)));
+  return starts.toSorted().find((start) => ownStart && start > ownStart);
+}
+
+/** Lists the hire prices that are in force or wait for a verifier, and earlier ones for those who may correct them. */
+const listHirePrices = (asset: Asset): HirePrice[] =>
+  asset.hireBaselines.filter((hire) => !hire.isReplaced && (mayCorrectHirePrices(asset) || !findEnd(asset, hire)));
 
 /**
  * Builds the form that corrects a tariff. The API can't tell in advance who may send `setTariff`, because it refuses a
@@ -55,7 +68,7 @@ const listEarlierTariffs = (visit: Visit, { tariffs }: Asset) =>
 
 /** Lists the form that corrects a verified hire price, for the people who may declare hire prices. */
 function listHireCorrections(visit: Visit, asset: Asset, hire: HirePrice): Some<RowForm> {
-  const mayCorrect = hire.verifiedAt && hire.basis === 'HIRE_RATE' && maySend(asset, 'declareHireBaseline');
+  const mayCorrect = hire.verifiedAt && hire.basis === 'HIRE_RATE' && mayCorrectHirePrices(asset);
   return [
     mayCorrect && {
       ...mendingWords(visit, 'correct', visit.t('equipment.prices.hire')),
@@ -103,7 +116,9 @@ export function Prices({ asset }: AssetProps) {
   });
   const hireFacts = hirePrices.map((hire) => {
     const label = t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified');
-    return [label, describeHire(hire)] as const;
+    const end = findEnd(asset, hire);
+    const earlierLabel = end && t('equipment.prices.hireUntil', { day: format.day(end) });
+    return [earlierLabel ?? label, describeHire(hire)] as const;
   });
   return (
     <>

@@ -78,6 +78,10 @@ function correctedPrices({ corrects = '' }: Correcting, { baselines }: Purchase)
   return { schedule, memberPrices };
 }
 
+/** Says how many members' bills are compared again with a corrected baseline. */
+const describeReach = (_baseline: Correcting, { memberCosts }: Purchase): Values =>
+  memberCosts.isEmpty() ? {} : { comparedBills: memberCosts.size };
+
 const offerTerms = (offer = {} as Offer): Values =>
   omit(offer, ['offerId', 'termsVersion', 'expired', 'quotedCurrency', 'paperHash', 'corrects']);
 
@@ -169,7 +173,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...presentContacts(id) })) }),
     },
     PaperBidEntered: { leftOut: ['termsVersion', 'paper', 'corrects'], before: correctedOffer },
-    BaselineDeclared: { leftOut: ['corrects'], before: correctedPrices },
+    BaselineDeclared: { leftOut: ['corrects'], effects: describeReach, before: correctedPrices },
     HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
     InvoiceRecorded: { leftOut: ['corrects'], effects: invoiceEffects, before: correctedFigures },
     InvoiceQuestioned: {

@@ -60,7 +60,7 @@ export const budgetFields = {
           amount: described(amountSchema, 'The amount. Costs above it need a second person’s approval.'),
           alone: optional(
             amountSchema,
-            'What each member would pay for the same thing alone, such as a stand of its own. Absent if no member would buy it. Once something was spent on the line, it changes only by a correction, which is marked.',
+            'What each member would pay for the same thing alone and without tax, such as a stand of its own. Absent if no member would buy it. Once something was spent on the line, it changes only by a correction, which is marked.',
           ),
         }),
       ),

@@ -87,6 +87,16 @@ describe('A corrected contract of a joint sale', () => {
     expect(story.owes(first)).toBe(-290_00);
   });
 
+  it('lets nothing be shared at the wrong price while a paid lot awaits its corrected bill', () => {
+    const story = billed(new SaleStory(), { deduction: etb(100) })
+      .buyerPays()
+      .ends();
+    // The deduction is above the lot's new worth, so the approval can't bill it again.
+    corrects(story, '0.5');
+    approves(story);
+    expect([isResultDue(story), story.shares().refusal?.code]).toEqual([true, 'NOTHING_TO_SHARE']);
+  });
+
   it('leaves deliveries closed that were closed before their last day', () => {
     const story = billed();
     story.does(CloseSaleDeliveries, {});

@@ -2,7 +2,6 @@
 // with its purpose: a lot's id for the buyer's bill, or `ofBuyer`, `ofMembers` or `ofSuppliers`. The sale's phase
 // follows from which of these items are still open.
 import { Map, Set } from 'immutable';
-import { mapValues, sortBy } from 'es-toolkit';
 import { addMoney, ifSet, type Instant, type Money, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../authority/delegates';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
@@ -15,7 +14,9 @@ import { lotsAfterCorrectedContract } from './bills';
 import { lotsAfterCorrection } from './corrected-lots';
 import { asksForNoMoreGoods, findComparedPrices } from './corrected-contract';
 import { withCorrectedTerms } from './corrected-terms';
-import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type GatePrices, type JointSaleState, type Sale } from './state';
+import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type JointSaleState, type Sale } from './state';
+import { describeGateCorrection, withGatePrices } from './gate-prices';
+import { withPartPayments } from './sharing';
 
 const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   JointSaleOpened: {
@@ -62,7 +63,10 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const { buyerId, prices } = offer;
     return { ...sale, offers: prices.length > 0 ? offers.set(buyerId, offer) : offers.delete(buyerId) };
   },
-  GatePricesNoted: (sale, { data }) => withGatePrices(sale, data),
+  GatePricesNoted: (sale, { data, metadata }) => ({
+    ...withGatePrices(sale, data),
+    gateCorrection: describeGateCorrection(sale, data, metadata.actor),
+  }),
   SaleContractProposed: (sale, { data, metadata }) => ({
     ...sale,
     proposed: { ...data, proposedBy: metadata.actor },
@@ -106,7 +110,9 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const { shareId, fromBuyer, fromReserve, lost, isFinal = false } = data;
     const borne = sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor;
     const shared = { shareId, by, isFinal, isVerified: false };
-    return withOpenItem({ ...sale, shared, borne, replacedCosts: undefined }, shareId, ofBuyer, fromBuyer);
+    const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
+    const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, borne, ...seenCorrections };
+    return withOpenItem(sharedSale, shareId, ofBuyer, fromBuyer);
   },
   MemberProceedsShared: (sale, { data: share }) => {
     const { enterpriseId, creditId, amount, due } = share;
@@ -145,19 +151,6 @@ function withContract({ proposed: _, ...sale }: Sale, data: SaleData<'SaleContra
     ended: staysEnded,
     gatePricesThen: { contracted: findComparedPrices(sale, contract) },
   };
-}
-
-function withGatePrices(sale: Sale, data: SaleData<'GatePricesNoted'>): Sale {
-  const { prices, notedAt, corrects, isCorrectedAfterOffer } = data;
-  const newPrices = { prices, notedAt, ...ifSet({ isCorrectedAfterOffer }) };
-  const otherPrices = sale.gatePrices.filter(
-    (earlierEntry) => earlierEntry.notedAt !== notedAt && earlierEntry.notedAt !== corrects,
-  );
-  // Expected gains that were measured against the wrong prices are measured against the corrected ones.
-  const replaceIfWrong = (earlierPrices: GatePrices | undefined) =>
-    earlierPrices?.notedAt === corrects ? newPrices : earlierPrices;
-  const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, replaceIfWrong) : sale.gatePricesThen;
-  return { ...sale, gatePricesThen, gatePrices: sortBy([...otherPrices, newPrices], ['notedAt']) };
 }
 
 /** An excuse changes members' parts only if those who delivered too little bear a cost. */

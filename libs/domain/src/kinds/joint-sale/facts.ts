@@ -14,7 +14,7 @@ import {
 import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import type { JointSaleEvent, PriceList, SaleData } from './events';
-import { isComplete } from './phase';
+import { isPaidAsBilled } from './phase';
 import {
   findBindingPromises,
   isReleased,
@@ -66,7 +66,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   MemberProceedsShared: (_before, { data }) => (data.isFinal ? [gainFact(data, 'REALISED')] : []),
   SaleGainVerified: (_before, _event, sale) =>
     // If the buyer's payment was returned, `withdrawnOrRestoredGains` counts the gain once the buyer pays again.
-    isComplete(sale) ? latestShares(sale).map((share) => gainFact(share, 'VERIFIED')) : [],
+    isPaidAsBilled(sale) ? latestShares(sale).map((share) => gainFact(share, 'VERIFIED')) : [],
   SaleSettlementRecorded: withdrawnOrRestoredGains,
   ...withoutFacts(
     'SaleGainRejected',
@@ -147,9 +147,9 @@ const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Ga
 
 /** Sets the gains to zero if the buyer's payment is returned after the sharing, until the buyer pays again. */
 function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
-  const isPaid = isComplete(sale);
+  const isPaid = isPaidAsBilled(sale);
   if (!sale.shared?.isFinal) return [];
-  const wasPaid = isComplete(requireExisting(before));
+  const wasPaid = isPaidAsBilled(requireExisting(before));
   if (isPaid === wasPaid) return [];
   const nothing = money(0, sale.currency);
   const stages = sale.shared.isVerified ? (['REALISED', 'VERIFIED'] as const) : (['REALISED'] as const);

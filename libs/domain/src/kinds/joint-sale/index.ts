@@ -8,3 +8,4 @@ export { listSaleSteps } from './steps';
 export { creditedTo, dateStandings, type JointSaleState, type Sale } from './state';
 export { changesWhatMembersRelyOn } from './corrected-terms';
 export { previewCorrectedContract } from './corrected-contract';
+export { listBuyerAccounts, listUnsettledLots } from './unsettled-lots';

@@ -2,7 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { enumSchema } from '@jointly/kernel';
-import { ofMembers, type Sale } from './state';
+import { ofMembers, type Lot, type Sale } from './state';
 
 export const salePhases = enumSchema(
   'JointSalePhase',
@@ -29,19 +29,26 @@ function isJudged({ ended, deliveries, lots }: Sale): boolean {
   return ended && sentDeliveryCount === deliveries.size && lots.every(({ result }) => result !== undefined);
 }
 
-/** Whether all income is known, so that the members' final parts can be calculated. */
-export const isComplete = (sale: Sale): boolean =>
+/**
+ * Whether the buyer has settled every bill that it has got, and gets no further lot. A gain that was shared counts while
+ * this holds, even if a corrected bill is still to come.
+ */
+export const isPaidAsBilled = (sale: Sale): boolean =>
   isJudged(sale) && sale.lots.every((_lot, lotId) => !isOpen(sale, lotId));
+
+export const awaitsCorrectedBill = ({ correctedContract }: Lot): boolean => correctedContract !== undefined;
+
+/** Whether all income is known, so that the members' final parts can be calculated. */
+export const isComplete = (sale: Sale): boolean => isPaidAsBilled(sale) && !sale.lots.some(awaitsCorrectedBill);
 
 export function salePhase(sale: Sale): JointSalePhase {
   if (sale.status === 'CANCELLED') return 'CANCELLED';
   if (!sale.contract) return 'OPEN';
   const awaitsFirstDelivery = sale.deliveries.isEmpty() && !sale.ended;
   if (!isJudged(sale)) return awaitsFirstDelivery ? 'CONTRACTED' : 'COLLECTING';
-  const awaitsCorrectedBill = sale.lots.some(({ correctedContract }) => correctedContract !== undefined);
-  if (!isComplete(sale) || awaitsCorrectedBill) return 'DELIVERED';
+  if (!isComplete(sale)) return 'DELIVERED';
   const areMembersPaid = sale.shared?.isFinal === true && !isOpen(sale, ofMembers);
-  if (!areMembersPaid) return 'PAID';
+  if (!areMembersPaid || sale.gateCorrection) return 'PAID';
   const isEverythingPaid = sale.open.every((openItemCount) => openItemCount === 0);
   return isEverythingPaid ? 'CLOSED' : 'PAID_OUT';
 }

@@ -6,7 +6,8 @@ import { sharingTerms, withCorrectedTerms, type CorrectedTerms } from './correct
 import type { JointSaleEvent, SaleData } from './events';
 import type { MovedBetween } from '../../joint-action/moving';
 import { describeMovedPromise } from './moved-promise';
-import { totalCost } from './sharing';
+import type { PartPayment } from './events/proceeds';
+import { listShares, totalCost, withPartPayments } from './sharing';
 import { latestShares, type Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
@@ -32,6 +33,15 @@ function describeRecalculatedTotals(
   const totals = proposed.corrects ? previewCorrectedContract(sale, proposed) : undefined;
   return { billedForLots: totals?.billed?.[moment], advances: totals?.advances?.[moment] };
 }
+
+/** What the sale shares of each of these lots. */
+const describePartPayments = ({ lots, currency }: Sale, partPayments: readonly PartPayment[] = []) =>
+  partPayments.map(({ lotId }) => {
+    const { reference, sharedPart = 0 } = lots.get(lotId) ?? {};
+    return { reference, partPayments: money(sharedPart, currency) };
+  });
+
+type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
 const findCorrectedAdvances = (terms: CorrectedTerms, sale: Sale) =>
   terms.correctsAdvances ? sumCorrectedAdvances(sale, withCorrectedTerms(sale, terms)) : undefined;
@@ -110,6 +120,16 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         unitDecimals: sale.item.unitDecimals,
         advances: findCorrectedAdvances(input as CorrectedTerms, sale)?.before,
       }),
+    },
+    ShareSaleProceeds: {
+      effects: ({ partPayments }: Sharing, sale) => ({
+        partPayments: describePartPayments(withPartPayments(sale, partPayments), partPayments),
+        creditedNow: listShares(sale, partPayments).map(({ enterpriseId, amount }) => ({
+          enterpriseId,
+          creditedNow: amount,
+        })),
+      }),
+      before: ({ partPayments }: Sharing, sale) => ({ partPayments: describePartPayments(sale, partPayments) }),
     },
     MoveSalePromise: { effects: (input, sale) => describeMovedPromise(input as unknown as MovedBetween, sale) },
     MoveSaleDate: { before: (_, { contract }) => ({ deliveryDueAt: contract?.deliveryDueAt }) },

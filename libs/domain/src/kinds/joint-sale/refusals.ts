@@ -52,8 +52,16 @@ export const saleRefusals = {
   ],
   ABOVE_WORTH: ['The deduction exceeds the price of the lot. Enter a smaller amount.', 'deduction'],
   NOTHING_TO_SHARE: [
-    'There is nothing to share: members have received everything that the buyer has paid. Wait for the next payment.',
+    'The lots that are settled in full leave nothing more to share. If the buyer has paid a part of a lot, share that part payment or write off the rest. If a lot awaits a corrected bill, record its result again.',
     'WAIT',
+  ],
+  LOT_NOT_OPEN: [
+    'This lot has no open bill, or awaits a corrected one. Share the proceeds without a part payment for it.',
+    'REFRESH',
+  ],
+  ABOVE_PAID_FOR_LOT: [
+    'The buyer has paid only {paid} for the lot “{reference}”. Set its part payment to that amount or less.',
+    'partPayments',
   ],
   GAIN_OUTDATED: [
     'The sale has changed since this gain was calculated. Ask a treasurer or coordinator to share the proceeds again, and then check the new gain.',

@@ -11,7 +11,7 @@ import {
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
 import type { JointSaleEvent, SaleData } from './events';
-import { isComplete } from './phase';
+import { isPaidAsBilled } from './phase';
 import { creditedTo, latestShares, type JointSaleState, type Sale } from './state';
 
 export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
@@ -44,7 +44,7 @@ const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
  */
 function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
   const before = requireExisting(state);
-  const hasCompletenessChanged = isComplete(sale) !== isComplete(before);
+  const hasCompletenessChanged = isPaidAsBilled(sale) !== isPaidAsBilled(before);
   const isCreditedAnew = (id: EnterpriseId) => creditedTo(sale, id).inAll.minor !== creditedTo(before, id).inAll.minor;
   return latestShares(sale)
     .filter(({ enterpriseId }) => hasCompletenessChanged || isCreditedAnew(enterpriseId))
@@ -57,7 +57,7 @@ function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale
  */
 function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: Instant): ResultFact {
   const { enterpriseId: enterprise, quantity, alone, due, isFinal } = share;
-  const isComparable = isFinal && isComplete(sale) && creditedTo(sale, enterprise).inAll.minor === due.minor;
+  const isComparable = isFinal && isPaidAsBilled(sale) && creditedTo(sale, enterprise).inAll.minor === due.minor;
   const hasGatePrice = alone.minor > 0 || quantity.value === '0';
   const baselines =
     isComparable && hasGatePrice ? [{ basis: gatePrice, class: 'HARD' as const, minor: alone.minor }] : [];

@@ -1,7 +1,7 @@
 // Shares what a buyer paid, and the costs, among the members of a sale. If the buyer pays 1,000 for a lot to which two
 // members delivered 60 kg and 40 kg, and costs are 100, they get 540 and 360, less the advances that they were
 // credited.
-import { sumBy } from 'es-toolkit';
+import { clamp, sumBy } from 'es-toolkit';
 import {
   allocate,
   Decimal,
@@ -14,7 +14,8 @@ import {
 } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList } from './events';
-import { isComplete, isOpen } from './phase';
+import type { PartPayment } from './events/proceeds';
+import { awaitsCorrectedBill, isComplete, isOpen } from './phase';
 import {
   findBindingPromises,
   gatePricesAt,
@@ -65,6 +66,21 @@ function listLotWeights({ deliveries, terms }: Sale, lot: Lot): Part[] {
   });
 }
 
+/** What is shared of a lot, in minor units. Nothing is shared at a price that is known to be wrong. */
+function findSharedIncome(sale: Sale, lotId: string, lot: Lot): number {
+  if (!lot.result || awaitsCorrectedBill(lot)) return 0;
+  const billed = lot.result.amount.minor;
+  return isOpen(sale, lotId) ? Math.min(lot.sharedPart ?? 0, billed) : billed;
+}
+
+/** Notes on each named lot how much of it is shared while its bill is open. */
+export function withPartPayments(sale: Sale, partPayments: readonly PartPayment[] = []): Sale {
+  let { lots } = sale;
+  for (const { lotId, amount } of partPayments)
+    lots = lots.update(lotId, (lot) => lot && { ...lot, sharedPart: amount.minor });
+  return { ...sale, lots };
+}
+
 /**
  * A member's proceeds are the sum over all lots of: payment × its kilograms ÷ all kilograms. If all who delivered a
  * grade bear its rejected goods together, the sum is over grades instead of lots.
@@ -73,8 +89,7 @@ function shareProceeds(sale: Sale): Parts {
   const { lots, terms } = sale;
   const groups = lots.groupBy(({ grade }, lotId) => (terms.rejectsBorneBy === 'GRADE' ? grade : lotId));
   const parts = [...groups].flatMap(([group, groupLots]) => {
-    const paidLots = groupLots.filter((_lot, lotId) => !isOpen(sale, lotId));
-    const paidMinor = sumBy([...paidLots.values()], ({ result }) => result?.amount.minor ?? 0);
+    const paidMinor = sumBy([...groupLots], ([lotId, lot]) => findSharedIncome(sale, lotId, lot));
     const weights = [...groupLots.values()].flatMap((lot) => listLotWeights(sale, lot));
     return shareByMeasure(sale, paidMinor, group, sumByMember(weights));
   });
@@ -123,13 +138,18 @@ interface MemberPart {
 /**
  * Finds the least that is due to a member, in minor units. Until all income is known, that is what it was credited. The
  * final part can be less. The member then owes the difference, unless the terms let it keep its advances.
+ * @param takenBack its part of the part payments that are no longer shared
  */
-function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean): number {
-  if (!isFinal) return inAll.minor;
+function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean, takenBack: number): number {
+  const shared = Math.max(0, inAll.minor - advances.minor);
+  if (!isFinal) return inAll.minor - clamp(takenBack, 0, shared);
   return terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
 }
 
-function calculateMemberParts(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
+function calculateMemberParts(
+  sale: Sale,
+  partPayments?: readonly PartPayment[],
+): ReadonlyMap<EnterpriseId, MemberPart> {
   const { deliveries, currency } = sale;
   const byMember = (measure: (delivery: Delivery) => Decimal): Parts =>
     sumByMember([...deliveries.values()].map((delivery) => [delivery.enterpriseId, measure(delivery)]));
@@ -138,7 +158,8 @@ function calculateMemberParts(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart>
     const gatePrices = gatePricesAt(sale, delivery.weighedAt);
     return new Decimal(calculateGradedWorth(sale, [delivery], gatePrices).minor);
   });
-  const allProceeds = shareProceeds(sale);
+  const proceedsBefore = shareProceeds(sale);
+  const allProceeds = partPayments ? shareProceeds(withPartPayments(sale, partPayments)) : proceedsBefore;
   const allCosts = shareCosts(sale, handedOver);
   const isFinal = isComplete(sale);
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
@@ -147,7 +168,8 @@ function calculateMemberParts(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart>
   for (const id of [...participants(sale)].sort()) {
     const proceeds = amountFor(allProceeds, id);
     const costs = amountFor(allCosts, id);
-    const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal);
+    const takenBack = amountFor(proceedsBefore, id).minor - proceeds.minor;
+    const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal, takenBack);
     const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
     const quantity = handedOver.get(id) ?? new Decimal(0);
     memberParts.set(id, { proceeds, costs, quantity, due, alone: amountFor(valueAtGate, id) });
@@ -162,9 +184,9 @@ export function totalKeptAdvances(sale: Sale): number {
   return dueToMembers + totalCost(sale) - income;
 }
 
-/** Each member's result by now. `amount` is the part of it that was not credited yet. */
-export const listShares = (sale: Sale) =>
-  [...calculateMemberParts(sale)].map(([enterpriseId, part]) => ({
+/** Each member's result by now, or once `partPayments` are shared too. `amount` is the part of it that was not credited yet. */
+export const listShares = (sale: Sale, partPayments?: readonly PartPayment[]) =>
+  [...calculateMemberParts(sale, partPayments)].map(([enterpriseId, part]) => ({
     enterpriseId,
     ...part,
     quantity: quantityFromDecimal(part.quantity, sale.item.unit),

@@ -28,6 +28,13 @@ export interface GatePrices extends PriceList {
   readonly isCorrectedAfterOffer?: true;
 }
 
+/** Gate prices that change a gain that was shared. They count once another person has shared the proceeds again. */
+interface GateCorrection {
+  readonly by: PersonId;
+  readonly formerPrices: PriceList['prices'];
+  readonly prices: PriceList['prices'];
+}
+
 /** How a moved deadline affects a member that still had to deliver. */
 export const dateStandings = enumSchema('SaleDateStanding', 'How a moved deadline for handing over affects a member.', {
   MAY_WITHDRAW: 'The deadline is later. The promise holds unless the member withdraws it.',
@@ -58,6 +65,8 @@ export interface Lot {
   readonly contract?: Contract;
   /** A corrected contract that changes the lot's bill. It stays here until the lot is billed again. */
   readonly correctedContract?: Contract;
+  /** The part payment that two people agreed to share, in minor units. It counts while the lot's bill is open. */
+  readonly sharedPart?: number;
 }
 
 export type Cost = Omit<SaleData<'SaleCostRecorded'>, 'saleId' | 'evidence' | 'difference' | 'itemId'> & {
@@ -110,6 +119,7 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly offers: Map<string, Offer>;
   /** The traders' prices, the latest last. */
   readonly gatePrices: readonly GatePrices[];
+  readonly gateCorrection?: GateCorrection | undefined;
   readonly proposed?: Proposal & { readonly proposedBy: PersonId };
   readonly contract?: Contract;
   readonly contractedAt?: Instant;

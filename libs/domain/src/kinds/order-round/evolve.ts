@@ -36,6 +36,7 @@ import {
 import { withNewerPrices, withoutPendingRepricing } from './newer-prices/state';
 import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
+import { withComparisons } from './rules/comparing-again';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { afterCorrection } from './rules/correction';
 import { forgetWeights } from './rules/freight';
@@ -291,6 +292,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     isUnbilled: false,
   }),
   RoundMemberBilled: (round, { data }) => withBill(round, data),
+  RoundComparedAgain: (round, { data }) => withComparisons(round, data.members),
   RoundBillingFinished: unchanged,
 });
 

@@ -2,6 +2,7 @@
 import { money, type EnterpriseId, type NewFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
+import { getOrThrow } from '../../framework/get-or-throw';
 import { baselineClass } from '../../joint-action/baseline';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
@@ -40,7 +41,10 @@ function committedFacts(
  * States the member's whole saving in the round. `covered` is the value of its goods that have a price to compare with,
  * and `alone` is what they would have cost it alone. A corrected bill states the saving again, even if it is then zero.
  */
-function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData<'RoundMemberBilled'>): NewFact[] {
+function savingFacts(
+  round: Round,
+  { enterpriseId: enterprise, sums }: Pick<RoundData<'RoundMemberBilled'>, 'enterpriseId' | 'sums'>,
+): NewFact[] {
   const { covered, alone, saving } = sums;
   const coveredBefore = round.bills.get(enterprise)?.sums.covered ?? 0;
   if (covered === 0 && coveredBefore === 0) return [];
@@ -92,6 +96,10 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     return [roundFact(round, { fact: 'tie', parties: members.map(({ enterpriseId }) => enterpriseId) })];
   },
   RoundMemberBilled: (before, { data }) => savingFacts(requireExisting(before), data),
+  RoundComparedAgain: (_before, { data }, round) =>
+    data.members.flatMap(({ enterpriseId }) =>
+      savingFacts(round, { enterpriseId, ...getOrThrow(round.bills, enterpriseId) }),
+    ),
   ...withoutFacts(
     'OrderRoundOpened',
     'ClusterCorrected',
@@ -137,6 +145,7 @@ export const agreementFacts: FactTable<AgreementState, AgreementEvent> = without
   'SupplierInterestStated',
   'SupplierInterestEnded',
   'RoundOrderCounted',
+  'PriceAloneCorrected',
   'RoundRhythmSet',
   'RoundRhythmStopped',
   'RoundDateSkipped',

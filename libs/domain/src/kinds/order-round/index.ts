@@ -1,5 +1,6 @@
 export { orderDueAt, orderRound } from './aggregate';
 export * from './agreement/commands';
+export * from './agreement/correct-price-alone';
 export * from './agreement/events';
 export { ProposeSupplyTerms } from './agreement/propose';
 export * from './agreement/state';
@@ -34,6 +35,7 @@ export { listBasketChanges, listComparedListIds, type Lists } from './newer-pric
 export { linesAwaitingYes } from './newer-prices/state';
 export { keepsFreight, buildListChange, takingRefusal, termsAfter } from './newer-prices/taking';
 export * from './price-list/article';
+export { hasPriceAlone } from './price-list/corrected-price';
 export * from './price-list/price-list';
 export { refusal as roundRefusal } from './refusals';
 export * from './repeating/commands';

@@ -7,6 +7,7 @@ import * as agreementEvents from './agreement/events';
 import { roundEvents } from './events';
 import { agreementFacts, roundFacts } from './facts';
 import { roundResults } from './results';
+import { ListedPriceAloneCorrected } from './price-list/corrected-price';
 import { ArticlesListed, priceList, type PriceListEvent, type PriceListState } from './price-list/price-list';
 import { agreementProposals, roundProposals } from './proposals';
 import { roundRefusals } from './refusals';
@@ -15,8 +16,8 @@ import { roundSettlementProcess } from './settlement';
 export const orderRoundKinds = [
   defineKind<PriceListState, PriceListEvent>({
     aggregates: [priceList],
-    events: [ArticlesListed],
-    facts: { ArticlesListed: noFacts },
+    events: [ArticlesListed, ListedPriceAloneCorrected],
+    facts: { ArticlesListed: noFacts, ListedPriceAloneCorrected: noFacts },
   }),
   defineKind({
     aggregates: [supplyAgreement],

@@ -33,6 +33,19 @@ export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
       before: (_data, { approved }) => ({ priceListId: approved?.priceListId, terms: approved?.terms }),
     },
   },
+  changesOfPapers: {
+    // The API adds the article's name and the rounds, which the agreement's state does not contain.
+    CorrectPriceAlone: {
+      effects: ({ priceAlone, untilVersion }, { versions }) => ({
+        priceListId: undefined,
+        wrongPrice: undefined,
+        priceAlone: undefined,
+        untilVersion: untilVersion ?? versions,
+        shopPrice: priceAlone,
+      }),
+      before: ({ wrongPrice }) => ({ shopPrice: wrongPrice }),
+    },
+  },
   approved: {
     SupplyTermsApproved: (data) =>
       data.approvalsOutstanding === 0 ? versionIdOf(data) : { partly: versionIdOf(data) },

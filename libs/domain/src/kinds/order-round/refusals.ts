@@ -40,6 +40,10 @@ export const roundRefusals = {
     'pricePer',
   ],
   TAX_RATE_MISSING: ['Row {row} has no rate of tax. Enter the rate for such rows, or 0.', 'taxRate'],
+  NO_PRICE_TO_CORRECT: [
+    '“{name}” has no shop price in this list, has this one already, or was corrected meanwhile. Check its present shop price.',
+    'priceAlone',
+  ],
   ARTICLE_NOT_LISTED: 'The article {code} is not in the price list of this round. Check the code.',
   NOT_WHOLE_STEPS: 'The article {name} ({code}) is ordered in steps of {step}. Enter a multiple of that.',
   MOST_BELOW_QUANTITY:

@@ -1,4 +1,4 @@
-import { sumMinor, type ResultFact } from '@jointly/kernel';
+import { sumMinor, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { bookOf } from '../../framework/streams';
@@ -26,23 +26,27 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
   BasketMoved: (_before, { data }, round) =>
     [data.fromEnterpriseId, data.enterpriseId].map((id) => takingFact(round, getOrThrow(round.baskets, id))),
 
-  RoundMemberBilled: (_before, { data: { enterpriseId: enterprise }, occurredAt: at }, round) => {
-    const { basis } = round;
-    const { lines, sums } = getOrThrow(round.bills, enterprise);
-    // Returned empties pay a part of the bill. They don't make its goods cheaper.
-    const bill = sums.total - sumMinor(lines.filter(({ kind }) => kind === 'EMPTIES'));
-    const baselines = sums.covered > 0 ? [{ basis, class: baselineClass[basis], minor: sums.alone }] : [];
-    // This is what the compared goods cost in the round, with their part of all charges.
-    const compared = sums.alone - sums.saving - calculateFurtherRelief(lines, sums);
-    const margin = calculateMargin(round, getOrThrow(round.bills, enterprise));
-    return [{ fact: 'compared', action: actionOf(round), enterprise, bill, compared, margin, baselines, at }];
-  },
+  RoundMemberBilled: (_before, { data, occurredAt }, round) => [compareBill(round, data.enterpriseId, occurredAt)],
+  RoundComparedAgain: (_before, { data, occurredAt }, round) =>
+    data.members.map(({ enterpriseId }) => compareBill(round, enterpriseId, occurredAt)),
 
   RoundBillingFinished: (_before, { occurredAt }, round) => {
     const at = round.receipt?.receivedAt ?? occurredAt;
     return [{ fact: 'stock', action: actionOf(round), book: bookOf(round.roundId), ...calculateStock(round), at }];
   },
 };
+
+function compareBill(round: Round, enterprise: EnterpriseId, at: Instant): ResultFact {
+  const { basis } = round;
+  const { lines, sums } = getOrThrow(round.bills, enterprise);
+  // Returned empties pay a part of the bill. They don't make its goods cheaper.
+  const bill = sums.total - sumMinor(lines.filter(({ kind }) => kind === 'EMPTIES'));
+  const baselines = sums.covered > 0 ? [{ basis, class: baselineClass[basis], minor: sums.alone }] : [];
+  // This is what the compared goods cost in the round, with their part of all charges.
+  const compared = sums.alone - sums.saving - calculateFurtherRelief(lines, sums);
+  const margin = calculateMargin(round, getOrThrow(round.bills, enterprise));
+  return { fact: 'compared', action: actionOf(round), enterprise, bill, compared, margin, baselines, at };
+}
 
 /**
  * Calculates how much a relief lowers the cost of the compared goods, beyond what the bill's `saving` includes. A

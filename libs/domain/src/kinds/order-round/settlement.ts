@@ -11,6 +11,7 @@ import {
 } from '../../accounts/settlement/postings';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { postOwnShare } from '../../accounts/settlement/own-share';
+import type { AgreementEvent } from './agreement/events';
 import type { RoundData, RoundEvent } from './events';
 import type { Owed } from './events/billing';
 import { isApartFromBill } from './rules/refunds';
@@ -20,7 +21,7 @@ import { isApartFromBill } from './rules/refunds';
  * agreement's ceiling, the invoice is owed to the supplier, and members owe their bills. A "waiver" is an amount that a
  * member need not pay ahead, which its account has to know.
  */
-export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-settlement', {
+export const roundSettlementProcess = defineProcessManager<RoundEvent | AgreementEvent>('round-settlement', {
   BasketSet: ({ data }) => (data.waiver ? noteWaiver(data.enterpriseId, actionOf(data)) : []),
   BasketRepriced: ({ data }) => continueIfUnfinished(data),
   BasketDropped: ({ data }) => noteWaiver(data.enterpriseId, actionOf(data)),
@@ -36,6 +37,13 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   RoundInvoiceVoided: ({ data }) => [...(data.wasOwed ? postVoiding(data) : []), ...countOrder(data)],
   RoundBilled: ({ data }) => postOwnShare(actionOf(data), data.billingId, data.change),
   RoundMemberBilled: ({ data }) => [...postMemberDebt(data), ...continueIfUnfinished(data)],
+  PriceAloneCorrected: ({ data: { priceListIds, roundIds, article, wrongPrice, priceAlone, correction } }) => {
+    const prices = { article, wrongPrice, priceAlone, correction };
+    return [
+      ...priceListIds.map((priceListId) => ({ type: 'ApplyPriceCorrection', data: { priceListId, ...prices } })),
+      ...roundIds.map((roundId) => ({ type: 'CompareRoundAgain', data: { roundId, priceListIds, ...prices } })),
+    ];
+  },
 });
 
 interface OfRound {

@@ -14,7 +14,7 @@ import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { tariffAt } from './state/tariffs';
 import { findTariff } from './rules/billing-again';
 import { changesUser, describeTariffCorrection, describeUse, withoutIdlePrice } from './rules/proposed-bills';
-import { findWrongRate } from './rules/baseline';
+import { describeReach, describeWrongRate } from './rules/proposed-rate';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
 
@@ -47,12 +47,6 @@ const standingTerms = [
   'isBilledAsBooked',
   'isInvoicedMonthly',
 ] as const;
-
-/** Finds the wrong hire rate that this baseline corrects, if any. */
-function findReplacedRate(asset: Asset, baselineId: string) {
-  const rate = asset.baselines.get(baselineId);
-  return rate && findWrongRate(asset, rate);
-}
 
 /**
  * What a second person decides on in a shared asset. `opened` names the events that begin a proposal, and `approved`,
@@ -109,14 +103,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
   },
   changes: {
-    HireBaselineDeclared: {
-      leftOut: ['declaredBy', 'corrects'],
-      effects: ({ baselineId }, asset) => ({ isAfterUse: findReplacedRate(asset, baselineId)?.isCompared }),
-      before: ({ baselineId }, asset) => {
-        const { rate, per } = findReplacedRate(asset, baselineId) ?? {};
-        return { rate, per };
-      },
-    },
+    HireBaselineDeclared: { leftOut: ['declaredBy', 'corrects'], effects: describeReach, before: describeWrongRate },
     AssetCostRecorded: {
       leftOut: ['corrects'],
       effects: ({ corrects }) => ({ isCorrection: corrects && true }),

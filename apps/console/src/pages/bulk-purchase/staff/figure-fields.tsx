@@ -21,6 +21,7 @@ export function BaselineFields({
     <>
       {/* By default, what a member would pay if it bought alone. */}
       <Hidden values={{ basis: baseline?.basis ?? 'STANDALONE' }} />
+      <small>{t('common.enterWithoutTax')}</small>
       <Prices name="schedule" rows={3} currency={currency} unit={item.unit} tiers={baseline?.schedule} />
       <Input name="source" label={t('purchase.fields.priceSource')} value={baseline?.source} />
       <Input

@@ -154,7 +154,8 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   if (part === 'repeat') return rhythmPage(visit, agreement);
   if (part === 'open') return openPage(visit, agreement);
   if (part) return undefined;
-  const proposal = unlessWithheld(() => answer.proposals)?.find(({ subject }) => subject?.id === id);
+  const proposals = unlessWithheld(() => answer.proposals)?.filter(({ subject }) => subject?.id === id) ?? [];
+  const proposal = proposals.find(({ kind }) => kind === 'AWARD');
   const actions = actsAsCoordinator(visit) && (
     <>
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
@@ -184,6 +185,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     <>
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
       {await renderProposedVersion(visit, agreement, proposal)}
+      <ProposalsToDecide all={proposals.filter((other) => other !== proposal)} />
       <RhythmCard agreement={agreement} />
       <Columns>
         <CurrentTerms agreement={agreement} />

@@ -2,27 +2,15 @@
 // list. An article's `tiers` are its prices by quantity. The first tier is the list price, and the further tiers are
 // lower prices for larger quantities.
 import { orThrow } from '@jointly/kernel';
-import { graphql } from '../../../api/graphql';
 import { FieldGroup, Form, Hidden, Input, LinkButton } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { formPage, withHeader } from '../../../parts/page-content';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
 import { findAgreementVersion, type Agreement } from './agreement.query';
-import { articleFields, type Article } from '../fields.query';
+import type { Article } from '../fields.query';
 import { articlesTable } from './price-list';
-
-const document = graphql(
-  `
-    query ListedArticle($id: ID!, $code: String!) {
-      priceList(id: $id) {
-        article(code: $code) {
-          ...ArticleFields
-        }
-      }
-    }
-  `,
-  [articleFields],
-);
+import { loadListedArticle } from './article.query';
+import { linkToShopPrice } from './shop-price';
 
 const mostTiers = 5;
 
@@ -65,7 +53,12 @@ function PriceFields({ article }: ArticleProps) {
       ))}
       <FieldGroup label={t('round.terms.optional')}>
         <Input name="article.section" label={t('round.basket.section')} value={article?.section} />
-        <Input name="article.priceAlone" label={t('round.shopPrice')} currency={currency} value={article?.priceAlone} />
+        <Input
+          name="article.priceAlone"
+          label={t('round.import.shopPrice')}
+          currency={currency}
+          value={article?.priceAlone}
+        />
         <Input name="article.weight" label={t('round.oneArticle.weight')} value={article?.weight} />
         <Input
           name="article.deposit"
@@ -144,10 +137,8 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
   );
   const isStillChoosing = code === null;
   if (isStillChoosing)
-    return withHeader({ ...header, actions: addButton }, await articlesTable(visit, priceListId, linkFor));
-  const isNewArticle = code === '';
-  const answer = isNewArticle ? undefined : await visit.query(document, { id: priceListId, code });
-  const article = answer?.priceList?.article;
+    return withHeader({ ...header, actions: addButton }, await articlesTable(visit, priceListId, { linkFor }));
+  const article = await loadListedArticle(visit, priceListId, code);
   const form = { mutation: 'proposePriceChange', then: returnLink } as const;
   const agreementId = agreement.id;
   return formPage(
@@ -161,6 +152,12 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
       >
         <ArticleFields article={article} />
       </Form>
+      {article?.priceAlone && (
+        <p>
+          {t('round.correctShopPrice.instead')}{' '}
+          <a href={linkToShopPrice(visit, priceListId, article.code)}>{t('code.CorrectPriceAlone')}</a>
+        </p>
+      )}
       {article && (
         <Form
           {...form}

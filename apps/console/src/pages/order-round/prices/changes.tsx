@@ -115,7 +115,7 @@ function describeDetails(visit: Visit, article: Article | null, newName?: string
   const { t, format } = visit;
   if (!article) return undefined;
   const shopPriceText =
-    article.priceAlone && `${t('round.shopPrice')} ${format.exact(padToCurrencyDigits(article.priceAlone))}`;
+    article.priceAlone && `${t('round.import.shopPrice')} ${format.exact(padToCurrencyDigits(article.priceAlone))}`;
   const { name, step, weight, depositTaxRate } = article;
   const isRenamed = newName !== undefined && newName !== name;
   return joinWithDots(

@@ -12,6 +12,7 @@ import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { loadAllAgreements } from './agreement.query';
 import { loadChanges, changesTable, ChangeSummary, describeTiers } from './changes';
 import { editedRowsTable } from './edited-rows';
+import { linkToShopPrice, shopPricePage } from './shop-price';
 import { proposePage } from './terms';
 import { withHeader } from '../../../parts/page-content';
 
@@ -53,11 +54,18 @@ const articlesDocument = graphql(
   [articleFields],
 );
 
-/**
- * Loads one page of a list's articles, and returns it as a table.
- * @param linkFor returns the address to which the name of the article with this code leads
- */
-export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (code: string) => string) {
+interface ArticleLinks {
+  /** Returns the address to which the name of the article with this code leads. */
+  readonly linkFor?: (code: string) => string;
+  readonly correctsShopPrices?: boolean;
+}
+
+/** Loads one page of a list's articles, and returns it as a table. */
+export async function articlesTable(
+  visit: MemberVisit,
+  id: string,
+  { linkFor, correctsShopPrices = false }: ArticleLinks = {},
+) {
   const { t, format, query } = visit;
   const rows = await loadPage(
     visit,
@@ -99,6 +107,12 @@ export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (c
             ),
           place: 'key',
         },
+        mend: correctsShopPrices && {
+          label: t('mend.correct'),
+          cell: ({ code, priceAlone }) =>
+            priceAlone && <a href={linkToShopPrice(visit, id, code)}>{t('purchase.correct.baseline.title')}</a>,
+          place: 'end',
+        },
       }}
     />
   );
@@ -112,6 +126,9 @@ export const priceListPage: Page = async (visit, id = '', part) => {
   const agreement = (await loadAllAgreements(visit)).find((candidate) => candidate.supplier?.id === supplier.id);
   if (part === 'propose')
     return proposePage(visit, { id, hasFile: file !== null, hasPricesAlone }, supplier, agreement);
+  const isAgreed = agreement?.versions.some((version) => version.priceList?.id === id) === true;
+  const correctsShopPrices = isAgreed && hasPricesAlone && actsAsCoordinator(visit);
+  if (part === 'shop-price' && correctsShopPrices) return shopPricePage(visit, agreement.id, id);
   if (part) return undefined;
   const changes = await loadChanges(visit, id);
   const actions = (
@@ -144,7 +161,7 @@ export const priceListPage: Page = async (visit, id = '', part) => {
       )}
       {await editedRowsTable(visit, id)}
       {changes && (await changesTable(visit, id))}
-      {await articlesTable(visit, id)}
+      {await articlesTable(visit, id, { correctsShopPrices })}
     </>,
   );
 };

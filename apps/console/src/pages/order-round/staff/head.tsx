@@ -13,6 +13,7 @@ import type { Page } from '../../../page';
 import { roundFigures } from '../figures';
 import { ActionSavings } from '../../../parts/results/action-savings';
 import { unlessWithheld } from '../../../api/withheld';
+import { actsAsCoordinator } from '../list';
 
 function Figures({ round }: StaffProps) {
   const visit = useVisit();
@@ -38,8 +39,9 @@ export const isViewersStep = ({ viewerActions }: StaffRound, mutation: Mutation)
 
 /** The buttons for what is needed in the round's phase, and a menu with its other pages. */
 function Actions({ round }: StaffProps) {
-  const { t, linkTo } = useMemberVisit();
-  const { id, phase, orderedAt, receivedAt, agreement, deliveryNote, order } = round;
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const { id, phase, orderedAt, receivedAt, agreement, priceList, deliveryNote, order } = round;
   const link = (part: string, text: string) => <a href={linkTo('rounds', id, part)}>{text}</a>;
   const button = (part: string, text: string, icon?: 'people' | 'print') => (
     <LinkButton href={linkTo('rounds', id, part)} {...(icon && { icon })}>
@@ -54,6 +56,9 @@ function Actions({ round }: StaffProps) {
     receivedAt && maySend(round, 'recordRoundReceipt') && link('receipt', t('round.receipt.correct')),
     deliveryNote?.path && <a href={deliveryNote.path}>{t('round.receipt.note')}</a>,
     agreement && <a href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</a>,
+    priceList?.hasPricesAlone && actsAsCoordinator(visit) && (
+      <a href={linkTo('rounds', priceList.id)}>{t('code.CorrectPriceAlone')}</a>
+    ),
   ]);
   return (
     <>

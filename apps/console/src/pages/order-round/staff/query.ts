@@ -18,6 +18,10 @@ const document = graphql(
           phone
           email
         }
+        priceList {
+          id
+          hasPricesAlone
+        }
         agreement {
           id
         }

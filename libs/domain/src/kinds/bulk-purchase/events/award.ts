@@ -22,7 +22,7 @@ import { memberPriceSchema, offerChargeSchema, termsVersionSchema } from './sche
 /** The fields of a baseline, in the command, the event and the purchase. */
 export const baselineFields = {
   basis: described(baselineBasisSchema, 'The kind of price.'),
-  schedule: optional(scheduleSchema, 'The price list, if the basis is a price list.'),
+  schedule: optional(scheduleSchema, 'The price list without tax, if the basis is a price list.'),
   source: described(nameSchema, 'Who quoted it, or where it is published.'),
   quotedAt: described(instantSchema, 'When it was quoted or paid.'),
 };

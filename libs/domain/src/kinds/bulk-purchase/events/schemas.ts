@@ -154,7 +154,7 @@ export type OfferCharge = Static<typeof offerChargeSchema>;
 /** The prices of a baseline with the basis LAST_PAID or WEIGHTED_AVG. */
 export const memberPriceSchema = named(
   'MemberPrice',
-  'What one member paid.',
+  'What one member paid, without tax.',
   objectSchema({
     enterpriseId: memberIdSchema,
     unitPrice: described(unitPriceSchema, 'The price per unit.'),

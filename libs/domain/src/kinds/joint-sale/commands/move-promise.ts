@@ -14,7 +14,7 @@ import { refusal } from '../refusals';
 import { hasRoomForMember, type SaleRule } from '../rules';
 import type { Sale } from '../state';
 import { deliveredEvent, removedEvent } from './delivery';
-import { ShareSaleProceeds } from './proceeds';
+import { decideSharing } from './proceeds';
 import { saleCommand } from './sale-command';
 
 type Confirmed = Command<MovedBetween & { readonly saleId: string; readonly consent: Consent }>;
@@ -61,7 +61,7 @@ function carryOut(command: Confirmed, sale: Sale, known: MemberLookups) {
   const events = movingEvents(command, sale);
   if (!isSharedAgain(sale, command.data)) return accept(...events);
   const movedSale = withMove(sale, command.data, events);
-  const sharing = ShareSaleProceeds.decide(command, movedSale, known as MemberLookups & AccountLookups);
+  const sharing = decideSharing(command, movedSale, known as MemberLookups & AccountLookups);
   return accept(...events, ...sharing.events);
 }
 

@@ -20,8 +20,10 @@ import { isNoDelegate } from '../../../joint-action/another-person';
 import { isPast } from '../../../joint-action/baseline';
 import { evidenceSchema } from '../../../parts/evidence';
 import { gatePriceFields, newSaleOfferFields, type JointSaleEvent, type PriceList } from '../events';
+import { withGatePrices } from '../gate-prices';
 import { refusal } from '../refusals';
 import { arePrices, changesOnlyPrices, poolValue, type SaleRule } from '../rules';
+import { isGainOutdated } from '../sharing';
 import type { Offer, Sale } from '../state';
 import { contractProposedEvent } from './contract';
 import { saleCommand } from './sale-command';
@@ -156,7 +158,7 @@ const correctsNotedPrices: SaleRule<{ readonly wrongNotedAt?: Instant }> = (
 export const NoteGatePrices = saleCommand({
   type: 'NoteGatePrices',
   description:
-    'A verifier who sells nothing in this sale records what traders pay at the gate, by the rule of the terms: before a contract, and when members hand over their goods. One person is enough: this person is impartial, and no payment depends on it.',
+    'A verifier who sells nothing in this sale records what traders pay at the gate, by the rule of the terms: before a contract, and when members hand over their goods. A gain that was shared changes only when somebody else shares the proceeds again. One person is enough: this person is impartial, and no payment depends on it.',
   fields: {
     ...gatePriceFields,
     evidence: described(evidenceSchema, 'The traders whose prices they are.'),
@@ -167,11 +169,14 @@ export const NoteGatePrices = saleCommand({
   },
   allowed: [requiresRole('VERIFIER')],
   rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ needsEveryGrade: true }), correctsNotedPrices],
-  decide: ({ data: { wrongNotedAt: corrects, ...data } }, { gatePrices, offers, proposed, contract }) => {
+  decide: ({ data: { wrongNotedAt: corrects, ...data } }, sale) => {
+    const { gatePrices, offers, proposed, contract } = sale;
     const replacedDate = corrects ?? data.notedAt;
     const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === replacedDate);
     const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;
     const correctionMark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
-    return accept({ type: 'GatePricesNoted', data: { ...data, ...ifSet({ corrects }), ...correctionMark } });
+    const noted = { ...data, ...ifSet({ corrects }), ...correctionMark };
+    const gainMark = isGainOutdated(withGatePrices(sale, noted)) && { changesGain: true as const };
+    return accept({ type: 'GatePricesNoted', data: { ...noted, ...gainMark } });
   },
 });

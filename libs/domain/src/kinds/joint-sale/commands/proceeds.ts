@@ -2,7 +2,7 @@
 // how much more the members got than traders would have paid them.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { accept, daysAfter, money, newId, partId, described, recordAs } from '@jointly/kernel';
+import { accept, daysAfter, ifSet, money, newId, partId, described, recordAs } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -12,21 +12,50 @@ import { freeReserve } from '../../../accounts/state/balances';
 import { requiresRole, mayKeepBooks, getRules, type AssociationLookups } from '../../../authority';
 import type { AccountLookups } from '../../../accounts/lookups';
 import { secondPersonRefusal } from '../../../framework/approval';
+import { needsSecondPerson } from '../../../authority/second-person';
+import { findFirstRefusal } from '../../../framework/first-refusal';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { bookOf, ownAccountStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
+import { moneyRefusal } from '../../../joint-action/amounts';
 import { isNoDelegate } from '../../../joint-action/another-person';
 import type { JointSaleEvent } from '../events';
-import { isComplete } from '../phase';
+import { partPaymentsField, type PartPayment } from '../events/proceeds';
+import { awaitsCorrectedBill, isComplete } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
 import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
 import { requireContract, type Cost, type Sale } from '../state';
+import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../unsettled-lots';
 import { saleCommand } from './sale-command';
 
-const somethingIsNew: SaleRule = (sale) => (hasSomethingToShare(sale) ? undefined : refusal('NOTHING_TO_SHARE'));
+type Sharing = { readonly partPayments?: readonly PartPayment[] };
+
+const somethingIsNew: SaleRule<Sharing> = (sale, { data }) => {
+  const changesPart = ({ lotId, amount }: PartPayment) => amount.minor !== (sale.lots.get(lotId)?.sharedPart ?? 0);
+  return hasSomethingToShare(sale) || data.partPayments?.some(changesPart) ? undefined : refusal('NOTHING_TO_SHARE');
+};
+
+/** No more is shared of a lot than the buyer has paid. This also holds for an earlier part payment that has bounced. */
+const sharesOnlyWhatCame: SaleRule<Sharing> = (sale, { data: { partPayments = [] } }, known) => {
+  const lots = listUnsettledLots(sale, known as BuyerAccounts);
+  const invalidEntry = findFirstRefusal(partPayments, ({ lotId, amount }, index) =>
+    lots.some(({ id }) => id === lotId)
+      ? moneyRefusal(sale, amount, `partPayments.${index}.amount`)
+      : refusal('LOT_NOT_OPEN', { field: `partPayments.${index}.lotId` }),
+  );
+  if (invalidEntry) return invalidEntry;
+  return findFirstRefusal(lots, ({ id, reference, paid, shared }) => {
+    const toShare = partPayments.findLast(({ lotId }) => lotId === id)?.amount ?? shared;
+    return toShare.minor > paid.minor ? refusal('ABOVE_PAID_FOR_LOT', { reference, paid }) : undefined;
+  });
+};
+
+/** Whoever corrected gate prices can't also put them into effect. */
+const gatePricesAreSeenByAnother: SaleRule = ({ gateCorrection }, { actor }) =>
+  gateCorrection?.by === actor ? refusal('SAME_PERSON') : undefined;
 
 /** Whoever recorded or corrected costs above the association's limit for one person can't also share the proceeds. */
 const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = (sale, { actor }, { association }) => {
@@ -54,25 +83,27 @@ function coverKeptAdvances(sale: Sale, { account }: AccountLookups) {
   };
 }
 
-export const ShareSaleProceeds = saleCommand({
+const shareSaleProceeds = saleCommand({
   type: 'ShareSaleProceeds',
   description:
-    'A treasurer or coordinator shares what the buyer has paid so far, less costs. Each member is credited what it has not received yet. Once everything is judged and paid, the result is final, and a verifier is asked to check the gain. It takes two people above the association’s limit.',
+    'A treasurer or coordinator shares what the buyer has paid so far, less costs. A lot that is paid in part counts only as far as `partPayments` says. Each member is credited what it has not received yet. Once everything is judged and paid, the result is final, and a verifier is asked to check the gain. It takes two people above the association’s limit, and with `partPayments`.',
+  fields: partPaymentsField,
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
     account: ownAccountStream(association, bookOf(data.saleId)),
   }),
+  lookupsOf: listBuyerAccounts,
   allowed: mayKeepBooks,
-  rules: [isContracted, somethingIsNew, costsAreSeenByAnother],
-  decide: ({ id, now, data: { saleId } }, sale, known: AssociationLookups & AccountLookups) => {
+  rules: [isContracted, somethingIsNew, sharesOnlyWhatCame, costsAreSeenByAnother, gatePricesAreSeenByAnother],
+  decide: ({ id, now, data: { saleId, partPayments } }, sale, known: AssociationLookups & AccountLookups) => {
     const isFinal = isComplete(sale);
     const shareId = newId('charge', id);
     const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
     const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
     const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...coverKeptAdvances(sale, known) };
-    const credits = listShares(sale).filter(({ amount }) => isFinal || amount.minor !== 0);
+    const credits = listShares(sale, partPayments).filter(({ amount }) => isFinal || amount.minor !== 0);
     return accept<JointSaleEvent>(
-      { type: 'SaleProceedsShared', data: shared },
+      { type: 'SaleProceedsShared', data: { ...shared, ...ifSet({ partPayments }) } },
       ...credits.map((share) => ({
         type: 'MemberProceedsShared' as const,
         data: { ...shareFields, ...share, creditId: partId('credit', shareId, share.enterpriseId) },
@@ -80,6 +111,11 @@ export const ShareSaleProceeds = saleCommand({
     );
   },
 });
+
+/** The decision alone, for a command that two people have approved and that shares the proceeds again. */
+export const decideSharing = shareSaleProceeds.decide;
+
+export const ShareSaleProceeds = needsSecondPerson(shareSaleProceeds, (_sale, { data }) => data.partPayments);
 
 /**
  * Whether this is the latest sharing, and a final one. `sale.shared` can't tell, because a change of the sale removes
@@ -92,7 +128,7 @@ const isLatestFinalSharing = (credits: Sale['credits'], input: { readonly shareI
 /** Refuses to verify a gain if the sale or the traders' prices have changed since the proceeds were shared. */
 const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
   if (!isLatestFinalSharing(sale.credits, data)) return undefined;
-  const hasSaleChanged = sale.shared === undefined;
+  const hasSaleChanged = sale.shared === undefined || sale.lots.some(awaitsCorrectedBill);
   return hasSaleChanged || isGainOutdated(sale) ? refusal('GAIN_OUTDATED') : undefined;
 };
 

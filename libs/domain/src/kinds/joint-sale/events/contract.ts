@@ -83,7 +83,7 @@ export const SaleOfferRecorded = defineEvent(
 export const newSaleOfferFields = { ...saleOfferFields, expiresAt };
 
 export const gatePriceFields = {
-  prices: described(pricesSchema, 'The traders’ prices at the gate, for every grade.'),
+  prices: described(pricesSchema, 'The traders’ prices at the gate without tax, for every grade.'),
   notedAt: described(instantSchema, 'The date of the prices.'),
 };
 
@@ -98,6 +98,7 @@ export const GatePricesNoted = defineEvent(
     corrects: optional(instantSchema),
     /** Set if they replace other prices although a buyer has made an offer. */
     isCorrectedAfterOffer: optionalFlag(),
+    changesGain: optionalFlag('Set if they change a gain that was shared. Another person has to share it again.'),
   },
 );
 

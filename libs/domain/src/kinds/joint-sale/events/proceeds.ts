@@ -1,12 +1,23 @@
 // Events about the costs and the proceeds of a sale.
-import { Type } from '@sinclair/typebox';
-import { defineEvent, moneySchema, optional, personal, quantitySchema, described, enumSchema } from '@jointly/kernel';
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  defineEvent,
+  moneySchema,
+  named,
+  optional,
+  personal,
+  quantitySchema,
+  described,
+  enumSchema,
+} from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
   idSchema,
   instantSchema,
   nameSchema,
+  nonEmptyListSchema,
+  objectSchema,
   optionalFlag,
   reasonSchema,
 } from '../../../framework/schemas';
@@ -38,6 +49,26 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   evidence: optional(evidenceAbout('saleId')),
 });
 
+const partPaymentSchema = named(
+  'LotPartPayment',
+  'What is shared of a lot whose bill is not settled.',
+  objectSchema({
+    lotId: described(idSchema, 'The lot.'),
+    amount: described(
+      amountSchema,
+      'The total to share, at most what the buyer has paid for the lot. It replaces an earlier amount, and zero takes that back.',
+    ),
+  }),
+);
+export type PartPayment = Static<typeof partPaymentSchema>;
+
+export const partPaymentsField = {
+  partPayments: optional(
+    nonEmptyListSchema(partPaymentSchema, 500),
+    'What is shared of lots that the buyer has paid in part. The buyer still owes the rest.',
+  ),
+};
+
 const isFinal = optionalFlag();
 
 export const SaleProceedsShared = defineEvent(
@@ -56,6 +87,7 @@ export const SaleProceedsShared = defineEvent(
     lost: moneySchema,
     dueAt: instantSchema,
     isFinal,
+    ...partPaymentsField,
   },
 );
 

@@ -15,6 +15,7 @@ import { acceptWithDueRound, rhythmDeadlines, roundDueBy } from '../repeating/de
 import { NumberDueRound } from '../repeating/opening';
 import type { RoundState } from '../state';
 import { approval, command } from './agreement-command';
+import { CorrectPriceAlone } from './correct-price-alone';
 import { versionNumberSchema, type AgreementEvent } from './events';
 import { lapsedTermsEvents, ProposeSupplyTerms } from './propose';
 import { evolveAgreement, type Agreement, type AgreementState } from './state';
@@ -136,6 +137,7 @@ export const supplyAgreement: Aggregate<AgreementState, AgreementEvent> = {
     SkipRoundDate,
     RestoreRoundDate,
     NumberDueRound,
+    CorrectPriceAlone,
   ],
   deadlines: rhythmDeadlines,
   passDeadline: (state, _deadline, now) => roundDueBy(state, now),

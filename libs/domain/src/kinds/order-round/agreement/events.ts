@@ -21,6 +21,7 @@ import { baselineBasisSchema } from '../../../joint-action/baseline';
 import { evidenceAbout } from '../../../parts/evidence';
 import { paymentTimeSchema } from '../../../parts/tiers';
 import { articleCodeSchema } from '../price-list/article';
+import { priceCorrectionFields } from '../price-list/corrected-price';
 
 export * from '../repeating/events';
 
@@ -154,5 +155,17 @@ export const RoundOrderCounted = defineEvent(
   'RoundOrderCounted',
   'The order of a round was counted towards the ceiling of its agreement, with zero if it was cancelled.',
   { agreementId: idSchema, roundId: idSchema, orderedAt: instantSchema, amount: amountSchema },
+);
+
+export const PriceAloneCorrected = defineEvent(
+  'PriceAloneCorrected',
+  'Two people corrected a mistyped price alone. The savings of the rounds that used it change, and their bills stay.',
+  {
+    agreementId: idSchema,
+    ...priceCorrectionFields,
+    priceListIds: described(Type.Array(idSchema), 'The lists in which the wrong price is replaced.'),
+    roundIds: described(Type.Array(idSchema), 'The ordered rounds. Those under one of the lists are compared again.'),
+    reason: personal(reasonSchema, 'agreementId'),
+  },
 );
 export type AgreementEvent = EventOf<typeof import('./events')>;

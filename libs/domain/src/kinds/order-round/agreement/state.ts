@@ -34,6 +34,10 @@ export interface Agreement {
   readonly code: string;
   /** The number of versions that were ever proposed. */
   readonly versions: number;
+  /** The price list of each version, beginning with version 1. */
+  readonly priceListIds: readonly string[];
+  /** The number of prices alone that were corrected. */
+  readonly corrections?: number;
   /** The newest approved version. */
   readonly approved?: Version | undefined;
   readonly proposed?: Version | undefined;
@@ -79,6 +83,7 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
         supplierId,
         code,
         conflicts: [],
+        priceListIds: [],
         orders: Map<never, never>(),
       } as const;
       const approvals = { proposedBy, approvedBy: [], approvalsOutstanding: approvalsNeeded };
@@ -86,7 +91,8 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
       const ownProof = pricesAlone && { version, priceListId, quotedAt: pricesAlone.quotedAt };
       const proof = basis === 'STANDALONE' ? (earlierProof ?? ownProof) : undefined;
       const proposed = { version, priceListId, terms, basis, ...ifSet({ proof, unprovenArticles }), ...approvals };
-      return { ...(state.status === 'ABSENT' ? newAgreement : state), versions: version, proposed };
+      const agreement = state.status === 'ABSENT' ? newAgreement : state;
+      return { ...agreement, versions: version, priceListIds: [...agreement.priceListIds, priceListId], proposed };
     },
   },
   SupplyTermsApproved: (agreement, event) => {
@@ -113,5 +119,6 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
     ...agreement,
     orders: agreement.orders.set(roundId, { orderedAt, minor: amount.minor }),
   }),
+  PriceAloneCorrected: (agreement, { data }) => ({ ...agreement, corrections: data.correction }),
   ...rhythmFolds,
 });

@@ -7,6 +7,7 @@ export {
 } from '../extras';
 export * from './basket';
 export * from './bill';
+export * from './compare-again';
 export * from './confirm-hand-outs';
 export * from './correct-basket';
 export * from './deciding-invoices';

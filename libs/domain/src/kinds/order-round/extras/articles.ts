@@ -19,16 +19,17 @@ export function asArticle(extra: Extra, currency: Currency): Article {
 const addExtras = (round: WithExtras, listedArticles: Articles, isWanted: (extra: Extra) => boolean): Articles =>
   listedArticles.merge(round.extras?.filter(isWanted).map((extra) => asArticle(extra, round.currency)) ?? []);
 
-/** Returns the articles of the price list, followed by the round's extras. */
-export const withExtras = (round: WithExtras, listedArticles: Articles): Articles =>
-  addExtras(round, listedArticles, () => true);
-
-/**
- * Returns all articles that members can take or return in a round. The result is cached for each state of the round.
- */
-export const getRoundArticles = oncePerState((round: Round, known: PriceListLookups) =>
-  withExtras(round, articlesOf(known)),
+const cachedByRoundAndList = oncePerState((round: WithExtras) =>
+  oncePerState((listedArticles: Articles) => addExtras(round, listedArticles, () => true)),
 );
+
+/** Returns the articles of the price list, followed by the round's extras. The result is cached until either changes. */
+export const withExtras = (round: WithExtras, listedArticles: Articles): Articles =>
+  cachedByRoundAndList(round)(listedArticles);
+
+/** Returns all articles that members can take or return in a round. */
+export const getRoundArticles = (round: Round, known: PriceListLookups): Articles =>
+  withExtras(round, articlesOf(known));
 
 /** Lists the articles that can be on a receipt or on a supplier's invoice: the listed ones, and delivered extras. */
 export const listDeliverableArticles = (round: Round, known: PriceListLookups): Articles =>

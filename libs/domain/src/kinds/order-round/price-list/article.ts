@@ -44,7 +44,10 @@ export const articleSchema = named(
       nonEmptyListSchema(tierSchema, 5),
       'Its prices, which fall as the order grows. The first applies from zero, and is the list price.',
     ),
-    priceAlone: optional(unitPriceSchema, 'What a member would pay alone. Savings are measured against it.'),
+    priceAlone: optional(
+      unitPriceSchema,
+      'What a member would pay alone, without tax. Savings are measured against it.',
+    ),
     deposit: optional(unitPriceSchema, 'The deposit on one unit, such as a bottle. Members get it back for empties.'),
     depositTaxRate: optional(shareSchema, 'The rate of tax on the deposit. Absent for none.'),
   }),

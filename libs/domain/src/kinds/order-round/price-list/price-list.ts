@@ -1,7 +1,7 @@
-// A supplier's price list. It is imported in parts, can be used once it is complete, and never changes. A list
-// belongs to one "book", which means to the association or to one of its consortia.
+// A supplier's price list. It is imported in parts, can be used once it is complete, and its supplier's prices
+// never change. A list belongs to one "book", which means to the association or to one of its consortia.
 import { Type, type Static } from '@sinclair/typebox';
-import { OrderedMap } from 'immutable';
+import { Map, OrderedMap } from 'immutable';
 import {
   accept,
   defineCommand,
@@ -27,10 +27,17 @@ import { bookField, bookOfCommand, withSupplier } from '../../../framework/looku
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, nonEmptyListSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
 import { bookOf, newOwnedIdOf, priceListStream } from '../../../framework/streams';
+import { systemOnly } from '../../../framework/system-only';
 import { editedRowsSchema } from '../../../parts/edited-rows';
 import { evidenceAbout, evidenceSchema } from '../../../parts/evidence';
 import { refusal } from '../refusals';
 import { articleRefusal, articleSchema, trimArticle, type Article } from './article';
+import {
+  hasPriceAlone,
+  priceCorrectionFields,
+  type ListedPriceAloneCorrected,
+  type PriceCorrection,
+} from './corrected-price';
 
 export const articleLimits = { inList: 10_000, inRequest: 500 } as const;
 
@@ -49,7 +56,7 @@ export const ArticlesListed = defineEvent('ArticlesListed', 'Articles were added
   ...partFields,
   file: optional(evidenceAbout('supplierId'), 'The unchanged file that the list was read from.'),
 });
-export type PriceListEvent = EventOf<typeof ArticlesListed>;
+export type PriceListEvent = EventOf<typeof ArticlesListed> | EventOf<typeof ListedPriceAloneCorrected>;
 
 /** The articles by their codes, in the order of the list. */
 export type Articles = OrderedMap<string, Article>;
@@ -60,6 +67,8 @@ export interface SupplierPriceList {
   readonly articles: Articles;
   /** Absent if nobody corrected or left out a row of its file. */
   readonly editedRows?: Static<typeof editedRowsSchema>;
+  /** The number of the last correction of each article's price alone, by the article's code. */
+  readonly corrections?: Map<string, number>;
 }
 export type PriceListState = SupplierPriceList | Absent;
 export type PriceListLookups = { readonly priceList: StreamState<PriceListState> };
@@ -119,6 +128,38 @@ export const ImportPriceList = defineCommand<Static<typeof importSchema>, PriceL
     }),
 });
 
+/** Returns the list with the right price alone. It is the same list if it has another price, or a later correction. */
+export function withCorrectedPrice(list: SupplierPriceList, data: PriceCorrection): SupplierPriceList {
+  const { article: code, wrongPrice, priceAlone, correction } = data;
+  const { articles, corrections = Map<string, number>() } = list;
+  const article = articles.get(code);
+  if (!article || !hasPriceAlone(article, wrongPrice) || corrections.get(code, 0) >= correction) return list;
+  return {
+    ...list,
+    articles: articles.set(code, { ...article, priceAlone }),
+    corrections: corrections.set(code, correction),
+  };
+}
+
+const correctionSchema = objectSchema({ priceListId: idSchema, ...priceCorrectionFields });
+
+const ApplyPriceCorrection = defineCommand<
+  Static<typeof correctionSchema>,
+  PriceListState,
+  Record<never, never>,
+  PriceListEvent
+>({
+  type: 'ApplyPriceCorrection',
+  description: 'The system puts an approved price alone in place of the wrong one in a price list.',
+  stream: ({ association, data }) => priceListStream(association, data.priceListId),
+  input: correctionSchema,
+  policies: [systemOnly],
+  decide: ({ data }, list) => {
+    const isReached = list.status !== 'ABSENT' && withCorrectedPrice(list, data) !== list;
+    return isReached ? accept({ type: 'ListedPriceAloneCorrected', data }) : accept();
+  },
+});
+
 export const priceList: Aggregate<PriceListState, PriceListEvent> = {
   category: 'priceList',
   initial: { status: 'ABSENT' },
@@ -131,6 +172,7 @@ export const priceList: Aggregate<PriceListState, PriceListEvent> = {
         ...(editedRows && { editedRows: [...((state as SupplierPriceList).editedRows ?? []), ...editedRows] }),
       }),
     },
+    ListedPriceAloneCorrected: (list, { data }) => withCorrectedPrice(list, data),
   }),
-  commands: [ImportPriceList],
+  commands: [ImportPriceList, ApplyPriceCorrection],
 };

@@ -132,16 +132,21 @@ function withTaxAsCost(lines: readonly BilledLine[], tax: number): BilledLine[] 
  * would cost 95 alone, and the surcharges are 10, the saving is 95 - 80 - 8 = 7.
  */
 function calculateSaving(round: Round, articles: Articles, goods: readonly GoodsLine[], surcharges: number) {
-  const { unprovenArticles = [] } = round;
+  const { covered, alone } = compareGoods(round, articles, goods);
+  if (covered === 0) return { covered, alone: 0, saving: 0 };
+  const coveredSurcharges = new Decimal(surcharges).times(covered).div(sumMinor(goods)).round().toNumber();
+  return { covered, alone, saving: alone - covered - coveredSurcharges };
+}
+
+/** Adds up the goods that have a proven price alone: what they cost in the round (`covered`), and `alone`. */
+export function compareGoods({ unprovenArticles = [] }: Round, articles: Articles, goods: readonly GoodsLine[]) {
   let covered = 0;
   let alone = 0;
   for (const { code, quantity, minor } of goods) {
-    const { priceAlone } = getOrThrow(articles, code);
+    const priceAlone = articles.get(code)?.priceAlone;
     if (!priceAlone || unprovenArticles.includes(code)) continue;
     covered += minor;
     alone += minorAt(priceAlone, quantity);
   }
-  if (covered === 0) return { covered, alone: 0, saving: 0 };
-  const coveredSurcharges = new Decimal(surcharges).times(covered).div(sumMinor(goods)).round().toNumber();
-  return { covered, alone, saving: alone - covered - coveredSurcharges };
+  return { covered, alone };
 }

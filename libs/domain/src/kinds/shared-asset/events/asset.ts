@@ -234,7 +234,7 @@ export const TariffSet = defineEvent(
 export const hireBaselineFields = {
   basis: hireBasisSchema,
   per: hireUnitSchema,
-  rate: described(unitPriceSchema, 'What hiring elsewhere costs for one unit of use.'),
+  rate: described(unitPriceSchema, 'What hiring elsewhere costs for one unit of use, without tax.'),
   /** The source may name a person, so it is encrypted. It is kept as long as the asset, since it proves the saving. */
   source: described(
     personal(reasonSchema, 'assetId'),

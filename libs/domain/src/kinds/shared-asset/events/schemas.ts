@@ -155,7 +155,7 @@ export const lifeYearsSchema = integerBetween(1, 100);
 /** `ownershipRate` calculates the cost of one unit from these figures. */
 export const ownershipCostSchema = named(
   'OwnershipCost',
-  'The cost of owning one alone, from which the rate is calculated.',
+  'The cost of owning one alone without tax, from which the rate is calculated.',
   objectSchema({
     price: described(amountSchema, 'What a member would pay to buy one such machine alone.'),
     salvage: described(amountSchema, 'Its value at the end of its life.'),

@@ -90,7 +90,7 @@ export function isCorrectable(booking: Booking | undefined, now: Instant): boole
   return !isTooOld(booking, keepFrom);
 }
 
-/** Whether a late report of a downtime or a corrected hire price still changes the booking. */
+/** Whether a late report of a downtime still changes the booking. */
 export const isRecentBooking = (booking: Booking, now: Instant): boolean => !isTooOld(booking, keptSince(now));
 
 const isTooOld = (booking: Booking, keepFrom: Instant): boolean =>

@@ -38,7 +38,7 @@ const declaration = {
   ...baselineFields,
   memberPrices: optional(
     nonEmptyListSchema(memberPriceSchema, 1000),
-    'The price that each member paid, if the basis is what members paid.',
+    'The price that each member paid without tax, if the basis is what members paid.',
   ),
   evidence: described(evidenceSchema, 'The quote or list.'),
   corrects: optional(

@@ -11,7 +11,7 @@ import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { ownershipRate, findWrongRate } from '../../rules/baseline';
 import { HireBaselineDeclared, type SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
-import type { AssetRule } from '../../rules/asset';
+import { isShared, type AssetRule } from '../../rules/asset';
 import { isNoDelegate } from '../../../../joint-action/another-person';
 import type { OwnershipCost } from '../../events/schemas';
 import type { HireBaseline } from '../../state/asset';
@@ -85,14 +85,18 @@ const correctsVerifiedRate: AssetRule<BaselineInput & { readonly corrects?: stri
   return wrongRate?.verifiedAt && wrongRate.basis === data.basis ? undefined : noSuch('baseline', 'corrects');
 };
 
+/** A retired asset gets no new rate, but its rates can still be corrected. */
+const isSharedOrCorrection: AssetRule<{ readonly corrects?: string }> = (asset, command, known) =>
+  command.data.corrects === undefined ? isShared(asset, command, known) : undefined;
+
 export const DeclareHireBaseline = assetCommand({
   type: 'DeclareHireBaseline',
   description:
-    'A coordinator or a cluster development agent declares the price that use is compared with, before the asset is handed over. It replaces one of the same basis that still waits. It takes two people.',
+    'A coordinator or a cluster development agent declares the price that use is compared with, before the asset is handed over. It replaces one of the same basis that still waits. A verified one can be corrected, also after the asset is retired. It takes two people.',
   fields: {
     basis,
     per,
-    rate: optional(unitPriceSchema, 'The rate, if it is a hire rate.'),
+    rate: optional(unitPriceSchema, 'The rate without tax, if it is a hire rate.'),
     ownership,
     source: described(reasonSchema, 'Who quoted it, or where it is published.'),
     quotedAt,
@@ -100,7 +104,15 @@ export const DeclareHireBaseline = assetCommand({
     evidence: optional(evidenceSchema, 'The quote or price list. Required for a hire rate.'),
   },
   allowed: [requiresRole('COORDINATOR', 'CDA')],
-  rules: [hasNeededMeter, isQuotedAlready, hasFiguresForBasis, isValidAmount, correctsVerifiedRate],
+  allowedWhenClosed: true,
+  rules: [
+    isSharedOrCorrection,
+    hasNeededMeter,
+    isQuotedAlready,
+    hasFiguresForBasis,
+    isValidAmount,
+    correctsVerifiedRate,
+  ],
   decide: ({ id, actor, data }, { assetId, baselines }) => {
     const replacedBaselines = baselines.filter(({ verifiedAt, basis }) => !verifiedAt && basis === data.basis);
     const declaration = { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor };
@@ -115,7 +127,7 @@ export const DeclareHireBaseline = assetCommand({
 
 /**
  * Verifies a declared baseline, which then applies in place of any earlier one with the same basis. If it corrects a
- * wrong rate, recent uses are compared again.
+ * wrong rate, the uses under that rate are compared again.
  */
 export const VerifyHireBaseline = assetCommand({
   type: 'VerifyHireBaseline',
@@ -124,6 +136,7 @@ export const VerifyHireBaseline = assetCommand({
   isStep: true,
   fields: { baselineId: described(idSchema, 'The rate of comparison.') },
   allowed: [requiresRole('VERIFIER')],
+  allowedWhenClosed: true,
   rules: [isNoDelegate, isDeclaredByAnother(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],
   decide: ({ now, data }, asset) => {
     const rate = getOrThrow(asset.baselines, data.baselineId);

@@ -1,0 +1,28 @@
+// How noted gate prices change the state of a sale. They are what traders pay a member that sells alone.
+import { mapValues, sortBy } from 'es-toolkit';
+import { ifSet, type PersonId } from '@jointly/kernel';
+import type { SaleData } from './events';
+import { gatePricesAt } from './rules';
+import type { GatePrices, Sale } from './state';
+
+type Noted = Omit<SaleData<'GatePricesNoted'>, 'evidence'>;
+
+export function withGatePrices(sale: Sale, data: Noted): Sale {
+  const { prices, notedAt, corrects, isCorrectedAfterOffer } = data;
+  const newPrices = { prices, notedAt, ...ifSet({ isCorrectedAfterOffer }) };
+  const otherPrices = sale.gatePrices.filter(
+    (earlierEntry) => earlierEntry.notedAt !== notedAt && earlierEntry.notedAt !== corrects,
+  );
+  // Expected gains that were measured against the wrong prices are measured against the corrected ones.
+  const replaceIfWrong = (earlierPrices: GatePrices | undefined) =>
+    earlierPrices?.notedAt === corrects ? newPrices : earlierPrices;
+  const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, replaceIfWrong) : sale.gatePricesThen;
+  return { ...sale, gatePricesThen, gatePrices: sortBy([...otherPrices, newPrices], ['notedAt']) };
+}
+
+/** Describes new prices for the person who shares the proceeds again. Undefined if they change no shared gain. */
+export function describeGateCorrection(before: Sale, noted: Noted, by: PersonId): Sale['gateCorrection'] {
+  if (!noted.changesGain) return undefined;
+  const { prices: formerPrices } = gatePricesAt(before, noted.corrects ?? noted.notedAt);
+  return { by, formerPrices, prices: noted.prices };
+}
