@@ -115,7 +115,7 @@ test('People take a consortium from its founding to a dividend by following only
   await step('shows a member its dividend and its share, with their entries', async () => {
     await member.goto(`${server.url}/village`);
     await member.getByRole('link', { name: 'Was it worth it?' }).click();
-    expect(await textOf(member)).toMatch(/300.00 ETB better off[^]*surplus\s+300.00[^]*1,000.00\s+1,000.00/);
+    expect(await textOf(member)).toMatch(/300.00 ETB better off[^]*from consortia\s+300.00[^]*1,000.00\s+1,000.00/);
     await member.getByRole('table', { name: 'Dividends and surplus' }).getByRole('link').click();
     expect(await textOf(member)).toMatch(/Capital contribution[^]*1,000.00[^]*Dividends and surplus[^]*\s300.00/);
     expect(await textOf(member)).not.toContain('Total');

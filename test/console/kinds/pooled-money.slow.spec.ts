@@ -99,7 +99,7 @@ test('Members pool money for a campaign and for a machine, using only the consol
     await send(coordinator, 'Record return', { 'Meter reading': '350' });
     await shows(coordinator, '1 use');
     expect(await stat(coordinator, 'Income')).toBe('500.00');
-    await shows(first, 'Your use cost 500.00 here. Hired elsewhere: 750.00.');
+    await shows(first, 'It cost you 500.00 here, with any wear and repairs that you funded. Hired elsewhere: 750.00.');
 
     await follow(coordinator, 'Finances');
     await send(coordinator, 'Record cost', { Amount: '125' });

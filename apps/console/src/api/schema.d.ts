@@ -264,6 +264,7 @@ export type introspection_types = {
       'reducedByMediators': { name: 'reducedByMediators'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'YearlyAmount'; ofType: null; }; } };
       'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'YearlyAmount'; ofType: null; } };
       'surplus': { name: 'surplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'uncounted': { name: 'uncounted'; type: { kind: 'OBJECT'; name: 'YearlyAmount'; ofType: null; } };
       'year': { name: 'year'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FinancialYear'; ofType: null; }; } }; }; };
     'AnnualStatementRow': { kind: 'OBJECT'; name: 'AnnualStatementRow'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'actionTitle': { name: 'actionTitle'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -3642,6 +3643,7 @@ export type introspection_types = {
       'months': { name: 'months'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MonthResults'; ofType: null; }; }; }; } };
       'periodEndsAt': { name: 'periodEndsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'periodStartsAt': { name: 'periodStartsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'runningCosts': { name: 'runningCosts'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PeriodSavings'; ofType: null; }; }; }; } };
       'tookPart': { name: 'tookPart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; }; } }; }; };
@@ -5518,7 +5520,8 @@ export type introspection_types = {
       'membersSaved': { name: 'membersSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'softSaved': { name: 'softSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
-      'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+      'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'uncounted': { name: 'uncounted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'TracedSavingPart': { kind: 'OBJECT'; name: 'TracedSavingPart'; fields: { 'borneByAssociation': { name: 'borneByAssociation'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'costAlone': { name: 'costAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'costTogether': { name: 'costTogether'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -5529,7 +5532,8 @@ export type introspection_types = {
       'of': { name: 'of'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; } };
       'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'softSaved': { name: 'softSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
-      'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+      'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'uncounted': { name: 'uncounted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'Training': { kind: 'OBJECT'; name: 'Training'; fields: { 'activity': { name: 'activity'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'attendance': { name: 'attendance'; type: { kind: 'OBJECT'; name: 'Attendance'; ofType: null; } };
       'enterprises': { name: 'enterprises'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };

@@ -10,6 +10,7 @@ label.search .icon { position: absolute; inset-block: 0; inset-inline-start: .62
 table { inline-size: 100%; border-collapse: collapse; font-size: .875rem }
 th { font-weight: 400; text-align: start }
 .num { text-align: end; white-space: nowrap }
+thead .num { white-space: normal }
 .table tr { border-block-start: 1px solid var(--line) }
 .table thead { background: var(--tint); color: var(--soft); font-size: .8125rem }
 .table thead a { display: inline-flex; align-items: center; gap: .25rem; min-block-size: 1.5rem; color: inherit; text-decoration: none }

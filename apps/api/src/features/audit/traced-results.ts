@@ -14,6 +14,7 @@ const amountNames = [
   'saved',
   'membersSaved',
   'borneByAssociation',
+  'uncounted',
   'costAlone',
   'costTogether',
   'subsidy',

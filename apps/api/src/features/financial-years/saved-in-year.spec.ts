@@ -30,6 +30,7 @@ test('An annual statement closed by an earlier release still counts savings agai
   expect(await readSavedInYear({ id: associationBook, currency: 'ETB' } as Book, years, models)).toEqual({
     membersSaved: [{ isHard: true, amount: birr(400), previous: birr(200) }],
     borneByAssociation: null,
+    uncounted: null,
     saved: null,
   });
 });

@@ -8,7 +8,7 @@ import { campaignSales, idsOf, later, money, type Instant } from '@jointly/kerne
 import type { AnnualStatement, Closing } from '@jointly/read-models';
 import type { Book } from './book-years';
 
-type SavedInYear = Pick<AnnualStatement, 'membersSaved' | 'borneByAssociation' | 'saved'>;
+type SavedInYear = Pick<AnnualStatement, 'membersSaved' | 'borneByAssociation' | 'uncounted' | 'saved'>;
 
 interface TwoYears {
   readonly previousStartsAt: Instant;
@@ -54,6 +54,7 @@ async function readResults(book: Book, years: TwoYears, { results }: ReadModels)
       { isHard: false, ...compareYears('softSaved') },
     ],
     borneByAssociation: compareYears('borneByAssociation'),
+    uncounted: compareYears('uncounted'),
     saved: compareYears('saved'),
   };
 }
@@ -79,5 +80,5 @@ async function readRecordedSavings(book: Book, years: TwoYears, { periods }: Rea
       previous: money(addUpAfterTax(ofPreviousYear), book.currency),
     };
   });
-  return { membersSaved, borneByAssociation: null, saved: null };
+  return { membersSaved, borneByAssociation: null, uncounted: null, saved: null };
 }

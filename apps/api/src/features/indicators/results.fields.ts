@@ -19,8 +19,8 @@ import {
   type ResultRow,
   type ResultSheet,
 } from '@jointly/indicators';
-import { described, earliest, instantSchema, later } from '@jointly/kernel';
-import { defineDocument, enterpriseShape } from '@jointly/read-models';
+import { described, earliest, instantSchema, later, moneySchema, type Money } from '@jointly/kernel';
+import { accounts, defineDocument, enterpriseShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
@@ -32,6 +32,7 @@ import { participation, SavingsArgs } from './indicators.fields';
 import { permittedMoment, requireScope } from './permitted-scope';
 import { listEnterprises, permitQuestion, readSheet } from './result-sheet';
 import { ResultsArgs } from './results.args';
+import { readRunningCosts } from './running-costs';
 import type { Viewer } from '../../core/rights/viewer';
 
 const { waitsFor } = participation;
@@ -52,6 +53,7 @@ type Grouping = (sheet: ResultSheet) => ResultRow | ResultRow[];
 interface Answer {
   readonly addUp: (grouping: Grouping) => Promise<ReturnType<Grouping>>;
   readonly details: () => Promise<PeriodResults>;
+  readonly loadRunningCosts: () => Promise<Money | null>;
 }
 
 /** Returns a function that adds up a grouping. Its calls run one at a time, and other requests go first before each. */
@@ -74,7 +76,7 @@ export const results = defineField('Query', 'results', {
   type: resultsShape,
   args: ResultsArgs,
   cost: 2_000,
-  waitsFor,
+  waitsFor: [...waitsFor, accounts],
   async answer(viewer, args, models) {
     const question = await permitQuestion(viewer, args, models);
     const { scope, period, asOf, listMonthEnds, currency, enterprises, version } = question;
@@ -90,8 +92,18 @@ export const results = defineField('Query', 'results', {
       formulaVersion: version ?? resultsFormulaVersion,
       addUp: memoize(addUpInTurns(loadSheet)),
       details: once(() => models.periods.results(scope, period, { ...detailOptions, monthEnds: listMonthEnds() })),
+      loadRunningCosts: once(() => readRunningCosts(viewer, args, question, models)),
     };
   },
+});
+
+export const runningCosts = defineField(resultsShape, 'runningCosts', {
+  description:
+    'The association’s own expenses in the period, such as rent and wages, as its annual statement counts them. They belong to no joint action, and are not deducted from `saved`. Null if a filter is given, or the viewer may not see the books.',
+  type: moneySchema,
+  nullable: true,
+  cost: 100,
+  resolve: (answer: Answer) => answer.loadRunningCosts(),
 });
 
 export const total = defineField(resultsShape, 'total', {

@@ -18,7 +18,8 @@ import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 import { Scope } from './overview';
 import { getUsualDays, loadReview, reviewColumns } from './review';
 import { loadTotals, ReviewTotals } from './review-totals';
-import { isZero, negate, unlessZero } from '../../parts/money/amounts';
+import { unlessZero } from '../../parts/money/amounts';
+import { listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
   `
@@ -52,6 +53,10 @@ const totalsDocument = graphql(
   `
     query AuditTotals($start: DateTime!, $end: DateTime!, $isUntilToday: Boolean!) {
       results(periodStartsAt: $start, periodEndsAt: $end) {
+        runningCosts {
+          amount
+          currency
+        }
         total {
           ...AuditedSaving
           kept {
@@ -100,13 +105,14 @@ const actionsDocument = graphql(
 );
 
 /**
- * Lists the lines of a saving: what members saved, the costs that the association bore, the resulting saving, and the
+ * Lists the lines of a saving: what members saved, what the association kept or bore, the resulting saving, and the
  * savings that are only estimated. For one joint action, pass its `title`, with which each label then begins.
  */
 function listSavingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, title?: string) {
+  const associationLines = listAssociationLines(t, row);
   const lines = [
-    [t('saving.membersSaved'), isZero(row.borneByAssociation) ? undefined : row.membersSaved],
-    [t('results.borne'), unlessZero(negate(row.borneByAssociation))],
+    [t('saving.membersSaved'), associationLines.length === 0 ? undefined : row.membersSaved],
+    ...associationLines,
     [t('report.saved'), row.saved],
     [t('results.estimated'), unlessZero(row.softSaved)],
   ] as const;
@@ -131,7 +137,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
   const linesPerPage = 100;
   const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, linesPerPage, after));
   const totals = await loadTotals(visit, { start, end });
-  const { total } = orThrow(results, 'the results of the period');
+  const { total, runningCosts } = orThrow(results, 'the results of the period');
   const { moneyIn, moneyOut } = orThrow(cashBookTotals, 'the totals of the cash book');
   const balances = bookSummary
     ? [...listFigures(visit, bookSummary), [t('report.books.reserves'), bookSummary.reserves] as const]
@@ -141,6 +147,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
       <Facts
         of={[
           ...listSavingLines(visit, total),
+          runningCosts && [t('results.runningCosts'), unlessZero(runningCosts)],
           [t('results.trust.kept'), t('results.share', total.kept)],
           [t('money.cashBook.received'), moneyIn],
           [t('money.cashBook.paid'), moneyOut],

@@ -19,8 +19,9 @@ import { entryFields } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 import { couldBeId, loadSubjects } from './subjects';
 import { savingColumns } from '../../parts/results/saving-columns';
-import { isZero, negate, unlessZero } from '../../parts/money/amounts';
 import { Unproven } from '../../parts/results/calculation';
+import { joinWithDots } from '../../texts/join';
+import { associationColumns, listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
   `
@@ -36,6 +37,10 @@ const document = graphql(
             currency
           }
           borneByAssociation {
+            amount
+            currency
+          }
+          uncounted {
             amount
             currency
           }
@@ -58,6 +63,10 @@ const document = graphql(
             currency
           }
           borneByAssociation {
+            amount
+            currency
+          }
+          uncounted {
             amount
             currency
           }
@@ -199,20 +208,18 @@ function partColumn(
 function Total({ trace: { total, parts }, path }: TraceProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const costBorneByAssociation = unlessZero(total.borneByAssociation);
-  const associationBoreCosts = parts.some(({ borneByAssociation }) => !isZero(borneByAssociation));
+  const notes = listAssociationLines(t, total).map(([label, amount]) => `${label} ${format.money(amount)}`);
   return (
     <Table<Trace['parts'][number]>
       id="total"
       title={t('results.saved')}
-      note={costBorneByAssociation && `${t('results.borne')} ${format.money(costBorneByAssociation)}`}
+      note={joinWithDots(...notes)}
       action={<Figure value={total.saved} />}
       rows={parts}
       hasSearch={parts.length > 10}
       columns={{
         name: partColumn(visit, path),
-        members: associationBoreCosts && { label: t('saving.membersSaved'), value: 'membersSaved' },
-        borne: associationBoreCosts && { label: t('results.borne'), value: (part) => negate(part.borneByAssociation) },
+        ...associationColumns(t, parts),
         saving: { label: t('audit.savings.saving'), value: 'saved', place: 'key' },
       }}
       empty={false}

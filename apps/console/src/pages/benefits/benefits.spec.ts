@@ -4,12 +4,25 @@ import { benefits } from '.';
 
 const birr = (amount: string) => ({ amount, currency: 'ETB' });
 const round = resultRow('Glue', 'ORDER_ROUND', { costAlone: 380, costTogether: 400, membersSaved: -20, billed: 460 });
-const press = resultRow('Press', 'SHARED_ASSET', { invested: 1500 });
+// The member bore wear of 300, and got 10 of a surplus.
+const press = resultRow('Press', 'SHARED_ASSET', {
+  invested: 1500,
+  dividends: 10,
+  costTogether: 290,
+  membersSaved: -290,
+});
 const enterprise = {
   id: 'mill',
   name: 'Mill',
-  results: resultRow('', '', { saved: -20, dividends: 30, dues: 50 }),
-  stakes: [{ action: press.action, paidIn: birr('1500.00'), value: birr('1200.00') }],
+  results: resultRow('', '', { saved: -310, dividends: 40, dues: 50 }),
+  stakes: [
+    { action: press.action, paidIn: birr('1500.00'), value: birr('1200.00') },
+    {
+      action: { __typename: 'Consortium', id: 'export', title: 'Export' },
+      paidIn: birr('100.00'),
+      value: birr('105.00'),
+    },
+  ],
 };
 const bill = {
   id: 'charge_1',
@@ -31,12 +44,13 @@ const textOf = async (part?: string) =>
   (await shown(visit, 'benefits', 'mill', part)).replaceAll(/(<[^>]*>|\s)+/g, ' ');
 
 describe('The page "Was it worth it?"', () => {
-  it('adds up losses, dividends, dues and the change in value', async () => {
-    expect(await textOf()).toMatch(/340.00 ETB worse off .* -20.00 .* 30.00 .* -50.00 .* -300.00/);
+  it('adds up losses, dividends, dues and the change in value, and counts a machine’s wear and surplus once', async () => {
+    expect(await textOf()).toMatch(/325.00 ETB worse off .* -310.00 .* 30.00 .* -50.00 .* 5.00/);
   });
 
   it('shows a machine that the member funded and never used', async () => {
     expect(await textOf()).toContain('Press No use billed so far 1,500.00 1,200.00');
+    expect(await textOf()).toContain('Press Equipment 0.00 290.00 -290.00');
   });
 
   it('explains why the billed amount differs from the cost that the saving is calculated from', async () => {

@@ -1,6 +1,6 @@
 // What a member was billed, what it put in and what it received, each in a table of its own.
 import { Table, type TableColumns } from '../../components';
-import { isZero, negate, subtract, sum } from '../../parts/money/amounts';
+import { add, isZero, negate, subtract, sum } from '../../parts/money/amounts';
 import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type Visit } from '../../visit';
@@ -15,13 +15,21 @@ interface Props {
   readonly results?: ActionRow;
 }
 
+/** A machine's `costTogether` also has wear and surpluses, which are on no bill. */
+function findUncomparedBills({ kind, costAlone, costTogether, uncompared, account }: ActionRow, total: Money): Money {
+  if (kind !== 'SHARED_ASSET') return subtract(total, costTogether);
+  // If no use is compared, a share of the surplus was taken off `uncompared`.
+  const hasOnlyUncomparedUses = isZero(costAlone) && !isZero(uncompared);
+  return account && hasOnlyUncomparedUses ? add(uncompared, account.dividends) : uncompared;
+}
+
 /** Says which part of the table's total does not count in the calculation of the saving, and why. */
 function explainTotal({ t, format }: Visit, { heading, results }: Props, total: Money | undefined) {
   const isCompared = heading === 'BILLED' || heading === 'EARNED';
   if (!isCompared || !total) return undefined;
   if (!results?.kind || results.kind === 'CONSORTIUM') return undefined;
-  const comparedAmount = heading === 'BILLED' ? results.costTogether : results.incomeTogether;
-  const uncomparedAmount = subtract(total, comparedAmount);
+  const uncomparedAmount =
+    heading === 'BILLED' ? findUncomparedBills(results, total) : subtract(total, results.incomeTogether);
   if (isZero(uncomparedAmount)) return undefined;
   const amountText = t('benefits.uncomparedPart', { amount: format.money(uncomparedAmount) });
   const reason = t(`benefits.leftOut.${results.kind}`);

@@ -45,14 +45,23 @@ function chooseVerdict(balance: Money) {
   return isAboveZero(balance) ? 'ahead' : 'behind';
 }
 
-/** The balance is savings plus dividends less dues, plus the change in value of the member's stakes. */
-function Balance({ enterprise, total, stakes }: Benefits) {
+/**
+ * The balance is savings less dues, plus the dividends and the change in value of shares in consortia. A machine's wear
+ * and surplus are in the savings already.
+ */
+function Balance({ enterprise, total, stakes, byAction }: Benefits) {
   const { t, format, linkTo } = useMemberVisit();
   const { saved, gained, account } = total;
   if (!account) return null;
+  const machines = byAction.filter(({ kind }) => kind === 'SHARED_ASSET');
+  const shares = stakes.filter((stake) => stake.action?.__typename === 'Consortium');
+  const dividends = add(
+    account.dividends,
+    ...machines.flatMap((row) => (row.account ? negate(row.account.dividends) : [])),
+  );
   // `saved` includes `gained`, which is the extra income from selling together. The card shows the two apart.
-  const balanceWithoutStakes = add(saved, account.dividends, negate(account.dues));
-  const balance = add(balanceWithoutStakes, ...stakes.map(({ value, paidIn }) => subtract(value, paidIn)));
+  const balanceWithoutStakes = add(saved, dividends, negate(account.dues));
+  const balance = add(balanceWithoutStakes, ...shares.map(({ value, paidIn }) => subtract(value, paidIn)));
   const verdict = chooseVerdict(balance);
   return (
     <Card title={t(`benefits.verdicts.${verdict}`, { amount: format.money(withoutSign(balance)) })}>
@@ -60,11 +69,12 @@ function Balance({ enterprise, total, stakes }: Benefits) {
         of={[
           [t('benefits.saved'), subtract(saved, gained)],
           [t('results.sale.saved'), unlessZero(gained)],
-          [t('benefits.dividends'), unlessZero(account.dividends)],
+          [t('benefits.consortiumDividends'), unlessZero(dividends)],
           [<a href={linkTo('benefits', enterprise.id, 'dues')}>{t('benefits.dues')}</a>, negate(account.dues)],
-          stakes.length > 0 && [t('benefits.changeInValue'), subtract(balance, balanceWithoutStakes)],
+          shares.length > 0 && [t('benefits.changeInValue'), subtract(balance, balanceWithoutStakes)],
         ]}
       />
+      {machines.length > 0 && <small>{t('benefits.equipmentHelp')}</small>}
       <Unproven of={total} />
     </Card>
   );
@@ -81,10 +91,10 @@ function useActionColumn({ id }: Benefits['enterprise']) {
   };
 }
 
-/** Whether the member used the joint action. It did if it has a proven or an estimated saving, a bill or earnings. */
+/** Whether the member used the joint action. It did if it has a price alone, an estimated saving, a bill or earnings. */
 function wasUsed(row: ActionRow): boolean {
-  const { softSaved: estimatedSaving, account } = row;
-  return isCompared(row) || [estimatedSaving, account?.billed, account?.earned].some(isNonZero);
+  const { softSaved: estimatedSaving, costAlone, account } = row;
+  return [costAlone, estimatedSaving, account?.billed, account?.earned].some(isNonZero);
 }
 
 const isNonZero = (amount: Money | undefined): boolean => Boolean(unlessZero(amount));
@@ -94,7 +104,7 @@ function describeAccount({ t, format }: Visit, { account, costTogether, incomeTo
   if (!account) return undefined;
   const { billed, earned, writtenOff } = account;
   return joinWithDots(
-    billed.amount !== costTogether.amount && `${t('benefits.billed')} ${format.exact(billed)}`,
+    !isZero(billed) && billed.amount !== costTogether.amount && `${t('benefits.billed')} ${format.exact(billed)}`,
     earned.amount !== incomeTogether.amount && `${t('benefits.earned')} ${format.exact(earned)}`,
     !isZero(writtenOff) && `${t('benefits.writtenOff')} ${format.exact(writtenOff)}`,
     !isZero(subsidy) && `${t('results.subsidy')} ${format.exact(subsidy)}`,
@@ -104,7 +114,7 @@ function describeAccount({ t, format }: Visit, { account, costTogether, incomeTo
 function Savings({ enterprise, byAction }: Benefits) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const rows = byAction.filter(wasUsed);
+  const rows = byAction.filter((row) => isCompared(row) || wasUsed(row));
   const hasComparison = rows.some(isCompared);
   const note = (row: ActionRow) =>
     joinWithDots(

@@ -30,6 +30,10 @@ const actionsDocument = graphql(
             title
           }
           ...SavingFields
+          uncompared {
+            amount
+            currency
+          }
           account {
             billed {
               amount

@@ -60,7 +60,7 @@ export type MemberInvoice = Awaited<ReturnType<typeof loadInvoices>>[number];
 export async function loadOutcome(visit: MemberVisit, purchase: Purchase) {
   const [invoices, data] = await Promise.all([
     loadInvoices(visit, purchase),
-    purchase.phase === 'CLOSED' ? visit.query(savingsDocument, { id: purchase.id }) : undefined,
+    ['CLOSED', 'CANCELLED'].includes(purchase.phase) ? visit.query(savingsDocument, { id: purchase.id }) : undefined,
   ]);
   return { invoices, saving: unlessWithheld(() => data?.bulkPurchase?.results) };
 }

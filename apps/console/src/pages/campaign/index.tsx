@@ -1,4 +1,4 @@
-import { Badge, Columns, ReasonField, Stack, Stat, Stats, Steps } from '../../components';
+import { Badge, Card, Columns, Facts, ReasonField, Stack, Stat, Stats, Steps } from '../../components';
 import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
@@ -24,6 +24,7 @@ import { campaignList } from './list';
 import { forOfficersOfBook, route } from '../../page';
 import type { PageContent } from '../../frame';
 import { isAboveZero } from '../../parts/money/amounts';
+import { listAssociationLines } from '../../parts/results/associations-part';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign = route({ '': campaignList, new: forOfficersOfBook(startCampaign) }, oneCampaign);
@@ -143,16 +144,24 @@ function Figures({ campaign }: CampaignProps) {
   );
 }
 
-/** Shows what the campaign saved, with a note if it had a subsidy. */
+/** Shows what the campaign saved, with a note if it had a subsidy, and what the association kept or bore. */
 function Saved({ campaign: { results } }: CampaignProps) {
   const { t, format } = useVisit();
   const subsidy = results && isAboveZero(results.subsidy) ? format.money(results.subsidy) : undefined;
+  const associationLines = results ? listAssociationLines(t, results) : [];
   return (
-    <Gain
-      of={realisedGain(results)}
-      title={t('campaign.saved')}
-      comparison="campaign.comparison"
-      note={subsidy && t('campaign.subsidy', { subsidy })}
-    />
+    <>
+      <Gain
+        of={realisedGain(results)}
+        title={t(associationLines.length > 0 ? 'saving.membersSaved' : 'campaign.saved')}
+        comparison="campaign.comparison"
+        note={subsidy && t('campaign.subsidy', { subsidy })}
+      />
+      {associationLines.length > 0 && (
+        <Card>
+          <Facts of={associationLines} />
+        </Card>
+      )}
+    </>
   );
 }

@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
+import { actionSavingFields } from '../../parts/results/action-savings';
 import { savingFields } from '../../parts/results/calculation';
 import { fundingFields } from '../../parts/funding/query';
 import { dueFields } from '../../parts/tasks/due';
@@ -96,6 +97,7 @@ export const campaignDocument = graphql(
         }
         results(enterpriseId: $firm) {
           ...SavingFields
+          ...ActionSavingFields
         }
         viewerActions(enterpriseId: $firm) {
           command
@@ -125,7 +127,16 @@ export const campaignDocument = graphql(
       }
     }
   `,
-  [budgetFields, earlierPaperFields, dueFields, rejectedPaperFields, fundingFields, savingFields, proposalFields],
+  [
+    budgetFields,
+    earlierPaperFields,
+    dueFields,
+    rejectedPaperFields,
+    fundingFields,
+    savingFields,
+    actionSavingFields,
+    proposalFields,
+  ],
 );
 
 type QueryResult = ResultOf<typeof campaignDocument>;

@@ -44,7 +44,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       <Credited sale={sale} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       <Gain
-        of={hasShare ? actualGain : expectedGain}
+        of={hasShare ? actualGain : (actualGain ?? expectedGain)}
         title={t(actualGain ? 'sale.gain' : 'sale.expectedGain')}
         comparison="sale.comparison"
       />

@@ -4,10 +4,12 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Columns, Facts, Stack, Table } from '../../components';
 import { memberColumn } from '../../parts/members/member-column';
+import { actionSavingFields } from '../../parts/results/action-savings';
 import { Calculation, savingFields } from '../../parts/results/calculation';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { AssociationRecord, loadAssociationRecord } from './association-record';
 import type { Selection } from './query';
+import { listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
   `
@@ -15,6 +17,11 @@ const document = graphql(
       results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
         total {
           ...SavingFields
+          ...ActionSavingFields
+          saved {
+            amount
+            currency
+          }
           kept {
             k
             n
@@ -49,7 +56,7 @@ const document = graphql(
       }
     }
   `,
-  [savingFields],
+  [savingFields, actionSavingFields],
 );
 
 interface Props {
@@ -85,12 +92,15 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
  */
 function Savings({ of: { total, hardShare } }: Props) {
   const { t, format } = useVisit();
+  const associationLines = listAssociationLines(t, total);
   return (
     <Card
       title={t('results.calculation')}
       note={hardShare && t('results.hardShare', { share: format.wholePercent(hardShare, 'floor') })}
     >
       <Calculation of={total} label={t('saving.membersSaved')} />
+      {associationLines.length > 0 && <Facts of={associationLines} total={[t('results.saved'), total.saved]} />}
+      <small>{t('results.costTogetherHelp')}</small>
     </Card>
   );
 }

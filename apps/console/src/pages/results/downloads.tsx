@@ -6,13 +6,14 @@ import { Download, Table } from '../../components';
 import type { Sheet } from '../../downloads/sheet';
 import { listHeadings } from '../../downloads/columns';
 import { nameColumn } from '../../parts/members/member-column';
-import { isZero, negate, padToCurrencyDigits } from '../../parts/money/amounts';
+import { negate, padToCurrencyDigits } from '../../parts/money/amounts';
 import { hasIncome, savingFields, toComparison } from '../../parts/results/calculation';
 import { savingColumns } from '../../parts/results/saving-columns';
 import type { Money } from '../../texts/formatter';
 import { joinWithCommas } from '../../texts/join';
 import { isDownload, useVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Selection } from './query';
+import { listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
   `
@@ -25,6 +26,10 @@ const document = graphql(
           }
           ...SavingFields
           borneByAssociation {
+            amount
+            currency
+          }
+          uncounted {
             amount
             currency
           }
@@ -88,11 +93,11 @@ export async function loadDownloads(visit: MemberVisit, selection: Selection) {
 }
 
 /**
- * Builds the spreadsheet, with a row for each joint action. Costs that the association bore get a second row, so that
- * the savings add up to the page's total.
+ * Builds the spreadsheet, with a row for each joint action. What the association kept or bore gets rows of its own, so
+ * that the savings add up to the page's total.
  */
 function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
-  const rows = byAction.flatMap(({ action, account, borneByAssociation: borneCost, ...row }) => {
+  const rows = byAction.flatMap(({ action, account, ...row }) => {
     const { baselineCost, jointCost, saving } = toComparison(row);
     const zero = padToCurrencyDigits({ ...saving, amount: '0' });
     const includesThisAction = (group: Files['savings'][number]) =>
@@ -105,9 +110,10 @@ function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
       note,
     ];
     const membersRow = toCells([baselineCost, jointCost, saving, account?.unpaid ?? zero], joinWithCommas(...bases));
-    if (isZero(borneCost)) return [membersRow];
-    const associationRow = toCells([zero, borneCost, negate(borneCost), zero], t('results.borne'));
-    return [membersRow, associationRow];
+    const associationRows = listAssociationLines(t, row).map(([label, amount]) =>
+      toCells([zero, negate(amount), amount, zero], label),
+    );
+    return [membersRow, ...associationRows];
   });
   const download = byAction.some(hasIncome) ? 'results.sales' : 'results';
   return { name: t('results.title'), head: listHeadings(t, download), rows };

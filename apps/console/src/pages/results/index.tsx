@@ -16,6 +16,7 @@ import { loadDownloads } from './downloads';
 import { Choice, chosenPeriod, kinds } from './period';
 import { choicesDocument, resultsDocument, totalDocument, type Selection } from './query';
 import { ByAction, ByMember } from './tables';
+import { calculateKept } from '../../parts/results/associations-part';
 
 /** A link without a firm shows the page to the viewer as an officer. */
 const noFirm = undefined;
@@ -86,7 +87,7 @@ async function loadReport(visit: MemberVisit, selection: Selection, foundedAt: s
     ? (await query(totalDocument, { ...selection, ...previousPeriod })).results?.total
     : undefined;
   const isUnfinished = selection.end === lastTwelveMonths(visit).end;
-  const { reportedSales } = figures.uncounted;
+  const { reportedSales } = figures.unproven;
   return (
     <Report>
       <Headline of={figures} savedLabel={t('results.saved')} before={previousTotal} isUnfinished={isUnfinished} />
@@ -96,7 +97,9 @@ async function loadReport(visit: MemberVisit, selection: Selection, foundedAt: s
           : t('results.nothingBefore')}
       </small>
       <ByAction of={figures} />
-      <Unproven of={figures.uncounted} />
+      {figures.byAction.some((row) => !isZero(calculateKept(row))) && <small>{t('results.associationHelp')}</small>}
+      {figures.byAction.some((row) => !isZero(row.uncounted)) && <small>{t('results.uncountedHelp')}</small>}
+      <Unproven of={figures.unproven} />
       {!isZero(reportedSales) && <small>{t('results.reportedSales', { amount: format.money(reportedSales) })}</small>}
       <ByMember of={figures} />
       {await loadDownloads(visit, selection)}

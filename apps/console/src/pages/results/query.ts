@@ -18,7 +18,7 @@ export const choicesDocument = graphql(`
 `);
 
 /**
- * Queries the results of a period. `uncounted` has the amounts that are in no total, such as savings without a proven
+ * Queries the results of a period. `unproven` has the amounts that are in no total, such as savings without a proven
  * price to compare with (`softSaved`). Of a member's `n` commitments, `k` were `kept`.
  */
 export const resultsDocument = graphql(
@@ -26,7 +26,7 @@ export const resultsDocument = graphql(
     query Results($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {
       results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
         ...HeadlineFields
-        uncounted: total {
+        unproven: total {
           softSaved {
             amount
             currency
@@ -49,6 +49,10 @@ export const resultsDocument = graphql(
             currency
           }
           borneByAssociation {
+            amount
+            currency
+          }
+          uncounted {
             amount
             currency
           }

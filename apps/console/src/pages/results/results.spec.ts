@@ -12,7 +12,7 @@ const sale = resultRow('Cocoa', 'JOINT_SALE', { incomeAlone: 50, incomeTogether:
 const total = resultRow('', '', { membersSaved: 130, borneByAssociation: 200, saved: -70, softSaved: 9 });
 const results = {
   total,
-  uncounted: total,
+  unproven: total,
   byMonth: [],
   byAction: [round, sale, resultRow('Export company', 'CONSORTIUM', {})],
   byMember: Array.from({ length: 65 }, (_, place) => resultRow(`Mill ${place}`, '', { saved: 2 })),
@@ -39,6 +39,29 @@ describe('The results page', () => {
     expect(text).toMatch(/-70.00 ETB Previous period: .* Members saved 130.00 Cost to the association -200.00/);
     expect(text).toMatch(/2 of 8 members took part Previous period: 2 of 8 .* 3 of 4 Previous period: 3 of 4/);
     expect(text).toContain('Not counted: an estimated saving of 9.00');
+  });
+
+  it('shows what the association kept, what is no saving, and the running costs beside them', async () => {
+    const row = resultRow('Flour', 'ORDER_ROUND', {
+      membersSaved: 100,
+      borneByAssociation: -30,
+      uncounted: 20,
+      saved: 130,
+    });
+    const runningCosts = { amount: '75.00', currency: 'ETB' };
+    const visit = visitBy(['TREASURER'], () => ({
+      results: { ...results, total: row, byAction: [row, round], runningCosts },
+      association: { foundedAt: '2024-06-10T09:00:00Z' },
+    }));
+    const text = await textOf(visit);
+    expect(text).toMatch(
+      /Members saved 100.00 Kept by the association 50.00 Not counted as a saving -20.00 .*running costs of 75.00/,
+    );
+    expect(text).toContain('Kept or borne by the association');
+    expect((await downloaded(visit, 'results'))?.rows.slice(1, 3).map((cells) => [cells[3], cells[6]])).toEqual([
+      [{ amount: '50.00' }, 'Kept by the association'],
+      [{ amount: '-20.00' }, 'Not counted as a saving'],
+    ]);
   });
 
   it('has a row for each joint action and each member, which add up to the totals', async () => {

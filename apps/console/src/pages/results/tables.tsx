@@ -2,9 +2,10 @@
 import { EmptyState, Table, type TableColumns } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
 import { memberColumn } from '../../parts/members/member-column';
-import { isZero, negate, unlessZero } from '../../parts/money/amounts';
+import { unlessZero } from '../../parts/money/amounts';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Results } from './query';
+import { associationColumns } from '../../parts/results/associations-part';
 
 interface Props {
   readonly of: Results;
@@ -25,7 +26,6 @@ const keptColumn = ({ t }: Visit) => ({
 
 function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColumns<Results['byAction'][number]> {
   const { t, linkTo } = visit;
-  const hasAssociationBorneCosts = rows.some(({ borneByAssociation }) => !isZero(borneByAssociation));
   const hasUnpaid = rows.some(({ account }) => unlessZero(account?.unpaid));
   const amountColumnOptions = { total: true, place: 'brief' } as const;
   return {
@@ -42,16 +42,7 @@ function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColu
       label: t('results.unpaid'),
       value: (row) => unlessZero(row.account?.unpaid),
     },
-    membersSaved: hasAssociationBorneCosts && {
-      ...amountColumnOptions,
-      label: t('saving.membersSaved'),
-      value: 'membersSaved',
-    },
-    borne: hasAssociationBorneCosts && {
-      ...amountColumnOptions,
-      label: t('results.borne'),
-      value: (row) => unlessZero(negate(row.borneByAssociation)),
-    },
+    ...associationColumns(t, rows, { total: true }),
     saving: { ...amountColumnOptions, label: t('results.saving'), value: 'saved', place: 'key' },
   };
 }

@@ -10,6 +10,7 @@ import { FindSupplier } from '../../parts/pickers/find-supplier';
 import type { Asset } from './asset.query';
 import { costsDocument, statementDocument, type Statement } from './finances.query';
 import { Costs, RecordCost } from './costs';
+import { loadSavings } from './savings';
 import { loadSuppliersForOfficer } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
@@ -137,6 +138,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
               ]}
             />
           </Card>
+          {await loadSavings(visit, asset.id)}
           <FindSupplier of={suppliers} />
           <RecordCost asset={asset} suppliers={suppliers?.nodes} />
         </Stack>

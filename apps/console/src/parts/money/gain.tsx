@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Figure, Meter } from '../../components';
 import { useVisit } from '../../visit';
 import { isCompared, toComparison, type Saving } from '../results/calculation';
-import { add, isAboveZero } from './amounts';
+import { add, isAboveZero, isZero } from './amounts';
 
 /** What something costs or brings alone and together. */
 export const stageFields = graphql(`
@@ -40,7 +40,11 @@ export function Gain({ of: stage, title, comparison, note }: GainProps) {
   // The meter shows the saving as a share of the larger amount, which is the lower amount plus the saving. In a
   // purchase the lower amount is the joint cost, and in a sale it is the income alone.
   const lowerAmount = Math.min(Number(alone.amount), Number(together.amount));
-  const comparisonText = t(comparison, { together: format.exact(together), alone: format.exact(alone) });
+  const isLoss = isZero(alone) && isAboveZero(together) && !isAboveZero(saving);
+  const comparisonText = t(isLoss ? 'results.paidWithoutReturn' : comparison, {
+    together: format.exact(together),
+    alone: format.exact(alone),
+  });
   return (
     <Card title={title} action={<Figure value={saving} />}>
       {isAboveZero(saving) && <Meter value={saving} of={lowerAmount + Number(saving.amount)} tone="gold" isThick />}

@@ -2,7 +2,8 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Stat } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { isZero } from '../money/amounts';
+import { isZero, withoutSign } from '../money/amounts';
+import { calculateKept, labelKept } from './associations-part';
 
 export const actionSavingFields = graphql(`
   fragment ActionSavingFields on ResultRow {
@@ -11,6 +12,10 @@ export const actionSavingFields = graphql(`
       currency
     }
     borneByAssociation {
+      amount
+      currency
+    }
+    uncounted {
       amount
       currency
     }
@@ -29,13 +34,15 @@ interface Props {
   readonly href?: string | undefined;
 }
 
-/** Lists a joint action's proven savings, its estimated savings, and the costs that the association bore, unless 0. */
+/** Lists a joint action's proven savings, its estimated savings, and what the association kept or bore, unless 0. */
 export function savingFigures({ t }: Visit, { of: saving, ...stat }: Props) {
   if (!saving) return [];
+  const kept = calculateKept(saving);
   return [
     { ...stat, value: saving.membersSaved, isSaved: true },
     { label: t('results.estimated'), value: saving.softSaved, note: t('results.estimatedHelp') },
-    { label: t('results.borne'), value: saving.borneByAssociation },
+    { label: labelKept(t, kept), value: withoutSign(kept) },
+    { label: t('results.uncounted'), value: saving.uncounted },
   ].filter(({ value }) => !isZero(value));
 }
 

@@ -43,7 +43,7 @@ export type Saving = ResultOf<typeof savingFields>;
 const hasCosts = (row: Saving): boolean => !isZero(row.costAlone) || !isZero(row.costTogether);
 export const hasIncome = (row: Saving): boolean => !isZero(row.incomeAlone) || !isZero(row.incomeTogether);
 
-/** Whether anything was compared with a proven price. */
+/** Whether anything was compared with a proven price, or was paid without anything in return. */
 export const isCompared = (row: Saving): boolean => hasCosts(row) || hasIncome(row);
 
 /**

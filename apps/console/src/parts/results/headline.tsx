@@ -4,7 +4,8 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { BarChart, Facts, LineChart, Stat, Stats } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { isZero, negate } from '../money/amounts';
+import { isZero } from '../money/amounts';
+import { listAssociationLines } from './associations-part';
 
 export const figureFields = graphql(`
   fragment ThreeFigures on ResultRow {
@@ -36,6 +37,14 @@ export const headlineFields = graphql(
           amount
           currency
         }
+        uncounted {
+          amount
+          currency
+        }
+      }
+      runningCosts {
+        amount
+        currency
       }
       byMonth {
         endsAt
@@ -69,22 +78,27 @@ const listMonths = ({ byMonth }: Props['of']) => byMonth.flatMap(({ endsAt }) =>
 
 function SavingsStat({ of: results, savedLabel, before, isUnfinished, href }: Props) {
   const { t, format } = useVisit();
-  const { saved, membersSaved, borneByAssociation } = results.total;
+  const { saved, membersSaved } = results.total;
+  const { runningCosts } = results;
+  const associationLines = listAssociationLines(t, results.total);
   const label = `${t('results.saving')} (${saved.currency})`;
   const values = results.byMonth.map((month) => Number(month.saved.amount));
   const note = before && t('results.before', { figure: format.money(before.saved) });
   return (
     <Stat label={savedLabel} href={href} value={saved} note={note} isSaved>
       {values.length > 1 && <BarChart {...{ label, values, isUnfinished }} months={listMonths(results)} isSmall />}
-      {isZero(borneByAssociation) ? (
+      {associationLines.length === 0 ? (
         <small>{t('results.nothingBorne')}</small>
       ) : (
         <Facts
           of={[
             [t('saving.membersSaved'), format.exact(membersSaved)],
-            [t('results.borne'), format.exact(negate(borneByAssociation))],
+            ...associationLines.map(([name, amount]) => [name, format.exact(amount)] as const),
           ]}
         />
+      )}
+      {runningCosts && !isZero(runningCosts) && (
+        <small>{t('results.runningCostsBeside', { amount: format.money(runningCosts) })}</small>
       )}
     </Stat>
   );

@@ -11,7 +11,7 @@ export const resultRow = (title: string, kind: string, amounts: Readonly<Record<
   actions: 1,
   participants: { k: 2, n: 8 },
   kept: { k: 3, n: 4 },
-  ...toAmounts('saved membersSaved borneByAssociation gained softSaved reportedSales', amounts),
+  ...toAmounts('saved membersSaved borneByAssociation uncounted uncompared gained softSaved reportedSales', amounts),
   ...toAmounts('costAlone costTogether subsidy incomeAlone incomeTogether', amounts),
   account: toAmounts('billed earned invested dividends dues unpaid writtenOff', amounts),
 });

@@ -35,6 +35,7 @@ export const worthFields = graphql(`
     }
     stakes {
       action {
+        __typename
         id
         title
       }

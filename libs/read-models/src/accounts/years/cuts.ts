@@ -11,6 +11,8 @@ import type { BookYears, Closing } from './documents';
 export interface Cut {
   readonly until: Instant;
   readonly sequence: number | null;
+  /** If set, only postings that were recorded before this time count. */
+  readonly recordedUntil?: Instant;
 }
 
 export interface YearCuts {

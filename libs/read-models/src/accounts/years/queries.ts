@@ -31,8 +31,9 @@ const withFees = (sums: readonly AccountSum[]): Balances =>
   new Map([...toBalances(sums), ...feeLines(sumBy(sums, ({ fee }) => fee))]);
 
 /** Turns a cut into the filter that selects its entries. */
-const toEntryFilter = ({ until, sequence }: Cut): Counted => ({
+const toEntryFilter = ({ until, sequence, recordedUntil }: Cut): Counted => ({
   ownUntil: until,
+  ...(recordedUntil && { until: recordedUntil }),
   ...(sequence !== null && { upTo: sequence - 1 }),
 });
 

@@ -165,7 +165,11 @@ export const annualStatementShape = defineDocument(
     ),
     borneByAssociation: nullable(
       yearlyAmountShape,
-      'What the association bore of these joint actions beyond their fees. Null if `saved` is.',
+      'What the association bore of these joint actions beyond their fees. Negative if it kept more. Null if `saved` is.',
+    ),
+    uncounted: nullable(
+      yearlyAmountShape,
+      'What the association took in that is no saving, as in `results`. Null if `saved` is.',
     ),
     saved: nullable(
       yearlyAmountShape,

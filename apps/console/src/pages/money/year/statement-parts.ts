@@ -6,6 +6,7 @@ import { categoryName, groupName } from '../../../parts/money/group-name';
 import type { Money } from '../../../texts/formatter';
 import type { Visit } from '../../../visit';
 import type { Statement } from './statement.query';
+import { calculateKept, labelKept } from '../../../parts/results/associations-part';
 
 export interface Line {
   readonly label: string;
@@ -29,25 +30,34 @@ export interface Part extends Pick<Line, 'isOfYear'> {
 
 type Section = 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds';
 
+/** Lists what the association kept or bore, and what is no saving. A line without an amount in either year is left out. */
+function listAssociationsPart(t: Visit['t'], { borneByAssociation: borne, uncounted }: Statement): Line[] {
+  if (!borne || !uncounted) return [];
+  const amount = calculateKept({ borneByAssociation: borne.amount, uncounted: uncounted.amount });
+  const previous = calculateKept({ borneByAssociation: borne.previous, uncounted: uncounted.previous });
+  return [
+    { label: labelKept(t, amount, previous), amount, previous },
+    { label: t('results.uncounted'), amount: negate(uncounted.amount), previous: negate(uncounted.previous) },
+  ].filter((line) => !isZero(line.amount) || !isZero(line.previous));
+}
+
 /**
- * Lists what members saved. Proven ("hard") savings come first. The costs that the association bore beyond its fees are
- * subtracted from them, which gives a subtotal. Estimated ("soft") savings come last, since they are in no total.
+ * Lists what members saved. Proven ("hard") savings come first. With what the association kept or bore, they give a
+ * subtotal. Estimated ("soft") savings come last, since they are in no total.
  */
-function listSavings(
-  t: Visit['t'],
-  { membersSaved, borneByAssociation: borneCosts, saved: netSavings }: Statement,
-): Line[] {
+function listSavings(t: Visit['t'], statement: Statement): Line[] {
+  const { membersSaved, saved: netSavings } = statement;
   const listLines = (isHard: boolean): Line[] =>
     membersSaved
       .filter((line) => line.isHard === isHard)
       .map(({ amount, previous }) => ({ label: t(isHard ? 'year.savedHard' : 'year.savedSoft'), amount, previous }));
   const provenLines = listLines(true);
   const estimatedLines = listLines(false);
-  if (!borneCosts || !netSavings || [borneCosts.amount, borneCosts.previous].every(isZero))
-    return [...provenLines, ...estimatedLines];
+  const associationLines = listAssociationsPart(t, statement);
+  if (!netSavings || associationLines.length === 0) return [...provenLines, ...estimatedLines];
   return [
     ...provenLines,
-    { label: t('results.borne'), amount: negate(borneCosts.amount), previous: negate(borneCosts.previous) },
+    ...associationLines,
     { label: t('results.saved'), ...netSavings, isSubtotal: true },
     ...estimatedLines,
   ];

@@ -102,6 +102,14 @@ const document = graphql(
             ...YearMoney
           }
         }
+        uncounted {
+          amount {
+            ...YearMoney
+          }
+          previous {
+            ...YearMoney
+          }
+        }
         saved {
           amount {
             ...YearMoney

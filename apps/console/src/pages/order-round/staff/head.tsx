@@ -20,7 +20,7 @@ function Figures({ round }: StaffProps) {
   if (!round.order) return null;
   return (
     <Stats>
-      {round.billedAt && (
+      {(round.billedAt !== null || round.phase === 'CANCELLED') && (
         <ActionSavings of={unlessWithheld(() => round.results)} label={visit.t('saving.membersSaved')} />
       )}
       {roundFigures(visit, round).map((figure) => (

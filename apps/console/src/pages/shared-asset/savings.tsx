@@ -1,0 +1,41 @@
+// What sharing an asset has saved so far, for all members and the association together.
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import { Card, Facts } from '../../components';
+import { isZero } from '../../parts/money/amounts';
+import { actionSavingFields } from '../../parts/results/action-savings';
+import { listAssociationLines } from '../../parts/results/associations-part';
+import { keepsBooks, type MemberVisit } from '../../visit';
+
+const document = graphql(
+  `
+    query AssetSavings($id: ID!) {
+      sharedAsset(id: $id) {
+        results {
+          ...ActionSavingFields
+          saved {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  `,
+  [actionSavingFields],
+);
+
+/** Loads and renders the card for those who keep the books. Members see their own saving beside their bookings. */
+export async function loadSavings(visit: MemberVisit, id: string) {
+  if (!keepsBooks(visit)) return null;
+  const { t, query } = visit;
+  const data = await query(document, { id });
+  const results = unlessWithheld(() => data.sharedAsset?.results);
+  if (!results) return null;
+  const lines = [[t('saving.membersSaved'), results.membersSaved] as const, ...listAssociationLines(t, results)];
+  if (lines.every(([, amount]) => isZero(amount))) return null;
+  return (
+    <Card title={t('results.saved')} note={t('results.periods.all')}>
+      <Facts of={lines} total={[t('results.saving'), results.saved]} />
+    </Card>
+  );
+}
