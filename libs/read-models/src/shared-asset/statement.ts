@@ -9,7 +9,7 @@ import {
   type CostAccount,
   type Period,
 } from '@jointly/indicators';
-import { depreciation, openings } from '@jointly/domain';
+import { depreciation, findStartOfSharing, openings } from '@jointly/domain';
 import { Decimal, earliest, instantSchema, latest, money, described, sumMinor, type Money } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import { defineDocument, type DocumentOf } from '../document';
@@ -116,8 +116,11 @@ function sumLedger(
   };
 }
 
-/** Depreciation between acquisition and retirement. */
-function depreciationDuring({ acquisition, retiredAt, currency }: AssetDocument, { from, until }: Period): Money {
+/** Depreciation between the start of sharing and the retirement. */
+function depreciationDuring(asset: AssetDocument, { from, until }: Period): Money {
+  const { acquisition, registeredAt, retiredAt, currency } = asset;
+  if (!acquisition) return money(0, currency);
+  const start = latest(from, findStartOfSharing({ acquisition, registeredAt }));
   const end = earliest(retiredAt ?? until, until);
-  return acquisition && from < end ? depreciation(acquisition, from, end) : money(0, currency);
+  return start < end ? depreciation(acquisition, start, end) : money(0, currency);
 }

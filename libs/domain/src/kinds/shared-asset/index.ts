@@ -13,6 +13,7 @@ export * from './state/asset';
 export * from './events/enums';
 export { sharesIssued } from './rules/shares';
 export { depreciation } from './rules/depreciation';
+export { findStartOfSharing } from './rules/depreciation-plan';
 export { expectedCharge } from './rules/tariffs';
 export { listBillDifferences } from './rules/billing-again';
 export { quoteEntry } from './commands/use/kept-booking';

@@ -94,6 +94,8 @@ function classifyTransfer(posting: Posting): Leaving | undefined {
   const givenUp = sumNetDebit(posting, lossAndCostAccounts) + takenFromReserve;
   const isOfAsset = lines.some(({ account }) => account.startsWith('asset:'));
   if (givenUp !== 0) return { group: isOfAsset ? 'WRITE_DOWN' : 'BORNE', moneyOut: 0, givenUp };
+  // Wear that grants or the opening value bear is no cost of the book.
+  if (posting.against === 'asset') return listWithoutAmounts('WRITE_DOWN');
   const isRoutine = sumNetDebit(posting, routineAccounts) > 0;
   return isRoutine || lines.length === 0 ? undefined : listWithoutAmounts('OTHER');
 }

@@ -19,7 +19,10 @@ export const wearAccounts = ['opening', 'cost', 'grant'] as const;
 const daysToRegister = 30;
 
 /** Returns the time from which wear is a cost of sharing. For an asset that was owned before, that is its registration. */
-export function findStartOfSharing({ acquisition: { acquiredAt }, registeredAt }: AcquiredAsset): Instant {
+export function findStartOfSharing({
+  acquisition: { acquiredAt },
+  registeredAt,
+}: Pick<AcquiredAsset, 'acquisition' | 'registeredAt'>): Instant {
   return registeredAt > daysAfter(acquiredAt, daysToRegister) ? registeredAt : acquiredAt;
 }
 
