@@ -56,6 +56,8 @@ const longest: Readonly<Record<string, number>> = {
   'CampaignEnded.fundingIds': 1_000,
   'CampaignEnded.enterpriseIds': 1_000,
   'CampaignEnded.parts': 1_000,
+  // Two accounts in each month of a life of 100 years, for a wrong purchase and for its correction.
+  'AssetDepreciated.writeDowns': 5_000,
   // Nothing limits these, but they follow from a booking's days, a member's people or a bill's payments.
   'BookingRequested.quotaParts': 1_000,
   'WaitlistJoined.quotaParts': 1_000,
