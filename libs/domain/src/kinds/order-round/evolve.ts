@@ -8,8 +8,6 @@ import {
   daysAfter,
   Decimal,
   ifSet,
-  orThrow,
-  partId,
   type EnterpriseId,
   type EventId,
   type Instant,
@@ -18,9 +16,9 @@ import {
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
-import { calculateGrossAmounts } from '../../invoices/decision-lines';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
+import { withBill } from './evolve-bills';
 import { asBilled, byArticle, withConfirmation, withEmpties, withHandOut, withTaker } from './evolve-hand-outs';
 import {
   recountedArticles,
@@ -38,9 +36,7 @@ import { requireLastPaper } from './required-parts';
 import { isPlanFixed } from './rules/allotment';
 import { withComparisons } from './rules/comparing-again';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
-import { afterCorrection } from './rules/correction';
 import { forgetWeights } from './rules/freight';
-import { isApartFromBill } from './rules/refunds';
 import { withMovedBasket } from './rules/moved-basket';
 import {
   withLeftOut,
@@ -140,30 +136,6 @@ function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: 
     ...(hasLateGoods && { hasLateGoods }),
     isUnbilled: true,
   };
-}
-
-/** Adds an invoice or a credit note to what its member was billed so far. */
-function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
-  const { enterpriseId, memberInvoice, sums } = data;
-  const earlierBill = round.bills.get(enterpriseId);
-  const unsigned = (earlierBill?.unsigned ?? 0) + (data.unsigned ?? 0);
-  const isRefund = isApartFromBill(data) && memberInvoice.total.minor < 0;
-  const bill = {
-    billingId: earlierBill?.billingId ?? memberInvoice.billingId,
-    lines: afterCorrection(earlierBill?.lines ?? [], memberInvoice.lines),
-    sums,
-    ...(unsigned > 0 && { unsigned }),
-    ...ifSet({ refundedIn: isRefund ? memberInvoice.billingId : earlierBill?.refundedIn }),
-  };
-  const billing = orThrow(round.billing, 'the billing of a member’s invoice');
-  const billedRound = {
-    ...round,
-    billing: { ...billing, done: billing.done + 1 },
-    bills: round.bills.set(enterpriseId, bill),
-  };
-  if (memberInvoice.taxes.length === 0) return billedRound;
-  const itemId = partId('item', memberInvoice.billingId, enterpriseId);
-  return { ...billedRound, taxedItems: (round.taxedItems ?? Map()).set(itemId, calculateGrossAmounts(memberInvoice)) };
 }
 
 /** Clears the mark of a corrected receipt. A second person has seen it, by approving an invoice or by billing. */

@@ -140,7 +140,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** The articles that are not on the price list, or have another price, by their codes. */
   readonly extras?: OrderedMap<string, RoundExtra>;
   /** The further quantities that members are asked to confirm, by member and article. They are not taken yet. */
-  readonly asked?: Map<EnterpriseId, Map<string, Required<Omit<HandedOut, 'unsigned'>>>>;
+  readonly asked?: Map<EnterpriseId, Map<string, Required<Pick<HandedOut, 'quantity' | 'by'>>>>;
   /** The asked quantities that each member declined last. */
   readonly declined?: Map<EnterpriseId, readonly ArticleQuantity[]>;
   /** Who changed a price or a quantity of each article since the last billing. */

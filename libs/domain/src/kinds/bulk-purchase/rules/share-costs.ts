@@ -96,11 +96,12 @@ interface Allocating extends Pick<AssociationRules, 'paymentDueDays' | 'salesTax
 
 /**
  * What the reserve pays of the cost that the association bears, in minor units. It is negative if costs are reversed.
- * The reserve then gets back no more than it has paid for this purchase.
+ * That first lowers the loss, and the reserve then gets back no more than it has paid for this purchase.
  */
 function calculateReservePart(purchase: Purchase, borneByAssociation: number, freeReserve: number): number {
-  const coveredByReserve = Math.min(borneByAssociation, freeReserve);
-  return Math.max(coveredByReserve, -purchase.fromReserve);
+  if (borneByAssociation >= 0) return Math.min(borneByAssociation, freeReserve);
+  const stillBorne = Math.max(0, purchase.borne + borneByAssociation);
+  return Math.min(0, stillBorne - purchase.fromReserve);
 }
 
 /** Shares these invoices among the members, exact to the minor unit. */

@@ -271,6 +271,8 @@ export interface Purchase extends Opened, Accepted {
   readonly leftOutAt?: Instant;
   /** What the association's reserve pays of the costs that were shared so far, in minor units. */
   readonly fromReserve: number;
+  /** All that the association bears of the costs, from its reserve or as a loss, in minor units. */
+  readonly borne: number;
 }
 
 export type BulkPurchaseState = Absent | Purchase;

@@ -114,6 +114,7 @@ function createPurchase({
     allocations: Map(),
     memberCosts: Map(),
     fromReserve: 0,
+    borne: 0,
     charges: Map(),
     prepayments: Map(),
   };

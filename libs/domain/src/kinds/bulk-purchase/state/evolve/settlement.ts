@@ -78,8 +78,9 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     });
     const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };
     const fromReserve = purchase.fromReserve + (paidFromReserve?.minor ?? 0);
+    const borne = purchase.borne + data.borneByAssociation.minor;
     const allocations = purchase.allocations.set(allocationId, allocation);
-    return withPendingEvents({ ...purchase, invoices, allocations, fromReserve }, { allocationId }, members);
+    return withPendingEvents({ ...purchase, invoices, allocations, fromReserve, borne }, { allocationId }, members);
   },
   MemberCostAllocated: (purchase, { data }) => {
     const { enterpriseId, chargeId, amount, tax, prepaid } = data;
