@@ -1,5 +1,6 @@
 import type { History } from './history';
 import { quickLaws } from './laws';
+import { enteredAgain } from './laws/entered-again';
 import { findBreach } from './search';
 
 const stories: Record<string, History['steps']> = {
@@ -33,6 +34,16 @@ const stories: Record<string, History['steps']> = {
     ['purchase', 'freight is invoiced first', 0, 'plainly'],
     ['purchase', 'members took other quantities', 0, 'plainly'],
   ],
+  'the supplier was paid a part, and the rest was written off': [
+    ['round', 'an invoice is voided and entered again', 0, 'plainly'],
+    ['payments', 'a member pays the supplier directly', 0, 'plainly'],
+    ['payments', 'a debt is written off', 0, 'plainly'],
+  ],
+  'it waited for approval while another one took its number': [
+    ['purchase', 'goods that are left over go to another member after the bills', 0, 'plainly'],
+    ['purchase', 'the supplier sends a credit note', 0, 'without approval'],
+    ['purchase', 'an approved invoice is voided', 0, 'plainly'],
+  ],
 };
 
 it.each(Object.entries(stories))(
@@ -41,3 +52,16 @@ it.each(Object.entries(stories))(
     expect((await findBreach({ seed: 0, steps }, quickLaws))?.report).toBeUndefined();
   },
 );
+
+it('Entering a credit note again keeps the tax on what mediators took off a bill with two rates', async () => {
+  const steps: History['steps'] = [
+    ['round', 'a member returns crates', 544873, 'plainly'],
+    ['payments', 'a wrong amount is paid', 743975, 'plainly'],
+    ['payments', 'a bill is written off', 278072, 'plainly'],
+    ['disputes', 'mediators decide twice', 696070, 'plainly'],
+    ['disputes', 'mediators return to a dispute', 796496, 'plainly'],
+    ['round', 'an invoice is voided and entered again', 350093, 'plainly'],
+    ['round', 'the supplier sends a credit note', 669071, 'plainly'],
+  ];
+  expect((await findBreach({ seed: 580033, steps }, [enteredAgain]))?.report).toBeUndefined();
+});

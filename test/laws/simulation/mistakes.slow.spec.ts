@@ -31,6 +31,11 @@ describe('A simulated mistake that is corrected later', () => {
     expect(await requireNoTrace(play, name, 'mended late', seed)).toBe(true);
   });
 
+  it('does not let the gain of a wrong billing pay for the loss of the right one', async () => {
+    const play = playHistory({ seed: 11, steps: [['consortium', 'runs its course', 0, 'plainly']] });
+    expect(await requireNoTrace(play, 'goods that are not listed have too high a price', 'mended late', 11)).toBe(true);
+  });
+
   it.each([
     ['a shop price is wrong', 'sent again while it waits'],
     ['a payment has a wrong amount, and is reversed', 'withdrawn while it waits'],

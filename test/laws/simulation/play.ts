@@ -55,6 +55,8 @@ export class Play {
   onlyActor: PersonId | undefined;
   /** The consortium in whose book the present move acts. Absent if it may act in any book. */
   book: string | undefined;
+  /** If set, members pledge so much that no single pledge or grant decides whether a target is reached. */
+  isWellFunded = false;
   private manner: Manner = 'plainly';
 
   constructor(

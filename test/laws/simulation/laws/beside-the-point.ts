@@ -3,12 +3,13 @@ import { mapAsync, pickBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { paper } from '@jointly/domain/testing';
 import { listResults } from '@jointly/indicators';
-import { ifSet } from '@jointly/kernel';
-import { isMembersBill, listDebts } from '../books';
+import { ifSet, type EnterpriseId } from '@jointly/kernel';
+import { isMembersBill, listDebts, type AccountItem } from '../books';
 import { Dice } from '../dice';
 import { withFigures } from '../figures';
 import { members } from '../founding';
 import { playHistory } from '../history';
+import { consortiumOf } from '../moves/consortium-meetings';
 import { advance, listBooks } from '../moves/course';
 import { machine } from '../moves/machine';
 import { pay, payIn } from '../moves/payments';
@@ -16,16 +17,16 @@ import { purchase } from '../moves/purchase';
 import { purchaseOf } from '../moves/purchase-settling';
 import { round } from '../moves/round';
 import { Play } from '../play';
-import { requireSame, type Law } from './law';
+import { allExcept, requireSame, type Law } from './law';
 
 /** Matches the last space of a line of results, which stands between the figure's name and its value. */
 const lastSpace = / (?=\S+$)/;
 
 /**
  * Reads the results of each member in each joint action at each moment, and each member's reliability.
- * @param compared matches the names of the figures to return. Figures that are zero are left out.
+ * @param isCompared chooses the figures by their names. Figures that are zero are left out.
  */
-function readFigures(play: Play, compared: RegExp): Promise<object> {
+function readFigures(play: Play, isCompared: (name: string) => boolean): Promise<object> {
   // Commitments are judged at the last event, so both plays end with one.
   const { world } = play.fork().step('the end', (last) => last.officer(domain.RegisterSupplier, { name: 'Last' }));
   return withFigures(world, async ({ results, indicators }) => {
@@ -35,27 +36,33 @@ function readFigures(play: Play, compared: RegExp): Promise<object> {
       (await indicators.reliability(id)).figure.expected,
     ]);
     const figures = Object.fromEntries([...amounts, ...reliabilities]) as Record<string, unknown>;
-    return pickBy(figures, (value, name) => value !== '0' && compared.test(name));
+    return pickBy(figures, (value, name) => value !== '0' && isCompared(name));
   });
 }
 
-/** Matches the names of the figures about savings and participation. */
-export const savingsAndDeeds = /(Alone|Together|subsidy|Saved|Association|deeds)$/;
+const isSavingOrDeed = (name: string): boolean => /(Alone|Together|subsidy|Saved|Association|deeds)$/.test(name);
 
-/** Matches the name of every figure except the billed and the unpaid amounts. */
-const allButAccounts = /(?<!billed|unpaid)$/;
-
-export async function requireSameFigures(changed: Play, plain: Play, compared = /./): Promise<void> {
-  requireSame('It moved figures', await readFigures(changed, compared), await readFigures(plain, compared), changed);
+export async function requireSameFigures(changed: Play, plain: Play, isCompared = allExcept([])): Promise<void> {
+  const expected = await readFigures(plain, isCompared);
+  requireSame('It moved figures', await readFigures(changed, isCompared), expected, changed);
 }
 
 /**
- * Exception: the rest of a prepayment is used up by a new bill, and returned 14 days after the last payment is entered.
- * That changes the account and no saving.
+ * Exception: the rest of a prepayment stays billed to its member until a new bill uses it up, or until 14 days after
+ * the purchase's last payment is entered.
  */
-export const holdsPrepayment = (play: Play, actionId = ''): boolean =>
-  play.progress.get(actionId)?.kind === 'bulkPurchase' &&
-  purchaseOf(play, actionId).prepayments.some((minor) => minor > 0);
+export function exemptHeldPrepayments(play: Play, actionId = ''): RegExp[] {
+  if (!actionId.startsWith('purchase_')) return [];
+  const held = purchaseOf(play, actionId).prepayments.filter((minor) => minor > 0);
+  return [...held.keys()].map((id) => new RegExp(`^${actionId} ${id} .* (billed|unpaid)$`));
+}
+
+/** Exception: a consortium values a leaver's shares on its last day, by the payments that are entered by then. */
+function exemptLeaversShares(play: Play, { action, whose: { party } }: AccountItem): RegExp[] {
+  const isLeaving =
+    action?.kind === 'consortium' && consortiumOf(play, action.id).leaving.has(party.id as EnterpriseId);
+  return isLeaving ? [new RegExp(`^${action.id} ${party.id} `), new RegExp(`^${party.id} reliability$`)] : [];
+}
 
 const asides: Law = {
   title: 'Law 3, an equal baseline, a new title or a change to an unordered article',
@@ -71,8 +78,7 @@ const enteredLater: Law = {
   title: 'Law 3, a payment that is entered later with its evidence',
   async check({ history, play }) {
     const dice = new Dice(history.seed);
-    // Exception: a consortium's deadlines act on the payments that are entered by then, as in valuing a leaver's shares.
-    const bills = listDebts(play.world).filter((debt) => isMembersBill(debt) && debt.action?.kind !== 'consortium');
+    const bills = listDebts(play.world).filter(isMembersBill);
     if (bills.length === 0) return;
     const bill = dice.pick(bills.toReversed());
     const dayCount = dice.pick([70, 12, 35]);
@@ -80,7 +86,8 @@ const enteredLater: Law = {
     const wait = (fork: Play) => fork.wait(dayCount);
     const atOnce = play.fork().step('the payment is entered', enter).step('days pass', wait);
     const late = play.fork().step('days pass', wait).step('the payment is entered', enter);
-    await requireSameFigures(late, atOnce, holdsPrepayment(late, bill.action?.id) ? allButAccounts : undefined);
+    const exempt = [...exemptHeldPrepayments(late, bill.action?.id), ...exemptLeaversShares(play, bill)];
+    await requireSameFigures(late, atOnce, allExcept(exempt));
   },
 };
 
@@ -97,7 +104,7 @@ const paidFromCredit: Law = {
     };
     const fromCredit = play.fork().step('members pay in', payPlenty).step('they act', act);
     const afterBills = play.fork().step('they act', act).step('members pay in', payPlenty);
-    await requireSameFigures(fromCredit, afterBills, savingsAndDeeds);
+    await requireSameFigures(fromCredit, afterBills, isSavingOrDeed);
   },
 };
 

@@ -45,3 +45,9 @@ export function requireSame(subject: string, actual: object, expected: object, p
   }
   if (differences.length > 0) throw new Breach(`${subject}:${differences.slice(0, 8).join('')}`, play);
 }
+
+/** Builds a test for the name of a figure, which passes unless one of the patterns matches it. */
+export const allExcept =
+  (exempt: readonly RegExp[]) =>
+  (name: string): boolean =>
+    !exempt.some((pattern) => pattern.test(name));

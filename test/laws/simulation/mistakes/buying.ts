@@ -1,11 +1,11 @@
 import * as domain from '@jointly/domain';
 import { basketLines, etb, kg, paper, price } from '@jointly/domain/testing';
-import { addMoney, daysAfter, type Money, type Quantity } from '@jointly/kernel';
+import { addMoney, daysAfter, ifSet, type Money, type Quantity } from '@jointly/kernel';
 import { members } from '../founding';
 import { billMembers } from '../moves/entering-again';
 import { purchase } from '../moves/purchase';
 import { round } from '../moves/round';
-import { corrects, courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
+import { copyIn, corrects, courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
 export const inPurchase = (detour?: string): Episode => ({ act: courseOf(purchase, detour), catchUp: billMembers });
@@ -60,7 +60,10 @@ export const purchaseMistakes: Mistakes = {
     episode: inPurchase(),
     spoil: wrongQuantity,
     correction: corrects('deliveryId'),
-    isReliedOn: true,
+    copiedTo: copyIn(domain.InspectDelivery, (play, { purchaseId, ...found }) => {
+      play.officer(domain.InspectDelivery, { ...found, purchaseId, deliveryId: play.anyId(purchaseId, 'deliveryId') });
+      play.officer(domain.DeclareDeliveryComplete, { purchaseId });
+    }),
   }),
   'a commitment has a wrong quantity': mistakeIn(domain.MakeCommitment, {
     episode: inPurchase(),
@@ -78,7 +81,9 @@ export const purchaseMistakes: Mistakes = {
     spoil: rejectTenMore,
     withdraw: ({ play, wrong: { purchaseId, deliveryId } }) =>
       play.officer(domain.WithdrawInspection, { purchaseId, deliveryId, reason }),
-    isReliedOn: true,
+    copiedTo: copyIn(domain.DeclareDeliveryComplete, (play, right) =>
+      play.officer(domain.DeclareDeliveryComplete, right),
+    ),
   }),
   'an inspection is corrected': mistakeIn(domain.InspectDelivery, {
     episode: inPurchase(),
@@ -104,6 +109,11 @@ export const purchaseMistakes: Mistakes = {
   }),
 };
 
+const roundInvoice = copyIn(domain.RecordRoundInvoice, (play, right) => {
+  const [wrongId] = play.ids(right.roundId, 'invoiceId');
+  play.officer(domain.RecordRoundInvoice, { ...right, ...ifSet({ corrects: wrongId }) });
+});
+
 export const roundMistakes: Mistakes = {
   'a basket has a wrong quantity': mistakeIn(domain.SetBasket, {
     episode: inRound(),
@@ -126,7 +136,8 @@ export const roundMistakes: Mistakes = {
   'a receipt has a wrong count': mistakeIn(domain.RecordRoundReceipt, {
     episode: inRound(),
     spoil: () => ({ lines: [{ article: 'FLOUR', quantity: '3' }] }),
-    isReliedOn: true,
+    correction: () => ({ isCorrection: true }),
+    copiedTo: roundInvoice,
   }),
   'a round’s invoice has too much freight': mistakeIn(domain.RecordRoundInvoice, {
     episode: inRound(),
@@ -144,6 +155,7 @@ export const roundMistakes: Mistakes = {
     spoil: () => ({ unitPrice: price('600') }),
     correct: ({ play, recorded }, { enterpriseId: _member, quantity: _quantity, ...right }) =>
       play.officer(domain.RecordRoundExtra, { ...right, corrects: recorded('code') }),
+    copiedTo: roundInvoice,
   }),
   'returned empties are miscounted': mistakeIn(domain.RecordRoundEmpties, {
     episode: inRound('a member returns empties'),

@@ -1,6 +1,6 @@
 // Makes a mistake in a play, and mends it.
 import { isUndefined, omitBy } from 'es-toolkit';
-import type { Proposal } from '@jointly/domain';
+import type { Posting, Proposal } from '@jointly/domain';
 import type { Answer } from '@jointly/domain/testing';
 import { later, systemActor } from '@jointly/kernel';
 import { listPostings } from '../books';
@@ -52,8 +52,8 @@ type WrongAttempt = Slip<never> & { readonly waiting: readonly Proposal[] };
 export class Erring {
   /** Whether the wrong command was accepted. */
   isMade = false;
-  /** Whether a bill was paid, in money or from credit, while the wrong figure stood. */
-  wasPaidOn = false;
+  /** What was paid while the wrong figure stood. */
+  paymentsMeanwhile: readonly Posting[] = [];
   /** Copies of the play just before and after the mending. Absent unless a wrong command took effect and was mended. */
   mending: { readonly before: Play; readonly after: Play } | undefined;
   private mendLate: (() => unknown) | undefined;
@@ -63,6 +63,8 @@ export class Erring {
     readonly mistake: Mistake,
     readonly variant: Variant,
     private readonly factor: number,
+    /** What people did in the episode without the mistake. */
+    private readonly plainStory: Play['story'],
   ) {
     play.interception = { type: mistake.command.type, instead: (right, send) => this.err(right as object, send) };
   }
@@ -83,9 +85,9 @@ export class Erring {
     const { origin } = this.play.world;
     const postingCount = listPostings(this.play.world).length;
     this.mendLate = () => {
-      this.wasPaidOn = listPostings(this.play.world)
+      this.paymentsMeanwhile = listPostings(this.play.world)
         .slice(postingCount)
-        .some(({ matches }) => matches.length > 0);
+        .filter(({ kind }) => kind === 'PAYMENT');
       this.aside(origin, () => this.mend(attempt, right, send));
     };
     return attempt.answer;
@@ -136,8 +138,16 @@ export class Erring {
     this.play.refusals.clear();
     this.aside('mending', () => (correct ? correct(slip, right as never) : withdraw?.(slip)));
     const answer = correct ? slip.answer : send({ ...right, ...(correction?.(slip) as object | undefined) });
+    if (this.variant === 'mended late') this.aside('mending', () => this.mendCopy());
     this.mending = { before, after: this.play.fork() };
     return answer;
+  }
+
+  private mendCopy(): void {
+    const { copiedTo } = this.mistake;
+    const deeds = this.plainStory.filter((deed) => typeof deed !== 'string');
+    const rightEntry = deeds.findLast(({ type }) => type === copiedTo?.type);
+    if (rightEntry) copiedTo?.mend(this.play, rightEntry.data as never);
   }
 
   /** Acts with its own origin and dice, so that the episode's ids and choices stay as they are without the mistake. */

@@ -55,7 +55,7 @@ export const machineMistakes: Mistakes = {
   'a tariff is wrong': mistakeIn(domain.SetTariff, {
     episode: withMachine(),
     spoil: ({ member }, factor) => ({ member: price(String(Number(member.amount) * factor)) }),
-    isReliedOn: true,
+    correction: corrects('tariffId'),
   }),
   'a booking is made for the wrong member': mistakeIn(domain.RequestBooking, {
     episode: withMachine(),

@@ -26,6 +26,17 @@ export interface Slip<Data> {
   readonly recorded: (field: string) => string;
 }
 
+interface Copy {
+  readonly type: string;
+  readonly mend: (play: Play, right: never) => unknown;
+}
+
+/** @param mend gets the input that the command has in the play without the mistake */
+export const copyIn = <Data, State, Known extends Record<string, StreamState>, E extends DomainEvent>(
+  { type }: CommandDefinition<Data, State, Known, E>,
+  mend: (play: Play, right: Data) => unknown,
+): Copy => ({ type, mend });
+
 /**
  * Describes how a command goes wrong, and how that is mended. By default, the person withdraws the wrong command if
  * there is a way to, and then sends the right one.
@@ -39,6 +50,8 @@ export interface Mistake<Data = never> {
   readonly correction?: (slip: Slip<Data>) => Partial<Data>;
   /** Sends a command of its own that corrects it. The right command is then not sent. */
   readonly correct?: (slip: Slip<Data>, right: Data) => unknown;
+  /** A later entry that takes over the wrong figure. If the mistake is found late, that entry is corrected too. */
+  readonly copiedTo?: Copy;
   /** Set if the command is not sent at all, until `correct` makes up for it. */
   readonly isForgotten?: true;
   /** Set if people decide by the wrong figure in the rest of the episode. Then it is mended before they go on. */

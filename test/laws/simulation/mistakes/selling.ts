@@ -20,6 +20,7 @@ function complete(play: Play, saleId: string): void {
   saleEnding.proceed(play, saleId);
   settleAction(play, saleId);
   saleEnding.proceed(play, saleId);
+  settleAction(play, saleId);
 }
 
 export const inSale = (detour?: string): Episode => ({ act: courseOf(sale, detour), catchUp: complete });
@@ -61,15 +62,20 @@ export const saleMistakes: Mistakes = {
     },
   }),
   'a buyer’s offer has a wrong price': mistakeIn(domain.RecordSaleOffer, {
-    episode: inSale(),
+    episode: afterDeliveries,
     spoil: wrongPrices,
-    isReliedOn: true,
+    correction: ({ wrong }) => ({ corrects: wrong.buyerId }),
   }),
   'a delivery to a sale has a wrong weight': mistakeIn(domain.RecordSaleDelivery, {
-    episode: inSale(),
+    episode: afterDeliveries,
     spoil: wrongQuantity,
-    correction: corrects('deliveryId'),
-    isReliedOn: true,
+    correct({ play, recorded }, right) {
+      const { saleId } = right;
+      // A lot can't weigh less than the buyer accepted of it, so its result is withdrawn first.
+      for (const lotId of play.ids(saleId, 'lotId'))
+        play.officer(domain.RecordSaleLotResult, { saleId, lotId, evidence: paper });
+      play.officer(domain.RecordSaleDelivery, { ...right, corrects: recorded('deliveryId') });
+    },
   }),
   'a delivery to a sale moves to the right member': mistakeIn(domain.RecordSaleDelivery, {
     episode: afterDeliveries,

@@ -34,18 +34,30 @@ function withoutLaterGoods({ world }: Play, entry: Deed, invoiceId: string) {
   const receivedExtras = laterEvents
     .filter(({ type, data }) => type === 'RoundExtraSet' && data['received'])
     .map(({ data }) => data['code'] as string);
-  const laterArticles = difference(uniq([...receivedArticles, ...receivedExtras]), listArticles(invoiceEvent));
+  const listedArticles = [...listArticles(invoiceEvent), ...lines.map(({ article }) => article)];
+  const laterArticles = difference(uniq([...receivedArticles, ...receivedExtras]), listedArticles);
   return { lines: [...lines, ...laterArticles.map((article) => ({ article, quantity: '0' }))] };
+}
+
+/** Finds the command that entered an invoice. If it waited for approval, other invoices may have been entered since. */
+function findEntry({ world, story }: Play, type: string, actionId: string, invoiceId: string): Deed | undefined {
+  const recorded = world.log.find(({ data }) => data['invoiceId'] === invoiceId && 'lines' in data)?.data;
+  const describe = (input: object) => {
+    const { number, credits, lines } = input as { number: string; credits?: string; lines: { kind?: string }[] };
+    return [number, credits, lines[0]?.kind].join();
+  };
+  return story
+    .filter((deed) => typeof deed !== 'string')
+    .filter((deed) => deed.type === type && Object.values(deed.data as object).includes(actionId))
+    .findLast(({ data }) => recorded && describe(data as object) === describe(recorded));
 }
 
 /** Voids the latest invoice or credit note of a joint action, enters it again, and bills the members. */
 export function enterAgain(play: Play, actionId: string): void {
   const record = isPurchase(actionId) ? domain.RecordInvoice : domain.RecordRoundInvoice;
-  const isEntry = (deed: string | Deed): deed is Deed =>
-    typeof deed !== 'string' && deed.type === record.type && Object.values(deed.data as object).includes(actionId);
-  const entry = play.story.findLast(isEntry);
-  const [invoiceId] = play.ids(actionId, 'invoiceId');
-  if (!invoiceId || !entry) return;
+  const [invoiceId = ''] = play.ids(actionId, 'invoiceId');
+  const entry = findEntry(play, record.type, actionId, invoiceId);
+  if (!entry) return;
   const voided = isPurchase(actionId)
     ? play.officer(domain.VoidInvoice, { purchaseId: actionId, invoiceId, reason })
     : play.officer(domain.VoidRoundInvoice, { roundId: actionId, invoiceId, reason });

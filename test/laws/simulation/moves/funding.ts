@@ -8,8 +8,11 @@ import { reason, type Detours } from './course';
 import type { AnyCommandDefinition, EnterpriseId } from '@jointly/kernel';
 
 export function pledge(play: Play, actionId: string): void {
-  for (const enterpriseId of play.dice.most(members.slice(0, 4)))
-    play.member(domain.Pledge, { actionId, enterpriseId, amount: etb(play.dice.pick([1000, 500, 700])) });
+  const { dice, isWellFunded } = play;
+  const pledgers = members.slice(0, 4);
+  const amounts = isWellFunded ? [1500, 2000] : [1000, 500, 700];
+  for (const enterpriseId of isWellFunded ? pledgers : dice.most(pledgers))
+    play.member(domain.Pledge, { actionId, enterpriseId, amount: etb(dice.pick(amounts)) });
 }
 
 function grant(play: Play, actionId: string, command: AnyCommandDefinition = domain.RecordGrant): void {

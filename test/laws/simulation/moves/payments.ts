@@ -21,6 +21,8 @@ const buildPaymentOfRest = ({ whose, open, minor }: AccountItem) =>
 export const pay = (play: Play, debt: AccountItem, details: Partial<Payment> = {}) =>
   enterPayment(play, { ...buildPaymentOfRest(debt), obligationId: debt.itemId, ...details });
 
+export const payBack = (play: Play, payment: AccountItem) => enterPayment(play, buildPaymentOfRest(payment));
+
 export function settleAction(play: Play, actionId: string): void {
   for (const debt of listDebts(play.world)) if (debt.action?.id === actionId) pay(play, debt);
 }

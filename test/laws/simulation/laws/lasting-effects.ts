@@ -1,0 +1,95 @@
+// The exceptions of law 4: what really happened while a wrong figure stood, and what no correction can undo.
+// The patterns match the names that `readAllFigures` gives to figures.
+import { sumBy, xorBy } from 'es-toolkit';
+import { bookOf, type AccountEvent, type BulkPurchaseEvent } from '@jointly/domain';
+import { indexBy, systemActor, type RecordedEvent } from '@jointly/kernel';
+import { isMembersBill, listItems, type AccountItem } from '../books';
+import type { Erring } from '../mistakes/erring';
+import type { Play } from '../play';
+
+const matchReliability = (member: string) => new RegExp(`^${member} reliability$`);
+
+/** Matches the counts of a member's commitments in the joint action of this bill, and the reliability that follows. */
+const matchCommitments = ({ whose: { party }, action }: AccountItem): RegExp[] => [
+  new RegExp(`^${action?.id} ${party.id} (due|kept)$`),
+  matchReliability(party.id),
+];
+
+const listStandingBills = ({ world }: Play) => listItems(world).filter((item) => isMembersBill(item) && item.left > 0);
+
+const isForSame = (bill: AccountItem, other: AccountItem): boolean =>
+  bill.whose.party.id === other.whose.party.id && bill.action?.id === other.action?.id;
+
+/** Exception: money that was really paid by a wrong figure stays in the cash book, beside its repayment. */
+const exemptTurnover = ({ paymentsMeanwhile }: Erring): RegExp[] =>
+  paymentsMeanwhile.map(({ book = 'association' }) => new RegExp(`^${book} money (in|out)$`));
+
+/**
+ * Exception: what a member is billed only with the correction is due later. It counts as the same commitment, but
+ * reliability weighs it by that later day.
+ */
+function exemptLaterDueDates(mended: Play, plain: Play): RegExp[] {
+  const rightBills = listStandingBills(plain);
+  const dueDateOf = ({ dues }: AccountItem) => dues[0]?.dueAt;
+  const isPaidIncrease = (bill: AccountItem) => (bill.debtId ?? bill.itemId) !== bill.itemId && bill.open === 0;
+  return listStandingBills(mended)
+    .filter((bill) => !rightBills.some((right) => isForSame(bill, right) && dueDateOf(right) === dueDateOf(bill)))
+    .filter((bill) => !isPaidIncrease(bill))
+    .map(({ whose }) => matchReliability(whose.party.id));
+}
+
+/** Lists the bills of a sort of which a member has another amount in a joint action than without the mistake. */
+function listDifferingBills(mended: Play, plain: Play, isOfSort: (bill: AccountItem) => boolean): AccountItem[] {
+  const mendedBills = listStandingBills(mended).filter(isOfSort);
+  const rightBills = listStandingBills(plain).filter(isOfSort);
+  const sumAlike = (bill: AccountItem, bills: readonly AccountItem[]) =>
+    sumBy(bills, (other) => (isForSame(bill, other) ? other.left : 0));
+  return [...mendedBills, ...rightBills].filter((bill) => sumAlike(bill, mendedBills) !== sumAlike(bill, rightBills));
+}
+
+/** Exception: nobody prepays after the delivery. So a prepayment that was returned, or asked of another member, is gone. */
+const exemptPrepayments = (mended: Play, plain: Play): RegExp[] =>
+  listDifferingBills(mended, plain, ({ itemId, debtId = itemId }) => debtId.startsWith('prepayment_')).flatMap(
+    matchCommitments,
+  );
+
+/** Exception: a member that got too much from a sale has to pay it back, which is a commitment. */
+const exemptRepayments = (mended: Play, plain: Play): RegExp[] =>
+  listDifferingBills(mended, plain, ({ action }) => action?.kind === 'jointSale').flatMap(matchCommitments);
+
+/** Lists when and by how much a credit from one joint action has settled a member's bill from another. */
+function listSetOffs({ world }: Play) {
+  const bills = indexBy(listItems(world).filter(isMembersBill), 'itemId');
+  return (world.log as RecordedEvent<AccountEvent>[]).flatMap(({ type, data, recordedAt }) => {
+    if (type !== 'ItemPosted' || data.kind !== 'OBLIGATION') return [];
+    return data.matches.flatMap(({ debit, minor }) => {
+      const bill = bills.get(debit);
+      return bill && bill.action?.id !== data.action?.id ? { bill, key: `${debit} ${minor} ${recordedAt}` } : [];
+    });
+  });
+}
+
+/** Exception: credit pays a member's other bills on the day on which it is given, even if it comes late or by mistake. */
+const exemptSetOffs = (mended: Play, plain: Play): RegExp[] =>
+  xorBy(listSetOffs(mended), listSetOffs(plain), ({ key }) => key).flatMap(({ bill }) => matchCommitments(bill));
+
+/** Lists the purchases whose cost above members' maximum prices an officer has decided on, with that cost. */
+const listAbsorbedCosts = ({ world }: Play) =>
+  (world.log as RecordedEvent<BulkPurchaseEvent>[]).flatMap(({ type, data, metadata }) =>
+    type === 'CostsAllocated' && metadata.actor !== systemActor ? data : [],
+  );
+
+/** Exception: only an officer lets the reserve pay a purchase's loss, and decides that on the amount of that day. */
+const exemptCoverOfLosses = (mended: Play, plain: Play): RegExp[] =>
+  xorBy(
+    listAbsorbedCosts(mended),
+    listAbsorbedCosts(plain),
+    (cost) => `${cost.purchaseId} ${cost.borneByAssociation.minor}`,
+  ).map(({ purchaseId }) => new RegExp(`^${bookOf(purchaseId)} (reserve|loss) balance$`));
+
+/** Lists patterns for the names of the figures that may differ. A mistake that is mended at once has none. */
+export function listLastingEffects(erring: Erring, mended: Play, plain: Play): RegExp[] {
+  if (erring.variant !== 'mended late') return [];
+  const exceptions = [exemptLaterDueDates, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
+  return [...exemptTurnover(erring), ...exceptions.flatMap((exempt) => exempt(mended, plain))];
+}
