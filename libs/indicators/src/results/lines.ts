@@ -63,6 +63,11 @@ function buildDeedLines(facts: StandingFacts): ResultLine[] {
   for (const { action, enterprise, times } of facts.named('tookPart')) {
     for (const at of times) lines.push({ action, enterprise, at, amounts: { deeds: 1 } });
   }
+  // A stand in a campaign counts on the day of its end, also without a price alone.
+  for (const { action, users } of facts.named('pooled')) {
+    const { at } = orThrow(facts.named('happened')[0], 'the end of a campaign');
+    for (const enterprise of users) lines.push({ action, enterprise, at, amounts: { deeds: 1 } });
+  }
   return lines;
 }
 
