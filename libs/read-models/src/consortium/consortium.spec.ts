@@ -43,6 +43,9 @@ describe('The read model of a consortium', () => {
       await consortia.capTable(story.id),
     ]);
     expect(tables.map(({ length }) => length)).toEqual([0, 4, 3]);
+    const memberships = await lookAt(story, ({ consortia }) => consortia.memberships(story.id));
+    expect(memberships.get(memberId(1))).toEqual([{ start: before, end: expect.any(String) }]);
+    expect(memberships.get(memberId(2))).toEqual([{ start: before, end: null }]);
   });
 
   it('explains how each vote went, the latest meeting first', async () => {

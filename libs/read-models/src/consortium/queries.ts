@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { laws } from '@jointly/domain';
-import type { EnterpriseId, Instant } from '@jointly/kernel';
+import { getOrAdd, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { ConsortiumDocument, HoldingDocument, MeetingDocument, RulePackDocument } from './documents';
@@ -56,6 +56,19 @@ export class ConsortiumQueries {
     // Each change has the holder's new number of shares, so the last one counts.
     const sharesByHolder = new Map(changes.map(({ enterprise, shares }) => [enterprise as EnterpriseId, shares]));
     return [...sharesByHolder].flatMap(([enterpriseId, shares]) => (shares > 0 ? [{ enterpriseId, shares }] : []));
+  }
+
+  /** The times in which each present or former holder had shares, the earliest first. */
+  async memberships(consortium: string) {
+    const changes = this.reader.from('holdings', { consortium }).select(['enterprise', 'shares', 'at']);
+    const spansByHolder = new Map<string, { start: Instant; end: Instant | null }[]>();
+    for (const { enterprise, shares, at } of await changes.orderBy('sequence').execute()) {
+      const spans = getOrAdd(spansByHolder, enterprise, () => []);
+      const openSpan = spans.find(({ end }) => end === null);
+      if (openSpan && shares === 0) openSpan.end = at as Instant;
+      if (!openSpan && shares > 0) spans.push({ start: at as Instant, end: null });
+    }
+    return spansByHolder;
   }
 
   /** The present holders of shares, each with the time at which it first had any. */

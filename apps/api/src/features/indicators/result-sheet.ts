@@ -67,7 +67,7 @@ async function requireAction(id: string, { association, load }: ReadModels): Pro
 }
 
 /**
- * Lists the enterprises that participation is measured against. For a consortium, these are its present shareholders.
+ * Lists the enterprises that participation is measured against. In a consortium, each is a member while it has shares.
  * @throws Fault
  */
 export async function listEnterprises(args: ResultsArgs, models: ReadModels): Promise<readonly EnterpriseDocument[]> {
@@ -79,7 +79,9 @@ export async function listEnterprises(args: ResultsArgs, models: ReadModels): Pr
     ? await models.directory.enterprisesById([enterpriseId])
     : (await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {})).entries;
   if (enterpriseId && enterprises.length === 0) throw notFound('enterprise');
-  return consortium ? enterprises.filter(({ id }) => consortium.shares.has(id)) : enterprises;
+  if (!book || !consortium) return enterprises;
+  const memberships = await models.consortia.memberships(book);
+  return enterprises.map((enterprise) => ({ ...enterprise, memberships: memberships.get(enterprise.id) ?? [] }));
 }
 
 /**

@@ -20,7 +20,7 @@ import {
   type ResultSheet,
 } from '@jointly/indicators';
 import { described, earliest, instantSchema, later, moneySchema, type Money } from '@jointly/kernel';
-import { accounts, defineDocument, enterpriseShape } from '@jointly/read-models';
+import { accounts, consortia, defineDocument, enterpriseShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
@@ -35,7 +35,7 @@ import { ResultsArgs } from './results.args';
 import { readRunningCosts } from './running-costs';
 import type { Viewer } from '../../core/rights/viewer';
 
-const { waitsFor } = participation;
+const waitsFor = [...participation.waitsFor, consortia];
 
 const resultsShape = defineDocument(
   'PeriodResults',
