@@ -1,5 +1,6 @@
 import { allIsListed } from './all-is-listed';
 import { besideThePoint } from './beside-the-point';
+import { deedsAndDebts } from './deeds-and-debts';
 import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
 import { requireSame, type Law } from './law';
@@ -37,5 +38,6 @@ export const laws: readonly Law[] = [
   storedTotals,
   everyReader,
   periodReplay,
+  deedsAndDebts,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

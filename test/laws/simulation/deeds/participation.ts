@@ -1,0 +1,119 @@
+// Lists what members did, by the table "Took part" in docs/reference/indicators.md.
+import { groupBy, sumBy, uniqBy } from 'es-toolkit';
+import { listTakenQuantities, listTakerBaskets, type Purchase, type Round, type Sale } from '@jointly/domain';
+import { listItems, sumPayable } from '../books';
+import type { SimulatedWorld } from '../simulated-world';
+import { keepLatest, listEvents, listStates, type Participation } from './records';
+
+export const listParticipation = (world: SimulatedWorld): Participation[] => [
+  ...listStates<Purchase>(world, 'bulkPurchase').flatMap(listDeliveries),
+  ...listStates<Round>(world, 'orderRound').flatMap(listTakings),
+  ...listStates<Sale>(world, 'jointSale').flatMap(listWeighings),
+  ...listUses(world),
+  ...listAttendance(world),
+  ...listContributions(world),
+  ...listStands(world),
+  ...listMachineShares(world),
+  ...listTransfers(world),
+  ...listBallots(world),
+];
+
+function listDeliveries({ purchaseId: actionId, accepted, deliveries }: Purchase): Participation[] {
+  const receivers = [...(accepted ?? [])].filter(([, quantity]) => Number(quantity.value) > 0);
+  const goodDeliveries = [...deliveries.values()].filter(({ inspection }) => Number(inspection?.accepted.value) > 0);
+  return receivers.flatMap(([member]) => goodDeliveries.map(({ arrivedAt: at }) => ({ actionId, member, at })));
+}
+
+function listTakings(round: Round): Participation[] {
+  const { roundId: actionId, receipt, extras } = round;
+  if (!receipt) return [];
+  const isEmptyCrate = (code: string) => extras?.has(code) && !extras.get(code)?.unitPrice;
+  const isGoods = ([code, quantity]: [string, string]) => Number(quantity) > 0 && !isEmptyCrate(code);
+  const takers = listTakerBaskets(round).filter((basket) => [...listTakenQuantities(round, basket)].some(isGoods));
+  // Exception: a bill and its saving stand until the round is billed again, even if the goods were taken back since.
+  const savers = round.bills.filter(({ sums }) => sums.alone > 0).keys();
+  const members = [...takers.map(({ enterpriseId }) => enterpriseId), ...savers];
+  return members.map((member) => ({ actionId, member, at: receipt.receivedAt }));
+}
+
+const listWeighings = ({ saleId: actionId, deliveries }: Sale): Participation[] =>
+  [...deliveries.values()].map(({ enterpriseId: member, weighedAt: at }) => ({ actionId, member, at }));
+
+function listUses(world: SimulatedWorld): Participation[] {
+  const recordings = ['AssetHandedOver', 'UseEntered', 'UseCorrected', 'UseCorrectedFromLogbook'] as const;
+  const events = listEvents(world, ...recordings, 'UseWithdrawn', 'BookingExcused');
+  return keepLatest(events, ({ data }) => data.bookingId).flatMap(({ type, data }) => {
+    if (type === 'UseWithdrawn' || type === 'BookingExcused') return [];
+    return { actionId: data.assetId, member: data.enterpriseId, at: type === 'AssetHandedOver' ? data.at : data.start };
+  });
+}
+
+function listAttendance(world: SimulatedWorld): Participation[] {
+  return listEvents(world, 'RunCompleted').flatMap(({ data: { assetId: actionId, runId, at } }) => {
+    const present = new Set<string>();
+    let absent: readonly string[] = [];
+    const joining = ['RunJoined', 'RunLeft', 'RunPlaceLapsed', 'RunJoiningClosed'] as const;
+    for (const { type, data } of listEvents(world, ...joining, 'RunCompleted', 'CompletedRunCorrected')) {
+      if (data.runId !== runId) continue;
+      if (type === 'RunJoined') present.add(data.enterpriseId);
+      else if (type === 'RunLeft' || type === 'RunPlaceLapsed') present.delete(data.enterpriseId);
+      else if (type === 'RunJoiningClosed') for (const member of data.leftOut) present.delete(member);
+      else absent = data.absent;
+    }
+    return [...present].filter((member) => !absent.includes(member)).map((member) => ({ actionId, member, at }));
+  });
+}
+
+/** Money for a funding or for a consortium's new shares counts, unless all of it was returned or written off. */
+function listContributions(world: SimulatedWorld): Participation[] {
+  const capital = listItems(world).filter(
+    ({ whose, kind, against, undoes }) =>
+      whose.party.kind === 'MEMBER' && kind === 'OBLIGATION' && against === 'capital' && !undoes,
+  );
+  const ofFundings = capital.filter(({ action }) => action?.part?.startsWith('funding_'));
+  const pledges = Object.values(groupBy(ofFundings, ({ whose, action }) => `${whose.party.id} ${action?.part}`));
+  const issues = listEvents(world, 'SharesIssued').map(({ data }) =>
+    capital.filter(({ itemId }) => itemId === data.chargeId),
+  );
+  return [...pledges, ...issues]
+    .filter((items) => sumPayable(items) > 0)
+    .map(([call]) => ({ actionId: call!.action!.id, member: call!.whose.party.id, at: call!.datedAt! }));
+}
+
+/** The last ending of a campaign says who had a stand, and the first one says when. */
+function listStands(world: SimulatedWorld): Participation[] {
+  const endings = listEvents(world, 'CampaignEnded');
+  return uniqBy(endings, ({ stream }) => stream).flatMap(({ stream, occurredAt: at }) => {
+    const {
+      campaignId: actionId,
+      enterpriseIds,
+      reason,
+    } = endings.findLast((ending) => ending.stream === stream)!.data;
+    const isCancelled = reason !== undefined;
+    return isCancelled ? [] : enterpriseIds.map((member) => ({ actionId, member, at }));
+  });
+}
+
+/** Issues of a machine's shares count until all of the member's issued shares are withdrawn. */
+function listMachineShares(world: SimulatedWorld): Participation[] {
+  const events = listEvents(world, 'ShareIssued', 'ShareWithdrawn');
+  const sumShares = (changes: typeof events) =>
+    sumBy(changes, ({ type, data }) => (type === 'ShareIssued' ? data.shares : -data.shares));
+  return Object.values(groupBy(events, ({ data }) => `${data.assetId} ${data.enterpriseId}`)).flatMap((changes) => {
+    const lastEmptied = changes.findLastIndex((_, index) => sumShares(changes.slice(0, index + 1)) <= 0);
+    const issues = changes.slice(lastEmptied + 1).filter(({ type }) => type === 'ShareIssued');
+    return issues.map(({ data, occurredAt: at }) => ({ actionId: data.assetId, member: data.enterpriseId, at }));
+  });
+}
+
+const listTransfers = (world: SimulatedWorld): Participation[] =>
+  listEvents(world, 'ShareTransferred', 'SharesTransferred').map(({ type, data, occurredAt: at }) =>
+    type === 'ShareTransferred'
+      ? { actionId: data.assetId, member: data.to, at }
+      : { actionId: data.consortiumId, member: data.enterpriseId, at },
+  );
+
+function listBallots(world: SimulatedWorld): Participation[] {
+  const ballots = keepLatest(listEvents(world, 'BallotCast'), ({ data }) => `${data.meetingId} ${data.enterpriseId}`);
+  return ballots.map(({ data, occurredAt: at }) => ({ actionId: data.consortiumId, member: data.enterpriseId, at }));
+}

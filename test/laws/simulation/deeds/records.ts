@@ -1,0 +1,39 @@
+// What law 11 expects, and how it reads the log. Nothing in this folder uses facts or indicators.
+import type * as domain from '@jointly/domain';
+import type { Instant, RecordedEvent } from '@jointly/kernel';
+import type { SimulatedWorld } from '../simulated-world';
+
+/** A member took part in a joint action at this time. */
+export interface Participation {
+  readonly actionId: string;
+  readonly member: string;
+  readonly at: Instant;
+}
+
+/** A commitment whose result is known. `at` is its due date. */
+export interface Commitment extends Participation {
+  readonly isKept: boolean;
+}
+
+type KnownEvent = RecordedEvent<
+  | domain.BulkPurchaseEvent
+  | domain.CampaignEvent
+  | domain.ConsortiumEvent
+  | domain.DisputeEvent
+  | domain.EnterpriseEvent
+  | domain.FundingEvent
+  | domain.RoundEvent
+  | domain.SharedAssetEvent
+>;
+
+export function listEvents<Type extends KnownEvent['type']>({ log }: SimulatedWorld, ...types: Type[]) {
+  return log.filter(({ type }) => types.includes(type as Type)) as unknown as Extract<KnownEvent, { type: Type }>[];
+}
+
+export const listStates = <State>(world: SimulatedWorld, category: string): State[] =>
+  [...world.streams].filter((stream) => stream.startsWith(`${category}-`)).map((stream) => world.state<State>(stream));
+
+/** Keeps only the last entry with each key. */
+export const keepLatest = <Entry>(entries: readonly Entry[], keyOf: (entry: Entry) => string): Entry[] => [
+  ...new Map(entries.map((entry) => [keyOf(entry), entry])).values(),
+];

@@ -1,0 +1,81 @@
+// Law 11. Those who did something took part, and nobody else. Each debt or duty is one commitment, and is kept exactly
+// if it was met by its due day. The folder `deeds` reads both from the events and the accounts.
+import { countBy, flatMapAsync, groupBy, uniq } from 'es-toolkit';
+import { isPrepayment } from '@jointly/domain';
+import type { ResultLine } from '@jointly/indicators';
+import { earliest, later, type EnterpriseId } from '@jointly/kernel';
+import { listItems, type AccountItem } from '../books';
+import { countsForTrust, judgeDebts } from '../deeds/debts';
+import { judgeDuties } from '../deeds/duties';
+import { listParticipation } from '../deeds/participation';
+import type { Participation } from '../deeds/records';
+import { checkRecords, checkRows, type Expected } from '../deeds/rows';
+import { playSequel } from '../deeds/sequel';
+import { Dice } from '../dice';
+import { withFigures, type Figures } from '../figures';
+import { foundedAt, members, yearEndsAt } from '../founding';
+import type { Play } from '../play';
+import { requireSame, type Law } from './law';
+
+export const deedsAndDebts: Law = {
+  title: 'Law 11, deeds and debts',
+  async check({ history, play, figures }) {
+    const dice = new Dice(history.seed + 11);
+    await checkPlay(play, figures, dice);
+    const sequel = playSequel(play, dice);
+    await withFigures(sequel.world, (laterFigures) => checkPlay(sequel, laterFigures, dice));
+  },
+};
+
+async function checkPlay(play: Play, figures: Figures, dice: Dice): Promise<void> {
+  const { world } = play;
+  const { asOf: now } = await figures.indicators.time();
+  checkDebtIds(play);
+  const debts = judgeDebts(world, now);
+  const judged = [...debts.flatMap(({ commitment }) => commitment ?? []), ...judgeDuties(world, debts, now)];
+  // What was met ahead of a due date in the future counts now.
+  const commitments = judged.map((commitment) => ({ ...commitment, at: earliest(commitment.at, now) }));
+  const expected = { participation: listParticipation(world), commitments };
+  checkLines(play, await figures.results.lines(), expected);
+  const enterprises = uniq([...members, ...commitments.map(({ member }) => member as EnterpriseId)]);
+  checkLines(play, await flatMapAsync(enterprises, (enterprise) => figures.results.lines({ enterprise })), expected);
+  await checkRecords(play, figures, expected);
+
+  // A cut at the very moment of a deed or a due date shows on which side it counts.
+  const moments = [now, ...[...expected.participation, ...commitments].map(({ at }) => at)];
+  const cuts = uniq([yearEndsAt, dice.pick(moments), dice.pick(moments), play.inDays(1), play.inDays(2)]).sort();
+  await checkRows(play, figures, expected, later(foundedAt, -1), cuts);
+  await checkRows(play, figures, expected, cuts[0]!, cuts.slice(1, 3));
+}
+
+/** Names what a bill is for: a member's pledge, or its part of one invoice. Undefined for other bills. */
+function nameBilledThing({ whose, action, against, document, itemId, debtId }: AccountItem): string | undefined {
+  const isPledge = against === 'capital' && action?.part?.startsWith('funding_');
+  const thing = isPledge ? action?.part : document;
+  return thing && !isPrepayment(debtId ?? itemId) ? `${whose.party.id} for ${thing} in ${action?.id}` : undefined;
+}
+
+/** The account says which bills form a debt. Those for the same thing must form one. */
+function checkDebtIds(play: Play): void {
+  const bills = listItems(play.world).filter((item) => countsForTrust(item) && item.left > 0 && nameBilledThing(item));
+  for (const [thing, billsOfThing] of Object.entries(groupBy(bills, (bill) => nameBilledThing(bill)!))) {
+    const count = uniq(billsOfThing.map(({ debtId, itemId }) => debtId ?? itemId)).length;
+    requireSame(`The debts of ${thing}`, { count }, { count: 1 }, play);
+  }
+}
+
+const describe = ({ member, actionId, at }: Participation): string => `${member} in ${actionId} at ${at}`;
+const tally = (texts: readonly string[]) => countBy(texts, (text) => text);
+
+function checkLines(play: Play, lines: readonly ResultLine[], { participation, commitments }: Expected): void {
+  const listShown = (name: 'deeds' | 'due' | 'kept') =>
+    lines.flatMap(({ enterprise, action, at, amounts }) =>
+      Array.from({ length: amounts[name] ?? 0 }, () =>
+        describe({ member: String(enterprise), actionId: action.id, at }),
+      ),
+    );
+  const keptCommitments = commitments.filter(({ isKept }) => isKept);
+  requireSame('Who took part', tally(uniq(listShown('deeds'))), tally(uniq(participation.map(describe))), play);
+  requireSame('The commitments', tally(listShown('due')), tally(commitments.map(describe)), play);
+  requireSame('The kept commitments', tally(listShown('kept')), tally(keptCommitments.map(describe)), play);
+}
