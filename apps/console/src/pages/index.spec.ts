@@ -27,7 +27,7 @@ describe('The import pages for lists', () => {
     const answer = () => ({
       association: { timeZone: 'UTC', locale: null },
       clusters: { totalCount: 1 },
-      memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [] }],
+      memberListChanges: [{ outcome: 'NEW', enterprises: [], differences: [], similarOfficers: [] }],
     });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
     expect(html).toMatch(/These columns are not used: [^<]*Age[^<]*D/);
@@ -39,7 +39,12 @@ describe('The import pages for lists', () => {
     const form = new FormData();
     form.set('said', JSON.stringify(confirmed));
     form.set('cells', ['Name\tVillage', ...Array.from({ length }, (_, n) => `Mill ${n}\tAmbo`)].join('\n'));
-    const memberListChanges = Array.from({ length }, () => ({ outcome: 'NEW', enterprises: [], differences: [] }));
+    const memberListChanges = Array.from({ length }, () => ({
+      outcome: 'NEW',
+      enterprises: [],
+      differences: [],
+      similarOfficers: [],
+    }));
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
     return shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
   }
@@ -53,7 +58,7 @@ describe('The import pages for lists', () => {
     const form = new FormData();
     form.set('cells', 'Name\tVillage\nMill\tAmbo\nPress\tAmbo');
     form.set('said', JSON.stringify({ ...confirmed, 'out.3': 'true' }));
-    const memberListChanges = [{ outcome: 'NEW', enterprises: [], differences: [] }];
+    const memberListChanges = [{ outcome: 'NEW', enterprises: [], differences: [], similarOfficers: [] }];
     const answer = () => ({ association: { timeZone: 'UTC', locale: null }, memberListChanges });
     const html = await shown(visitBy(['COORDINATOR'], answer, { form, readList }), 'members', 'import');
     expect(html).toMatch(/<details[^>]*><summary>Change the columns[^]*1 row is not imported[^]*Import 1 member/);
