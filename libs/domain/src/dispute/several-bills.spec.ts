@@ -198,3 +198,16 @@ it('If mediators lift a reduction, the restored amount gets a new due date, even
   const invoiced = story.world.log.findLast(({ type }) => type === 'DecisionInvoiced');
   expect(invoiced?.data['memberInvoice']).toMatchObject({ total: etb(5_000), dueAt: daysAfter(story.world.now, 30) });
 });
+
+it('An overdue debt whose two parts were reduced stays overdue when its invoice is entered again', () => {
+  const { story, disputes, bills, voids, overdue, owed } = delivered();
+  voids(bills('A', 7_000));
+  story.wait(5);
+  const goods = bills('B', 9_000);
+  const { itemId: lineId, action } = openItems(story.account(first)).at(-1)!;
+  disputes.decides(disputes.opens({ enterpriseId: first, lineId, action: action! }), { amount: etb(1_000) });
+  story.wait(80);
+  voids(goods);
+  bills('B', 9_000);
+  expect([owed(), overdue()]).toEqual([1_000, 1_000]);
+});

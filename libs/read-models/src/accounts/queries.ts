@@ -1,6 +1,7 @@
 // The association and each consortium have a book of accounts. The book null is the association's own. An item is a
 // debt, a payment, a write-off or a transfer. It is ENTERED by one person, and counts once it is POSTED. Its `since` is
 // the number of the first event about it, and its `moved` says how much money it moves in each money account.
+import { uniq } from 'es-toolkit';
 import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
@@ -237,7 +238,7 @@ export class AccountQueries {
   /** Returns all bills of the debts that these items belong to, including those that were taken back. */
   async billsOfDebts(ids: readonly string[]): Promise<ItemDocument[]> {
     const items = await this.itemsById(ids);
-    return this.itemsById([...new Set(items.flatMap(({ id, debtBillIds = [id] }) => debtBillIds))]);
+    return this.itemsById(uniq(items.flatMap(({ id, debtBillIds = [id] }) => debtBillIds)));
   }
 
   private itemsWhere(filter: ItemFilter) {

@@ -38,7 +38,7 @@ export function getCounting(timeZone: string, formulaVersion = reliability.formu
 const countingUpToVersion4: Omit<Counting, 'formulaVersion'> = {
   listBills(items, bill) {
     const toKey = (item: Item) => `${currentDueDate(items, item)} ${listNearestDisputed(items, item)[0]?.itemId}`;
-    return billsOfChain(items, bill).filter((other) => toKey(other) === toKey(bill));
+    return billsOfChain(items, bill).filter((linkedBill) => toKey(linkedBill) === toKey(bill));
   },
   listBillsOfRow: (_items, bill) => [bill],
   listDisputed: listNearestDisputed,

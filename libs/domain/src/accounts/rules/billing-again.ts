@@ -12,7 +12,7 @@ import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel
 import type { NewItem } from '../events';
 import { currentDueDate, findItem, type Item, type OpenAccount } from '../state/account';
 import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
-import { wasDisputed } from '../state/debts';
+import { findDebtId, wasDisputed } from '../state/debts';
 import { billPartId, cancellationId, isChangeByDispute, toObligationId, redatingId } from '../state/item-ids';
 import { decisionsOnBill, calculateMissingReduction } from './decided-amounts';
 import type { Obligation } from './obligation';
@@ -34,8 +34,8 @@ interface Part {
 }
 
 /**
- * Returns what decisions on disputes will take off the part that continues a bill.
- * @param available how much of the new bill that part can get at most
+ * Returns what decisions on disputes will take off the parts that continue a bill's debt.
+ * @param available how much of the new bill those parts can get at most
  */
 type ReductionCalculator = (bill: Item, available: number) => number;
 
@@ -60,9 +60,18 @@ function divideAmongEarlierBills(
     dueAt: currentDueDate(items, earlier) ?? now,
   }));
 
+  /** A decision reduces the whole debt, so a share gets only the part of the reduction that the others don't rely on. */
+  function calculateReductionOf(bill: Item): number {
+    const sharesOfDebt = shares.filter(({ earlier }) => findDebtId(items, earlier) === findDebtId(items, bill));
+    const reliedOn = sumBy(sharesOfDebt, ({ earlier, minor }) =>
+      earlier === bill ? 0 : Math.max(0, minor - calculateContinuableAmount(account, earlier, 0, now)),
+    );
+    return Math.max(0, calculateReduction(bill, remainingAmount + sumMinor(sharesOfDebt)) - reliedOn);
+  }
+
   function fillShares(limitForBill: (bill: Item) => number): void {
     for (const share of shares) {
-      const reduction = calculateReduction(share.earlier, remainingAmount + share.minor);
+      const reduction = calculateReductionOf(share.earlier);
       const room = calculateContinuableAmount(account, share.earlier, reduction, now) - share.minor;
       const minor = Math.max(0, Math.min(remainingAmount, room, limitForBill(share.earlier)));
       share.minor += minor;

@@ -55,13 +55,15 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
 /**
  * Lets a correction that lowers a bill first replace what disputes took off it. If a dispute took 200 off a bill and a
  * credit note takes off 150, the reduction shrinks to 50 and the member owes the same as before.
- * @returns the part of `lowering` that has replaced reductions
+ * @returns the part of `wholeLowering` that has replaced reductions
  */
-function useUpReductions(postings: Postings, obligation: Obligation, id: string, lowering: number): number {
+function useUpReductions(postings: Postings, obligation: Obligation, id: string, wholeLowering: number): number {
   const { items } = postings.account;
   const billId = findOriginalItemId(items, id);
-  const hasNothingToLower = getOrThrow(items, id).left === 0 && reductionsOfBill(items, id).length === 0;
-  if (hasNothingToLower) return 0;
+  // An item without a reduction takes no more than is left of it. The rest is taken off the next item.
+  const isReduced = reductionsOfBill(items, id).length > 0;
+  const lowering = isReduced ? wholeLowering : Math.min(wholeLowering, getOrThrow(items, id).left);
+  if (lowering === 0) return 0;
   // These are read anew each time, since every swap changes the account.
   const currentItems = (): Items => postings.account.items;
   const unreversedAmount = (): number => getOrThrow(currentItems(), id).left;

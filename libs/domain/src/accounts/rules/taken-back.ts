@@ -138,9 +138,21 @@ function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt
   const overdueAmount = wasPastDue ? unpaidAmount : 0;
   const settledAmount = sumBy(undoneMatches, ({ credit, minor }) => {
     const spentElsewhere = sumMinor(listMatchesSince(account, credit, correction, now));
-    return Math.min(minor, spareAmount(account, credit) + spentElsewhere);
+    const spentOnOverdue = wasPastDue ? sumMovedWithinChain(account, credit, correction) : 0;
+    return Math.min(minor, spareAmount(account, credit) + spentElsewhere + spentOnOverdue);
   });
   return overdueAmount + settledAmount;
+}
+
+/** What a credit that a correction freed has paid at once of other bills with the same due date. */
+function sumMovedWithinChain(account: OpenAccount, creditId: string, correction: Item): number {
+  const { items } = account;
+  const matches = getMatches(account, creditId).filter(
+    ({ by }) => toObligationId(by) === toObligationId(correction.itemId),
+  );
+  return sumMinor(
+    matches.filter(({ debit }) => findChainId(items, getOrThrow(items, debit)) === findChainId(items, correction)),
+  );
 }
 
 /**
