@@ -14,6 +14,7 @@ const sale = {
     viewerActions: [],
     dueSteps: [],
     shares: [],
+    unsettledLots: [],
   },
 };
 const pageOf = (more: object, visit: object = {}) => {

@@ -117,7 +117,7 @@ export function Prices({ asset }: AssetProps) {
   const hireFacts = hirePrices.map((hire) => {
     const label = t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified');
     const end = findEnd(asset, hire);
-    const earlierLabel = end && t('equipment.prices.hireUntil', { day: format.day(end) });
+    const earlierLabel = end && t('equipment.hire.until', { day: format.day(end) });
     return [earlierLabel ?? label, describeHire(hire)] as const;
   });
   return (

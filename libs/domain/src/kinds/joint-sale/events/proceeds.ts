@@ -53,7 +53,7 @@ const partPaymentSchema = named(
   'LotPartPayment',
   'What is shared of a lot whose bill is not settled.',
   objectSchema({
-    lotId: described(idSchema, 'The lot.'),
+    lotId: described(idSchema, 'The lot, as `unsettledLots` lists it.'),
     amount: described(
       amountSchema,
       'The total to share, at most what the buyer has paid for the lot. It replaces an earlier amount, and zero takes that back.',

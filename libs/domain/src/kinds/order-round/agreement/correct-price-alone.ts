@@ -5,6 +5,7 @@ import { omit, uniq } from 'es-toolkit';
 import { accept, described, inputRefusal, optional } from '@jointly/kernel';
 import { coordinatorsOnly, requiresRole, type AssociationLookups } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema, type FieldValues } from '../../../framework/schemas';
@@ -69,11 +70,12 @@ const correctPriceAlone = command<Lookups, typeof fields>({
   allowed: coordinatorsOnly,
   allowedWhenClosed: true,
   rules: [hasNoConflict, namesListOfRange, replacesPresentPrice],
-  decide: ({ data }, agreement) => {
+  decide: ({ data }, agreement, known) => {
+    const { name } = getOrThrow(articlesOf(known), data.article);
     const prices = omit(data, ['priceListId', 'fromVersion', 'untilVersion']);
     const reach = { priceListIds: listCorrectedLists(agreement, data), roundIds: [...agreement.orders.keys()].sort() };
     const correction = (agreement.corrections ?? 0) + 1;
-    return accept({ type: 'PriceAloneCorrected', data: { ...prices, ...reach, correction } });
+    return accept({ type: 'PriceAloneCorrected', data: { ...prices, ...reach, name, correction } });
   },
 });
 

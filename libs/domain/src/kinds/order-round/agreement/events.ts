@@ -20,7 +20,7 @@ import {
 import { baselineBasisSchema } from '../../../joint-action/baseline';
 import { evidenceAbout } from '../../../parts/evidence';
 import { paymentTimeSchema } from '../../../parts/tiers';
-import { articleCodeSchema } from '../price-list/article';
+import { articleCodeSchema, articleSchema } from '../price-list/article';
 import { priceCorrectionFields } from '../price-list/corrected-price';
 
 export * from '../repeating/events';
@@ -163,6 +163,7 @@ export const PriceAloneCorrected = defineEvent(
   {
     agreementId: idSchema,
     ...priceCorrectionFields,
+    name: articleSchema.properties.name,
     priceListIds: described(Type.Array(idSchema), 'The lists in which the wrong price is replaced.'),
     roundIds: described(Type.Array(idSchema), 'The ordered rounds. Those under one of the lists are compared again.'),
     reason: personal(reasonSchema, 'agreementId'),
