@@ -119,6 +119,13 @@ test('A purchase shows the same saving in every report, also when the associatio
     await expect(totalsIn(village, `${happened('02-20')}, ${recorded('02-20')}`)).rejects.toThrow('Give either');
   });
 
+  await step('can be asked for by the earlier version of the formula, and by no unknown one', async () => {
+    const ask = (version: number) =>
+      by.coordinator.ask(`{ results(formulaVersion: ${version}) { formulaVersion total { ${saved} } } }`);
+    expect(await ask(3)).toEqual({ results: { formulaVersion: 3, total: { saved: { amount: '-30.00' } } } });
+    await expect(ask(2)).rejects.toThrow('3 or more');
+  });
+
   await step('has three participants, although nobody has paid', async () => {
     const { cluster, idle, unpaid, fewest } = await by.coordinator.ask(`{
       idle: enterprises(first: 9, only: IDLE) { nodes { name } } unpaid: enterprises(first: 9, only: NOT_TAKEN_PART) { nodes { name } }

@@ -82,7 +82,7 @@ export class CarryOver {
 
   private isUsedStock(fact: ResultFact): boolean {
     if (fact.fact !== 'stock' || !this.booksUsingStock.has(fact.book)) return false;
-    return [fact.leftovers, fact.margin, fact.deposits].some((minor) => minor !== 0);
+    return [fact.leftovers, fact.margin, fact.deposits, fact.refunds, fact.credits].some(Boolean);
   }
 
   private takeEarlier({ event, facts, results }: Counted): void {
@@ -96,7 +96,8 @@ export class CarryOver {
     const obligations = facts.filter((fact) => 'obligation' in fact);
     for (const fact of results) {
       this.changedResults.add(fact.action.id);
-      if (fact.fact === 'stock' && (fact.margin !== 0 || fact.deposits !== 0)) this.booksUsingStock.add(fact.book);
+      if (fact.fact === 'stock' && [fact.margin, fact.deposits, fact.credits].some(Boolean))
+        this.booksUsingStock.add(fact.book);
     }
     for (const fact of obligations) {
       this.changedSubjectsAndParts.add(identifySubject(fact.action, fact.obligation));

@@ -30,8 +30,8 @@ interface MemberFacts {
     at: Instant;
     /** The suppliers' tax that is contained in `compared`. */
     tax?: number;
-    /** In a round: the part of the bill that the association keeps for things without a hard baseline. */
-    margin?: number;
+    /** In a round: the `net` bill for things without a hard baseline, and how much of it the association keeps. */
+    uncompared?: { net: number; kept: number };
   };
   /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets. */
   accrued: { id: string; minor: number; rent: number; at: Instant; invoice?: string };
@@ -77,7 +77,8 @@ interface ActionFacts {
     compared: number;
     baselines: readonly AmountAlone[];
     users: readonly EnterpriseId[];
-    isCancelled?: true;
+    /** The part of `spent` for which nobody got anything: lost advances, or all of it after a cancellation. */
+    lost: number;
   };
   /** A grant towards what was spent. */
   granted: { id: string; minor: number };
@@ -86,11 +87,21 @@ interface ActionFacts {
    * if only capital or a loan changed, and nothing was used up.
    */
   borne: { id: string; minor: number; at: Instant; isFinancing?: true };
-  /**
-   * What a purchase or round adds to the leftovers of its book, at cost. `margin` is what the association keeps for
-   * things without a hard baseline, such as goods from its shelf. `deposits` are those on such goods, less refunds.
-   */
-  stock: { book: string; leftovers: number; margin: number; deposits: number; at: Instant };
+  /** What a purchase or round leaves to the later rounds of its book, or takes from earlier ones. */
+  stock: {
+    book: string;
+    at: Instant;
+    /** The cost of the goods that nobody took. */
+    leftovers: number;
+    /** What the association keeps for things without a hard baseline, such as goods from its shelf. */
+    margin?: number;
+    /** The deposits on goods from the shelf, less their refunds. */
+    deposits?: number;
+    /** The refunds for the supplier's crates. */
+    refunds?: number;
+    /** The share of suppliers' credits to the association that falls on goods without a hard baseline. */
+    credits?: number;
+  };
   /** A machine's price without grants, the grants for it, and when it went into service. */
   acquired: { price: number; granted: number; commissionedAt?: Instant };
   /** A machine lost value. `isGranted` is set for the part that a grant or a gift paid. */

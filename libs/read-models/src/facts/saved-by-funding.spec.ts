@@ -1,6 +1,6 @@
 import * as domain from '@jointly/domain';
 import { AssetStory, CampaignStory, etb, idIn, january, memberId, paper, price } from '@jointly/domain/testing';
-import { treasurer, verifier, type AssetSetting } from '@jointly/domain/testing';
+import { supplierId, treasurer, verifier, type AssetSetting } from '@jointly/domain/testing';
 import { addUpResults } from '@jointly/indicators';
 import { instant } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
@@ -14,15 +14,15 @@ const planPress = (setting?: AssetSetting) =>
   new AssetStory({ until: 'REGISTERED', tariff: { member: price('100') }, ...setting });
 
 /** An hour costs members 100, and would cost 250 elsewhere. */
-function buyPress(story: AssetStory, bought: object = { price: etb(3000) }): AssetStory {
+function addHireRate(story: AssetStory): AssetStory {
   const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('250'), evidence: paper, source: 'Adama hire' } as const;
-  const declared = story
-    .acquire(bought)
-    .commission()
-    .does(domain.DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00') });
+  const declared = story.does(domain.DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00') });
   story.does(domain.VerifyHireBaseline, { baselineId: idIn(declared, 'baselineId') }, verifier);
   return story;
 }
+
+const buyPress = (story: AssetStory, bought: object = { price: etb(3000) }) =>
+  addHireRate(story.acquire(bought).commission());
 
 function useAnHour(story: AssetStory): AssetStory {
   story.uses(1, january(7, '07:00'), january(7, '08:00'));
@@ -82,6 +82,25 @@ it('A use without a hire rate recovers costs, and creates no saving', async () =
   expect(await resultsOf(story)).toMatchObject({ saved: etb(-20), uncounted: etb(0) });
 });
 
+it.each([
+  ['without a hire rate', 1, 250],
+  ['with a hire rate', 2, 0],
+])('Writing off the use %s does not change what the other use is worth', async (_title, member, saved) => {
+  const story = addHireRate(useAnHour(planPress().acquire({}).commission()));
+  story.uses(2, january(9, '07:00'), january(9, '08:00'));
+  story.wait(24 * 70).writeOff(memberId(member), Object.keys(story.openOn(memberId(member)))[0] ?? '');
+  expect(await resultsOf(story)).toMatchObject({ saved: etb(saved), uncompared: etb(0) });
+});
+
+it('A grant for a repair is no saving', async () => {
+  const story = buyPress(planPress()).wait(1).opensFunding(450);
+  story.pledges(1, 150);
+  story.grants(300);
+  story.does(domain.CloseFunding, {});
+  repair(story, 450);
+  expect(await resultsOf(story)).toMatchObject({ saved: etb(-450), membersSaved: etb(-150), uncounted: etb(300) });
+});
+
 it('A fee for staying away only moves savings to the association', async () => {
   const story = buyPress(planPress());
   story.book(1, january(7, '07:00'), january(7, '08:00'));
@@ -93,6 +112,15 @@ describe('A fair', () => {
     const story = new CampaignStory().budgets(900).raises(300, 0);
     story.spends(600);
     expect(await resultsOf(story)).toMatchObject({ saved: etb(0), borneByAssociation: etb(0), uncounted: etb(0) });
+  });
+
+  it('saves less by an advance that was lost', async () => {
+    const story = new CampaignStory().budgets(900).raises(300, 0);
+    const advance = story.pay(supplierId, 300_00, { advanceFor: { kind: 'campaign', id: story.id } });
+    story.writeOff(supplierId, idIn(advance, 'itemId'));
+    story.spends(600);
+    story.ends();
+    expect(await resultsOf(story)).toMatchObject({ saved: etb(2700 - 600 - 300), uncompared: etb(0) });
   });
 
   it('that is cancelled is a loss of what its payers spent', async () => {

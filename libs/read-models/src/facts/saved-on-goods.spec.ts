@@ -41,6 +41,14 @@ function sellFromShelf(story: RoundStory, goods: object): RoundStory {
   return story;
 }
 
+function lowerBill(story: RoundStory, amount: number, reason = 'NOT_AS_AGREED'): RoundStory {
+  const disputes = new Disputes(story);
+  const [lineId = ''] = Object.keys(story.openOn(first));
+  const action = { kind: 'orderRound', id: story.named.roundId };
+  disputes.decides(disputes.opens({ enterpriseId: first, lineId, action }, { reason }), { amount: etb(amount) });
+  return story;
+}
+
 /** Two members buy ten units at 20, or 25 alone. */
 function billPurchase(rules: object, taxRate: string): PurchaseStory {
   const terms = { minimumQuantity: { value: '1', unit: 'kg' } } as never;
@@ -160,10 +168,31 @@ it.each([
   ['NOT_OURS', 60, { membersSaved: etb(30), saved: etb(-10) }],
   ['NOT_OURS', 0, { membersSaved: etb(0), saved: etb(-100) }],
 ])('The reason %s decides what is saved if mediators lower a bill of 100 to %d', async (reason, amount, expected) => {
-  const story = billRound(flour, 10);
-  const disputes = new Disputes(story);
-  const [lineId = ''] = Object.keys(story.openOn(first));
-  const action = { kind: 'orderRound', id: story.named.roundId };
-  disputes.decides(disputes.opens({ enterpriseId: first, lineId, action }, { reason }), { amount: etb(amount) });
+  const story = lowerBill(billRound(flour, 10), amount, reason);
   expect(await resultsOf(story)).toMatchObject(expected);
+});
+
+describe('Goods without a shop price give neither a saving nor a loss', () => {
+  const salt = article('SALT', '10');
+
+  it('if mediators take the fee off their bill', async () => {
+    expect(await resultsOf(lowerBill(billRound(salt, 10, fee), 100))).toMatchObject({
+      saved: etb(0),
+      uncounted: etb(0),
+    });
+  });
+
+  it('if the supplier gives the association a rebate', async () => {
+    const story = new RoundStory().agreed([salt]).opened().closedWith({ SALT: 10 }).ordered().received();
+    story.invoice({
+      freeLines: [{ name: 'Rebate', amount: etb(-20), taxRate: '0', borneBy: 'ASSOCIATION' }],
+      total: etb(80),
+    });
+    expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(0), uncounted: etb(20) });
+  });
+
+  it('if mediators waive the deposit on the association’s own crates', async () => {
+    const story = sellFromShelf(new RoundStory().agreed([salt]), { name: 'Crate', deposit: price('6') });
+    expect(await resultsOf(lowerBill(story, 0))).toMatchObject({ saved: etb(0), uncompared: etb(0) });
+  });
 });

@@ -1,4 +1,5 @@
 import { associationBook } from '@jointly/domain';
+import { linesOfFacts, type LineOptions } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { instant, money } from '@jointly/kernel';
 import type { Closing } from '@jointly/read-models';
@@ -18,7 +19,7 @@ test('An annual statement closed by an earlier release still counts savings agai
   const changes = [
     saving('STANDALONE', '2026-01-01'),
     saving('STANDALONE', '2026-05-01'),
-    saving('LAST_PAID', '2026-05-01'),
+    { ...saving('LAST_PAID', '2026-05-01'), jointCost: birr(350), tax: 50 },
   ];
   const models = { periods: { savingChanges: () => Promise.resolve(changes) } } as unknown as ReadModels;
   const years = {
@@ -33,4 +34,22 @@ test('An annual statement closed by an earlier release still counts savings agai
     uncounted: null,
     saved: null,
   });
+});
+
+test.each([
+  [3, 0],
+  [4, -500],
+])('A statement that was closed under version %d of the formula keeps its savings', async (resultsVersion, saved) => {
+  const action = { kind: 'sharedAsset', id: 'asset_1' };
+  const wear = { fact: 'worn', action, id: 'wear_1', minor: 500, at: instant('2026-05-01'), isGranted: false } as const;
+  const lines = (_scope: object, options: LineOptions) => Promise.resolve(linesOfFacts([wear], options));
+  const years = {
+    previousStartsAt: instant('2025-01-01'),
+    startsAt: instant('2026-01-01'),
+    endsAt: instant('2027-01-01'),
+    closing: { showsResults: true, resultsVersion } as Closing,
+  };
+  const book = { id: associationBook, currency: 'ETB' } as Book;
+  const figures = await readSavedInYear(book, years, { results: { lines } } as unknown as ReadModels);
+  expect(figures.saved?.amount).toEqual(birr(saved));
 });

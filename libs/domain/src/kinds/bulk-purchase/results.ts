@@ -53,7 +53,7 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
       Boolean(sharedBy?.surplus ?? sharedBefore?.surplus),
     );
     if (leftovers === 0 && !hadSurplus) return [];
-    const stock = { book: bookOf(purchase.purchaseId), leftovers, margin: 0, deposits: 0 };
+    const stock = { book: bookOf(purchase.purchaseId), leftovers };
     return [
       { fact: 'stock', action: actionOf(purchase), ...stock, at: listArrivals(purchase).sort().at(-1) ?? occurredAt },
     ];

@@ -6,6 +6,7 @@ import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
 import type { CampaignData, CampaignEvent } from './events';
 import { standalone } from './facts';
+import { totalSpent } from './savings';
 import { comparedSpending, type CampaignState } from './state';
 
 const kind = 'campaign';
@@ -16,16 +17,9 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
     const action = { kind, id };
     const { alone, compared } = comparedSpending(campaign);
     const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
-    const cancelledField = data.reason !== undefined && { isCancelled: true as const };
-    const pooled: ResultFact = {
-      fact: 'pooled',
-      action,
-      spent: spent.minor,
-      compared,
-      baselines,
-      users,
-      ...cancelledField,
-    };
+    const isCancelled = data.reason !== undefined;
+    const lost = isCancelled ? spent.minor : Math.max(0, spent.minor - totalSpent(campaign));
+    const pooled: ResultFact = { fact: 'pooled', action, spent: spent.minor, compared, lost, baselines, users };
     // Ending it again corrects its figures, and not its day.
     return requireExisting(before).ended ? [pooled] : [{ fact: 'happened', action, at }, pooled];
   },

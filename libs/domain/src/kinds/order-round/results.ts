@@ -6,7 +6,7 @@ import { baselineClass } from '../../joint-action/baseline';
 import type { RoundEvent } from './events';
 import { isDepositOnly } from './extras/articles';
 import { listTakenQuantities } from './rules/quantities';
-import { calculateMargin, calculateStock } from './rules/stock';
+import { calculateStock, describeUncompared } from './rules/stock';
 import { listTakerBaskets, type Basket, type MemberBill, type Round, type RoundState } from './state';
 
 /**
@@ -44,8 +44,8 @@ function compareBill(round: Round, enterprise: EnterpriseId, at: Instant): Resul
   const baselines = sums.covered > 0 ? [{ basis, class: baselineClass[basis], minor: sums.alone }] : [];
   // This is what the compared goods cost in the round, with their part of all charges.
   const compared = sums.alone - sums.saving - calculateFurtherRelief(lines, sums);
-  const margin = calculateMargin(round, getOrThrow(round.bills, enterprise));
-  return { fact: 'compared', action: actionOf(round), enterprise, bill, compared, margin, baselines, at };
+  const uncompared = describeUncompared(round, getOrThrow(round.bills, enterprise), compared);
+  return { fact: 'compared', action: actionOf(round), enterprise, bill, compared, uncompared, baselines, at };
 }
 
 /**

@@ -162,16 +162,35 @@ function listPooledComparisons(facts: StandingFacts): Comparison[] {
   });
 }
 
+/** Lowers an amount by the share of the bill that was written off. */
+function takeOffWriteOff({ total, items }: Bill, minor: number): number {
+  const billMinor = Math.abs(total);
+  // A write-off has the sign of its bill, so it is negative for a credit.
+  const signedWriteOff = sumBy(items, (item) => item.lost);
+  const writtenOffMinor = clamp(Math.sign(total) * signedWriteOff, 0, billMinor);
+  return scale(minor, billMinor - writtenOffMinor, billMinor);
+}
+
+/** Lists what each use was `billed` without tax, how much of that is not lost (`received`), and what is `paid` for it. */
+export const listPaidUses = (facts: StandingFacts) =>
+  listBilledComparisons(facts).map(({ action, enterprise, at, compared, bill }) => {
+    const billed = facts.about({ action, enterprise }, 'compared')[0]?.compared ?? 0;
+    return {
+      action,
+      enterprise,
+      at,
+      billed,
+      received: takeOffWriteOff(bill, billed),
+      paid: takeOffWriteOff(bill, compared),
+    };
+  });
+
 /**
  * Turns a comparison into a result line. A write-off is no saving. So if a quarter of the bill was written off, the
  * baselines, the compared amount and the subsidy all shrink by a quarter.
  */
 function toResultLine({ action, enterprise, at, bill, ...beforeWriteOff }: Comparison): ResultLine {
-  const billMinor = Math.abs(bill.total);
-  // A write-off has the sign of its bill, so it is negative for a credit.
-  const signedWriteOff = sumBy(bill.items, (item) => item.lost);
-  const writtenOffMinor = clamp(Math.sign(bill.total) * signedWriteOff, 0, billMinor);
-  const withoutWriteOff = (minor: number) => scale(minor, billMinor - writtenOffMinor, billMinor);
+  const withoutWriteOff = (minor: number) => takeOffWriteOff(bill, minor);
   const baselines = beforeWriteOff.baselines.map((baseline) => ({
     ...baseline,
     minor: withoutWriteOff(baseline.minor),

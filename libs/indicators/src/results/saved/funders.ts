@@ -6,6 +6,7 @@ import { Decimal, groupBy, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
 import type { FactNamed, StandingFacts } from '../standing-facts';
 import { ownLine } from './association';
+import { scale } from './comparisons';
 
 /**
  * Whether a funding is for a machine's upkeep. It must have been opened after the machine went into service. Even then,
@@ -78,13 +79,12 @@ function listUsedShares({ uses }: Funding) {
   let share = new Decimal(0);
   return uses.map(({ at, minor, whole }) => {
     share = share.plus(new Decimal(minor).div(whole));
-    return { at, share: share.clamp(0, 1) };
+    return { at, share: share.clamp(0, 1).toNumber() };
   });
 }
 
 /** Rounds down, so that members never bear more than the cost. A third of 300 is still 100. */
-const calculatePart = (minor: number, share: Decimal): number =>
-  share.times(minor).toDecimalPlaces(3).floor().toNumber();
+const calculatePart = (minor: number, share: number): number => Math.floor(minor * share + 0.001);
 
 function buildLinesOfFunding(facts: StandingFacts, funding: Funding): ResultLine[] {
   const { id, returnedAt } = funding;
@@ -104,8 +104,14 @@ function buildLinesOfFunding(facts: StandingFacts, funding: Funding): ResultLine
   });
 }
 
+/** The running costs that a grant pays stay in the association's line, since a grant is no saving. */
+const buildGrantedUpkeep = (facts: StandingFacts, { isForUpkeep, granted, uses }: Funding): ResultLine[] =>
+  isForUpkeep
+    ? uses.map(({ at, minor, whole }) => ownLine(facts, at, { uncounted: scale(granted, minor, whole) }))
+    : [];
+
 export function buildFunderLines(facts: StandingFacts): ResultLine[] {
-  if (facts.named('called').length === 0) return [];
+  if (facts.named('raised').length === 0) return [];
   const fundings = listFundings(facts);
   chargeWear(facts, fundings);
   chargeUpkeep(facts, fundings);
@@ -113,5 +119,5 @@ export function buildFunderLines(facts: StandingFacts): ResultLine[] {
   const ownLines = [...groupBy(memberLines, ({ at }) => at)].map(([at, lines]) =>
     ownLine(facts, at, { borneByAssociation: -sumBy(lines, ({ amounts }) => amounts.costTogether ?? 0) }),
   );
-  return [...memberLines, ...ownLines];
+  return [...memberLines, ...ownLines, ...fundings.flatMap((funding) => buildGrantedUpkeep(facts, funding))];
 }

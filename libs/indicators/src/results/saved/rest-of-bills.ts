@@ -3,7 +3,7 @@
 import { getOrAdd, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
-import { findLastUseByBill, locateBill } from './comparisons';
+import { findLastUseByBill, locateBill, scale } from './comparisons';
 
 interface Place {
   readonly enterprise: EnterpriseId;
@@ -58,26 +58,38 @@ function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Re
   return [...rests.values()].filter(({ minor }) => minor !== 0);
 }
 
-/** Whether the member got nothing for the rest of its bill, as with a cancelled fair or a fee for staying away. */
+/** Whether the member got nothing for the rest of its bill, as with a fee for staying away. */
 function isLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet<string>): boolean {
   // Only odd cents are left of a monthly invoice whose uses are all compared.
   if (rest.monthlyUses.length > 0) return rest.monthlyUses.every((use) => hardPlaces.has(placeKey(use)));
   const { kind } = facts.action;
-  if (kind === 'campaign') return facts.named('pooled').some(({ isCancelled }) => isCancelled);
   const gotNothing = facts.about(rest, 'tookPart').every(({ times }) => times.length === 0);
   const isBilledPurchase = kind === 'bulkPurchase' && facts.about(rest, 'compared').length > 0;
   return gotNothing && (isBilledPurchase || kind === 'sharedAsset');
 }
 
+/** What a campaign spent on things that members got, and that have no price alone. */
+export const sumUncomparedSpending = ({ spent, lost, compared, baselines }: FactNamed<'pooled'>): number =>
+  spent - lost - (baselines.length > 0 ? compared : 0);
+
+function calculateLoss(facts: StandingFacts, rest: Rest, hardPlaces: ReadonlySet<string>): number {
+  const [pool] = facts.named('pooled');
+  if (!pool) return isLoss(facts, rest, hardPlaces) ? rest.minor : 0;
+  return scale(rest.minor, pool.lost, pool.lost + sumUncomparedSpending(pool));
+}
+
 export function buildRestLines(facts: StandingFacts, comparisons: readonly ResultLine[]): ResultLine[] {
   const hardPlaces = listHardPlaces(comparisons);
   const lastUses = findLastUseByBill(facts);
-  return listRests(facts, comparisons).map((rest) => ({
-    action: { ...facts.action, ...ifSet({ part: rest.action.part }) },
-    enterprise: rest.enterprise,
-    at: lastUses.get(rest.action.part) ?? facts.dateOf(rest),
-    amounts: isLoss(facts, rest, hardPlaces) ? { costTogether: rest.minor } : { uncompared: rest.minor },
-  }));
+  return listRests(facts, comparisons).map((rest) => {
+    const loss = calculateLoss(facts, rest, hardPlaces);
+    return {
+      action: { ...facts.action, ...ifSet({ part: rest.action.part }) },
+      enterprise: rest.enterprise,
+      at: lastUses.get(rest.action.part) ?? facts.dateOf(rest),
+      amounts: { costTogether: loss, uncompared: rest.minor - loss },
+    };
+  });
 }
 
 /**

@@ -6,12 +6,13 @@
 import type { ResultLine } from '../line';
 import { kindOfAction } from '../rows';
 import type { StandingFacts } from '../standing-facts';
-import { buildAssociationLines, buildGrantLines, withholdGain } from './association';
+import { buildAssociationLines, buildGrantLines } from './association';
 import { compareBills } from './comparisons';
 import { buildFunderLines } from './funders';
 import { buildRestLines, buildSurplusLines } from './rest-of-bills';
 import { restateBills } from './restated-bills';
 import { withholdMargin, type StockUse } from './stock';
+import { withholdGain } from './withheld-gain';
 
 export function buildSavings(recorded: StandingFacts, stockUse?: StockUse): ResultLine[] {
   if (!hasSavings(recorded)) return [];

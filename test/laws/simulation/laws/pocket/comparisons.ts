@@ -120,6 +120,8 @@ function checkCampaign(pocket: MemberPocket, whole: Pocket): void {
   if (!campaign.ended) return;
   const { reason, spent, enterpriseIds, parts } = campaign.ended;
   const comparedShare = parts.length === 0 ? 0 : domain.spentOn(campaign, 'Stands') / spent.minor;
+  const lostShare =
+    spent.minor === 0 ? 0 : 1 - sumBy(campaign.lines, (line) => domain.spentOn(campaign, line.name)) / spent.minor;
   const paid = sumPayable(debts);
   const { lost } = readChanges(pocket);
   const goodsShare = lost <= 0 ? 1 : paid / (paid + lost);
@@ -131,7 +133,7 @@ function checkCampaign(pocket: MemberPocket, whole: Pocket): void {
   requireNear(
     `The cost of ${name}`,
     sumAmount(lines, 'costTogether'),
-    reason === undefined ? paid * comparedShare : paid,
+    reason === undefined ? paid * (comparedShare + lostShare) : paid,
   );
   requireNear(`The subsidy of ${name}`, sumAmount(lines, 'subsidy'), subsidy * comparedShare * goodsShare);
 }

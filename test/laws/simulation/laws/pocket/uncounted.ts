@@ -11,16 +11,21 @@ import { sumAmount, sumTransfers, type Pocket } from './pocket';
 export function checkUncounted(pocket: Pocket): void {
   const { name, action, lines, debts } = pocket;
   if (action.kind === 'orderRound') return;
-  const { saved, costAlone, incomeAlone, uncounted } = addUpResultLines(lines);
+  const { saved, costAlone, incomeAlone, uncounted, uncompared } = addUpResultLines(lines);
   const proceeds = sumPayable(debts.filter((debt) => debt.against === 'income' && !debt.action?.part));
   const isCompared = costAlone.minor > 0 || incomeAlone.minor > 0;
   const givenUp = sumBy(debts, ({ minor, lost }) => (minor < 0 ? lost : 0));
   requireThat(isCompared || saved.minor <= proceeds + givenUp, `${name} saved ${saved.minor} without a hard baseline.`);
   if (action.kind !== 'sharedAsset' || lines.some(({ enterprise, amounts }) => enterprise && amounts.uncompared))
     return;
+  const upkeep = -sumPayable(debts.filter(({ against }) => against === 'cost'));
+  const grantedUpkeep = Math.min(
+    upkeep,
+    sumBy(pocket.grants, ({ minor }) => Math.max(0, minor)),
+  );
   const grantedWear = sumTransfers(pocket, 'asset', 'grant');
   requireThat(
-    uncounted.minor === grantedWear,
+    uncounted.minor >= grantedWear && uncounted.minor <= grantedWear + grantedUpkeep && uncompared.minor === 0,
     `${name} leaves ${uncounted.minor} uncounted, and grants paid ${grantedWear}.`,
   );
 }

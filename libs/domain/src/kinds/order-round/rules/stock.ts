@@ -37,8 +37,15 @@ function calculateUncomparedPart(
 }
 
 /** What the association keeps of a bill: goods from its shelf, and its fee on goods without a hard baseline. */
-export const calculateMargin = (round: Round, bill: MemberBill): number =>
+const calculateMargin = (round: Round, bill: MemberBill): number =>
   sumFromShelf(round, bill, 'GOODS') + calculateUncomparedPart(round, bill.sums, bill.sums.fee);
+
+/** Says what a bill asks for things without a hard baseline, and how much of that the association keeps or holds. */
+export function describeUncompared(round: Round, bill: MemberBill, compared: number) {
+  const charges = bill.lines.filter(({ kind }) => kind !== 'EMPTIES' && kind !== 'SUPPLIER_TAX');
+  const net = sumMinor(charges) - (baselineClass[round.basis] === 'HARD' ? compared : 0);
+  return { net, kept: calculateMargin(round, bill) + sumFromShelf(round, bill, 'DEPOSIT') };
+}
 
 /** The cost of the goods that arrived, and that no member took at the round's own prices. */
 function calculateLeftovers(round: Round, bills: readonly MemberBill[]): number {
@@ -77,5 +84,8 @@ export function calculateStock(round: Round) {
     leftovers: Math.min(calculateLeftovers(round, bills), Math.max(0, unpaidDelivery)),
     margin: sumBy(bills, (bill) => calculateMargin(round, bill)) + overpaid,
     deposits,
+    refunds:
+      fromShelf('EMPTIES') - sumMinor(bills.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'EMPTIES'))),
+    credits: calculateUncomparedPart(round, values, Math.max(0, -sumOwnFreeLines(round))),
   };
 }

@@ -1,0 +1,74 @@
+// A thing without a hard baseline is worth its bill, and at most its cost. So the association's gain on it is withheld
+// from the savings. If uses without a hire rate pay 400 and the machine costs 80, then 320 are withheld. A later repair
+// of 100 releases 100 of them.
+import { sortBy, sumBy } from 'es-toolkit';
+import { groupBy, type Instant } from '@jointly/kernel';
+import type { ResultLine } from '../line';
+import { placeKey, type StandingFacts } from '../standing-facts';
+import { ownLine } from './association';
+import { listPaidUses, scale } from './comparisons';
+import { listHardPlaces, sumUncomparedSpending } from './rest-of-bills';
+
+/** Takes a gain out of the savings, and lowers the worth of the uncompared things to their cost. */
+export const withheldLine = (facts: StandingFacts, at: Instant, minor: number): ResultLine =>
+  ownLine(facts, at, { borneByAssociation: minor, uncounted: minor, uncompared: -minor });
+
+/**
+ * `cost` is what outsiders charged, and `billed` what all things were billed. Of the things without a hard baseline,
+ * `received` is the bill for those that are not lost, and `paid` is what members pay in the end.
+ */
+const amountNames = ['cost', 'billed', 'received', 'paid'] as const;
+type Amounts = Record<(typeof amountNames)[number], number>;
+type Change = Partial<Amounts> & { readonly at: Instant };
+
+function listBills(facts: StandingFacts, lines: readonly ResultLine[]): Change[] {
+  const [pool] = facts.named('pooled');
+  const [end] = facts.named('happened');
+  if (pool && end) {
+    const uncompared = sumUncomparedSpending(pool);
+    return [
+      {
+        at: end.at,
+        cost: pool.spent - pool.lost,
+        billed: pool.spent - pool.lost,
+        received: uncompared,
+        paid: uncompared,
+      },
+    ];
+  }
+  const hardPlaces = listHardPlaces(lines);
+  return listPaidUses(facts).map(({ at, billed, received, paid, ...place }) => ({
+    at,
+    cost: paid,
+    billed,
+    ...(!hardPlaces.has(placeKey(place)) && { received, paid }),
+  }));
+}
+
+function listChanges(facts: StandingFacts, lines: readonly ResultLine[]): Change[] {
+  const isFee = ({ action, comparison }: ResultLine) => action.kind === 'sharedAsset' && !comparison;
+  return [
+    ...listBills(facts, lines),
+    ...lines.map(({ at, amounts }) => ({ at, cost: amounts.borneByAssociation ?? 0 })),
+    // A fee for staying away lowers what the association bears, but makes nothing cheaper.
+    ...lines.filter(isFee).map(({ at, amounts }) => ({ at, cost: amounts.costTogether ?? 0 })),
+    // Leftovers are recovered by later sales, and must not be recovered here too.
+    ...facts.named('stock').map((stock) => ({ at: facts.dateOf(stock), cost: -stock.leftovers })),
+  ];
+}
+
+/** Builds the changes of the withheld amount over time. Things share the cost so far by their bills. */
+export function withholdGain(facts: StandingFacts, lines: readonly ResultLine[]): ResultLine[] {
+  const total: Amounts = { cost: 0, billed: 0, received: 0, paid: 0 };
+  const changesByTime = groupBy(sortBy(listChanges(facts, lines), ['at']), ({ at }) => at);
+  let withheldBefore = 0;
+  return [...changesByTime].map(([at, changes]) => {
+    for (const name of amountNames) total[name] += sumBy(changes, (change) => change[name] ?? 0);
+    // If a machine is sold for more than it has cost, that gain comes from outsiders.
+    const cost = facts.action.kind === 'sharedAsset' ? Math.max(0, total.cost) : total.cost;
+    const withheld = Math.max(0, total.paid - scale(cost, total.received, total.billed));
+    const line = withheldLine(facts, at, withheld - withheldBefore);
+    withheldBefore = withheld;
+    return line;
+  });
+}
