@@ -31,6 +31,11 @@ describe('A simulated mistake that is corrected later', () => {
     expect(await requireNoTrace(play, name, 'mended late', seed)).toBe(true);
   });
 
+  it('takes back the loss of kept advances before it refills the reserve', async () => {
+    const play = playHistory({ seed: 24, steps: [] });
+    expect(await requireNoTrace(play, 'a buyer’s result is wrong', 'mended late', 24)).toBe(true);
+  });
+
   it('does not let the gain of a wrong billing pay for the loss of the right one', async () => {
     const play = playHistory({ seed: 11, steps: [['consortium', 'runs its course', 0, 'plainly']] });
     expect(await requireNoTrace(play, 'goods that are not listed have too high a price', 'mended late', 11)).toBe(true);

@@ -20,10 +20,6 @@ const listStandingBills = ({ world }: Play) => listItems(world).filter((item) =>
 const isForSame = (bill: AccountItem, other: AccountItem): boolean =>
   bill.whose.party.id === other.whose.party.id && bill.action?.id === other.action?.id;
 
-/** Exception: money that was really paid by a wrong figure stays in the cash book, beside its repayment. */
-const exemptTurnover = ({ paymentsMeanwhile }: Erring): RegExp[] =>
-  paymentsMeanwhile.map(({ book = 'association' }) => new RegExp(`^${book} money (in|out)$`));
-
 /**
  * Exception: what a member is billed only with the correction is due later. It counts as the same commitment, but
  * reliability weighs it by that later day.
@@ -91,5 +87,5 @@ const exemptCoverOfLosses = (mended: Play, plain: Play): RegExp[] =>
 export function listLastingEffects(erring: Erring, mended: Play, plain: Play): RegExp[] {
   if (erring.variant !== 'mended late') return [];
   const exceptions = [exemptLaterDueDates, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
-  return [...exemptTurnover(erring), ...exceptions.flatMap((exempt) => exempt(mended, plain))];
+  return exceptions.flatMap((exempt) => exempt(mended, plain));
 }

@@ -9,7 +9,7 @@ import { payDebts } from '../endings/ending';
 import { mistakes } from '../mistakes';
 import { Erring, listVariants, pauseAt, type Variant } from '../mistakes/erring';
 import type { Episode, Mistakes } from '../mistakes/mistake';
-import { readAllFigures } from '../mistakes/traces';
+import { deductPayments, readAllFigures } from '../mistakes/traces';
 import { resolve } from '../moves/consortium-meetings';
 import { listBooks } from '../moves/course';
 import { payBack } from '../moves/payments';
@@ -26,7 +26,7 @@ export const mendedMistake: Law = {
   },
 };
 
-/** @returns whether the wrong command was accepted, so that there was something to compare */
+/** @returns whether the right and the wrong command were accepted, so that there was something to compare */
 export async function requireNoTrace(play: Play, name: string, variant: Variant, seed: number): Promise<boolean> {
   const mistake = mistakes[name];
   if (!mistake) throw new Error(`There is no mistake "${name}".`);
@@ -37,8 +37,11 @@ export async function requireNoTrace(play: Play, name: string, variant: Variant,
   const { mended, plain, erring } = playBoth(prepared, mistake, variant, seed);
   if (!erring.isMade) return false;
   const isCompared = allExcept(listLastingEffects(erring, mended, plain));
-  const read = async (fork: Play) =>
-    Object.fromEntries((await readAllFigures(fork)).filter(([figure]) => isCompared(figure)));
+  const read = async (fork: Play) => {
+    const allFigures = await readAllFigures(fork);
+    const figures = erring.wasPaidOn ? deductPayments(allFigures, fork) : allFigures;
+    return Object.fromEntries(figures.filter(([figure]) => isCompared(figure)));
+  };
   const refusals = [...(erring.mending?.after.refusals ?? [])];
   const notes = refusals.map(([type, { message }]) => `\n  ${type} was refused: ${message}`);
   const subject = `The mistake "${name}", ${variant}, left a trace.${notes.join('')}\n  The figures`;
@@ -61,17 +64,18 @@ const countReachedTargets = ({ world }: Play): number =>
  */
 function playBoth(start: Play, mistake: Mistakes[string], variant: Variant, seed: number) {
   const plain = start.fork();
-  pauseAt(plain, mistake, variant);
+  const outcome = pauseAt(plain, mistake, variant);
   playEpisode(plain, mistake.episode, seed);
   const mended = start.fork();
   const errorFactor = new Dice(seed).pick([0.5, 1.5, 0.25, 10]);
-  const erring = new Erring(mended, mistake, variant, errorFactor, plain.story.slice(start.story.length));
+  const story = plain.story.slice(start.story.length);
+  const erring = new Erring(mended, mistake, variant, errorFactor, { ...outcome, story });
   playEpisode(mended, mistake.episode, seed, erring);
   const beforeMending = variant === 'mended late' ? erring.mending?.before : undefined;
   const hasDecidedFunding = beforeMending && countReachedTargets(beforeMending) !== countReachedTargets(plain);
   if (hasDecidedFunding && !start.isWellFunded)
     return playBoth(Object.assign(start.fork(), { isWellFunded: true }), mistake, variant, seed);
-  for (const play of [mended, plain]) finish(play, seed, erring.paymentsMeanwhile.length > 0);
+  for (const play of [mended, plain]) finish(play, seed, erring.wasPaidOn);
   return { mended, plain, erring };
 }
 

@@ -1,15 +1,33 @@
 import * as domain from '@jointly/domain';
 import { basketLines, etb, kg, paper, price } from '@jointly/domain/testing';
 import { addMoney, daysAfter, ifSet, type Money, type Quantity } from '@jointly/kernel';
+import { Dice } from '../dice';
+import { payDebts } from '../endings/ending';
 import { members } from '../founding';
+import { advance } from '../moves/course';
 import { billMembers } from '../moves/entering-again';
 import { purchase } from '../moves/purchase';
 import { round } from '../moves/round';
+import { roundOf } from '../moves/round-billing';
 import { copyIn, corrects, courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
 export const inPurchase = (detour?: string): Episode => ({ act: courseOf(purchase, detour), catchUp: billMembers });
 const inRound = (detour?: string): Episode => ({ act: courseOf(round, detour), catchUp: billMembers });
+
+/** Nobody is left out of the order, so the same goods are ordered whichever member has a basket. */
+const withEveryBasket: Episode = {
+  act(play) {
+    const { dice } = play;
+    const roundId = advance(play, round, round.open(play), 1);
+    if (roundOf(play, roundId).terms.paidAhead) payDebts(play);
+    play.dice = new Dice(0);
+    advance(play, round, roundId, 2);
+    play.dice = dice;
+    return advance(play, round, roundId);
+  },
+  catchUp: billMembers,
+};
 
 const rejectTenMore = ({ accepted, rejected }: Record<'accepted' | 'rejected', Quantity>) => ({
   accepted: kg(Number(accepted.value) - 10),
@@ -128,7 +146,7 @@ export const roundMistakes: Mistakes = {
     isOnePerMember: true,
   }),
   'a basket is filled for a member that did not order': mistakeIn(domain.SetBasket, {
-    episode: inRound(),
+    episode: withEveryBasket,
     spoil: ({ enterpriseId }) => ({ enterpriseId: members.at(-1) ?? enterpriseId }),
     correct: ({ play, wrong: { enterpriseId: fromEnterpriseId } }, { roundId, enterpriseId }) =>
       play.officer(domain.MoveRoundBasket, { roundId, fromEnterpriseId, enterpriseId, evidence: paper }),

@@ -1,6 +1,6 @@
 // Makes a mistake in a play, and mends it.
 import { isUndefined, omitBy } from 'es-toolkit';
-import type { Posting, Proposal } from '@jointly/domain';
+import type { Proposal } from '@jointly/domain';
 import type { Answer } from '@jointly/domain/testing';
 import { later, systemActor } from '@jointly/kernel';
 import { listPostings } from '../books';
@@ -34,15 +34,18 @@ export function listVariants({ isReliedOn, isOnePerMember, withdraw, correction,
 const pause = ({ world }: Play): void => world.passTime(later(world.now, 1));
 
 /** Makes the play without the mistake pause at the same command, so that the clocks of both plays agree. */
-export function pauseAt(play: Play, { command }: Mistake, variant: Variant): void {
+export function pauseAt(play: Play, { command }: Mistake, variant: Variant): { isAccepted: boolean } {
+  const outcome = { isAccepted: false };
   const pausesAfter = variant === 'entered twice' || variant === 'mended late';
   const instead = (right: unknown, send: Send): Answer => {
     if (!pausesAfter) pause(play);
     const answer = send(right);
+    outcome.isAccepted = !answer.refusal;
     if (pausesAfter) pause(play);
     return answer;
   };
   play.interception = { type: command.type, instead };
+  return outcome;
 }
 
 /** A wrong command, with what it left waiting. */
@@ -52,8 +55,8 @@ type WrongAttempt = Slip<never> & { readonly waiting: readonly Proposal[] };
 export class Erring {
   /** Whether the wrong command was accepted. */
   isMade = false;
-  /** What was paid while the wrong figure stood. */
-  paymentsMeanwhile: readonly Posting[] = [];
+  /** Whether money was paid while the wrong figure stood. */
+  wasPaidOn = false;
   /** Copies of the play just before and after the mending. Absent unless a wrong command took effect and was mended. */
   mending: { readonly before: Play; readonly after: Play } | undefined;
   private mendLate: (() => unknown) | undefined;
@@ -63,8 +66,8 @@ export class Erring {
     readonly mistake: Mistake,
     readonly variant: Variant,
     private readonly factor: number,
-    /** What people did in the episode without the mistake. */
-    private readonly plainStory: Play['story'],
+    /** The episode without the mistake. If its command was refused, there is no right entry to get wrong. */
+    private readonly plain: { readonly story: Play['story']; readonly isAccepted: boolean },
   ) {
     play.interception = { type: mistake.command.type, instead: (right, send) => this.err(right as object, send) };
   }
@@ -76,6 +79,7 @@ export class Erring {
   }
 
   private err(right: object, send: Send): Answer {
+    if (!this.plain.isAccepted) return send(right);
     if (this.variant === 'entered twice') return this.enterTwice(right, send);
     const spoiled = this.mistake.spoil(right as never, this.factor) as object;
     const attempt = this.make(omitBy({ ...right, ...spoiled }, isUndefined), send);
@@ -85,9 +89,9 @@ export class Erring {
     const { origin } = this.play.world;
     const postingCount = listPostings(this.play.world).length;
     this.mendLate = () => {
-      this.paymentsMeanwhile = listPostings(this.play.world)
+      this.wasPaidOn = listPostings(this.play.world)
         .slice(postingCount)
-        .filter(({ kind }) => kind === 'PAYMENT');
+        .some(({ kind }) => kind === 'PAYMENT');
       this.aside(origin, () => this.mend(attempt, right, send));
     };
     return attempt.answer;
@@ -145,7 +149,7 @@ export class Erring {
 
   private mendCopy(): void {
     const { copiedTo } = this.mistake;
-    const deeds = this.plainStory.filter((deed) => typeof deed !== 'string');
+    const deeds = this.plain.story.filter((deed) => typeof deed !== 'string');
     const rightEntry = deeds.findLast(({ type }) => type === copiedTo?.type);
     if (rightEntry) copiedTo?.mend(this.play, rightEntry.data as never);
   }

@@ -51,3 +51,15 @@ export const readAllFigures = (play: Play): Promise<[name: string, figure: numbe
     const books = await readBooks(play, new AccountQueries(open(accounts)));
     return [...books, ...readDepreciation(play), ...results].filter(([, figure]) => figure !== 0);
   });
+
+/**
+ * Takes parties' payments out of the money in and out. If people paid by a wrong figure and settled the difference,
+ * the cash books of two plays must differ by exactly those payments.
+ */
+export function deductPayments(allFigures: [string, number][], { world }: Play): [name: string, figure: number][] {
+  const figures = new Map(allFigures);
+  for (const { whose, kind, undoes, minor, left } of listItems(world))
+    if (kind === 'PAYMENT' && undoes === undefined)
+      addTo(figures, `${whose.book ?? 'association'} money ${minor < 0 ? 'in' : 'out'}`, -left);
+  return [...figures].filter(([, figure]) => figure !== 0);
+}

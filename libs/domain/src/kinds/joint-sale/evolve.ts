@@ -27,6 +27,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
       openedIn: eventId,
       ended: false,
       borne: 0,
+      lost: 0,
       promises: Map(),
       excused: Set(),
       delegates: Map(),
@@ -108,10 +109,13 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
     const { shareId, fromBuyer, fromReserve, lost, isFinal = false } = data;
-    const borne = sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor;
+    const totals = {
+      borne: sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor,
+      lost: sale.lost + lost.minor,
+    };
     const shared = { shareId, by, isFinal, isVerified: false };
     const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
-    const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, borne, ...seenCorrections };
+    const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, ...totals, ...seenCorrections };
     return withOpenItem(sharedSale, shareId, ofBuyer, fromBuyer);
   },
   MemberProceedsShared: (sale, { data: share }) => {

@@ -141,6 +141,8 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
    * association bears it.
    */
   readonly borne: number;
+  /** The part of `borne` that was booked as a loss. */
+  readonly lost: number;
   /** The latest sharing of the proceeds. It is absent if something has changed since. */
   readonly shared?: Sharing | VerificationOnly;
   /** The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. */

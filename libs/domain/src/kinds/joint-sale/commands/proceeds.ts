@@ -74,8 +74,12 @@ function coverKeptAdvances(sale: Sale, { account }: AccountLookups) {
   const { currency, terms } = sale;
   const uncoveredMinor = isComplete(sale) ? totalKeptAdvances(sale) - sale.borne : 0;
   const fromBuyer = terms.advancesFrom === 'BUYER' ? uncoveredMinor : 0;
-  const availableReserve = () => Math.max(0, freeReserve(account.state));
-  const fromReserve = terms.advancesFrom === 'RESERVE' ? Math.min(uncoveredMinor, availableReserve()) : 0;
+  // What members no longer keep first lowers the loss, and then goes back to the reserve.
+  const calculateReservePart = () =>
+    uncoveredMinor < 0
+      ? Math.min(0, uncoveredMinor + sale.lost)
+      : Math.min(uncoveredMinor, Math.max(0, freeReserve(account.state)));
+  const fromReserve = terms.advancesFrom === 'RESERVE' ? calculateReservePart() : 0;
   return {
     fromBuyer: money(fromBuyer, currency),
     fromReserve: money(fromReserve, currency),
