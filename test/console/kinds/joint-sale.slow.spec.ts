@@ -118,8 +118,6 @@ test('A joint sale goes from its opening to the members’ payout, using only th
     await send(treasurer, 'Approve selected');
     await at(treasurer);
     await send(treasurer, 'Share proceeds');
-    await at(staff.coordinator);
-    await staff.coordinator.getByText('correct its delivery and share the differences').waitFor();
     expect(await treasurer.getByRole('main').innerText()).not.toContain('has to approve it');
     const payment = cashier.getByRole('link', { name: 'Record payment' });
     for (const _ of members) {

@@ -1,10 +1,13 @@
 // Mistakes in the prices that savings are measured against.
 import * as domain from '@jointly/domain';
-import { price, supplierId, testAssociation } from '@jointly/domain/testing';
+import { paper, price, supplierId, testAssociation } from '@jointly/domain/testing';
 import { advance, anyBook } from '../moves/course';
+import { machine } from '../moves/machine';
+import { use } from '../moves/machine-bookings';
 import { agree, openNextRound, round } from '../moves/round';
+import { attempt } from '../play';
 import { inPurchase } from './buying';
-import { inCampaign, withMachine } from './funded';
+import { inCampaign } from './funded';
 import { corrects, mistakeIn, reason, times, type Episode, type Mistakes } from './mistake';
 import { inSale, wrongPrices } from './selling';
 
@@ -25,6 +28,23 @@ const twoRoundsOfOneList: Episode = {
     agree(play, inBook, isAlwaysProven);
     advance(play, round, openNextRound(play, inBook));
     return advance(play, round, openNextRound(play, inBook));
+  },
+};
+
+/** The machine is used once under each rate. The second rate is a real change, which the correction must leave alone. */
+const usesUnderTwoRates: Episode = {
+  act(play) {
+    const stagesUntilInService = 3;
+    const assetId = advance(play, machine, machine.open(play), stagesUntilInService);
+    for (const amount of ['300', '320']) {
+      // A booking begins at a whole minute, and a mistake moves the clock by a millisecond.
+      const tomorrow = play.inDays(1);
+      const quote = { rate: price(amount), source: 'A firm', quotedAt: play.now, evidence: paper };
+      play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', ...quote });
+      play.world.passTime(tomorrow);
+      attempt(() => use(play, assetId));
+    }
+    return assetId;
   },
 };
 
@@ -55,7 +75,7 @@ export const priceAloneMistakes: Mistakes = {
     correction: corrects('baselineId'),
   }),
   'a hire rate is wrong': mistakeIn(domain.DeclareHireBaseline, {
-    episode: foundMonthsLater(withMachine()),
+    episode: foundMonthsLater(usesUnderTwoRates),
     spoil: (_right, factor) => ({ rate: price(String(300 * factor)) }),
     correction: corrects('baselineId'),
   }),

@@ -29,7 +29,7 @@ function findStart(asset: Asset, { verifiedAt, corrects }: HirePrice): string | 
 function findEnd(asset: Asset, hire: HirePrice): string | undefined {
   const ownStart = findStart(asset, hire);
   const ofSameBasis = asset.hireBaselines.filter(({ basis }) => basis === hire.basis);
-  const starts = compact(ofSameBasis.map((other) => findStart(asset, other)));
+  const starts = compact(ofSameBasis.map((hirePrice) => findStart(asset, hirePrice)));
   return starts.toSorted().find((start) => ownStart && start > ownStart);
 }
 

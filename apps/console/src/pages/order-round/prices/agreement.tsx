@@ -185,7 +185,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     <>
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
       {await renderProposedVersion(visit, agreement, proposal)}
-      <ProposalsToDecide all={proposals.filter((other) => other !== proposal)} />
+      <ProposalsToDecide all={proposals.filter(({ kind }) => kind !== 'AWARD')} />
       <RhythmCard agreement={agreement} />
       <Columns>
         <CurrentTerms agreement={agreement} />
