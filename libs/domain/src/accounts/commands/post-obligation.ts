@@ -88,7 +88,8 @@ function postChanges(
 function withDebtId({ items }: OpenAccount, obligation: Obligation, bill: NewItem): NewItem {
   const { party, document, formerDocuments, corrects = false, replaces, undoes } = obligation;
   const billWithDocuments = { ...bill, ...ifSet({ document, formerDocuments }) };
-  return { ...bill, debtId: chooseDebtId(items, party, billWithDocuments, { corrects, namedId: replaces ?? undoes }) };
+  const intent = { corrects, namedId: replaces ?? undoes, isNewInvoice: undoes === undefined };
+  return { ...bill, debtId: chooseDebtId(items, party, billWithDocuments, intent) };
 }
 
 const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>

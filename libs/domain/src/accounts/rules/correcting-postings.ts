@@ -82,10 +82,10 @@ function useUpReductions(postings: Postings, obligation: Obligation, id: string,
       remainingAmount -= swapReduction(postings, obligation, swap);
     }
 
-  // A bill that is cancelled as a whole also loses its remaining reductions. `adjustReductions` moves them to another.
+  // A debt that is cancelled as a whole also loses its remaining reductions. `adjustReductions` moves them to another.
   for (const { itemId: reductionId } of reductionsToTakeBack(currentItems(), obligation, id)) {
-    const amountBeyondBill = remainingAmount - unreversedAmount();
-    remainingAmount -= swapReduction(postings, obligation, { reductionId, loweredId: id, limit: amountBeyondBill });
+    const amountBeyondDebt = remainingAmount - sumOfDebt(currentItems(), getOrThrow(items, id), 'left');
+    remainingAmount -= swapReduction(postings, obligation, { reductionId, loweredId: id, limit: amountBeyondDebt });
   }
   return lowering - remainingAmount;
 }

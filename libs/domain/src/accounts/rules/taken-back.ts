@@ -8,7 +8,7 @@
 // order of posting. Its `changed` lists the changes that its posting made to earlier matches. A "chain" is a first bill
 // with all bills that charge its amount again ("continue" it).
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
-import { sumMinor, type Instant } from '@jointly/kernel';
+import { addTo, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
@@ -184,9 +184,14 @@ export function calculateRestorableAmount(account: OpenAccount, creditId: string
 export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {
   const [redatings, corrections] = partition(listCorrections(draft.account, draft.item(billId)), isRedating);
   const latestCorrectionsFirst = corrections.toReversed();
+  // What a bill had got back from an earlier correction, and then lost again, is claimed only once.
+  const claimedAlready = new Map<string, number>();
   for (const correction of [...latestCorrectionsFirst, ...redatings])
-    for (const { credit, minor } of listUndoneMatches(draft.account, correction)) {
-      const neededAmount = Math.min(minor, draft.item(billId).open);
+    for (const { credit, minor, by } of listUndoneMatches(draft.account, correction)) {
+      const repeatedAmount = Math.min(minor, claimedAlready.get(credit) ?? 0);
+      const regainedAmount = draft.account.items.get(by)?.continues ? minor : 0;
+      addTo(claimedAlready, credit, regainedAmount - repeatedAmount);
+      const neededAmount = Math.min(minor - repeatedAmount, draft.item(billId).open);
       const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
       for (const match of matchesWithOtherBills) {
         const missingAmount = neededAmount - spareAmount(draft.account, credit);

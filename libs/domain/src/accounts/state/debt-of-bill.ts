@@ -14,6 +14,8 @@ interface Intent {
   readonly corrects: boolean;
   /** The item that it replaces or raises. */
   readonly namedId?: string | undefined;
+  /** Set if it voids no credit note. It then joins no debt that an invoice with another number still bills. */
+  readonly isNewInvoice?: boolean;
 }
 
 const isOfPurchase = ({ action }: NewItem): boolean => action?.kind === 'bulkPurchase' || action?.kind === 'orderRound';
@@ -32,7 +34,12 @@ export function chooseDebtId(items: Items, party: Party, bill: NewItem, intent =
   return earlierBill ? findDebtId(items, earlierBill) : bill.itemId;
 }
 
-function findEarlierBill(items: Items, party: Party, bill: NewItem, { corrects, namedId }: Intent): Item | undefined {
+function findEarlierBill(
+  items: Items,
+  party: Party,
+  bill: NewItem,
+  { corrects, namedId, isNewInvoice = false }: Intent,
+): Item | undefined {
   const isOwedToParty = bill.amount.minor < 0;
   if (isOwedToParty && party.kind === 'MEMBER') return undefined;
   const linkedBill = [bill.continues?.billId, wholeBillId(bill.itemId), namedId]
@@ -42,7 +49,7 @@ function findEarlierBill(items: Items, party: Party, bill: NewItem, { corrects, 
   if (isOwedToParty) return party.kind === 'SUPPLIER' ? findVoidedInvoice(items, bill) : undefined;
   // A member owes a sale only what it was credited too much, however often the proceeds are shared.
   const isOwedToSale = party.kind === 'MEMBER' && bill.action?.kind === 'jointSale';
-  return corrects || isOwedToSale ? findCorrectedBill(items, bill) : undefined;
+  return corrects || isOwedToSale ? findCorrectedBill(items, bill, isNewInvoice) : undefined;
 }
 
 const isBillLike = ({ kind, undoes, minor }: Item, { amount }: NewItem): boolean =>
@@ -54,14 +61,15 @@ function listEarlierBills(items: Items, bill: NewItem): Item[] {
 }
 
 /** A prepayment and the final bill are two debts. So are the bills for two invoices, such as goods and freight. */
-function findCorrectedBill(items: Items, bill: NewItem): Item | undefined {
+function findCorrectedBill(items: Items, bill: NewItem, isNewInvoice: boolean): Item | undefined {
   const candidates = listEarlierBills(items, bill).filter(
     (earlier) => isPrepayment(findDebtId(items, earlier)) === isPrepayment(bill.itemId),
   );
   // A change without an invoice, as after a hand-out, is mostly about the goods.
   if (bill.document === undefined) return maxBy(candidates, ({ minor }) => minor);
+  const ownNumbers = isNewInvoice ? [bill.document] : listDocumentNumbers(bill);
   const isOfAnotherInvoice = ({ left, document }: Item) =>
-    left > 0 && document !== undefined && !listDocumentNumbers(bill).includes(document);
+    left > 0 && document !== undefined && !ownNumbers.includes(document);
   return candidates.findLast(
     (earlier) => sharesDocument(earlier, bill) && !billsOfDebt(items, earlier).some(isOfAnotherInvoice),
   );
