@@ -60,6 +60,17 @@ test('All pages and fields agree on what a member owes, and on when it is overdu
     expect(await loadOverdue()).toEqual({ standing: 'DUE', counts: [0, 0], amounts: ['0.00', '0.00'] });
   });
 
+  await step('counts the bills as not kept on the next day, also if the results were read on the due day', async () => {
+    async function countDue(now: string): Promise<number> {
+      await moveClock(server, now);
+      // Commitments are judged at the time of the last event.
+      await by.coordinator.does('registerSupplier', { name: now });
+      return (await by.coordinator.ask('{ results { total { kept { n } } } }')).results.total.kept.n;
+    }
+    expect(await countDue('2026-05-01T20:59:30.000Z')).toBe(0);
+    expect(await countDue('2026-05-01T21:00:30.000Z')).toBe(4);
+  });
+
   await step('counts the first 30 days overdue by the calendar', async () => {
     for (const now of ['2026-05-01T21:01:00.000Z', '2026-05-31T20:59:00.000Z']) {
       await moveClock(server, now);

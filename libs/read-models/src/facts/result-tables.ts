@@ -60,6 +60,8 @@ export function cacheVersion({ sequence, lastAt }: Pick<ActionTimes, 'sequence' 
 }
 
 export function timesNamedBy(fact: Fact | ResultFact): readonly Instant[] {
+  // An unpaid part changes the results once more, when its due day ends.
+  if ('unpaidParts' in fact && fact.unpaidParts) return fact.unpaidParts.map(({ lateAfter }) => lateAfter);
   if ('dueAt' in fact) return [fact.dueAt];
   if ('observedAt' in fact) return [fact.observedAt];
   if ('times' in fact) return fact.times;
