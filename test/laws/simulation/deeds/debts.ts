@@ -73,7 +73,7 @@ function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: In
   const isSettled = open + sumOf('written off') <= unsigned;
   const isOverdue = !isSettled && now > findLastMoment(dueAt);
   const exceedsUnsigned = (minor: number) => minor > 0 && minor + open > unsigned;
-  const lost = sumOf('by others') + (dueAt <= now ? sumOf('written off') : 0);
+  const lost = sumOf('by others') + (dueAt <= now ? sumOf('written off', 'by a guarantee') : 0);
   return {
     dueAt,
     isSettled,
@@ -85,7 +85,7 @@ function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: In
   };
 }
 
-type Way = 'on time' | 'late' | 'very late' | 'set off' | 'by others' | 'written off';
+type Way = 'on time' | 'late' | 'very late' | 'set off' | 'by others' | 'by a guarantee' | 'written off';
 
 function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, dueAt: Instant) {
   const lastMoment = findLastMoment(dueAt);
@@ -96,7 +96,7 @@ function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, du
     )!;
     const at = countsFrom ?? paidAt ?? datedAt!;
     if (kind === 'WRITE_OFF') return 'written off';
-    if (payer || guaranteed) return 'by others';
+    if (payer || guaranteed) return paidAt ? 'by others' : 'by a guarantee';
     if (kind === 'OBLIGATION' && at <= graceEndsAt) return 'set off';
     if (at <= lastMoment) return 'on time';
     return at <= daysAfter(lastMoment, 90) ? 'late' : 'very late';

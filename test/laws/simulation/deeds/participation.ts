@@ -1,12 +1,20 @@
 // Lists what members did, by the table "Took part" in docs/reference/indicators.md.
 import { groupBy, sumBy, uniqBy } from 'es-toolkit';
-import { listTakenQuantities, listTakerBaskets, type Purchase, type Round, type Sale } from '@jointly/domain';
+import {
+  bulkPurchase,
+  listTakenQuantities,
+  listTakerBaskets,
+  type Purchase,
+  type Round,
+  type Sale,
+} from '@jointly/domain';
+import type { EnterpriseId } from '@jointly/kernel';
 import { listItems, sumPayable } from '../books';
 import type { SimulatedWorld } from '../simulated-world';
 import { keepLatest, listEvents, listStates, type Participation } from './records';
 
 export const listParticipation = (world: SimulatedWorld): Participation[] => [
-  ...listStates<Purchase>(world, 'bulkPurchase').flatMap(listDeliveries),
+  ...listSharedPurchases(world).flatMap(listDeliveries),
   ...listStates<Round>(world, 'orderRound').flatMap(listTakings),
   ...listStates<Sale>(world, 'jointSale').flatMap(listWeighings),
   ...listUses(world),
@@ -17,6 +25,16 @@ export const listParticipation = (world: SimulatedWorld): Participation[] => [
   ...listTransfers(world),
   ...listBallots(world),
 ];
+
+/** Returns each purchase as it last was with a complete delivery. A recount counts once it is complete too. */
+function listSharedPurchases(world: SimulatedWorld): Purchase[] {
+  return uniqBy(listEvents(world, 'DeliveryCompleted'), ({ stream }) => stream).flatMap(({ stream }) => {
+    const states = [bulkPurchase.initial];
+    for (const event of world.log)
+      if (event.stream === stream) states.push(bulkPurchase.evolve(states.at(-1)!, event as never));
+    return (states as Purchase[]).findLast(({ accepted }) => accepted) ?? [];
+  });
+}
 
 function listDeliveries({ purchaseId: actionId, accepted, deliveries }: Purchase): Participation[] {
   const receivers = [...(accepted ?? [])].filter(([, quantity]) => Number(quantity.value) > 0);
@@ -30,10 +48,7 @@ function listTakings(round: Round): Participation[] {
   const isEmptyCrate = (code: string) => extras?.has(code) && !extras.get(code)?.unitPrice;
   const isGoods = ([code, quantity]: [string, string]) => Number(quantity) > 0 && !isEmptyCrate(code);
   const takers = listTakerBaskets(round).filter((basket) => [...listTakenQuantities(round, basket)].some(isGoods));
-  // Exception: a bill and its saving stand until the round is billed again, even if the goods were taken back since.
-  const savers = round.bills.filter(({ sums }) => sums.alone > 0).keys();
-  const members = [...takers.map(({ enterpriseId }) => enterpriseId), ...savers];
-  return members.map((member) => ({ actionId, member, at: receipt.receivedAt }));
+  return takers.map(({ enterpriseId: member }) => ({ actionId, member, at: receipt.receivedAt }));
 }
 
 const listWeighings = ({ saleId: actionId, deliveries }: Sale): Participation[] =>
@@ -116,4 +131,21 @@ const listTransfers = (world: SimulatedWorld): Participation[] =>
 function listBallots(world: SimulatedWorld): Participation[] {
   const ballots = keepLatest(listEvents(world, 'BallotCast'), ({ data }) => `${data.meetingId} ${data.enterpriseId}`);
   return ballots.map(({ data, occurredAt: at }) => ({ actionId: data.consortiumId, member: data.enterpriseId, at }));
+}
+
+/**
+ * Exception: if a member's goods are taken back, its bill or proceeds stand until the round is billed or the sale is
+ * shared again. Meanwhile it may still count as a participant of that joint action.
+ */
+export function awaitsNewBill(
+  world: SimulatedWorld,
+  deeds: readonly Participation[],
+  { actionId, member }: Participation,
+): boolean {
+  if (deeds.some((deed) => deed.actionId === actionId && deed.member === member)) return false;
+  const round = listStates<Round>(world, 'orderRound').find(({ roundId }) => roundId === actionId);
+  const share = listEvents(world, 'MemberProceedsShared').findLast(
+    ({ data }) => data.saleId === actionId && data.enterpriseId === member,
+  );
+  return (round?.bills.get(member as EnterpriseId)?.sums.alone ?? share?.data.alone.minor ?? 0) > 0;
 }

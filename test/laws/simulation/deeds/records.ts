@@ -22,6 +22,7 @@ type KnownEvent = RecordedEvent<
   | domain.DisputeEvent
   | domain.EnterpriseEvent
   | domain.FundingEvent
+  | domain.JointSaleEvent
   | domain.RoundEvent
   | domain.SharedAssetEvent
 >;

@@ -7,7 +7,7 @@ import { earliest, later, type EnterpriseId } from '@jointly/kernel';
 import { listItems, type AccountItem } from '../books';
 import { countsForTrust, judgeDebts } from '../deeds/debts';
 import { judgeDuties } from '../deeds/duties';
-import { listParticipation } from '../deeds/participation';
+import { awaitsNewBill, listParticipation } from '../deeds/participation';
 import type { Participation } from '../deeds/records';
 import { checkRecords, checkRows, type Expected } from '../deeds/rows';
 import { playSequel } from '../deeds/sequel';
@@ -35,8 +35,12 @@ async function checkPlay(play: Play, figures: Figures, dice: Dice): Promise<void
   const judged = [...debts.flatMap(({ commitment }) => commitment ?? []), ...judgeDuties(world, debts, now)];
   // What was met ahead of a due date in the future counts now.
   const commitments = judged.map((commitment) => ({ ...commitment, at: earliest(commitment.at, now) }));
-  const expected = { participation: listParticipation(world), commitments };
-  checkLines(play, await figures.results.lines(), expected);
+  const lines = await figures.results.lines();
+  const deeds = listParticipation(world);
+  const shownDeeds = lines.filter(({ amounts }) => amounts.deeds).map(locateLine);
+  const exemptDeeds = shownDeeds.filter((deed) => awaitsNewBill(world, deeds, deed));
+  const expected = { participation: [...deeds, ...exemptDeeds], commitments };
+  checkLines(play, lines, expected);
   const enterprises = uniq([...members, ...commitments.map(({ member }) => member as EnterpriseId)]);
   checkLines(play, await flatMapAsync(enterprises, (enterprise) => figures.results.lines({ enterprise })), expected);
   await checkRecords(play, figures, expected);
@@ -64,16 +68,17 @@ function checkDebtIds(play: Play): void {
   }
 }
 
+const locateLine = ({ enterprise, action, at }: ResultLine) => ({
+  member: String(enterprise),
+  actionId: action.id,
+  at,
+});
 const describe = ({ member, actionId, at }: Participation): string => `${member} in ${actionId} at ${at}`;
 const tally = (texts: readonly string[]) => countBy(texts, (text) => text);
 
 function checkLines(play: Play, lines: readonly ResultLine[], { participation, commitments }: Expected): void {
   const listShown = (name: 'deeds' | 'due' | 'kept') =>
-    lines.flatMap(({ enterprise, action, at, amounts }) =>
-      Array.from({ length: amounts[name] ?? 0 }, () =>
-        describe({ member: String(enterprise), actionId: action.id, at }),
-      ),
-    );
+    lines.flatMap((line) => Array.from({ length: line.amounts[name] ?? 0 }, () => describe(locateLine(line))));
   const keptCommitments = commitments.filter(({ isKept }) => isKept);
   requireSame('Who took part', tally(uniq(listShown('deeds'))), tally(uniq(participation.map(describe))), play);
   requireSame('The commitments', tally(listShown('due')), tally(commitments.map(describe)), play);
