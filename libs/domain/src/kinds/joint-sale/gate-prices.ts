@@ -23,6 +23,8 @@ export function withGatePrices(sale: Sale, data: Noted): Sale {
 /** Describes new prices for the person who shares the proceeds again. Undefined if they change no shared gain. */
 export function describeGateCorrection(before: Sale, noted: Noted, by: PersonId): Sale['gateCorrection'] {
   if (!noted.changesGain) return undefined;
-  const { prices: formerPrices } = gatePricesAt(before, noted.corrects ?? noted.notedAt);
+  // After several corrections, the former prices are still those by which the gain was shared.
+  const formerPrices =
+    before.gateCorrection?.formerPrices ?? gatePricesAt(before, noted.corrects ?? noted.notedAt).prices;
   return { by, formerPrices, prices: noted.prices };
 }

@@ -43,6 +43,15 @@ describe('A buyer’s part payment', () => {
     expect(balances()).toEqual([0, 0]);
   });
 
+  it('leaves members only the rest if it bounces after the rest was shared', () => {
+    const { story, paymentId, share, balances } = paidShort();
+    share(255);
+    story.buyerPays().shares();
+    story.reverse(exporter, paymentId);
+    share(5);
+    expect(balances()).toEqual([-3_00, -2_00]);
+  });
+
   it('is not approved if it bounced while the sharing waited', () => {
     const { story, paymentId, propose, balances } = paidShort();
     const proposal = propose(255);

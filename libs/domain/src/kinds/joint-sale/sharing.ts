@@ -1,7 +1,7 @@
 // Shares what a buyer paid, and the costs, among the members of a sale. If the buyer pays 1,000 for a lot to which two
 // members delivered 60 kg and 40 kg, and costs are 100, they get 540 and 360, less the advances that they were
 // credited.
-import { clamp, sumBy } from 'es-toolkit';
+import { sumBy } from 'es-toolkit';
 import {
   allocate,
   Decimal,
@@ -138,11 +138,10 @@ interface MemberPart {
 /**
  * Finds the least that is due to a member, in minor units. Until all income is known, that is what it was credited. The
  * final part can be less. The member then owes the difference, unless the terms let it keep its advances.
- * @param takenBack its part of the part payments that are no longer shared
+ * @param isTakenBack whether less of a part payment is shared than before. Then only its advances are safe.
  */
-function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean, takenBack: number): number {
-  const shared = Math.max(0, inAll.minor - advances.minor);
-  if (!isFinal) return inAll.minor - clamp(takenBack, 0, shared);
+function findLeastDue({ terms }: Sale, { advances, inAll }: Credit, isFinal: boolean, isTakenBack: boolean): number {
+  if (!isFinal) return isTakenBack ? Math.min(inAll.minor, advances.minor) : inAll.minor;
   return terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
 }
 
@@ -168,8 +167,8 @@ function calculateMemberParts(
   for (const id of [...participants(sale)].sort()) {
     const proceeds = amountFor(allProceeds, id);
     const costs = amountFor(allCosts, id);
-    const takenBack = amountFor(proceedsBefore, id).minor - proceeds.minor;
-    const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal, takenBack);
+    const isTakenBack = proceeds.minor < amountFor(proceedsBefore, id).minor;
+    const leastDue = findLeastDue(sale, creditedTo(sale, id), isFinal, isTakenBack);
     const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
     const quantity = handedOver.get(id) ?? new Decimal(0);
     memberParts.set(id, { proceeds, costs, quantity, due, alone: amountFor(valueAtGate, id) });
