@@ -69,6 +69,7 @@ test('A list of members gives nobody the contacts or the mandate of a namesake',
       { name: 'Almaz', ...stranger },
       { name: 'Dano Mill', person: 'Tola, Hawi', ...stranger, isNewPerson: false },
       { name: 'Gedo Honey', person: 'Abebe Tola', ...stranger, phones: ['+251911000001'] },
+      { name: 'Guder Wax', person: 'Tola Hawi', ...stranger, phones: ['+251911000001'] },
     ];
     for (const row of [...rows, ...rows]) {
       await enter(row);

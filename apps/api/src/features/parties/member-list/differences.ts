@@ -3,7 +3,7 @@
 import { ifSet } from '@jointly/kernel';
 import { isAlike, sameName } from '../../../core/lists/search';
 import { listContacts, type Listed } from './listed-member';
-import { findOfficer, hasSameParts, listSimilarOfficers, missingDetails } from './officers';
+import { findOfficer, hasExactName, hasSameParts, listSimilarOfficers, missingDetails } from './officers';
 import type { KnownDelegate, KnownMember } from './register';
 
 type Values = Readonly<Record<string, string>>;
@@ -106,7 +106,8 @@ function findListedPerson(row: Listed, people: readonly KnownDelegate[]): KnownD
 
   const sharesContact = ({ contacts }: KnownDelegate) => listedContacts.some((contact) => contacts.includes(contact));
   const addsPerson = row.id !== undefined && row.isNewPerson;
-  const onlyNamesake = namesakes.length === 1 && !addsPerson ? namesakes[0] : undefined;
+  const onlyNamesake =
+    namesakes.length === 1 && !addsPerson ? namesakes.find((person) => hasExactName(person, row)) : undefined;
   return namesakes.find(sharesContact) ?? onlyNamesake ?? people.find(sharesContact);
 }
 

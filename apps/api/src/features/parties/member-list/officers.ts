@@ -22,6 +22,10 @@ export const hasSameParts = (left: string, right: string): boolean =>
 const hasName = (officer: KnownDelegate, row: Listed): boolean =>
   [officer.name, officer.confirmedName].some((name) => name && hasSameParts(name, row.person ?? row.name));
 
+/** The order matters where a father's name follows one's own: "Kebede Abebe" can be the son of "Abebe Kebede". */
+export const hasExactName = (person: KnownDelegate, row: Listed): boolean =>
+  [person.name, person.confirmedName].some((name) => name && sameName(name, row.person ?? row.name));
+
 /**
  * Whether a contact in the row points to this officer. Officers enter their own phone for members who have none, so a
  * part of the name has to match too. An e-mail address alone is enough only if the row names no person and the officer
@@ -47,7 +51,7 @@ export function findOfficer(row: Listed, officers: readonly KnownDelegate[]): Kn
   if (row.isNewPerson) return undefined;
   if (row.officerId) return officers.find(({ id }) => id === row.officerId);
   const byContact = officers.filter((officer) => hasContact(officer, row));
-  const byWholeName = byContact.filter((officer) => hasName(officer, row));
+  const byWholeName = byContact.filter((officer) => hasExactName(officer, row));
   const byAllContacts = byContact.filter((officer) => hasOnlyContactsOf(officer, row));
   return [byWholeName, byAllContacts].find((matches) => matches.length === 1)?.[0];
 }
