@@ -13,11 +13,12 @@ const kind = 'campaign';
 
 export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
   CampaignEnded: (before, { data, occurredAt: at }, campaign) => {
-    const { campaignId: id, spent, enterpriseIds: users, parts } = data;
+    const { campaignId: id, spent, enterpriseIds, parts } = data;
     const action = { kind, id };
     const { alone, compared } = comparedSpending(campaign);
     const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
     const isCancelled = data.reason !== undefined;
+    const users = isCancelled ? [] : enterpriseIds;
     const lost = isCancelled ? spent.minor : Math.max(0, spent.minor - totalSpent(campaign));
     const pooled: ResultFact = { fact: 'pooled', action, spent: spent.minor, compared, lost, baselines, users };
     // Ending it again corrects its figures, and not its day.
