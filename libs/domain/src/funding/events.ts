@@ -46,6 +46,7 @@ export const FundingOpened = defineEvent(
     closesAt: described(instantSchema, 'The deadline for pledges.'),
     /** The days from the close of the funding to the due date, by the association's rules at this time. */
     paymentDueDays: dayCountSchema,
+    roundsAlike: optionalFlag('A pledge’s id has no effect on which member bears an odd cent.'),
   },
 );
 

@@ -91,7 +91,7 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Loo
     if (!canBeFunded(known)) return accept();
     const { paymentDueDays } = getRules(known.association);
     const ids = { action: requireActionReference(known, actionId), fundingId: newFundingId(commandId) };
-    return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays } });
+    return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays, roundsAlike: true } });
   },
 });
 

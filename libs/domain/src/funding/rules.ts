@@ -80,6 +80,14 @@ export function calculateAmountsToCall(funding: Funding): ReadonlyMap<Enterprise
 export const openOrRaisedFundings = (state: FundingState): readonly Funding[] =>
   state.status === 'ABSENT' ? [] : [...state.fundings.values()].filter(({ isRaised, outcome }) => isRaised || !outcome);
 
+/** The `key` decides on odd cents. It names the member, so that a pledge that is entered again moves none. */
+const listCalledPledges = ({ fundingId, contributions, roundsAlike }: Funding) =>
+  [...contributions].map(([member, { pledgeId, called }]) => ({
+    key: roundsAlike ? `${fundingId}/${member}` : pledgeId,
+    pledgeId,
+    called,
+  }));
+
 /**
  * Calculates each giver's part of a loss, by the ids of pledges and grants. The givers who are repaid last bear the
  * loss first. If the loss exceeds all contributions, the owner of the book bears the rest. Contributions to a funding
@@ -101,9 +109,9 @@ export function shareLoss(
       .filter(([, grant]) => grant.goesBack === when)
       .map(([grantId, grant]) => [grantId, grant.amount] as const);
   // A member bears at most what it was asked to pay (`called`), whatever it pledged.
-  const members = fundings.flatMap(({ contributions }) =>
-    [...contributions.values()].map(({ pledgeId, called }) => [pledgeId, called] as const),
-  );
+  const pledges = fundings.flatMap(listCalledPledges);
+  const members = pledges.map(({ key, called }) => [key, called] as const);
+  const pledgeIds = new Map(pledges.map(({ key, pledgeId }) => [key, pledgeId]));
   // Each rank bears as much of the loss as it gave, before the next one bears any.
   const ranks = [grantsRepaid('NEVER'), [...grantsRepaid('ALIKE'), ...members], isSpent ? grantsRepaid('FIRST') : []];
   const parts = new Map<string, Money>();
@@ -112,7 +120,7 @@ export function shareLoss(
     // The givers of all fundings share the loss. The first funding only gives the currency, and an id for leftover
     // cents.
     for (const [id, part] of shareInProportion(firstFunding, remainingLoss, givers)) {
-      parts.set(id, part);
+      parts.set(pledgeIds.get(id) ?? id, part);
       remainingLoss -= part.minor;
     }
   return parts;

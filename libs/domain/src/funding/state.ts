@@ -63,6 +63,7 @@ export interface Funding {
   readonly staysOpenUntil?: Instant;
   /** The days from the close of the funding to the due date. */
   readonly paymentDueDays: number;
+  readonly roundsAlike?: true;
   readonly contributions: Map<EnterpriseId, Contribution>;
   readonly grants: OrderedMap<string, Grant>;
   /** Absent while the funding is open. `SPENT`: the plan is over, and the money was spent for its purpose. */
