@@ -2,7 +2,7 @@
 // and shares the costs again by the new quantities.
 import { Map } from 'immutable';
 import { uniq } from 'es-toolkit';
-import { Decimal, orThrow, quantityFromDecimal, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import { Decimal, quantityFromDecimal, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../party-states/association/rules';
@@ -42,12 +42,6 @@ export function mostToHandOut(purchase: Purchase): Decimal {
   return maximumQuantity.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN);
 }
 
-/** Returns the rate of tax with which an invoice was billed to members. A correction uses the same rate. */
-function billedTaxRate({ allocations, invoices }: Purchase, invoiceId: string): string | undefined {
-  const allocationId = orThrow(getOrThrow(invoices, invoiceId).allocationId, 'the allocation of a shared invoice');
-  return getOrThrow(allocations, allocationId).taxRate;
-}
-
 /**
  * Lists the invoices that have to be shared again by new quantities. If there are any, it adds the voided invoices
  * whose costs are not reversed yet. Otherwise members would keep a voided credit note by their old quantities, while
@@ -79,9 +73,7 @@ export function sharingAgainEvents(
     const idsUpToThisOne = waitingIds.slice(0, index + 1);
     return isFirst || countLines(purchase, idsUpToThisOne) <= maxLines;
   });
-  const lastInvoiceId = orThrow(invoiceIds.at(-1), 'the last invoice to share again');
-  const salesTax = billedTaxRate(purchase, lastInvoiceId) ?? '0';
-  return costAllocationEvents(purchase, invoiceIds, { ...allocationOptions, salesTax });
+  return costAllocationEvents(purchase, invoiceIds, allocationOptions);
 }
 
 /** Lists the members that the approver sees: those that the hand-out names, and those whose quantity it changes. */

@@ -9,7 +9,7 @@ import { allocateInvoices, isSharedAgain, unallocatedInvoices } from './allocati
 import { isAboveContract } from './contract';
 import { issuesInvoices } from './member-invoice';
 import { allocationEvents, countLines } from './sharing';
-import { outputTax } from '../../../parts/tax';
+import { findOutputTax } from './tax';
 
 /** One decision calculates at most this many shares (lines times members), so that later commands do not wait long. */
 const mostShares = 15_000;
@@ -111,7 +111,7 @@ export function costAllocationEvents(
   { allocationId, now, paymentDueDays, reserve = 0, ...rules }: Allocating,
 ): BulkPurchaseEvent[] {
   const { purchaseId, currency } = purchase;
-  const taxRate = outputTax(purchase, rules);
+  const taxRate = findOutputTax(purchase, rules);
   const dueAt = daysAfter(now, paymentDueDays);
   const {
     invoiceIds,

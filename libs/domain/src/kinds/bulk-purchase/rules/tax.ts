@@ -1,7 +1,7 @@
 // Sales tax on invoices and on members' charges.
 import { sumBy } from 'es-toolkit';
 import { addMoney, Decimal, money, sumMoney, type Currency, type Money, type NewFact } from '@jointly/kernel';
-import { taxOn } from '../../../parts/tax';
+import { outputTax, taxOn } from '../../../parts/tax';
 import type { AllocatedLine, InvoiceLine } from '../events/schemas';
 import type { Invoice, Purchase } from '../state/purchase';
 
@@ -61,3 +61,15 @@ export const withoutTax = (facts: readonly NewFact[], tax = 0): NewFact[] =>
     if (tax === 0 || fact.fact !== 'saving' || fact.stage !== 'REALISED') return fact;
     return { ...fact, jointCost: money(fact.jointCost.minor - tax, fact.jointCost.currency), tax };
   });
+
+/**
+ * Finds the rate of tax that is added to members' charges. Once they are billed, corrections and further invoices keep
+ * that rate. The present rule applies again after all invoices were voided.
+ */
+export function findOutputTax(purchase: Purchase, rules: { readonly salesTax?: string }): string | undefined {
+  const { invoices, allocations } = purchase;
+  const billed = invoices.find(({ allocationId }) => allocationId !== undefined);
+  const correction = invoices.find(({ voided, corrects }) => !voided && corrects !== undefined);
+  const allocationId = billed?.allocationId ?? invoices.get(correction?.corrects ?? '')?.firstAllocationId;
+  return allocationId === undefined ? outputTax(purchase, rules) : allocations.get(allocationId)?.taxRate;
+}

@@ -54,8 +54,7 @@ import {
   type Correcting,
 } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
-import { withTotal, sumGrossOfLines, sumNetOfLines, allowedRounding } from '../../rules/tax';
-import { outputTax } from '../../../../parts/tax';
+import { withTotal, sumGrossOfLines, sumNetOfLines, allowedRounding, findOutputTax } from '../../rules/tax';
 import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
@@ -280,7 +279,7 @@ function calculateRecordedAmounts(purchase: Purchase, input: InvoiceInput, rules
   const total = sumGrossOfLines(lines, purchase.currency);
   const tax = subtractMoney(total, sumNetOfLines(lines, purchase.currency));
   // An association that adds tax to its members' charges gets the tax on its invoices back.
-  const getsTaxBack = outputTax(purchase, rules) !== undefined;
+  const getsTaxBack = findOutputTax(purchase, rules) !== undefined;
   const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
   const foreignAmountField = data.foreignAmount && { foreignAmount: withSign(data.foreignAmount) };
   return { lines, total, ...recovered, ...foreignAmountField };

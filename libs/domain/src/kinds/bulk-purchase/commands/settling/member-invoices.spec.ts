@@ -1,7 +1,17 @@
 import { daysAfter } from '@jointly/kernel';
+import { associationStream } from '../../../../framework/streams';
 import { findMemberInvoice } from '../../../../invoices/content';
-import { memberId, morning, PurchaseStory, treasurer, World } from '../../../../testing';
-import { VoidInvoice } from '..';
+import {
+  memberId,
+  morning,
+  PurchaseStory,
+  treasurer,
+  World,
+  paper,
+  supplierId,
+  testAssociation,
+} from '../../../../testing';
+import { RecordInvoice, VoidInvoice } from '..';
 
 const billsOf = (story: PurchaseStory) =>
   story.events
@@ -13,6 +23,19 @@ const goods = (minor: number) => [{ kind: 'GOODS' as const, minor }];
 describe('A member’s invoice for a bulk purchase', () => {
   const delivered = (setting = {}, maxima?: string[]) =>
     new PurchaseStory({ wants: ['100', '200'], ...setting }).order(undefined, maxima).deliver('300');
+
+  it('keeps its rate of tax in corrections and credit notes after the rule has changed', () => {
+    const story = delivered();
+    const corrects = story.invoice(goods(27_000_00));
+    const stream = associationStream(testAssociation);
+    const { rules } = story.world.state<{ rules: object }>(stream);
+    story.world.tell(stream, { type: 'RulesChanged', data: { rules: { ...rules, salesTax: '0.19' } } });
+    const lines = [{ kind: 'GOODS' as const, amount: story.money(24_000_00) }];
+    story.does(RecordInvoice, { supplierId, number: 'B', lines, evidence: paper, corrects }, treasurer);
+    expect(story.owes(memberId(1))).toBe(8_000_00);
+    story.invoice(goods(3_000_00), 'C', { credits: story.purchase.invoices.findKey(({ voided }) => !voided)! });
+    expect(story.owes(memberId(1))).toBe(7_000_00);
+  });
 
   it('states goods, fee and tax, and the day of delivery', () => {
     const story = delivered({ rules: { salesTax: '0.15', purchaseFee: '0.02' } });
