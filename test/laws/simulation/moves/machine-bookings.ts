@@ -21,7 +21,11 @@ export function changeRules(play: Play, assetId: string, change: Partial<domain.
 }
 
 /** Three hours, from three hours after now. */
-export const nextSlot = ({ now }: Play) => ({ start: later(now, 3 * hour), end: later(now, 6 * hour) });
+/** Bookings begin on a whole minute. */
+export function nextSlot({ now }: Play) {
+  const start = later(now, 3 * hour - (Date.parse(now) % 60_000));
+  return { start, end: later(start, 3 * hour) };
+}
 
 function book(play: Play, assetId: string, details: object = {}, enterpriseId = play.dice.pick(members)) {
   const sinceEvent = play.world.log.length;
