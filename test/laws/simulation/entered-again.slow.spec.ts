@@ -8,6 +8,10 @@ const stories: Record<string, History['steps']> = {
     ['purchase', 'members pay all ahead', 0, 'plainly'],
     ['disputes', 'mediators lower a bill', 0, 'plainly'],
   ],
+  'no goods arrived, and the supplier’s bill was written off': [
+    ['purchase', 'the baseline is corrected after the bills', 68707, 'plainly'],
+    ['payments', 'a debt is written off', 0, 'plainly'],
+  ],
   'a member with a credit note has an older debt': [
     ['purchase', 'the supplier sends a credit note', 541697, 'plainly'],
     ['association', 'the books get an opening list', 501439, 'plainly'],

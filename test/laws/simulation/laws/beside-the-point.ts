@@ -49,12 +49,15 @@ export async function requireSameFigures(changed: Play, plain: Play, isCompared 
 
 /**
  * Exception: the rest of a prepayment stays billed to its member until a new bill uses it up, or until 14 days after
- * the purchase's last payment is entered.
+ * the purchase's last payment is entered. Only then can that money pay the member's other bills.
  */
-export function exemptHeldPrepayments(play: Play, actionId = ''): RegExp[] {
+export function exemptHeldPrepayments(holding: Play, other: Play, actionId = ''): RegExp[] {
   if (!actionId.startsWith('purchase_')) return [];
-  const held = purchaseOf(play, actionId).prepayments.filter((minor) => minor > 0);
-  return [...held.keys()].map((id) => new RegExp(`^${actionId} ${id} .* (billed|unpaid)$`));
+  const isHeldLonger = (minor: number, id: EnterpriseId) => minor > purchaseOf(other, actionId).prepayments.get(id, 0);
+  return [...purchaseOf(holding, actionId).prepayments.filter(isHeldLonger).keys()].flatMap((id) => [
+    new RegExp(`^${actionId} ${id} .* billed$`),
+    new RegExp(`${id} (.* (unpaid|due|kept)|reliability)$`),
+  ]);
 }
 
 /** Exception: a consortium values a leaver's shares on its last day, by the payments that are entered by then. */
@@ -86,7 +89,7 @@ const enteredLater: Law = {
     const wait = (fork: Play) => fork.wait(dayCount);
     const atOnce = play.fork().step('the payment is entered', enter).step('days pass', wait);
     const late = play.fork().step('days pass', wait).step('the payment is entered', enter);
-    const exempt = [...exemptHeldPrepayments(late, bill.action?.id), ...exemptLeaversShares(play, bill)];
+    const exempt = [...exemptHeldPrepayments(late, atOnce, bill.action?.id), ...exemptLeaversShares(play, bill)];
     await requireSameFigures(late, atOnce, allExcept(exempt));
   },
 };

@@ -19,7 +19,7 @@ export const enteredAgain: Law = {
     const actionId = new Dice(seed).pick(invoiced);
     const plain = play.fork().step('officers catch up, and days pass', (fork) => catchUp(fork, actionId), seed);
     const changed = plain.fork().step('the invoice is entered again', (fork) => enterAgain(fork, actionId), seed);
-    await requireSameFigures(changed, plain, allExcept(exemptHeldPrepayments(plain, actionId)));
+    await requireSameFigures(changed, plain, allExcept(exemptHeldPrepayments(plain, changed, actionId)));
   },
 };
 

@@ -28,8 +28,12 @@ export function buildAssociationLines(facts: StandingFacts): ResultLine[] {
     billDates.set(invoice, invoicedAt);
     addTo(costByTime, invoicedAt, minor - rent);
   }
+  // Without a delivery, the costs of buying count with the first of them. So entering an invoice again moves none.
+  const isBuying = facts.action.kind === 'bulkPurchase' || facts.action.kind === 'orderRound';
+  const [firstCost] = isBuying ? facts.named('borne') : [];
   for (const cost of facts.named('borne'))
-    if (!cost.isFinancing) addTo(costByTime, billDates.get(cost.action.part) ?? facts.dateOf(cost), cost.minor);
+    if (!cost.isFinancing)
+      addTo(costByTime, billDates.get(cost.action.part) ?? facts.dateOf(firstCost ?? cost), cost.minor);
   for (const { at, minor, isGranted } of facts.named('worn')) if (!isGranted) addTo(costByTime, at, minor);
   // What a dispute took off a prepayment that no bill has used is no cost: the member would get it back anyway.
   const [firstAt] = costByTime.keys();
