@@ -17,6 +17,9 @@ export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
   'unsigned',
   'weights',
   'listValues',
+  'correction',
+  'reduction',
+  'undisputed',
 ]);
 
 /** Turns the numbers in these fields into money in `currency`. Only the last part of a field's path is compared. */
