@@ -6,7 +6,7 @@ import { begin } from '../results/own-bills';
 import { approve, shows } from './mending';
 
 test('Officers share what a buyer has paid of a lot, take that back, and give up the rest', async () => {
-  const { server, village } = await begin();
+  const { server, village, page: member } = await begin();
   const { by } = village;
   const saleId = await cocoaBilled(village);
   await buyerPays(server, village, 295);
@@ -27,6 +27,8 @@ test('Officers share what a buyer has paid of a lot, take that back, and give up
     await shows(cashier, address, /W-1[^]*295.00[^]*Credited now[^]*Presser 0[^]*145.00/);
     await approve(cashier, address);
     expect(await readSale()).toEqual(['DELIVERED', 295]);
+    for (const page of [treasurer, member]) await shows(page, address, 'The gain counts once the sale is complete.');
+    await shows(treasurer, `${server.url}/village/results`, 'The gain counts once');
   });
 
   await step('the sharing is taken back, and the advance stays', async () => {
@@ -40,6 +42,7 @@ test('Officers share what a buyer has paid of a lot, take that back, and give up
     await treasurer.goto(address);
     await send(treasurer, 'Write off 5.00 ETB', { Reason: 'The bank kept it.' });
     expect(await readSale()).toEqual(['DELIVERED', 150]);
+    expect(await shows(treasurer, address, 'Waiting for approval: Write-off, 5.00')).not.toContain('Give up 5.00');
     await openTask(cashier, 'Approve 1 payment');
     await cashier.getByRole('row').filter({ hasText: 'Write-off' }).getByRole('checkbox').check();
     await send(cashier, 'Approve selected');

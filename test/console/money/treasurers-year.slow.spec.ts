@@ -103,7 +103,7 @@ test('A treasurer keeps a year’s books in the console, closes the year, and pr
   await step('prints the statement with last year beside it, what members saved, and the checkpoint', async () => {
     await treasurer.goto(`${money}/statement?year=2026-12-31`);
     await treasurer.getByRole('link', { name: 'Print' }).click();
-    const parts = await Promise.all(['Assets', 'Liabilities and funds', 'What members saved'].map(rowsOf));
+    const parts = await Promise.all(['Assets', 'Liabilities and funds', 'Saved by acting together'].map(rowsOf));
     expect(parts.flat()).toEqual([
       'Assets 2026 2025',
       'Bank 990.00 1,000.00',
@@ -120,8 +120,8 @@ test('A treasurer keeps a year’s books in the console, closes the year, and pr
       'Surplus or deficit of the year 618.30 –',
       'Total own funds 1,558.30 940.00',
       'Total liabilities and funds 1,858.30 1,240.00',
-      'What members saved 2026 2025',
-      'Compared with estimated prices 121.70 –',
+      'Saved by acting together 2026 2025',
+      'Estimated saving 121.70 –',
     ]);
     const file = join(server.directory, 'mill.ndjson');
     await jointly(server.directory, ['audit', 'export', 'mill', '--to', file]);

@@ -6,7 +6,7 @@ import { birr, evidence, found } from '../../support/scenes/village';
 import { personOf, press } from '../../support/scenes/workshop';
 import { lookAt } from '../browser/browser';
 import { signIn } from '../driver';
-import { shows } from '../kinds/mending';
+import { approve, shows } from '../kinds/mending';
 
 test('Pages show what the association kept or bore, with its running costs beside it', async () => {
   const server = await SpawnedServer.here();
@@ -26,7 +26,9 @@ test('Pages show what the association kept or bore, with its running costs besid
     reference: 'V-1',
     evidence,
   });
-  const [page] = await signIn(server, village, [coordinator]);
+  const [page, approver] = await signIn(server, village, [coordinator, treasurer]);
+  const tasks = `${server.url}/village/tasks`;
+  const machine = `${server.url}/village/equipment/${assetId}`;
   const results = `${server.url}/village/results`;
 
   async function expectOnEveryPage(lines: RegExp): Promise<void> {
@@ -36,13 +38,27 @@ test('Pages show what the association kept or bore, with its running costs besid
   }
 
   await step('a scrapped machine is its cost, and the gift is no saving', async () => {
-    await coordinator.doesApproved('retireAsset', { assetId, reason: 'It broke.' });
-    await expectOnEveryPage(/Cost to the association\s+.3,000\.00[^]*Not counted as a saving\s+.500\.00/);
+    await shows(page, `${machine}/settings`, 'Retire it for good');
+    expect(await page.content()).toContain('Its remaining value of 2,947.40');
+    await coordinator.does('retireAsset', { assetId, reason: 'It broke.' });
+    await shows(approver, tasks, /Retire this equipment\?[^]*Remaining value written off\s+2,947\.40/);
+    await approve(approver, tasks);
+    await shows(
+      page,
+      `${machine}/finances`,
+      /less costs\s+.52\.60[^]*written off\s+.2,947\.40[^]*Gain or loss\s+.3,000\.00/,
+    );
+    await expectOnEveryPage(/Association’s gain or loss\s+.3,000\.00[^]*Not counted as a saving\s+.500\.00/);
   });
 
   await step('it keeps what a sale brings beyond the price', async () => {
-    await coordinator.doesApproved('retireAsset', { assetId, reason: 'A collector came.', salePrice: birr(3800) });
-    await expectOnEveryPage(/Kept by the association\s+800\.00[^]*Not counted as a saving\s+.500\.00/);
+    await coordinator.does('retireAsset', { assetId, reason: 'A collector came.', salePrice: birr(3800) });
+    await shows(approver, `${server.url}/village`, 'Approve the sale price');
+    expect(await shows(approver, tasks, /Approve the sale price[^]*3,800\.00/)).not.toContain('Retire this');
+    await approve(approver, tasks);
+    await shows(page, `${machine}/finances`, /Sold for\s+3,800\.00[^]*Gain or loss\s+800\.00/);
+    await shows(approver, `${server.url}/village/money/payments`, 'Depreciation');
+    await expectOnEveryPage(/Association’s gain or loss\s+800\.00[^]*Not counted as a saving\s+.500\.00/);
     await shows(page, results, 'running costs of 120.00');
     await lookAt(page, async (shown) => {
       for (const width of [360, 1280]) {

@@ -20,6 +20,7 @@ test('A member sees its bill for an order round as it is disputed, lowered and w
     expect(await read('')).toContain('1 bill overdue');
     const disputeId = await disputeLastBill(scene);
     expect(await read('')).not.toContain('1 bill overdue');
+    expect(await read('')).toContain('1 bill in dispute');
     await lowerBill(scene, disputeId, 400);
     expect(await readBills(roundId)).toMatch(/Invoice 000001 .* 530.00 Credit note 000002 .* -130.00 Total 400.00/);
     await page.getByRole('link', { name: 'Credit note 000002' }).click();

@@ -3411,7 +3411,8 @@ export type introspection_types = {
       'saleId': { name: 'saleId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'OpenLotBill': { kind: 'OBJECT'; name: 'OpenLotBill'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
-      'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+      'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'waiting': { name: 'waiting'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'WaitingLotEntry'; ofType: null; }; }; }; } }; }; };
     'OpenOrderRoundInput': { kind: 'INPUT_OBJECT'; name: 'OpenOrderRoundInput'; isOneOf: false; inputFields: [{ name: 'agreementId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'closesAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; }; defaultValue: null }, { name: 'clusterId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'deliveryAddress'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'deliveryAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'number'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; defaultValue: null }, { name: 'pickUp'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'title'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
     'OpenOrderRoundPayload': { kind: 'OBJECT'; name: 'OpenOrderRoundPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'orderRound': { name: 'orderRound'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } };
@@ -5184,6 +5185,7 @@ export type introspection_types = {
       'readings': { name: 'readings'; type: { kind: 'OBJECT'; name: 'MeterReadingConnection'; ofType: null; } };
       'registeredAt': { name: 'registeredAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
+      'remainingValue': { name: 'remainingValue'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
       'retiredAt': { name: 'retiredAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'retirementReason': { name: 'retirementReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -5703,6 +5705,8 @@ export type introspection_types = {
       'majority': { name: 'majority'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RuleThatCounted'; ofType: null; }; } };
       'present': { name: 'present'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'quorum': { name: 'quorum'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RuleThatCounted'; ofType: null; }; } }; }; };
+    'WaitingLotEntry': { kind: 'OBJECT'; name: 'WaitingLotEntry'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemKind'; ofType: null; }; } }; }; };
     'WaitlistPlace': { kind: 'OBJECT'; name: 'WaitlistPlace'; fields: { 'booking': { name: 'booking'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Booking'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'place': { name: 'place'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };

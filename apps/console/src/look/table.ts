@@ -73,6 +73,7 @@ h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
   .table td:not(.num) { min-inline-size: min(6rem, 100%) }
   .table td.full { flex-basis: 100%; min-inline-size: 0; white-space: normal }
   .table td.brief { color: var(--soft); margin-block-start: .125rem }
+  .table td.end:has(> a:only-child) { flex-basis: auto }
   .table td:has(details[open]) { flex-basis: 100% }
   .table td.brief.num:last-child, .table td.brief.date ~ .brief, .table td.end { text-align: end }
   .select .meter { display: none }

@@ -20,7 +20,7 @@ import { recomputeInTurn } from './recomputing';
 const amountName = enumSchema('RecomputedAmountName', 'An amount that is recomputed for a period.', {
   BALANCE: 'A balance in the association’s own book. Debits are positive.',
   SAVED: 'The realised saving, as in `ResultRow.saved`.',
-  MEMBERS_SAVED: 'The saving before what the association bore.',
+  MEMBERS_SAVED: 'The saving without the association’s own gain or loss.',
 });
 
 const countName = enumSchema('RecomputedCountName', 'A number that is recomputed for a period.', {

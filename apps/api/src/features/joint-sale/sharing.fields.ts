@@ -10,14 +10,22 @@ import {
   listUnsettledLots,
   nameSchema,
 } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
 import { described, moneySchema, sumMoney } from '@jointly/kernel';
-import { defineDocument, jointSales, jointSaleShape } from '@jointly/read-models';
+import { accounts, defineDocument, itemShape, jointSales, jointSaleShape, wholeList } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
+import { isEntryFor } from '../accounts/to-enter';
 import { loadSale } from './sale.fields';
+
+const waitingEntryShape = defineDocument('WaitingLotEntry', 'An entry for a lot’s bill that waits for approval.', {
+  kind: itemShape.properties.kind,
+  amount: described(moneySchema, 'The amount that was entered.'),
+});
 
 const openBillShape = defineDocument('OpenLotBill', 'A bill for a lot that the buyer has not paid in full.', {
   id: described(idSchema, 'The item on the buyer’s account. `writeOff` gives up what is open of it.'),
   open: described(moneySchema, 'What the buyer still owes.'),
+  waiting: described(Type.Array(waitingEntryShape), 'Its payments and write-offs that wait for approval.'),
 });
 
 const unsettledLotShape = defineDocument('UnsettledLot', 'A lot whose bill is not settled.', {
@@ -29,21 +37,38 @@ const unsettledLotShape = defineDocument('UnsettledLot', 'A lot whose bill is no
   openBills: described(Type.Array(openBillShape), 'What the buyer still owes for it.'),
 });
 
+async function listWaitingEntries(billId: string, models: ReadModels) {
+  const [bill] = await models.accounts.itemsById([billId]);
+  if (!bill) return [];
+  const { entries } = await models.accounts.items(wholeList, {
+    status: 'ENTERED',
+    party: bill.partyId,
+    book: bill.bookId,
+  });
+  return entries.filter((entry) => isEntryFor(entry, bill)).map(({ kind, amount }) => ({ kind, amount }));
+}
+
 export const unsettledLots = defineField(jointSaleShape, 'unsettledLots', {
   description:
     'The lots whose bills are open, with what the buyer has paid. Empty for people who may not see all members’ figures.',
   type: [unsettledLotShape],
   cost: 100,
-  waitsFor: [jointSales],
+  waitsFor: [jointSales, accounts],
   async answer({ seesMembers }, { id }, models) {
     if (!seesMembers) return [];
     const sale = await loadSale(id, models);
     const streams = Object.entries(listBuyerAccounts(sale, models.association));
-    const accounts = await mapAsync(
+    const buyerAccounts = await mapAsync(
       streams,
       async ([buyerId, stream]) => [buyerId, await models.load(stream)] as const,
     );
-    return listUnsettledLots(sale, Object.fromEntries(accounts));
+    return mapAsync(listUnsettledLots(sale, Object.fromEntries(buyerAccounts)), async (lot) => ({
+      ...lot,
+      openBills: await mapAsync(lot.openBills, async (bill) => ({
+        ...bill,
+        waiting: await listWaitingEntries(bill.id, models),
+      })),
+    }));
   },
 });
 

@@ -38,7 +38,7 @@ const monthShape = defineDocument('ClusterMonth', 'What a cluster had reached by
   takingPart: described(countSchema, 'The members that met an obligation in one, as recorded by then.'),
   saved: described(
     quantityValueSchema,
-    'What members saved or gained by them, less what the association bore, in its currency.',
+    'What members saved or gained by them, with the association’s own gain or loss, in its currency.',
   ),
   keptOnTime: nullable(
     quantityValueSchema,

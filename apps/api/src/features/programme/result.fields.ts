@@ -19,7 +19,10 @@ const resultShape = defineDocument('ActionResult', 'What came of a joint action 
     Type.Integer(),
     'The members that did something in it in the period, as in `ResultRow.participants`.',
   ),
-  saved: described(moneySchema, 'What members saved or gained by it in the period, less what the association bore.'),
+  saved: described(
+    moneySchema,
+    'What members saved or gained by it in the period, with the association’s own gain or loss.',
+  ),
 });
 
 /**

@@ -36,7 +36,7 @@ const totalsShape = defineDocument('QuarterTotals', 'What all members did togeth
   ),
   saved: nullable(
     moneySchema,
-    'The savings and gains that were recorded in the quarter, less what the association bore. It never changes. Null if it has the savings of fewer than three members.',
+    'The savings and gains that were recorded in the quarter, with the association’s own gain or loss. It never changes. Null if it has the savings of fewer than three members.',
   ),
 });
 

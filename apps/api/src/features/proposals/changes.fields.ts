@@ -11,7 +11,14 @@ import {
   type TypedValue,
 } from '@jointly/domain';
 import { EventRegistry, isSealed, sealedAt, type RecordedEvent, type SealedAt } from '@jointly/kernel';
-import { accounts, orderRounds, proposalShape, qualityMarks, type ProposalDocument } from '@jointly/read-models';
+import {
+  accounts,
+  orderRounds,
+  proposalShape,
+  qualityMarks,
+  sharedAssets,
+  type ProposalDocument,
+} from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
@@ -23,6 +30,7 @@ import { closingFigures } from '../financial-years/closing-figures';
 import { reachOfCorrectedPrice } from '../order-round/correct-price-alone';
 import { proposedOrder } from '../order-round/proposed-order';
 import { proposedPrices } from '../order-round/proposed-prices';
+import { effectOfRetirement } from '../shared-asset/retirement.fields';
 import { auditorInterests } from './auditor-interests';
 import { changeShape, showChanges, type ValueContent } from './change-shapes';
 import { findFormerValues } from './former-values';
@@ -34,7 +42,7 @@ const registry = new EventRegistry(allEvents);
 
 /** The changes of a proposal that the viewer may see. Null if they may not see what it changes. */
 const changesShown = defineQuery({
-  waitsFor: [...waitsFor, orderRounds, accounts, qualityMarks],
+  waitsFor: [...waitsFor, orderRounds, accounts, qualityMarks, sharedAssets],
   async answer(requester, { proposal }: { readonly proposal: ProposalDocument }, models) {
     const viewer = await withRightsFor(proposal, requester);
     if (!(await seesChanges(viewer, proposal, models))) return null;
@@ -68,7 +76,8 @@ async function listOpenChanges(
   const figures = await closingFigures(event, models);
   const order = await proposedOrder(event, models);
   const reach = await reachOfCorrectedPrice(event, models);
-  return [...changes, ...reach, ...prices, ...interests, ...figures, ...order];
+  const retirement = await effectOfRetirement(event, models);
+  return [...changes, ...reach, ...retirement, ...prices, ...interests, ...figures, ...order];
 }
 
 /** Lists the changes of a decided proposal. They have no old values, since those come from the present state. */

@@ -17,12 +17,21 @@ import * as correctedUseFields from './corrected-use.fields';
 import { assetKind } from './kind';
 import * as previewFields from './preview.fields';
 import * as quoteFields from './quote.fields';
+import * as retirementFields from './retirement.fields';
 
 /** Members own or rent equipment together, and book it. */
 @Module({
   providers: [
     ...assetMutations,
-    ...collectFields(assetFields, bookingFields, calendarFields, correctedUseFields, previewFields, quoteFields),
+    ...collectFields(
+      assetFields,
+      bookingFields,
+      calendarFields,
+      correctedUseFields,
+      previewFields,
+      quoteFields,
+      retirementFields,
+    ),
   ],
 })
 @RegisterCommands(sharedAsset, returns)

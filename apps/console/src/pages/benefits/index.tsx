@@ -2,6 +2,7 @@
 // A stake is the member's share in something that is owned jointly, such as a machine.
 import { Card, Facts, LinkButton, Table } from '../../components';
 import type { Page } from '../../page';
+import { noteOpenSale } from '../../parts/results/open-sale';
 import { add, isAboveZero, isZero, negate, subtract, unlessZero, withoutSign } from '../../parts/money/amounts';
 import { realisedGain } from '../../parts/money/gain';
 import { withHeader } from '../../parts/page-content';
@@ -120,7 +121,7 @@ function Savings({ enterprise, byAction }: Benefits) {
     joinWithDots(
       row.kind && t(`results.kinds.${row.kind}`),
       describeAccount(visit, row),
-      !isCompared(row) && t('benefits.notCompared'),
+      !isCompared(row) && (noteOpenSale(t, row.action) ?? t('benefits.notCompared')),
     );
   return (
     <Table<ActionRow>

@@ -28,6 +28,9 @@ const actionsDocument = graphql(
             __typename
             id
             title
+            ... on JointSale {
+              phase
+            }
           }
           ...SavingFields
           uncompared {

@@ -3,6 +3,7 @@ import { maySend } from '../../api/mutations';
 import { Card, Figure, Meter, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit, type Visit } from '../../visit';
+import { noteOpenSale } from '../../parts/results/open-sale';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
@@ -29,6 +30,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   const actualGain = realisedGain(sale.results);
   const expectedGain = savings?.find((saving) => saving.class === 'HARD')?.contracted;
   const hasShare = Boolean(sale.part?.share);
+  const gainNote = hasShare && noteOpenSale(t, sale);
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],
@@ -48,6 +50,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
         title={t(actualGain ? 'sale.gain' : 'sale.expectedGain')}
         comparison="sale.comparison"
       />
+      {gainNote && <small>{gainNote}</small>}
       {firm && maySend(sale, 'promiseToSell') && <MyPromise firm={firm} sale={sale} />}
       {phase === 'OPEN' && (
         <Card

@@ -1,6 +1,6 @@
 // What officers can do if the buyer has paid only a part of a lot: share what came, or give up the rest.
 import { hasRightTo } from '../../parts/funding/rights';
-import { Card, FoldedForm, Hidden, Input } from '../../components';
+import { Card, FoldedForm, Hidden, Input, Notice } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
 import type { OfSale, StaffSale } from './staff.query';
 
@@ -39,7 +39,11 @@ function ShareForm({ sale, lots }: OfSale & { readonly lots: readonly Lot[] }) {
   );
 }
 
-function GiveUpForm({ bill }: { readonly bill: Lot['openBills'][number] }) {
+interface OfBill {
+  readonly bill: Lot['openBills'][number];
+}
+
+function GiveUpForm({ bill }: OfBill) {
   const { t, format } = useVisit();
   const amount = format.money(bill.open);
   return (
@@ -57,25 +61,38 @@ function GiveUpForm({ bill }: { readonly bill: Lot['openBills'][number] }) {
   );
 }
 
+/** Offers to give up the rest, unless a write-off or a payment of it waits for approval. */
+function OpenBill({ bill }: OfBill) {
+  const { t, format } = useVisit();
+  if (bill.waiting.length === 0) return <GiveUpForm bill={bill} />;
+  return bill.waiting.map(({ kind, amount }) => (
+    <Notice tone="wait">
+      {t('money.item.waiting', { kind: t(`money.entryKinds.${kind}`), amount: format.money(amount) })}
+    </Notice>
+  ));
+}
+
 export function PartPayments({ sale }: OfSale) {
   const { t, format } = useMemberVisit();
   const lots = sale.unsettledLots.filter((lot) => Number(lot.paid.amount) > 0 || isShared(lot));
   const keepsBooks = hasRightTo(sale, 'shareSaleProceeds', 'NOTHING_TO_SHARE', 'ABOVE_PAID_FOR_LOT', 'SAME_PERSON');
   if (lots.length === 0 || !keepsBooks) return null;
-  const describeLot = ({ reference, paid, billed, shared }: Lot) =>
+  const describeLot = ({ reference, paid, billed }: Lot) =>
     t('sale.partPayment.lot', {
       reference,
       paid: format.money(paid),
       billed: format.money(billed),
-      shared: format.money(shared),
     });
   return (
     <Card title={t('sale.partPayment.title')}>
       {lots.map((lot) => (
-        <p>{describeLot(lot)}</p>
+        <p>
+          {describeLot(lot)} {isShared(lot) && t('sale.partPayment.shared', { amount: format.money(lot.shared) })}
+        </p>
       ))}
+      {lots.some(isShared) && <small>{t('sale.gainCountsLater')}</small>}
       <ShareForm sale={sale} lots={lots} />
-      {lots.flatMap(({ openBills }) => openBills.map((bill) => <GiveUpForm bill={bill} />))}
+      {lots.flatMap(({ openBills }) => openBills.map((bill) => <OpenBill bill={bill} />))}
     </Card>
   );
 }

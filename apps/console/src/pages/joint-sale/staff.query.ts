@@ -209,6 +209,13 @@ const staffDocument = graphql(
           }
           openBills {
             id
+            waiting {
+              kind
+              amount {
+                amount
+                currency
+              }
+            }
             open {
               amount
               currency

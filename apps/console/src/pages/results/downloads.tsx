@@ -6,14 +6,14 @@ import { Download, Table } from '../../components';
 import type { Sheet } from '../../downloads/sheet';
 import { listHeadings } from '../../downloads/columns';
 import { nameColumn } from '../../parts/members/member-column';
-import { negate, padToCurrencyDigits } from '../../parts/money/amounts';
+import { isAboveZero, negate, padToCurrencyDigits } from '../../parts/money/amounts';
 import { hasIncome, savingFields, toComparison } from '../../parts/results/calculation';
 import { savingColumns } from '../../parts/results/saving-columns';
 import type { Money } from '../../texts/formatter';
 import { joinWithCommas } from '../../texts/join';
 import { isDownload, useVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Selection } from './query';
-import { listAssociationLines } from '../../parts/results/associations-part';
+import { calculateKept, listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
   `
@@ -110,7 +110,8 @@ function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
       note,
     ];
     const membersRow = toCells([baselineCost, jointCost, saving, account?.unpaid ?? zero], joinWithCommas(...bases));
-    const associationRows = listAssociationLines(t, row).map(([label, amount]) =>
+    const keptLabel = t(isAboveZero(calculateKept(row)) ? 'results.kept' : 'results.borne');
+    const associationRows = listAssociationLines(t, row, keptLabel).map(([label, amount]) =>
       toCells([zero, negate(amount), amount, zero], label),
     );
     return [membersRow, ...associationRows];

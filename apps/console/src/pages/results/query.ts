@@ -42,6 +42,9 @@ export const resultsDocument = graphql(
             __typename
             id
             title
+            ... on JointSale {
+              phase
+            }
           }
           ...ThreeFigures
           membersSaved {

@@ -36,7 +36,7 @@ const textOf = async (visit = visitAt()) => (await shown(visit, 'results')).repl
 describe('The results page', () => {
   it('shows savings, participation and the cost to the association, with figures of the previous period', async () => {
     const text = await textOf();
-    expect(text).toMatch(/-70.00 ETB Previous period: .* Members saved 130.00 Cost to the association -200.00/);
+    expect(text).toMatch(/-70.00 ETB Previous period: .* Members saved 130.00 Association’s gain or loss -200.00/);
     expect(text).toMatch(/2 of 8 members took part Previous period: 2 of 8 .* 3 of 4 Previous period: 3 of 4/);
     expect(text).toContain('Not counted: an estimated saving of 9.00');
   });
@@ -55,9 +55,8 @@ describe('The results page', () => {
     }));
     const text = await textOf(visit);
     expect(text).toMatch(
-      /Members saved 100.00 Kept by the association 50.00 Not counted as a saving -20.00 .*running costs of 75.00/,
+      /Members saved 100.00 Association’s gain or loss 50.00 Not counted as a saving -20.00 .*running costs of 75.00/,
     );
-    expect(text).toContain('Kept or borne by the association');
     expect((await downloaded(visit, 'results'))?.rows.slice(1, 3).map((cells) => [cells[3], cells[6]])).toEqual([
       [{ amount: '50.00' }, 'Kept by the association'],
       [{ amount: '-20.00' }, 'Not counted as a saving'],

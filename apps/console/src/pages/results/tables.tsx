@@ -1,5 +1,7 @@
 // The two tables of the results page. One has a row for each joint action, and the other a row for each member.
 import { EmptyState, Table, type TableColumns } from '../../components';
+import { noteOpenSale } from '../../parts/results/open-sale';
+import { joinWithDots } from '../../texts/join';
 import { folders } from '../../parts/joint-actions/folders';
 import { memberColumn } from '../../parts/members/member-column';
 import { unlessZero } from '../../parts/money/amounts';
@@ -33,7 +35,7 @@ function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColu
       label: t('results.action'),
       value: ({ action }) => action?.title,
       href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
-      note: ({ kind }) => kind && t(`results.kinds.${kind}`),
+      note: ({ kind, action }) => joinWithDots(kind && t(`results.kinds.${kind}`), noteOpenSale(t, action)),
     },
     members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
     kept: keptColumn(visit),

@@ -120,6 +120,16 @@ export const assetDocument = graphql(
         acquisition {
           acquiredAt
         }
+        remainingValue {
+          amount
+          currency
+        }
+        sale {
+          salePrice {
+            amount
+            currency
+          }
+        }
         shareCapital {
           shares
         }

@@ -17,6 +17,7 @@ export const statementDocument = graphql(
       sharedAsset(id: $id) {
         commissionedAt
         statement(start: $start, end: $end) {
+          start
           end
           uses
           utilisation {

@@ -10,6 +10,7 @@ import { FindSupplier } from '../../parts/pickers/find-supplier';
 import type { Asset } from './asset.query';
 import { costsDocument, statementDocument, type Statement } from './finances.query';
 import { Costs, RecordCost } from './costs';
+import { Retirement } from './retirement';
 import { loadSavings } from './savings';
 import { loadSuppliersForOfficer } from './set-up';
 import { rateInWords } from './tariff';
@@ -120,6 +121,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
             <Facts of={listNonZeroLines(costLines)} total={[t('equipment.figures.cost'), sums.cost]} />
             {!isZero(sums.depreciation) && <small>{t('equipment.figures.depreciationNote')}</small>}
           </Card>
+          <Retirement asset={asset} statement={statement} />
           <Costs asset={asset} costs={costRows} suppliers={suppliers?.nodes} />
         </Stack>
         <Stack>

@@ -51,7 +51,13 @@ const buildStepFields = (visit: MemberVisit, { asset, suppliers }: PurchaseProps
   commissionAsset: asset.meterUnit && (
     <Input name="reading" label={visit.t('equipment.meterReading', { unit: asset.meterUnit })} required />
   ),
-  retireAsset: [<ReasonField />, <SaleFields asset={asset} suppliers={suppliers} />],
+  retireAsset: [
+    asset.remainingValue && (
+      <p>{visit.t('equipment.retirement.writesOff', { amount: visit.format.money(asset.remainingValue) })}</p>
+    ),
+    <ReasonField />,
+    <SaleFields asset={asset} suppliers={suppliers} />,
+  ],
 });
 
 /** Shows a form for each of the steps that the viewer may take. */

@@ -18,7 +18,11 @@ const titlesByQuestion: Partial<Record<ReturnType<typeof getQuestion>, Readonly<
   BATCH_REVERSAL: { lineCorrection: ['changedBy'], runCorrection: ['correctedRun'], withdrawal: [] },
   BOOKING: { booking: ['enterpriseId'] },
   BUDGET: { budget: ['total'] },
-  CHANGE: { useCorrection: ['isCorrection', 'command', 'enterpriseId'], change: ['command'] },
+  CHANGE: {
+    useCorrection: ['isCorrection', 'command', 'enterpriseId'],
+    assetSale: ['command', 'retiredAt'],
+    change: ['command'],
+  },
   CONTACT: { contact: ['personId'] },
   CORRECTION: {
     person: ['personId'],

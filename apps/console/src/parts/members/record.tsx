@@ -2,7 +2,7 @@
 // `kept` is a ratio: `k` of `n` commitments. `expected` is the reliability: the share that it is expected to keep.
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, Checks, Facts, Stack, Table, Ticks, type WithChildren } from '../../components';
+import { Badge, Card, Checks, Facts, Row, Stack, Table, Ticks, type WithChildren } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { Money } from '../../texts/formatter';
 import { lastMomentBefore } from '../../texts/moments';
@@ -95,14 +95,16 @@ export function RecordCard({ of: record, children }: RecordProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { kept, actions, entries, notKept, reliability, overdueBills } = record;
+  const disputedBills = notKept.filter(({ result, isDisputed }) => result === 'UNPAID' && isDisputed).length;
+  const badges = (
+    <Row>
+      <RecordBadge overdueBills={overdueBills} isGood={reliability.goodRecord} />
+      {disputedBills > 0 && <Badge tone="wait">{t('memberRecord.disputedBills', { count: disputedBills })}</Badge>}
+    </Row>
+  );
   return (
     <>
-      <Card
-        id="record"
-        title={t('memberRecord.title', kept)}
-        action={<RecordBadge overdueBills={overdueBills} isGood={reliability.goodRecord} />}
-        footer={children}
-      >
+      <Card id="record" title={t('memberRecord.title', kept)} action={badges} footer={children}>
         {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
         <Facts
           of={[

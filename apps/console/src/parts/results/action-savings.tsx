@@ -2,8 +2,8 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Stat } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { isZero, withoutSign } from '../money/amounts';
-import { calculateKept, labelKept } from './associations-part';
+import { isZero, negate } from '../money/amounts';
+import { calculateKept } from './associations-part';
 
 export const actionSavingFields = graphql(`
   fragment ActionSavingFields on ResultRow {
@@ -37,12 +37,11 @@ interface Props {
 /** Lists a joint action's proven savings, its estimated savings, and what the association kept or bore, unless 0. */
 export function savingFigures({ t }: Visit, { of: saving, ...stat }: Props) {
   if (!saving) return [];
-  const kept = calculateKept(saving);
   return [
     { ...stat, value: saving.membersSaved, isSaved: true },
     { label: t('results.estimated'), value: saving.softSaved, note: t('results.estimatedHelp') },
-    { label: labelKept(t, kept), value: withoutSign(kept) },
-    { label: t('results.uncounted'), value: saving.uncounted },
+    { label: t('results.gainOrLoss'), value: calculateKept(saving) },
+    { label: t('results.uncounted'), value: negate(saving.uncounted) },
   ].filter(({ value }) => !isZero(value));
 }
 

@@ -1,7 +1,7 @@
 // What the association kept or bore in joint actions. Members' savings and the signed amounts here add up to `saved`.
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
-import { isAboveZero, isZero, negate, subtract, unlessZero } from '../money/amounts';
+import { isZero, negate, subtract, unlessZero } from '../money/amounts';
 
 interface AssociationsPart {
   readonly borneByAssociation: Money;
@@ -13,17 +13,10 @@ interface AssociationsPart {
 export const calculateKept = ({ uncounted, borneByAssociation }: AssociationsPart): Money =>
   subtract(uncounted, borneByAssociation);
 
-/** Chooses the label that is true for all these results of `calculateKept`. */
-export function labelKept(t: Visit['t'], ...amounts: readonly Money[]): string {
-  if (!amounts.some(isAboveZero)) return t('results.borne');
-  return t(amounts.map(negate).some(isAboveZero) ? 'results.keptOrBorne' : 'results.kept');
-}
-
 /** Lists the lines between members' savings and the total. Amounts of zero are left out. */
-export function listAssociationLines(t: Visit['t'], row: AssociationsPart) {
-  const kept = calculateKept(row);
+export function listAssociationLines(t: Visit['t'], row: AssociationsPart, keptLabel = t('results.gainOrLoss')) {
   const lines = [
-    [labelKept(t, kept), kept],
+    [keptLabel, calculateKept(row)],
     [t('results.uncounted'), negate(row.uncounted)],
   ] as const;
   return lines.filter(([, amount]) => !isZero(amount));
@@ -35,8 +28,7 @@ export function associationColumns(
   rows: readonly AssociationsPart[],
   options: { readonly total?: true } = {},
 ) {
-  const keptAmounts = rows.map(calculateKept);
-  const hasKept = !keptAmounts.every(isZero);
+  const hasKept = !rows.map(calculateKept).every(isZero);
   const hasUncounted = rows.some(({ uncounted }) => !isZero(uncounted));
   const column = { ...options, place: 'brief' } as const;
   return {
@@ -47,7 +39,7 @@ export function associationColumns(
     },
     borne: hasKept && {
       ...column,
-      label: labelKept(t, ...keptAmounts),
+      label: t('results.gainOrLoss'),
       value: (row: AssociationsPart) => unlessZero(calculateKept(row)),
     },
     uncounted: hasUncounted && {

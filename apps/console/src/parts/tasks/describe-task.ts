@@ -98,6 +98,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
 
 /** Returns the title of an approval task. A proposal of the kind CHANGE has one term: the command to approve. */
 function askApproval({ t }: MemberVisit, proposal: Proposal): string {
+  if (proposal.terms[0]?.value === 'RetireAsset' && proposal.asset?.retiredAt) return t('approval.ask.assetSale');
   const command = proposal.kind === 'CHANGE' && t.optional(`code.${proposal.terms[0]?.value}`);
   return command ? t('approval.ask.change', { command }) : t(`approval.question.${getQuestion(proposal)}`);
 }

@@ -63,6 +63,7 @@ export const proposalTaskFields = graphql(`
       __typename
       id
       title
+      retiredAt
       book {
         title
       }

@@ -19,6 +19,11 @@ describe('listToDos', () => {
     ]);
   });
 
+  it.each([false, true])('leaves the whole due day for a joint action’s payments (payouts: %s)', (isPayout) => {
+    expect(list({ command: 'enterPayments', subject: sale, isPayout })).toMatchObject([{ isDueByDay: true }]);
+    expect(list({ command: 'sendSaleLot', subject: sale })).toMatchObject([{ isDueByDay: false }]);
+  });
+
   it('names the change that waits for approval', () => {
     const subject = { __typename: 'Proposal', kind: 'CHANGE', terms: [{ field: 'command', value: 'RetireAsset' }] };
     expect(list({ command: 'decide', subject })).toMatchObject([{ title: 'Retire this equipment?' }]);

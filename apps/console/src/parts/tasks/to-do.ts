@@ -99,7 +99,7 @@ export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
   if (!description) return undefined;
   const { path, ...words } = description;
   const href = visit.linkAs(enterprise?.id, ...path);
-  const isDueByDay = subject?.__typename === 'AccountItem';
+  const isDueByDay = task.command === 'enterPayments' || subject?.__typename === 'AccountItem';
   return { due, isDueByDay, as: enterprise?.name, icon: icons[subject?.__typename ?? ''], href, ...words };
 }
 

@@ -173,7 +173,7 @@ export const annualStatementShape = defineDocument(
     ),
     saved: nullable(
       yearlyAmountShape,
-      'Members’ hard savings, less what the association bore. Null if an earlier release closed the year: `membersSaved` then adds up every baseline, by the day of recording.',
+      'Members’ hard savings, with the association’s own gain or loss. Null if an earlier release closed the year: `membersSaved` then adds up every baseline, by the day of recording.',
     ),
     lateEntryCount: described(
       Type.Integer(),

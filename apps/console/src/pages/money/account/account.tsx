@@ -86,7 +86,7 @@ function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed
   const [firstBill] = bills;
   if (!firstBill) return null;
   const isOwedToConsortia = Boolean(firstBill.book);
-  const note = isOwedToConsortia ? t('money.payConsortium') : owed && <OwedParts of={owed} />;
+  const note = isOwedToConsortia && t('money.payConsortium');
   const title = t(isOwedToConsortia ? 'money.youOweConsortium' : 'money.youOwe');
   const total = owed?.open ?? (sumValues(bills.map(({ open }) => open)) as Money);
   const linkToDispute = ({ id, dispute }: Bill) => (
@@ -94,8 +94,18 @@ function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed
       {t(dispute ? 'money.viewDispute' : 'money.reportProblem')}
     </LinkButton>
   );
+  const totalWithParts = (
+    <div>
+      <Figure value={total} />
+      {owed && (
+        <div>
+          <OwedParts of={owed} />
+        </div>
+      )}
+    </div>
+  );
   return (
-    <Card title={title} note={note} action={<Figure value={total} />} isFlush>
+    <Card title={title} note={note} action={totalWithParts} isFlush>
       <Table
         id={isOwedToConsortia ? 'consortium-bills' : 'bills'}
         name={title}

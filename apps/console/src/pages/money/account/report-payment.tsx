@@ -79,7 +79,7 @@ function ReportForm({ id: itemId, name, open: { amount, currency }, paymentNotic
   return (
     <FoldedForm
       mutation="reportPayment"
-      title={t('money.notice.iHavePaid', { bill: name })}
+      title={t('money.notice.iHavePaid', { bill: name, amount: format.exact({ amount, currency }) })}
       values={{ itemId }}
       submit={t('money.notice.submit')}
       done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}

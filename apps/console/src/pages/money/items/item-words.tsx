@@ -38,7 +38,8 @@ function nameOfCapitalItem({ t }: MemberVisit, { id, action }: Item): string | u
  */
 export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const party = getPartyName(visit, book, item);
-  const kind = entryName(visit.t, { kind: item.kind, item });
+  const isDepreciation = item.id.startsWith('depreciation_');
+  const kind = isDepreciation ? visit.t('equipment.lines.depreciation') : entryName(visit.t, { kind: item.kind, item });
   const category = item.categoryAccount ? book.nameCategory(item.categoryAccount) : undefined;
   // Only an unpaid income or expense has its reason here. Lists of payments add the reason of other items themselves.
   const isUnpaidIncomeOrExpense = category && item.dueAt;

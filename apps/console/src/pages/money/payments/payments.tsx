@@ -1,4 +1,5 @@
 // The list of all payments and corrections of a book, including those that wait for approval or were rejected.
+import { entryName } from '../../../parts/money/entry-name';
 import { uniq } from 'es-toolkit';
 import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns, type FileCells } from '../../../components';
 import { findFormat } from '../../../downloads/download';
@@ -195,7 +196,7 @@ export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
   return {
     date: ({ datedAt }) => ({ at: datedAt }),
     name: (item) => getPartyName(visit, book, item),
-    kind: (item) => getItemWords(visit, book, item).kind,
+    kind: (item) => entryName(visit.t, { kind: item.kind, item }),
     purpose: (item) => joinWithCommas(getItemWords(visit, book, item).purpose, item.reason),
     reference: getReference,
     amount: ({ amount }) => Number(amount.amount),

@@ -86,7 +86,7 @@ function buildRows({ title, lines, total }: Part) {
 }
 
 function buildSheet(visit: MemberVisit, name: string, statement: Statement): Sheet {
-  const { income, expenses, assets, liabilities, saved } = buildParts(visit, statement);
+  const { income, expenses, assets, liabilities, saved } = buildParts(visit, statement, 'download');
   const rows = [income, expenses, assets, liabilities, saved].flatMap(buildRows);
   const [year, previous] = yearNames(visit, statement);
   const { currency } = statement.surplus;

@@ -6,7 +6,7 @@ import { categoryName, groupName } from '../../../parts/money/group-name';
 import type { Money } from '../../../texts/formatter';
 import type { Visit } from '../../../visit';
 import type { Statement } from './statement.query';
-import { calculateKept, labelKept } from '../../../parts/results/associations-part';
+import { calculateKept } from '../../../parts/results/associations-part';
 
 export interface Line {
   readonly label: string;
@@ -30,13 +30,20 @@ export interface Part extends Pick<Line, 'isOfYear'> {
 
 type Section = 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds';
 
+/** Pages name savings as Home does. The download has labels of its own, since programs read them. */
+const savingLabels = {
+  page: { title: 'results.saved', proven: 'saving.membersSaved', estimated: 'results.estimated' },
+  download: { title: 'year.parts.saved', proven: 'year.savedHard', estimated: 'year.savedSoft' },
+} as const;
+type Medium = keyof typeof savingLabels;
+
 /** Lists what the association kept or bore, and what is no saving. A line without an amount in either year is left out. */
 function listAssociationsPart(t: Visit['t'], { borneByAssociation: borne, uncounted }: Statement): Line[] {
   if (!borne || !uncounted) return [];
   const amount = calculateKept({ borneByAssociation: borne.amount, uncounted: uncounted.amount });
   const previous = calculateKept({ borneByAssociation: borne.previous, uncounted: uncounted.previous });
   return [
-    { label: labelKept(t, amount, previous), amount, previous },
+    { label: t('results.gainOrLoss'), amount, previous },
     { label: t('results.uncounted'), amount: negate(uncounted.amount), previous: negate(uncounted.previous) },
   ].filter((line) => !isZero(line.amount) || !isZero(line.previous));
 }
@@ -45,12 +52,13 @@ function listAssociationsPart(t: Visit['t'], { borneByAssociation: borne, uncoun
  * Lists what members saved. Proven ("hard") savings come first. With what the association kept or bore, they give a
  * subtotal. Estimated ("soft") savings come last, since they are in no total.
  */
-function listSavings(t: Visit['t'], statement: Statement): Line[] {
+function listSavings(t: Visit['t'], statement: Statement, medium: Medium): Line[] {
+  const { proven, estimated } = savingLabels[medium];
   const { membersSaved, saved: netSavings } = statement;
   const listLines = (isHard: boolean): Line[] =>
     membersSaved
       .filter((line) => line.isHard === isHard)
-      .map(({ amount, previous }) => ({ label: t(isHard ? 'year.savedHard' : 'year.savedSoft'), amount, previous }));
+      .map(({ amount, previous }) => ({ label: t(isHard ? proven : estimated), amount, previous }));
   const provenLines = listLines(true);
   const estimatedLines = listLines(false);
   const associationLines = listAssociationsPart(t, statement);
@@ -88,7 +96,7 @@ const moneyGroups = /^(BANK|CASH|MOBILE)$/;
 const receivableGroups = /^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/;
 const otherAssetGroups = /^(?!BANK|CASH|MOBILE|MEMBERS|SUPPLIERS|OTHER_PARTIES)/;
 
-export function buildParts({ t }: Visit, statement: Statement) {
+export function buildParts({ t }: Visit, statement: Statement, medium: Medium = 'page') {
   const { surplus, previousSurplus } = statement;
   // Zero with the decimals of the currency, such as "0.00".
   const zero = subtract(surplus, surplus);
@@ -125,6 +133,10 @@ export function buildParts({ t }: Visit, statement: Statement) {
       ...withSubtotal('debts', listLines('liabilities')),
       ...withSubtotal('funds', [...listLines('funds'), result]),
     ]),
-    saved: { title: t('year.parts.saved'), lines: listSavings(t, statement), isOfYear: true } satisfies Part,
+    saved: {
+      title: t(savingLabels[medium].title),
+      lines: listSavings(t, statement, medium),
+      isOfYear: true,
+    } satisfies Part,
   };
 }

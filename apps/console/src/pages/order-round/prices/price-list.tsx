@@ -128,7 +128,7 @@ export const priceListPage: Page = async (visit, id = '', part) => {
     return proposePage(visit, { id, hasFile: file !== null, hasPricesAlone }, supplier, agreement);
   const isAgreed = agreement?.versions.some((version) => version.priceList?.id === id) === true;
   const correctsShopPrices = isAgreed && hasPricesAlone && actsAsCoordinator(visit);
-  if (part === 'shop-price' && correctsShopPrices) return shopPricePage(visit, agreement.id, id);
+  if (part === 'shop-price' && correctsShopPrices) return shopPricePage(visit, agreement, id);
   if (part) return undefined;
   const changes = await loadChanges(visit, id);
   const actions = (

@@ -15,13 +15,13 @@ export function linkToShopPrice({ linkTo, address }: MemberVisit, priceListId: s
 /** Shows the form for the article whose code is in the address's parameter `code`. */
 export async function shopPricePage(
   visit: MemberVisit,
-  agreementId: string,
+  { id: agreementId, versions }: { readonly id: string; readonly versions: readonly unknown[] },
   priceListId: string,
 ): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
   const article = await loadListedArticle(visit, priceListId, address.searchParams.get('code'));
   if (!article?.priceAlone) return undefined;
-  const { code, name, priceAlone } = article;
+  const { code, name, unit, priceAlone } = article;
   const listLink = linkTo('rounds', priceListId);
   return formPage(
     {
@@ -38,17 +38,21 @@ export async function shopPricePage(
     >
       <CorrectedInput
         name="priceAlone"
-        label={t('round.import.shopPrice')}
+        label={t('round.correctShopPrice.price', { currency: priceAlone.currency, unit })}
         currency={priceAlone.currency}
         value={priceAlone}
         follows={t('round.correctShopPrice.follows')}
       />
       <Input name="reason" />
-      <FieldGroup label={t('round.terms.optional')}>
-        <Input name="fromVersion" label={t('change.field.fromVersion')} />
-        <Input name="untilVersion" label={t('change.field.untilVersion')} />
-      </FieldGroup>
-      <small>{t('round.correctShopPrice.versionsHelp')}</small>
+      {versions.length > 1 && (
+        <>
+          <FieldGroup label={t('round.terms.optional')}>
+            <Input name="fromVersion" label={t('change.field.fromVersion')} />
+            <Input name="untilVersion" label={t('change.field.untilVersion')} />
+          </FieldGroup>
+          <small>{t('round.correctShopPrice.versionsHelp')}</small>
+        </>
+      )}
     </Form>,
   );
 }
