@@ -87,7 +87,7 @@ export class Histories {
     const { undoable: left } = undoes;
     const dueAt = dueIn === null ? undefined : later(this.story.world.now, days(dueIn));
     const id = this.confirmed(this.story.entersReversal(this.member, undoes.id, dueAt));
-    if (id) this.tellOpposite(id, undoes.id, left, undoes.root.isWriteOffOfLateBill ? undefined : dueAt);
+    if (id) this.tellOpposite(id, undoes.id, left, dueAt);
   }
 
   get last() {

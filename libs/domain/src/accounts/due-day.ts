@@ -28,6 +28,10 @@ export function endOfDueDay(dueAt: Instant, timeZone: string): Instant {
   return latest(dueAt, later(midnight, -1));
 }
 
+/** The earliest due date that is not overdue at this time. Midnight itself belongs to the day before. */
+export const startOfDueDay = (at: Instant, timeZone: string): Instant =>
+  instant(localTime(at, timeZone).startOfDay().epochMilliseconds + 1);
+
 /** The association's time zone, if this event is its founding. The zone never changes. */
 export const findTimeZone = ({ type, data }: DomainEvent): string | undefined =>
   type === 'AssociationFounded' ? (data['timeZone'] as string) : undefined;

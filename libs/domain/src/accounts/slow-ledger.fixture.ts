@@ -17,7 +17,7 @@ export class SlowLedger {
   }
 
   post(item: Pick<SlowItem, 'id' | 'kind' | 'amount'> & Partial<SlowItem>, { meantFor, erred }: How = {}): void {
-    const settled = this.roots.filter(({ open }) => open === 0);
+    const settled = this.roots.filter((root) => root.open === 0 && !root.wasSettledLate(item.undoes));
     const posted = new SlowItem(item, this.today());
     this.items.push(posted);
     if (posted.undoes) this.undo(posted, posted.undoes);
@@ -166,10 +166,11 @@ export class SlowItem {
     return this.due ?? this.on;
   }
 
-  get isWriteOffOfLateBill(): boolean {
-    const isLateBill = ({ kind, amount, left, place }: SlowItem) =>
-      kind === 'OBLIGATION' && amount > 0 && left > 0 && place < this.on;
-    return this.kind === 'WRITE_OFF' && this.matches.some(({ pair }) => pair.some(isLateBill));
+  /** Whether it is a bill that was overdue when the reversed item, or one that settles it, was posted. */
+  wasSettledLate(reversed: SlowItem | undefined): boolean {
+    if (this.kind !== 'OBLIGATION' || !reversed) return false;
+    const matched = this.matches.filter(({ amount }) => amount > 0).flatMap(({ pair }) => pair);
+    return [reversed, ...matched].some((item) => item !== this && item.on > this.place);
   }
 
   get isOpenDebt(): boolean {

@@ -16,7 +16,7 @@ const aboutRecording =
 const notListed = Object.values({
   'The person who approves gives it': ['InvoiceApproved.reason', 'BookingConfirmed.by'],
   'It was in effect before, and the approval does not change it': [
-    ...['DisputeDecided.disputed', 'DisputeDecided.wasLate'],
+    ...['DisputeDecided.disputed', 'DisputeDecided.wasLate', 'InvoiceApproved.formerDocuments'],
     ...['SaleProceedsShared.dueAt', 'SaleProceedsShared.isFinal', 'CommitmentMade.baselines'],
     ...['RunCostShared.at', 'RunCostShared.attended', 'UseEntered.member', 'UseEntered.otherDelegateIds'],
     ...['member', 'basis', 'rate'].map((field) => `UsageBilled.${field}`),

@@ -51,7 +51,7 @@ function numberBilling(event: RecordedEvent): Reaction[] {
  */
 function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: Posting): Reaction[] {
   const isChangeByDecision = byDispute && undoes !== undefined;
-  if (!isChangeByDecision || !action) return [];
+  if (!isChangeByDecision || !action || amount.minor === 0) return [];
   if (!billingCategories.includes(action.kind)) return [];
   // Of an asset's charges, only the monthly ones have an invoice.
   const isMonthlyCharge = action.part?.startsWith('billing') === true;

@@ -7,12 +7,8 @@ import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
-import { getCounting } from '../member-record/counting';
-import { wasLateAt } from '../member-record/debt-parts';
 import { buildReversal } from '../rules/postings';
-import { currentDueDate, findItem, findOriginalItemId, type AccountState, type OpenAccount } from '../state/account';
-import { getMatches } from '../state/balances';
-import { requireItemDate } from '../state/items';
+import { currentDueDate, findItem, type AccountState } from '../state/account';
 import { billsOfDebt, isOnHold, sumOfDebt } from '../state/debts';
 import { dateField, dateRefusal } from '../state/dates';
 import { accountCommand, type AccountRule } from './account-command';
@@ -103,15 +99,6 @@ export const WriteOff = accountCommand({
   },
 });
 
-/** Reversing such a write-off with a new due date would erase the member's lateness. */
-function isWriteOffOfLateBill(account: OpenAccount, itemId: string, timeZone: string): boolean {
-  const writeOff = getOrThrow(account.items, findOriginalItemId(account.items, itemId));
-  if (writeOff.kind !== 'WRITE_OFF') return false;
-  return getMatches(account, writeOff.itemId)
-    .map(({ debit }) => getOrThrow(account.items, debit))
-    .some((bill) => bill.observed && wasLateAt(account, bill, requireItemDate(writeOff), getCounting(timeZone)));
-}
-
 export const ReverseItem = accountCommand({
   type: 'ReverseItem',
   description:
@@ -121,19 +108,17 @@ export const ReverseItem = accountCommand({
     reason: described(reasonSchema, 'What happened.'),
     dueAt: optional(
       instantSchema,
-      'The new due date of what is open again, if the association made the mistake. Absent for the old due dates. A bill from a joint action keeps its date if it was overdue when it was written off.',
+      'The new due date of what is open again, if the association made the mistake. Absent for the old due dates. A bill from a joint action gets no later date if it was overdue when a payment or write-off for it was confirmed.',
     ),
     ...dateField,
   },
   rules: [({ data }, state) => refusalToReverse(state, data.itemId), isDatedAfterItem],
-  decide: ({ id, now, data: { itemId: undoes, dueAt, ...rest } }, state, { association }) => {
-    const { timeZone } = requireExisting(association.state);
-    const dueAtField = dueAt && !isWriteOffOfLateBill(requireExisting(state), undoes, timeZone) && { dueAt };
+  decide: ({ id, now, data: { itemId: undoes, ...rest } }, state) => {
     const datedAtField = correctionDateField(state, undoes, now, rest.datedAt);
     const item = buildReversal(requireExisting(state), newItemId(id), undoes);
     return accept({
       type: 'ItemEntered',
-      data: { ...rest, ...dueAtField, partyId: rest.party.id, ...item, ...datedAtField },
+      data: { ...rest, partyId: rest.party.id, ...item, ...datedAtField },
     });
   },
 });

@@ -91,7 +91,12 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       const { association } = known;
       const entry = getEntry(state, data.itemId);
       const postings = new Postings(requireExisting(state), now);
-      postEntry(postings, entry, getRules(association).smallDifferenceLimit);
+      postEntry(
+        postings,
+        entry,
+        getRules(association).smallDifferenceLimit,
+        requireExisting(association.state).timeZone,
+      );
       // If the payment is a loan, the member owes it in instalments. The first item settles the payment itself, so that
       // the member does not owe the loan twice. For other payments there are no such items.
       const loanItems = buildLoanItems(entry, postings.account.whose, association.state, now);

@@ -1,8 +1,10 @@
 // The system puts a disputed item on hold, and releases it when the dispute ends.
 import { ifSet, optional, instantSchema, accept, type StreamState } from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { idSchema } from '../../framework/schemas';
-import { disputeStream, buildDisputeId } from '../../framework/streams';
+import { associationStream, disputeStream, buildDisputeId } from '../../framework/streams';
+import { startOfDueDay } from '../due-day';
 import { effectsOfDispute } from '../rules/effects';
 import { findItem } from '../state/account';
 import { systemCommand } from './system-command';
@@ -18,9 +20,10 @@ export const DisputeItem = systemCommand({
   description: 'The system records that an item is disputed or, without `disputeId`, no longer disputed.',
   fields: { itemId: idSchema, disputeId: optional(idSchema), dueAt: optional(instantSchema) },
   lookups: ({ association, data: { party, itemId, action } }) => ({
+    association: associationStream(association),
     dispute: disputeStream(association, buildDisputeId(party.id, itemId, action.id)),
   }),
-  decide: ({ now, data }, state, { dispute }: DisputeLookups) => {
+  decide: ({ now, data }, state, { association, dispute }: AssociationLookups & DisputeLookups) => {
     const { itemId, disputeId, dueAt } = data;
     const item = findItem(state, itemId);
     const isDisputed = disputeId !== undefined;
@@ -30,7 +33,8 @@ export const DisputeItem = systemCommand({
     if (!item || !agreesWithDispute || changesNothing) return accept();
     const account = requireExisting(state);
     const isDecided = dispute.state.status === 'DECIDED' || undefined;
-    const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, excused, isDecided }) };
+    const countsFrom = isDisputed ? startOfDueDay(now, requireExisting(association.state).timeZone) : undefined;
+    const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, countsFrom, excused, isDecided }) };
     return accept({ type: 'ItemDisputed', data: { ...disputedItem, ...effectsOfDispute(account, data, now) } });
   },
 });

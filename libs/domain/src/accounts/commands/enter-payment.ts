@@ -1,5 +1,5 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
-import { omit } from 'es-toolkit';
+import { omit, uniq } from 'es-toolkit';
 import { accept, ifSet, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
@@ -91,18 +91,25 @@ const isForActionInSameBook: AccountRule<PaymentInput> = ({ data }, _state, { ad
   return isInThisBook ? undefined : noSuch('joint action in this book', 'advanceFor');
 };
 
-/** Finds the written-off debt whose payment reference the payment has. Unless it named that debt, it would be credit. */
-function findWrittenOffBill(
-  state: AccountState,
-  { direction, advanceFor, reference }: PaymentInput & { readonly reference: string },
-): string | undefined {
-  const references = findPaymentReferences(reference);
-  if (state.status === 'ABSENT' || direction !== 'IN' || advanceFor || references.length === 0) return undefined;
-  return allItems(state.items)
+/**
+ * Lists the bills that a payment is for: the chosen ones, and then those of written-off debts whose payment references
+ * it has. Unless it named such a debt, it would be credit.
+ */
+function listPaidBills(state: AccountState, payment: PaymentInput & { readonly reference: string }): string[] {
+  const { direction, advanceFor, payer, obligationId, furtherObligationIds = [] } = payment;
+  const chosenIds = obligationId === undefined ? [] : [obligationId, ...furtherObligationIds];
+  const references = findPaymentReferences(payment.reference);
+  if (state.status === 'ABSENT' || direction !== 'IN' || advanceFor || payer || references.length === 0)
+    return chosenIds;
+  const referredIds = allItems(state.items)
     .filter(({ minor, lost }) => minor > 0 && lost > 0)
-    .flatMap((bill) => billsOfDebt(state.items, bill))
-    .find(({ itemId }) => references.includes(makePaymentReference(itemId)))?.itemId;
+    .map((bill) => billsOfDebt(state.items, bill).map(({ itemId }) => itemId))
+    .filter((billIds) => !billIds.some((id) => chosenIds.includes(id)))
+    .flatMap((billIds) => billIds.find((id) => references.includes(makePaymentReference(id))) ?? []);
+  return [...chosenIds, ...uniq(referredIds)].slice(0, 1 + mostFurtherBills);
 }
+
+const mostFurtherBills = 50;
 
 export const EnterPayment = accountCommand({
   type: 'EnterPayment',
@@ -120,10 +127,10 @@ export const EnterPayment = accountCommand({
     ),
     obligationId: optional(
       idSchema,
-      'Any bill of the debt that it pays. Absent for a written-off bill whose payment reference is in `reference`, or else for the item that is due first.',
+      'Any bill of the debt that it pays. Absent for the written-off bills whose payment references are in `reference`, or else for the item that is due first.',
     ),
     furtherObligationIds: optional(
-      listSchema(idSchema, 50),
+      listSchema(idSchema, mostFurtherBills),
       'For one payment of several items: those that it pays after `obligationId`, in this order.',
     ),
     ...foreignFields,
@@ -153,9 +160,9 @@ export const EnterPayment = accountCommand({
     isCovered,
   ],
   decide: ({ id, now, data }, state, known) => {
-    const { obligationId, furtherObligationIds: alsoFor = [], advanceFor: action, ...paymentInput } = data;
+    const { advanceFor: action, ...paymentInput } = omit(data, ['obligationId', 'furtherObligationIds']);
     const { direction, amount, through = 'BANK', ...payment } = omit(paymentInput, ['formerParty']);
-    const meantFor = obligationId ?? findWrittenOffBill(withoutReplaced(state, data, now), data);
+    const [meantFor, ...alsoFor] = listPaidBills(withoutReplaced(state, data, now), data);
     const replacedItem = findItem(accountOfReplaced(state, known), data.replaces);
     const settledAmount = settledForeignAmount(withoutReplaced(state, data, now), data);
     // An item is below zero if it is in the party's favour.

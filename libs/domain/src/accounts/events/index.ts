@@ -1,5 +1,6 @@
 // The events of an account. An amount is above zero if the party owes it to the book, and below zero if it is in
 // the party's favour.
+import { Type } from '@sinclair/typebox';
 import {
   defineEvent,
   moneySchema,
@@ -155,8 +156,8 @@ export const ItemPosted = defineEvent(
       'For a bill: the first bill of its debt, which may be this one. Earlier versions left it out.',
     ),
     decision: optional(
-      objectSchema({ reduction: positiveIntegerSchema, undisputed: countSchema }),
-      'On the first posting of a decision on a dispute: the minor units that it takes off the whole debt, and those that were added to the debt since the dispute began.',
+      objectSchema({ reduction: positiveIntegerSchema, undisputed: Type.Integer() }),
+      'On the first posting of a decision on a dispute: the minor units that it takes off the disputed amount, and those that were added to the debt since the dispute began (below zero if it was lowered).',
     ),
     continues: optional(
       objectSchema({ billId: idSchema, minor: positiveIntegerSchema }),
@@ -208,6 +209,7 @@ export const ItemDisputed = defineEvent(
     ...ofAccount,
     itemId: idSchema,
     disputeId: optional(idSchema),
+    countsFrom: optional(instantSchema, 'The start of the local day on which the dispute was opened.'),
     isDecided: optionalFlag('Mediators decided the dispute. Earlier versions left it out.'),
     excused: optionalFlag('The dispute ended with an excuse. The item is still owed.'),
     ...effects,

@@ -3,12 +3,15 @@
 import { omit, sortBy, sumBy, uniq } from 'es-toolkit';
 import { ifSet, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { endOfDueDay } from '../due-day';
 import type { NewItem } from '../events';
-import { currentDueDate, reversalChain, type Entered, type Items } from '../state/account';
+import { currentDueDate, reversalChain, type Entered, type Items, type OpenAccount } from '../state/account';
+import { settlingCredits } from '../state/balances';
 import { partsOfBill } from '../state/continued-bills';
 import { chooseDebtId } from '../state/debt-of-bill';
 import { billsOfDebt } from '../state/debts';
 import { differenceId, replacedReversalId } from '../state/item-ids';
+import { isPostedAfter } from '../state/items';
 import type { PostingOptions } from './effects';
 import { findExchangeDifference } from './exchange-difference';
 import { Postings, buildReversal } from './postings';
@@ -18,7 +21,12 @@ import { findSmallDifference } from './small-difference';
  * Posts the entry and matches it with the bills that it names. A wrong entry that it replaces is reversed first.
  * @param smallDifferenceLimit the largest difference that the association lets go
  */
-export function postEntry(postings: Postings, entry: Entered, smallDifferenceLimit: Money | undefined): void {
+export function postEntry(
+  postings: Postings,
+  entry: Entered,
+  smallDifferenceLimit: Money | undefined,
+  timeZone: string,
+): void {
   const item = omit(entry, [
     'enteredBy',
     'instalments',
@@ -28,7 +36,12 @@ export function postEntry(postings: Postings, entry: Entered, smallDifferenceLim
     'alsoFor',
     'replaces',
   ]);
-  if (item.undoes !== undefined) return postReversal(postings, item, item.undoes);
+  const { account } = postings;
+  const { undoes } = item;
+  if (undoes !== undefined)
+    return postReversal(postings, item, undoes, {
+      isLate: (bill) => wasSettledLate(account, bill.itemId, undoes, timeZone),
+    });
 
   const { meantFor: firstBill, alsoFor: furtherBills = [], replaces } = entry;
   // The reversal opens the bills that the wrong entry had settled. `isFollowed` keeps other credit from settling them
@@ -49,6 +62,16 @@ export function postEntry(postings: Postings, entry: Entered, smallDifferenceLim
   if (item.kind !== 'PAYMENT' || item.foreignAmount) return;
   const smallDifference = findSmallDifference(postings.account, item.itemId, smallDifferenceLimit);
   if (smallDifference) postings.post(smallDifference.writeOff, [smallDifference.openItemId]);
+}
+
+/** Whether a bill that counts for reliability was overdue when the reversed item, or another that settles it, was posted. */
+function wasSettledLate(account: OpenAccount, billId: string, reversedId: string, timeZone: string): boolean {
+  const bill = account.items.get(billId);
+  const dueAt = bill && currentDueDate(account.items, bill);
+  if (!bill?.observed || !dueAt) return false;
+  const credits = settlingCredits(account, bill).map(({ credit }) => credit);
+  const lateAfter = endOfDueDay(dueAt, timeZone);
+  return [getOrThrow(account.items, reversedId), ...credits].some((item) => isPostedAfter(item, lateAfter));
 }
 
 /**

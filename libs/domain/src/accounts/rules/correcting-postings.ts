@@ -6,14 +6,15 @@
 // reduction has to shrink or grow with it. `decided-amounts.ts` has the rule and an example.
 //
 // An item's `left` is the part that was not reversed. A reversal names the item that it reverses in `undoes`.
-import { sortBy } from 'es-toolkit';
-import type { Instant } from '@jointly/kernel';
+import { orderBy, partition, sortBy } from 'es-toolkit';
+import { money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
-import { findOriginalItemId, type Item, type Items } from '../state/account';
+import { currentDueDate, findOriginalItemId, type Item, type Items } from '../state/account';
 import { findChainId } from '../state/continued-bills';
 import { billsOfDebt, sumOfDebt } from '../state/debts';
-import { numberedId, toObligationId } from '../state/item-ids';
+import { findDecisionId, numberedId, toObligationId } from '../state/item-ids';
+import { itemsOfDecisions } from '../state/items';
 import { listItemsToReduce, reductionsToTakeBack } from './corrections';
 import {
   decisionsOnBill,
@@ -111,21 +112,35 @@ function swapReduction(postings: Postings, obligation: Obligation, { reductionId
   return swappedAmount;
 }
 
-/** Lowers the disputed amount of a debt to what mediators decided. What was added since the dispute began stays owed. */
+/**
+ * Lowers the disputed amount of a debt to what mediators decided, beginning with what is due last. What was added since
+ * the dispute began stays owed.
+ */
 export function postDecision(postings: Postings, obligation: Obligation, disputedBill: Item, decided: number): void {
-  const { items } = postings.account;
+  const { items, currency } = postings.account;
   const billed = sumOfDebt(items, disputedBill, 'left');
-  const disputed = Math.min(billed, obligation.disputed?.minor ?? disputedBill.minor);
+  const opening = obligation.disputed?.minor ?? Math.min(billed, disputedBill.minor);
+  // Mediators who decide again, and lower a corrected bill, decide on that bill.
+  const disputed = disputedBill.isDecided && decided < billed ? Math.min(billed, opening) : opening;
+  if (decided >= disputed) return;
   const decision = { reduction: disputed - decided, undisputed: billed - disputed };
-  const hasSameChain = (bill: Item) => findChainId(items, bill) === findChainId(items, disputedBill);
-  let remainingAmount = decision.reduction;
-  for (const { itemId, left } of sortBy(billsOfDebt(items, disputedBill), [trueFirst(hasSameChain)])) {
-    if (left === 0 || remainingAmount <= 0) continue;
-    const reduction = nextReversal(postings, obligation, itemId, remainingAmount);
+  // The bills lie end to end in the order of their due dates. Each loses its part between the two amounts.
+  let end = billed;
+  for (const { itemId, left } of latestDueFirst(items, billsOfDebt(items, disputedBill))) {
+    const minor = Math.min(end, disputed) - Math.max(end - left, decided);
+    end -= left;
+    if (minor <= 0) continue;
+    const reduction = nextReversal(postings, obligation, itemId, minor);
     postings.post(postings.events.length === 0 ? { ...reduction, decision } : reduction);
-    remainingAmount += reduction.amount.minor;
   }
+  if (postings.events.length > 0) return;
+  // A correction has lowered the debt enough. A reduction of zero keeps the decision in case the debt rises again.
+  const emptyReduction = { ...nextReversal(postings, obligation, disputedBill.itemId, 0), amount: money(0, currency) };
+  postings.post({ ...emptyReduction, decision }, [], { isSwap: true });
 }
+
+const latestDueFirst = (items: Items, bills: readonly Item[]): Item[] =>
+  orderBy(bills, [(bill) => currentDueDate(items, bill)], ['desc']);
 
 /** Gives each decision's reduction the size that it has to have, once the obligation is posted. */
 export function adjustReductions(postings: Postings, obligation: Obligation): void {
@@ -151,13 +166,19 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
 }
 
 /**
- * Lists the bills on which a reduction can grow, in the order in which they are reduced. Bills with the old due date
- * come before increases that have a new due date. Within each group, the bill that this obligation posted comes first,
+ * Lists the bills on which a reduction can grow, in the order in which they are reduced. The chains that the decision
+ * lowered come first, beginning with what is due last. Among equals, the bill that this obligation posted comes first,
  * and then the bill that the decision named.
  */
-const billsToReduce = (items: Items, obligation: Obligation, decision: Decision): Item[] =>
-  sortBy(listDecidedBills(items, obligation, decision), [
-    trueFirst((bill: Item) => findChainId(items, bill) === findChainId(items, decision)),
+function billsToReduce(items: Items, obligation: Obligation, decision: Decision): Item[] {
+  const bills = sortBy(listDecidedBills(items, obligation, decision), [
     trueFirst((bill: Item) => toObligationId(bill.itemId) === obligation.itemId),
     trueFirst((bill: Item) => bill.itemId === decision.undoes),
   ]);
+  const loweredChainIds = itemsOfDecisions(items)
+    .filter(({ itemId }) => findDecisionId(itemId) === decision.itemId)
+    .map((reduction) => findChainId(items, reduction))
+    .filter((chainId) => getOrThrow(items, chainId).nth < decision.nth);
+  const [lowered, others] = partition(bills, (bill) => loweredChainIds.includes(findChainId(items, bill)));
+  return [...latestDueFirst(items, lowered), ...others];
+}

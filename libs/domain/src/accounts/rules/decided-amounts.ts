@@ -26,7 +26,7 @@ export type Decision = Item & { readonly undoes: string };
 export function listDecisions(items: Items, obligation: Obligation): Decision[] {
   if (!obligation.corrects) return [];
   return itemsOfDecisions(items)
-    .filter((item): item is Decision => item.minor < 0 && item.undoes !== undefined)
+    .filter((item): item is Decision => item.minor <= 0 && item.undoes !== undefined)
     .filter((item) => isForSameThing(item, obligation) && isStandingDecision(items, item.itemId));
 }
 
@@ -58,9 +58,11 @@ export function calculateMissingReduction(
   unpostedAmount = 0,
 ): number {
   const changes = changesSinceDecision(items, obligation, decision);
-  // The reduction grows beyond the decided one only if a credit note from before the decision was a mistake.
-  const mostGrowth = sumBy(changes, (change) => (voidsEarlierCredit(items, change, decision) ? change.left : 0));
+  // The reduction grows beyond the decided one only if a credit note from before the dispute was a mistake.
+  const voidedCredits = sumBy(changes, (change) => (voidsEarlierCredit(items, change, decision) ? change.left : 0));
   const { reduction, undisputed } = decision.decision ?? describeOlderDecision(items, obligation, decision);
+  const loweredDuringDispute = Math.max(0, -undisputed);
+  const mostGrowth = Math.max(0, voidedCredits - loweredDuringDispute);
   const growth = Math.min(undisputed + sumMinor(changes) + unpostedAmount, mostGrowth);
   const requiredReduction = Math.max(0, reduction + growth);
   const postedReduction = sumBy(reductionsOfDecision(items, decision.itemId), ({ left }) => left);

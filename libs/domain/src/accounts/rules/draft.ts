@@ -37,9 +37,9 @@ export class Draft {
   }
 
   /** Matches two items. The sign of the second item says which of the two is the debit. */
-  matchPair(id: string, otherId: string): void {
-    if (this.item(otherId).minor > 0) this.match(otherId, id);
-    else this.match(id, otherId);
+  matchPair(id: string, otherId: string, limit = Infinity): void {
+    if (this.item(otherId).minor > 0) this.match(otherId, id, limit);
+    else this.match(id, otherId, limit);
   }
 
   /** Reduces a match by up to this amount. */

@@ -31,6 +31,8 @@ export interface PostingOptions {
   readonly isSwap?: boolean;
   /** Set if further items of the same correction follow. Free credit waits for the last of them. */
   readonly isFollowed?: boolean;
+  /** For a reversal with a new due date: the bills that it must not postpone. */
+  readonly isLate?: (bill: Item) => boolean;
 }
 
 /**
@@ -42,7 +44,7 @@ export function computePosting(
   item: NewItem,
   now: Instant,
   settlesFirst: readonly string[] = [],
-  { isSwap = false, isFollowed = false }: PostingOptions = {},
+  { isSwap = false, isFollowed = false, isLate }: PostingOptions = {},
 ): Posting {
   const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
@@ -64,7 +66,7 @@ export function computePosting(
   const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
   // A bill that continues an earlier one can take payments back from other bills. Those bills keep their due dates.
   const dueAt = continues ? undefined : item.dueAt;
-  const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
+  const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson, isLate });
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
   const datedAtField = correctionDateField(before, item, now, undoes ?? writtenOffId);
   return { ...item, ...datedAtField, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
@@ -157,6 +159,7 @@ interface Dates {
   readonly dueAt?: Instant | undefined;
   /** Whether a person named the date for what a reversal opens again: it counts, even if it is earlier. */
   readonly isNamedByPerson?: boolean;
+  readonly isLate?: PostingOptions['isLate'];
 }
 
 /**
@@ -185,7 +188,7 @@ function dueDateAfterChange(
   before: OpenAccount,
   { account }: Draft,
   item: Item,
-  { now, dueAt, isNamedByPerson }: Dates,
+  { now, dueAt, isNamedByPerson, isLate }: Dates,
 ): Instant | undefined {
   const currentDueAt = currentDueDate(account.items, item);
   const isNoOpenDebt = item.open === 0 || item.minor < 0 || item.kind === 'WRITE_OFF';
@@ -194,6 +197,7 @@ function dueDateAfterChange(
   if (currentDueAt === undefined) return dueAt ?? now;
   if (!dueAt) return currentDueAt;
   const wasSettled = before.items.get(item.itemId)?.open === 0;
-  if (!wasSettled) return currentDueAt;
+  const wouldHideLateness = dueAt > currentDueAt && isLate?.(item);
+  if (!wasSettled || wouldHideLateness) return currentDueAt;
   return isNamedByPerson ? dueAt : latest(currentDueAt, dueAt);
 }

@@ -14,7 +14,7 @@ import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAcc
 import { freeCredit, getMatches } from '../state/balances';
 import { billsOfChain, findChainId } from '../state/continued-bills';
 import { isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
-import { itemsOfAction, itemsOfDecisions } from '../state/items';
+import { isPostedAfter, itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
 import { isPrepayment } from './waiver';
@@ -128,7 +128,7 @@ export function calculateContinuableAmount(account: OpenAccount, bill: Item, red
 
 /**
  * Calculates how much of what a correction took off a bill was overdue already, or was settled by credits that can
- * settle it again.
+ * settle it again. What was settled late counts as overdue once its payment or write-off is reversed.
  */
 function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt: Instant, now: Instant): number {
   const undoneMatches = listUndoneMatches(account, correction);
@@ -137,6 +137,9 @@ function calculateOverdueOrSettled(account: OpenAccount, correction: Item, dueAt
   const unpaidAmount = amountTakenOff - sumMinor(undoneMatches);
   const overdueAmount = wasPastDue ? unpaidAmount : 0;
   const settledAmount = sumBy(undoneMatches, ({ credit, minor }) => {
+    const creditItem = getOrThrow(account.items, credit);
+    const isOverdueAgain = creditItem.left === 0 && isPostedAfter(creditItem, dueAt);
+    if (isOverdueAgain) return minor;
     const spentElsewhere = sumMinor(listMatchesSince(account, credit, correction, now));
     const spentOnOverdue = wasPastDue ? sumMovedWithinChain(account, credit, correction) : 0;
     return Math.min(minor, spareAmount(account, credit) + spentElsewhere + spentOnOverdue);

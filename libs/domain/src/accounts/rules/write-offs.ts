@@ -1,6 +1,7 @@
 // The loss on a debt is the smaller of what was approved to be written off, and what is unpaid. A write-off keeps its
 // approved amount in `left`, and counts in the books only as far as it is matched.
 import { uniq } from 'es-toolkit';
+import { sumMinor } from '@jointly/kernel';
 import type { Item } from '../state/account';
 import { openItems } from '../state/balances';
 import { billsOfDebt } from '../state/debts';
@@ -22,13 +23,24 @@ export function replaceWriteOffs(draft: Draft, id: string, otherId: string): voi
   }
 }
 
+/** How much of a write-off later payments of these bills have replaced. That much of its approval is used up. */
+function sumRecovered(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
+  const changes = uniq(bills.flatMap((bill) => listCounterparts(draft, bill)))
+    .filter(({ kind, left }) => kind === 'PAYMENT' && left > 0)
+    .flatMap((payment) => (payment.itemId === draft.by ? draft.changes : payment.changed));
+  return -sumMinor(changes.filter(({ debit, credit, minor }) => minor < 0 && [debit, credit].includes(itemId)));
+}
+
 /** Lets the unused part of each write-off cover what is open of its debt, as after a corrected credit note. */
 export function applyWriteOffs(draft: Draft): void {
   const writeOffs = openItems(draft.account).filter((item) => item.kind === 'WRITE_OFF' && !isSmallDifference(item));
   for (const writeOff of writeOffs) {
     const [writtenOffBill] = listCounterparts(draft, writeOff);
     if (!writtenOffBill) continue;
-    for (const { itemId } of billsOfDebt(draft.account.items, writtenOffBill)) draft.matchPair(itemId, writeOff.itemId);
+    const bills = billsOfDebt(draft.account.items, writtenOffBill);
+    const recovered = sumRecovered(draft, writeOff, bills);
+    for (const { itemId } of bills)
+      draft.matchPair(itemId, writeOff.itemId, draft.item(writeOff.itemId).open - recovered);
   }
 }
 

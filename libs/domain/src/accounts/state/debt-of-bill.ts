@@ -46,7 +46,7 @@ function findEarlierBill(
     .flatMap((id = '') => items.get(id) ?? [])
     .find((item) => isBillLike(item, bill));
   if (linkedBill) return linkedBill;
-  if (isOwedToParty) return party.kind === 'SUPPLIER' ? findVoidedInvoice(items, bill) : undefined;
+  if (isOwedToParty) return party.kind === 'SUPPLIER' ? findVoidedInvoice(items, bill, isNewInvoice) : undefined;
   // A member owes a sale only what it was credited too much, however often the proceeds are shared.
   const isOwedToSale = party.kind === 'MEMBER' && bill.action?.kind === 'jointSale';
   return corrects || isOwedToSale ? findCorrectedBill(items, bill, isNewInvoice) : undefined;
@@ -75,13 +75,18 @@ function findCorrectedBill(items: Items, bill: NewItem, isNewInvoice: boolean): 
   );
 }
 
-/** A supplier's invoice replaces a voided one with its number or its amount. In a purchase, both may have been wrong. */
-function findVoidedInvoice(items: Items, bill: NewItem): Item | undefined {
+/**
+ * A supplier's invoice replaces a voided one with its number. A bulk purchase names the others that it may replace.
+ * Elsewhere, and in postings of earlier releases, the amount decides. In a purchase, that may have been wrong too.
+ */
+function findVoidedInvoice(items: Items, bill: NewItem, isNewInvoice: boolean): Item | undefined {
   const voided = listEarlierBills(items, bill).filter(({ left }) => left === 0);
   const unreplaced = voided.filter((earlier) => billsOfDebt(items, earlier).every(({ left }) => left === 0));
+  const namesReplaced = isNewInvoice && bill.action?.kind === 'bulkPurchase';
+  const candidates = namesReplaced ? unreplaced.filter((earlier) => sharesDocument(earlier, bill)) : unreplaced;
   return (
-    voided.findLast((earlier) => sharesDocument(earlier, bill)) ??
-    unreplaced.findLast(({ minor }) => minor === bill.amount.minor) ??
-    (isOfPurchase(bill) ? unreplaced.at(-1) : undefined)
+    voided.findLast(({ document }) => document !== undefined && document === bill.document) ??
+    candidates.findLast(({ minor }) => minor === bill.amount.minor) ??
+    (isOfPurchase(bill) ? candidates.at(-1) : undefined)
   );
 }

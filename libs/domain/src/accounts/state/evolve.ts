@@ -37,18 +37,19 @@ function withWaitingEntry(
   return { ...account, entered: account.entered.set(data.itemId, entry) };
 }
 
-/** Adds a posted item. Payments and advances also keep the time at which they were recorded. */
+/** Adds a posted item. Payments, write-offs and advances also keep the time at which they were recorded. */
 function withRecordedPosting(
   { data, occurredAt, recordedAt }: RecordedAccountEvent<'ItemPosted'>,
   state: AccountState,
 ): OpenAccount {
   const before = withUnnamedPayment(openAccount(state, data), data.itemId);
   const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
-  if (!data.bound && data.kind !== 'PAYMENT') return account;
+  const settlesDebts = data.kind === 'PAYMENT' || data.kind === 'WRITE_OFF';
+  if (!data.bound && !settlesDebts) return account;
   const hasEvidence = before.entered.get(data.itemId)?.hasEvidence;
-  const paymentFields = data.kind === 'PAYMENT' && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };
+  const settlingFields = settlesDebts && { postedAt: recordedAt, ...ifSet({ hasEvidence }) };
   const advanceFields = data.bound && { boundAt: recordedAt };
-  return withChangedItem(account, data.itemId, { ...paymentFields, ...advanceFields });
+  return withChangedItem(account, data.itemId, { ...settlingFields, ...advanceFields });
 }
 
 /** An event without a `disputeId` records that the dispute has ended. */
@@ -60,7 +61,7 @@ function withDispute(
   const item = getOrThrow(before.items, itemId);
   const { decidedBy: earlierEndings = [] } = item;
   const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
-  const disputedAt = disputeId === undefined ? undefined : occurredAt;
+  const disputedAt = disputeId === undefined ? undefined : (data.countsFrom ?? occurredAt);
   let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, excused, decidedBy });
   if (isDecided)
     for (const bill of billsOfDebt(before.items, item)) account = withChangedItem(account, bill.itemId, { isDecided });

@@ -18,7 +18,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly boundAt?: Instant;
   /** When a payment counts as made for the member's reliability, if that is later than `paidAt`. */
   readonly countsFrom?: Instant | undefined;
-  /** For a payment: when it was posted. */
+  /** For a payment or a write-off: when it was posted. */
   readonly postedAt?: Instant;
   /** Set for a payment that was entered with evidence, or got it later from two people. */
   readonly hasEvidence?: true;
@@ -36,7 +36,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly lapsed?: Instant | undefined;
   /** The id of the open dispute about the item. */
   readonly disputed?: string | undefined;
-  /** When that dispute was opened. */
+  /** When that dispute counts as opened. */
   readonly disputedAt?: Instant | undefined;
   /** Set if its debt had this bill when mediators decided on it. */
   readonly isDecided?: true;
@@ -98,3 +98,6 @@ export const itemsOfDecisions = (items: Items): Item[] =>
 /** The items that changed the book's free reserve. */
 export const itemsOfReserve = (items: Items): Item[] =>
   inPostingOrder(valuesBy(items, itemIndexes.reserve, reserveKey));
+
+/** Whether an item reached the account after this time. An earlier date on a payment or a write-off changes nothing. */
+export const isPostedAfter = ({ postedAt, datedAt }: Item, at: Instant): boolean => (postedAt ?? datedAt ?? at) > at;

@@ -125,6 +125,7 @@ const postInvoice = (invoice: OwedInvoice, undoes?: string): Reaction[] => {
     dueAt,
     undoes,
     document,
+    ...pick(invoice, ['formerDocuments']),
     datedAt: invoice.invoicedAt,
   };
   const isFromAssociation = supplierId === associationBook;

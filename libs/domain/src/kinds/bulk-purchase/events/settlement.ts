@@ -33,6 +33,8 @@ const foreignAmount = optional(
 /** The invoice's own date, which is its accounting date. Absent if nobody gave one. */
 const invoicedAt = optional(instantSchema);
 
+const formerDocuments = optional(listSchema(nameSchema, 10), 'The numbers of the invoices that it may replace.');
+
 /** The fields of an inspection, in the command, the event and the purchase. */
 export const inspectionFields = {
   accepted: described(quantitySchema, 'The accepted quantity.'),
@@ -121,6 +123,7 @@ export const InvoiceRecorded = defineEvent(
     waitsWithInvoice: optionalFlag('A credit note for an invoice that waits. Both are approved or voided together.'),
     supplierId: idSchema,
     number: nameSchema,
+    formerDocuments,
     lines: nonEmptyListSchema(invoiceLineSchema, 50),
     total: moneySchema,
     foreignAmount,
@@ -140,6 +143,7 @@ export const InvoiceApproved = defineEvent(
     credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
     supplierId: idSchema,
     number: nameSchema,
+    formerDocuments,
     total: moneySchema,
     foreignAmount,
     recovered,

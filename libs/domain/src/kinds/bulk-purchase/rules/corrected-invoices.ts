@@ -24,6 +24,17 @@ export function findFormerNumbers({ invoices }: Purchase, invoice: Invoice): str
   return listNumbers(invoices.filter((candidate, id) => isAlike(invoice, candidate) && isTakenBack(invoices, id)));
 }
 
+type NewInvoice = Pick<Invoice, 'supplierId' | 'number' | 'lines' | 'credits' | 'corrects'>;
+
+/** Tells the supplier's account which invoices a new one may replace, so that it inherits only their write-offs. */
+export function formerDocumentsField({ invoices }: Purchase, invoice: NewInvoice) {
+  if (invoice.credits !== undefined) return {};
+  const replaced = invoices.filter(
+    (candidate, id) => id === invoice.corrects || (isAlike(invoice, candidate) && isTakenBack(invoices, id)),
+  );
+  return replaced.isEmpty() ? {} : { formerDocuments: listNumbers(replaced) };
+}
+
 /**
  * Returns the numbers of the invoices that may replace a wrong invoice, if they were recorded before the wrong one was
  * voided or credited. Only invoices that a second person approved qualify. A replacement needed that approval, because
@@ -56,7 +67,7 @@ export function isTakenBack(invoices: Purchase['invoices'], id: string): boolean
 }
 
 /** Whether the same supplier billed the same kind of cost under another number. */
-const isAlike = (invoice: Invoice, candidate: Invoice): boolean =>
+const isAlike = (invoice: NewInvoice, candidate: Invoice): boolean =>
   candidate.supplierId === invoice.supplierId &&
   candidate.number !== invoice.number &&
   candidate.credits === undefined &&

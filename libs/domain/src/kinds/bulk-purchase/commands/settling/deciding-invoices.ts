@@ -8,7 +8,7 @@ import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, objectionSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
-import { findCreditNotes } from '../../rules/corrected-invoices';
+import { findCreditNotes, formerDocumentsField } from '../../rules/corrected-invoices';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
 import { sumNetOfLines } from '../../rules/tax';
 import {
@@ -70,8 +70,8 @@ const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase
   return spendingRefusal(known, { on: purchaseId, total });
 };
 
-function invoiceApprovedEvent({ invoices }: Purchase, data: OnInvoice & { readonly purchaseId: string }) {
-  const invoice = getOrThrow(invoices, data.invoiceId);
+function invoiceApprovedEvent(purchase: Purchase, data: OnInvoice & { readonly purchaseId: string }) {
+  const invoice = getOrThrow(purchase.invoices, data.invoiceId);
   const debtFields = pick(invoice, [
     'supplierId',
     'number',
@@ -81,7 +81,8 @@ function invoiceApprovedEvent({ invoices }: Purchase, data: OnInvoice & { readon
     'invoicedAt',
     'dueAt',
   ]);
-  return { type: 'InvoiceApproved' as const, data: { ...data, ...debtFields, ...pick(invoice, ['credits']) } };
+  const relatedInvoices = { ...pick(invoice, ['credits']), ...formerDocumentsField(purchase, invoice) };
+  return { type: 'InvoiceApproved' as const, data: { ...data, ...debtFields, ...relatedInvoices } };
 }
 
 export const ApproveInvoice = purchaseCommand({

@@ -43,7 +43,7 @@ import { newInvoiceLineSchema } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal } from '../../rules/bounds';
 import { isAboveContract } from '../../rules/contract';
-import { findCreditNotes } from '../../rules/corrected-invoices';
+import { findCreditNotes, formerDocumentsField } from '../../rules/corrected-invoices';
 import { dueByOffer } from '../../rules/due-date';
 import { convertToPurchaseCurrency, invoiceCurrency } from '../../rules/foreign-invoice';
 import {
@@ -256,10 +256,14 @@ export const RecordInvoice = purchaseCommand({
       ...(needsApproval && { awaitsApproval: true as const }),
       ...(waitsWithInvoice && { waitsWithInvoice }),
     };
+    const formerField = !needsApproval && formerDocumentsField(currentPurchase, invoiceData);
     const voidedIds = compact(needsApproval ? [waitingId] : [waitingId, countingId]);
     return accept<BulkPurchaseEvent>(
       ...voidedIds.map((wrongId) => invoiceVoidedEvent(currentPurchase, wrongId, replacedReason)),
-      { type: 'InvoiceRecorded', data: { ...invoiceData, ...approvalFlags, invoiceId: newInvoiceId(id) } },
+      {
+        type: 'InvoiceRecorded',
+        data: { ...invoiceData, ...formerField, ...approvalFlags, invoiceId: newInvoiceId(id) },
+      },
     );
   },
 });
