@@ -1,8 +1,8 @@
 // Only paying, an excuse or a corrected mistake makes a late bill look better. Unless a test says otherwise, the member
 // has paid nothing of a bill of 9,000 that is 80 days overdue.
-import { daysAfter, later } from '@jointly/kernel';
+import { daysAfter, later, systemActor } from '@jointly/kernel';
 import { bills, etb, idIn, treasurer, type Answer } from '../testing';
-import { WriteOff } from './commands';
+import { PostObligation, WriteOff } from './commands';
 import { LateDebt } from './late-debt.fixture';
 import { makePaymentReference } from './rules/payment-reference';
 import { member, passDays, trustIn } from './trust.fixture';
@@ -113,6 +113,46 @@ describe('A decision', () => {
     expect(debt.story.owes(member)).toBe(9_500_00);
     expect(debt.story.world.startOver()).toEqual([]);
   });
+});
+
+describe.each([
+  [9_000, 4_000_00],
+  [7_000, 4_000_00],
+  [9_000, 1_000_00],
+])('Mediators lower a bill to 4,000 in time, and restore %d after %d were paid late.', (birr, paid) => {
+  function restore(): LateDebt {
+    const debt = new LateDebt({ days: 10 });
+    debt.openDispute(0);
+    debt.decide(etb(4_000));
+    passDays(debt.story, 32);
+    debt.story.pay(member, paid);
+    passDays(debt.story, 80);
+    debt.decide(etb(birr));
+    return debt;
+  }
+
+  it('Only the restored amount gets time, also if the invoice is entered again', () => {
+    const debt = restore();
+    const figures = () => [debt.story.owes(member), debt.sumOverdue(), trustIn(debt.story).commitments];
+    const expected = [birr * 100 - paid, 4_000_00 - paid, { k: 3, n: 4 }];
+    expect(figures()).toMatchObject(expected);
+    debt.correct(9_000);
+    expect(figures()).toMatchObject(expected);
+    debt.correct(10_000);
+    expect([debt.story.owes(member), debt.sumOverdue()]).toEqual([birr * 100 + 1_000_00 - paid, 4_000_00 - paid]);
+    expect(debt.story.world.startOver()).toEqual([]);
+  });
+
+  it.each([undefined, 5_000, 2_000])(
+    'Cancelling the bill cancels all of it, after a further decision on %s',
+    (last) => {
+      const debt = restore();
+      if (last) debt.decide(etb(last));
+      const cancellation = { itemId: 'cancellation', action: debt.action, undoes: debt.pickBill(0) };
+      debt.story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...cancellation }, systemActor);
+      expect([debt.story.owes(member), debt.story.balance('loss')]).toEqual([-paid, 0]);
+    },
+  );
 });
 
 it.each([

@@ -1,7 +1,7 @@
 // How a dispute is decided: a mediator proposes an outcome, and another person agrees or not.
 // An outcome can set a new amount for the disputed item, or excuse a broken commitment. A dispute's `of` has the ids
 // of the dispute, the member, the joint action and the disputed item.
-import { omit } from 'es-toolkit';
+import { omit, sumBy } from 'es-toolkit';
 import {
   accept,
   daysAfter,
@@ -21,6 +21,7 @@ import { getCounting } from '../accounts/member-record/counting';
 import { wasLateAt } from '../accounts/member-record/debt-parts';
 import { isDebtTakenBack, reductionsOfDecision } from '../accounts/rules/dispute-reductions';
 import { findItem } from '../accounts/state/account';
+import { sumOfDebt } from '../accounts/state/debts';
 import { requireExisting } from '../framework/existing';
 import { officeIn, requiresRole, getRules, type MemberLookups } from '../authority';
 import type { AccountLookups } from '../accounts/lookups';
@@ -160,6 +161,18 @@ function isLateDebt(dispute: Dispute, now: Instant, { account, association }: Me
   return wasLateAt(requireExisting(account.state), bill, judgedAt, counting);
 }
 
+/** What the proposed outcome restores of an amount that the earlier decision took off before the debt was late. */
+function findRestoredAmount(dispute: Dispute, { account }: AccountLookups): number | undefined {
+  const { outcomeId, wasLate, amount: disputed, proposed } = dispute;
+  const bill = findItem(account.state, dispute.of.lineId);
+  if (wasLate || outcomeId === undefined || !disputed || !bill?.observed) return undefined;
+  const { items } = requireExisting(account.state);
+  const oldReduction = sumBy(reductionsOfDecision(items, outcomeId), ({ left }) => left);
+  const unreduced = Math.min(disputed.minor, sumOfDebt(items, bill, 'left') + oldReduction);
+  const newReduction = proposed?.amount ? Math.max(0, unreduced - proposed.amount.minor) : 0;
+  return oldReduction > newReduction ? oldReduction - newReduction : undefined;
+}
+
 /** Whether the outcome with this id lowered the disputed item, and that reduction still applies. */
 const isReductionInForce = ({ state }: AccountLookups['account'], outcomeId: string | undefined): boolean =>
   outcomeId !== undefined && state.status === 'OPEN' && reductionsOfDecision(state.items, outcomeId).length > 0;
@@ -183,9 +196,11 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
       const outcome = omit(orThrow(proposedOutcome, 'the proposed outcome'), ['by']);
       const dueAt = daysAfter(now, getRules(association).paymentDueDays);
       const liftsReduction = isReductionInForce(account, earlierOutcomeId) || undefined;
+      const wasLate = isLateDebt(dispute, now, known) || undefined;
       const debt = ifSet({
         disputed: outcome.amount && dispute.amount,
-        wasLate: isLateDebt(dispute, now, known) || undefined,
+        wasLate,
+        restored: wasLate && findRestoredAmount(dispute, known),
       });
       const data = {
         ...disputeIds,

@@ -19,6 +19,7 @@ import {
   instantSchema,
   listSchema,
   optionalFlag,
+  positiveIntegerSchema,
   personIdSchema,
   reasonSchema,
 } from '../framework/schemas';
@@ -115,6 +116,10 @@ export const DisputeDecided = defineEvent(
     liftsReduction: optionalFlag('The earlier outcome had lowered the item, so the member owes that part again.'),
     disputed: optional(moneySchema, 'With `amount`: the amount of the debt when it was disputed.'),
     wasLate: optionalFlag('The debt was late already, so it keeps its due dates.'),
+    restored: optional(
+      positiveIntegerSchema,
+      'The minor units of a late debt that are owed again and were never overdue. Only they get the new due date.',
+    ),
     dueAt: described(
       instantSchema,
       'When the rest of the item is due, if its amount was decided or raised again and it was not late.',

@@ -14,7 +14,9 @@ export const disputeSettlementProcess = defineProcessManager<DisputeEvent | Acco
   DisputeWithdrawn: ({ data }) => [markItem(data)],
   DisputeLapsed: ({ data }) => [markItem(data)],
   DisputeDecided: ({ data }) => {
-    const newDueDate = (data.amount || data.liftsReduction) && !data.wasLate ? { dueAt: data.dueAt } : undefined;
+    const { amount, liftsReduction, wasLate, restored, dueAt } = data;
+    const givesTime = wasLate ? restored : (amount ?? liftsReduction);
+    const newDueDate = givesTime ? { dueAt, ...ifSet({ restored }) } : undefined;
     return [...cancelEarlierDecision(data), ...reduceItem(data), markItem(data, newDueDate)];
   },
   ItemPosted: ({ data }) => bookLossOfSharedCost(data),
@@ -26,7 +28,7 @@ type Outcome = RecordedDisputeEvent<'DisputeDecided'>['data'];
 /** Builds the command that puts the item on hold (with `disputeId`) or releases it, perhaps with a new `dueAt`. */
 const markItem = (
   { enterpriseId, lineId: itemId, action }: DisputedItem,
-  change?: { readonly disputeId: string } | { readonly dueAt: Instant },
+  change?: { readonly disputeId: string } | { readonly dueAt: Instant; readonly restored?: number },
 ): Reaction => ({ type: 'DisputeItem', data: { party: memberParty(enterpriseId), action, itemId, ...change } });
 
 const cancelEarlierDecision = ({ enterpriseId, action, replaces: earlierId }: Outcome): Reaction[] =>

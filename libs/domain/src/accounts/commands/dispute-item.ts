@@ -1,11 +1,15 @@
 // The system puts a disputed item on hold, and releases it when the dispute ends.
+import { omit } from 'es-toolkit';
 import { ifSet, optional, instantSchema, accept, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
-import { idSchema } from '../../framework/schemas';
+import { idSchema, positiveIntegerSchema } from '../../framework/schemas';
 import { associationStream, disputeStream, buildDisputeId } from '../../framework/streams';
 import { startOfDueDay } from '../due-day';
+import type { AccountEvent } from '../events';
+import { deferRestoredAmount } from '../rules/deferring';
 import { effectsOfDispute } from '../rules/effects';
+import { Postings } from '../rules/postings';
 import { findItem } from '../state/account';
 import { systemCommand } from './system-command';
 
@@ -18,13 +22,19 @@ type DisputeLookups = { readonly dispute: StreamState<{ readonly status: string;
 export const DisputeItem = systemCommand({
   type: 'DisputeItem',
   description: 'The system records that an item is disputed or, without `disputeId`, no longer disputed.',
-  fields: { itemId: idSchema, disputeId: optional(idSchema), dueAt: optional(instantSchema) },
+  fields: {
+    itemId: idSchema,
+    disputeId: optional(idSchema),
+    dueAt: optional(instantSchema),
+    /** If set, only so many minor units get the new due date. */
+    restored: optional(positiveIntegerSchema),
+  },
   lookups: ({ association, data: { party, itemId, action } }) => ({
     association: associationStream(association),
     dispute: disputeStream(association, buildDisputeId(party.id, itemId, action.id)),
   }),
-  decide: ({ now, data }, state, { association, dispute }: AssociationLookups & DisputeLookups) => {
-    const { itemId, disputeId, dueAt } = data;
+  decide: ({ now, data, cause }, state, { association, dispute }: AssociationLookups & DisputeLookups) => {
+    const { itemId, disputeId, dueAt, restored } = data;
     const item = findItem(state, itemId);
     const isDisputed = disputeId !== undefined;
     const agreesWithDispute = isDisputed === (dispute.state.status === 'OPEN');
@@ -35,6 +45,13 @@ export const DisputeItem = systemCommand({
     const isDecided = dispute.state.status === 'DECIDED' || undefined;
     const countsFrom = isDisputed ? startOfDueDay(now, requireExisting(association.state).timeZone) : undefined;
     const disputedItem = { ...account.whose, itemId, ...ifSet({ disputeId, countsFrom, excused, isDecided }) };
-    return accept({ type: 'ItemDisputed', data: { ...disputedItem, ...effectsOfDispute(account, data, now) } });
+    const postings = new Postings(account, now);
+    if (restored && dueAt) {
+      const isRepeated = cause && item.decidedBy?.includes(cause.eventId);
+      if (isRepeated) return accept();
+      deferRestoredAmount(postings, item, restored, dueAt);
+    }
+    const effects = effectsOfDispute(postings.account, restored ? omit(data, ['dueAt']) : data, now);
+    return accept<AccountEvent>(...postings.events, { type: 'ItemDisputed', data: { ...disputedItem, ...effects } });
   },
 });

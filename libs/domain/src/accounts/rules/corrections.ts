@@ -5,8 +5,8 @@
 import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import type { OpenAccount } from '../state/account';
-import { findChainId, firstBill } from '../state/continued-bills';
-import { isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
+import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
+import { deferralId, isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
 import type { Item, Items } from '../state/items';
 import { reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
@@ -17,9 +17,12 @@ import { isPrepayment } from './waiver';
 
 const toId = ({ itemId }: Item): string => itemId;
 
+const listDeferredParts = (items: Items, billId: string): string[] =>
+  partsOfBill(items, billId).filter((id) => items.get(deferralId(id))?.undoes === billId);
+
 /** The item, and those that are cancelled together with it. A decision on a dispute can have several reductions. */
 const cancelledTogether = (items: Items, id: string): string[] =>
-  uniq([id, ...reductionsOfDecision(items, id).map(toId)]);
+  uniq([...listDeferredParts(items, id), id, ...reductionsOfDecision(items, id).map(toId)]);
 
 /**
  * Lists the ids of the earlier items that the obligation reduces, in the order in which it reduces them.
@@ -107,8 +110,10 @@ export function calculateAmountToCancel(account: OpenAccount, obligation: Obliga
   const { items, currency } = account;
   const { itemId, undoes: cancelledId, leaves: stillOwed } = obligation;
   if (cancelledId === undefined || !items.has(cancelledId)) return undefined;
-  const reversals = cancelledTogether(items, cancelledId).map((id) => buildReversal(account, itemId, id));
-  const cancelledReductions = sumBy(reductionsToTakeBack(items, obligation, cancelledId), ({ left }) => left);
+  const cancelledIds = cancelledTogether(items, cancelledId);
+  const reversals = cancelledIds.map((id) => buildReversal(account, itemId, id));
+  const reductions = cancelledIds.flatMap((id) => reductionsToTakeBack(items, obligation, id));
+  const cancelledReductions = sumBy(reductions, ({ left }) => left);
   const minor = sumAmounts(reversals) - cancelledReductions;
   if (minor === 0) return undefined;
   const remainingDebt = stillOwed?.minor ?? 0;

@@ -13,7 +13,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
 import { billsOfChain, findChainId } from '../state/continued-bills';
-import { isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
+import { isDeferral, isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
 import { isPostedAfter, itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
@@ -24,7 +24,8 @@ function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
   const billIds = billsOfChain(items, bill).map(({ itemId }) => itemId);
   if (!bill.action) return [];
   return itemsOfAction(items, bill.action).filter(
-    ({ itemId, undoes = '' }) => billIds.includes(undoes) && !isPostedByDecision(itemId) && !isPrepayment(itemId),
+    ({ itemId, undoes = '' }) =>
+      billIds.includes(undoes) && !isPostedByDecision(itemId) && !isDeferral(itemId) && !isPrepayment(itemId),
   );
 }
 

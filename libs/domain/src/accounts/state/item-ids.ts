@@ -58,6 +58,13 @@ export const wholeBillId = (itemId: string): string => itemId.replace(/-part\d+$
 /** The id of the item that reverses a bill only so that it can be restored with another due date. */
 export const redatingId = (billId: string): string => `${billId}-redated`;
 
+const deferralSuffix = '-deferred';
+
+/** The id of the item that lowers a bill only so that this new part of it can be due later. */
+export const deferralId = (partId: string): string => `${partId}${deferralSuffix}`;
+
+export const isDeferral = (itemId: string): boolean => itemId.endsWith(deferralSuffix);
+
 /** Whether a decision on a dispute posted the item. The ids of such items begin with the id of the decision. */
 export const isPostedByDecision = (itemId: string): boolean => itemId.startsWith('outcome_');
 
