@@ -121,6 +121,9 @@ test('A treasurer keeps a year’s books in the console, closes the year, and pr
       'Total own funds 1,558.30 940.00',
       'Total liabilities and funds 1,858.30 1,240.00',
       'Saved by acting together 2026 2025',
+      'Association’s gain or loss 8.30 –',
+      'Not counted as a saving -8.30 –',
+      'Saved by acting together 0.00 –',
       'Estimated saving 121.70 –',
     ]);
     const file = join(server.directory, 'mill.ndjson');
