@@ -123,9 +123,12 @@ function associationCostFacts(itemBefore: Item | undefined, item: Item, at: Inst
     : [borneFact];
 }
 
-/** Marks what changes a machine's capital, a shared surplus, or the loan of somebody who advances a grant. */
+/**
+ * Marks what changes a machine's capital, a shared surplus, or the loan of somebody who advances a grant. A machine's
+ * price that is written off is a gift, and so is capital too.
+ */
 function financingField(action: Action, against = '') {
-  const isCapital = against === 'capital' || against === 'grant';
+  const isCapital = ['capital', 'grant', 'asset'].includes(against);
   const isFinancing = isCapital ? action.kind !== 'campaign' : against === 'surplus' || isOfFunding(action);
   return isFinancing && { isFinancing: true as const };
 }

@@ -20,7 +20,8 @@ function sumUsedUp(pocket: Pocket): number {
   );
   const lostAdvances = sumBy(advances, ({ minor, lost }) => Math.sign(minor) * lost);
   const openingValues = -sumTransfers(pocket, 'asset', 'opening');
-  const gifts = sumTransfers(pocket, 'grant', 'asset');
+  const forgivenPrice = sumBy(debts, ({ against, lost }) => (against === 'asset' ? lost : 0));
+  const gifts = sumTransfers(pocket, 'grant', 'asset') + forgivenPrice;
   // The account `action` has the costs that nobody was billed for yet, less what members were asked to pay ahead.
   const prepaid = sumBy(members, (member) => narrowToMember(pocket, member).prepaid);
   const held = sumBalance(pocket, /^(asset|action):/) + prepaid;
