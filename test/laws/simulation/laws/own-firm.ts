@@ -4,7 +4,7 @@
 import { groupBy, range, sumBy } from 'es-toolkit';
 import { allCommands, findMemberInvoice, type AccountEvent } from '@jointly/domain';
 import { coordinator, memberId, treasurer, type World } from '@jointly/domain/testing';
-import { neutral, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import { neutral, sumAmounts, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { Dice } from '../dice';
 import { playHistory, type History } from '../history';
 import type { Play } from '../play';
@@ -95,9 +95,12 @@ function checkWholeTime(start: Play, alone: Play, firm: EnterpriseId): void {
   const idle = start.fork();
   idle.world.passTime(alone.now);
   const listNewChains = ({ world }: Play) => groupByCause(world.log.slice(start.world.log.length));
-  const sumDebtAddedSinceStart = (play: Play) =>
-    sumBy(listNewChains(play), (chain) => (isAsDelegate(chain, firm) ? 0 : sumAddedDebt(chain, firm)));
-  const gain = Math.min(0, sumDebtAddedSinceStart(idle)) - sumDebtAddedSinceStart(alone);
+  const addedDebt = sumBy(listNewChains(alone), (chain) => (isAsDelegate(chain, firm) ? 0 : sumAddedDebt(chain, firm)));
+  // A new bill in one joint action must not hide what another one would have returned anyway.
+  const idlePostings = listMemberPostings(listNewChains(idle).flat()).filter(({ party }) => party.id === firm);
+  const idleByAction = Object.values(groupBy(idlePostings, ({ action }) => action?.id ?? ''));
+  const returnedAnyway = sumBy(idleByAction, (postings) => Math.min(0, sumAmounts(postings)));
+  const gain = returnedAnyway - addedDebt;
   if (gain > 0) throw new Breach(`While its officer acted alone, ${firm} became better off by ${gain}.`, alone);
 }
 
