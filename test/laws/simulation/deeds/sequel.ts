@@ -35,6 +35,7 @@ const scenes = [
   ],
   ['purchase', 'a part arrives early', 'an invoice is corrected in one step', 'members took other quantities'],
   ['consortium', 'a member sells shares', 'its guarantee for a member is called'],
+  ['disputes', 'mediators uphold a bill', 'mediators uphold a bill'],
 ] as const;
 
 export function playSequel(play: Play, dice: Dice): Play {

@@ -3,29 +3,41 @@
 import { uniqBy } from 'es-toolkit';
 import { isJointAction } from '@jointly/domain';
 import { listPostings } from '../../books';
+import { Dice } from '../../dice';
+import { withFigures, type Figures } from '../../figures';
 import { members } from '../../founding';
-import type { Law } from '../law';
+import type { Play } from '../../play';
+import { Breach, type Law } from '../law';
 import { checkComparisons } from './comparisons';
 import { checkMember } from './member';
 import { checkDays, checkOutsiders } from './outsiders';
 import { narrowToMember, readPocket } from './pocket';
+import { playSequel } from './sequel';
 import { checkLeftovers, checkUncounted } from './uncounted';
 
 export const pocket: Law = {
   title: 'Law 1, pocket',
-  async check({ play, figures }) {
-    const lines = await figures.results.lines();
-    const actions = [...lines, ...listPostings(play.world)].flatMap(({ action }) => action ?? []).filter(isJointAction);
-    const pockets = uniqBy(actions, ({ id }) => id).map((action) => readPocket(play, action, lines));
-    for (const whole of pockets) {
-      for (const member of members) {
-        checkMember(narrowToMember(whole, member), whole);
-        checkComparisons(narrowToMember(whole, member), whole);
-      }
-      checkOutsiders(whole);
-      checkDays(whole);
-      checkUncounted(whole);
-    }
-    checkLeftovers(pockets);
+  async check({ history, play, figures }) {
+    await checkPlay(play, figures);
+    const sequel = playSequel(play, new Dice(history.seed + 1));
+    await withFigures(sequel.world, (laterFigures) => checkPlay(sequel, laterFigures)).catch((error: unknown) => {
+      throw error instanceof Breach ? new Breach(error.message, sequel) : error;
+    });
   },
 };
+
+async function checkPlay(play: Play, figures: Figures): Promise<void> {
+  const lines = await figures.results.lines();
+  const actions = [...lines, ...listPostings(play.world)].flatMap(({ action }) => action ?? []).filter(isJointAction);
+  const pockets = uniqBy(actions, ({ id }) => id).map((action) => readPocket(play, action, lines));
+  for (const whole of pockets) {
+    for (const member of members) {
+      checkMember(narrowToMember(whole, member), whole);
+      checkComparisons(narrowToMember(whole, member), whole);
+    }
+    checkOutsiders(whole);
+    checkDays(whole);
+    checkUncounted(whole);
+  }
+  checkLeftovers(pockets);
+}

@@ -1,8 +1,8 @@
 // What the results say that a member paid agrees with its account and its invoices.
 import { clamp, sumBy } from 'es-toolkit';
-import { fundingStream, type FundingHistory } from '@jointly/domain';
+import { fundingStream, type Funding, type FundingHistory } from '@jointly/domain';
 import { testAssociation } from '@jointly/domain/testing';
-import type { ActionRef } from '@jointly/kernel';
+import { sumAmounts, type ActionRef } from '@jointly/kernel';
 import { sumChargedItems, sumPayable } from '../../books';
 import { addUpResultLines } from '../../figures';
 import { assetOf } from '../../moves/machine-bookings';
@@ -48,24 +48,43 @@ function checkPaid({ name, counts, lines, debts, uninvoiced, prepaid, forgivenPr
   requireSame(`The costs of ${name}`, { paid: costTogether.minor - incomeTogether.minor + uncompared.minor }, { paid });
 }
 
-/** A funder bears its share of the wear, and in the end exactly what it does not get back. */
+/**
+ * Finds the share of a funding that is used up, if its purpose is plain: it is the only one before the machine went into
+ * service, or the only one after that one had paid the whole price.
+ */
+function findUsedShare(funding: Funding, raised: readonly Funding[], whole: Pocket): number | undefined {
+  const { acquisition, commissionedAt = 'never' } = assetOf(whole.play, whole.action.id);
+  const [first, second, third] = raised;
+  if (!first || !acquisition || third || first.outcome !== 'REACHED' || first.openedAt >= commissionedAt)
+    return undefined;
+  const price = acquisition.price.minor;
+  const isPricePaid = sumRaised(first) >= price + (acquisition.granted?.minor ?? 0);
+  if (second && (second.openedAt < commissionedAt || !isPricePaid)) return undefined;
+  if (funding === second) {
+    const costs = whole.debts.filter(({ against, dues }) => against === 'cost' && dues[0]!.dueAt >= funding.openedAt);
+    return -sumPayable(costs) / Math.max(1, sumRaised(funding));
+  }
+  const proceeds = sumPayable(whole.debts.filter((debt) => debt.against === 'income' && !debt.action?.part));
+  return (sumTransfers(whole, 'asset', 'cost') - proceeds) / Math.max(1, sumCalled(funding), price);
+}
+
+const sumCalled = ({ contributions }: Funding): number =>
+  sumBy([...contributions.values()], ({ called }) => called?.minor ?? 0);
+
+const sumRaised = (funding: Funding): number => sumCalled(funding) + sumAmounts([...funding.grants.values()]);
+
+/** A funder bears its share of the wear or the repairs, and in the end exactly what it does not get back. */
 function checkStakes({ play, name, action, lines, debts }: MemberPocket, whole: Pocket): void {
   const fund = play.world.state<FundingHistory | { status: 'ABSENT' }>(fundingStream(testAssociation, action.id));
   const raised = fund.status === 'ABSENT' ? [] : [...fund.fundings.values()].filter(({ isRaised }) => isRaised);
-  const { acquisition, commissionedAt = 'never' } = assetOf(play, action.id);
   for (const funding of raised) {
     const isOfFunding = (entry: { action?: ActionRef }) => entry.action?.part === funding.fundingId;
     const borne = sumAmount(lines.filter(isOfFunding), 'costTogether');
     const given = sumPayable(debts.filter(isOfFunding));
     requireThat(borne >= 0 && borne <= given, `${name} gave ${given}, and bears ${borne}.`);
-    if (funding.outcome !== 'REACHED') requireSame(`The returned stake of ${name}`, { borne }, { borne: given });
-    else if (raised.length === 1 && funding.openedAt < commissionedAt) {
-      const called = sumBy([...funding.contributions.values()], (contribution) => contribution.called?.minor ?? 0);
-      const proceeds = sumPayable(whole.debts.filter((debt) => debt.against === 'income' && !debt.action?.part));
-      const usedShare =
-        (sumTransfers(whole, 'asset', 'cost') - proceeds) / Math.max(1, called, acquisition?.price.minor ?? 0);
-      const wear = given * clamp(usedShare, 0, 1);
-      requireThat(Math.abs(borne - wear) <= 1, `${name} bears ${borne} of the wear, and funded ${wear} of it.`);
-    }
+    const usedShare = funding.outcome === 'REACHED' ? findUsedShare(funding, raised, whole) : 1;
+    if (usedShare === undefined) continue;
+    const used = given * clamp(usedShare, 0, 1);
+    requireThat(Math.abs(borne - used) < 1, `${name} bears ${borne}, and ${used} of its stake are used up.`);
   }
 }

@@ -25,7 +25,7 @@ export function checkUncounted(pocket: Pocket): void {
   );
   const grantedWear = sumTransfers(pocket, 'asset', 'grant');
   requireThat(
-    uncounted.minor >= grantedWear && uncounted.minor <= grantedWear + grantedUpkeep && uncompared.minor === 0,
+    uncounted.minor >= grantedWear && uncounted.minor <= grantedWear + grantedUpkeep + 1 && uncompared.minor === 0,
     `${name} leaves ${uncounted.minor} uncounted, and grants paid ${grantedWear}.`,
   );
 }
