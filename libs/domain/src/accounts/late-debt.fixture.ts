@@ -43,6 +43,13 @@ export class LateDebt {
     this.invoiceId = this.enter(birr);
   }
 
+  correctUnderSameNumber(birr: number): void {
+    if (!this.invoiceId) return;
+    const { number } = this.story.purchase.invoices.get(this.invoiceId)!;
+    this.voidInvoice();
+    this.invoiceId = this.story.invoice(goods(birr * 600), number);
+  }
+
   list(kind: string) {
     return itemsOfAction(this.story.account(member).items, this.action).filter(
       (item) => item.kind === kind && !item.undoes,
@@ -50,7 +57,7 @@ export class LateDebt {
   }
 
   pickBill = (choice: number): string => pick(this.list('OBLIGATION'), choice).itemId;
-  sum = (kind: string, field: 'left' | 'lost'): number => sumBy(this.list(kind), (item) => item[field]);
+  sum = (kind: string, field: 'left' | 'open' | 'lost'): number => sumBy(this.list(kind), (item) => item[field]);
 
   sumOverdue(): number {
     const { items } = this.story.account(member);

@@ -1,7 +1,7 @@
 // A bill of 9,000 is 80 days overdue, and the member has paid 500 of it. Amounts are the member's sixth, in birr.
 import fc from 'fast-check';
 import { daysAfter } from '@jointly/kernel';
-import { delegateOf, etb, idIn } from '../testing';
+import { bills, delegateOf, etb, idIn } from '../testing';
 import { voids } from './billing-again.fixture';
 import { LateDebt, pick } from './late-debt.fixture';
 import { allItems } from './state/items';
@@ -17,6 +17,7 @@ const steps: Record<string, (debt: LateDebt, choice: number) => unknown> = {
   lower: (debt, choice) => debt.decide(etb(pick([8_999, 4_000], choice))),
   void: (debt) => debt.voidInvoice(),
   enterAgain: (debt, choice) => debt.correct(pick([9_000, 9_400, 7_000], choice)),
+  correct: (debt, choice) => debt.correctUnderSameNumber(pick([9_000, 9_400, 7_000], choice)),
   bounce(debt, choice) {
     const { story } = debt;
     const payment = story.pay(member, 9_000_00, { obligationId: debt.pickBill(choice) });
@@ -61,4 +62,17 @@ it('A late debt stays one missed commitment, and only a lower amount improves it
     expect(debt.story.world.startOver()).toEqual([]);
   });
   fc.assert(property, { numRuns: 200, seed: 7 });
+});
+
+it('Corrections up and down under one number leave no trace once the first amount is back', () => {
+  const anyAmounts = fc.array(fc.constantFrom(900, 7_000, 9_000, 9_400, 9_900), { minLength: 2, maxLength: 5 });
+  const property = fc.property(fc.constantFrom(0, paid, 9_000_00), anyAmounts, (paidAtOnce, amounts) => {
+    const debt = new LateDebt({ paid: paidAtOnce });
+    bills(debt.story, member, 20_000_00, -10, 'other');
+    const figures = () => [debt.sum('OBLIGATION', 'open'), debt.sumOverdue(), trustIn(debt.story).commitments];
+    const before = figures();
+    for (const birr of [...amounts, 9_000]) debt.correctUnderSameNumber(birr);
+    expect(figures()).toEqual(before);
+  });
+  fc.assert(property, { numRuns: 40, seed: 7 });
 });

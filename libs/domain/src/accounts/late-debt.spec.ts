@@ -1,10 +1,14 @@
 // Only paying, an excuse or a corrected mistake makes a late bill look better. Unless a test says otherwise, the member
 // has paid nothing of a bill of 9,000 that is 80 days overdue.
 import { daysAfter, later, systemActor } from '@jointly/kernel';
-import { bills, etb, idIn, treasurer, type Answer } from '../testing';
+import { bills, etb, idIn, PurchaseStory, treasurer, type Answer } from '../testing';
+import { goods, voids } from './billing-again.fixture';
 import { PostObligation, WriteOff } from './commands';
 import { LateDebt } from './late-debt.fixture';
 import { makePaymentReference } from './rules/payment-reference';
+import { sumOfDebt } from './state/debts';
+import { wholeBillId } from './state/item-ids';
+import { itemsOfDocument } from './state/items';
 import { member, passDays, trustIn } from './trust.fixture';
 
 const reverseWithTime = ({ story }: LateDebt, posted: Answer) =>
@@ -54,7 +58,57 @@ it.each(['late', 'in time'])('A late payment stays late if a small one that was 
   expect(trustIn(story).commitments).toMatchObject({ k: 3, n: 4 });
 });
 
+it.each([0, 9_000_00])('A bill of which %d were paid is as before after corrections up, down and back', (paid) => {
+  const debt = new LateDebt({ paid });
+  bills(debt.story, member, 20_000_00, -10, 'other');
+  const { commitments } = trustIn(debt.story);
+  for (const birr of [9_900, 900, 9_000]) debt.correctUnderSameNumber(birr);
+  expect([debt.sum('OBLIGATION', 'open'), debt.sumOverdue()]).toEqual([9_000_00 - paid, 9_000_00 - paid]);
+  expect(trustIn(debt.story).commitments).toEqual(commitments);
+});
+
+it.each([
+  ['before', 0],
+  ['before', 40],
+  ['after', 0],
+  ['after', 40],
+])('Freight billed %s the goods stays its own debt if their lowered bill is corrected on day %d', (when, days) => {
+  const story = new PurchaseStory().order().deliver('600');
+  const billFreight = () => story.invoice([{ kind: 'FREIGHT', minor: 600_00 }], 'F');
+  if (when === 'before') billFreight();
+  let invoiceId = story.invoice(goods(48_000_00), 'G');
+  if (when === 'after') billFreight();
+  const action = { kind: 'bulkPurchase', id: story.id };
+  const credit = { itemId: 'moved', action, amount: etb(-10), corrects: true, revises: true } as const;
+  story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...credit }, systemActor);
+  passDays(story, days);
+  for (const birr of [8_500, 9_000]) {
+    voids(story, invoiceId);
+    invoiceId = story.invoice(goods(birr * 600), 'G');
+    const { items } = story.account(member);
+    const freightBill = itemsOfDocument(items, 'F')[0]!;
+    const goodsBill = items.get(wholeBillId(itemsOfDocument(items, 'G').at(-1)!.itemId))!;
+    expect([freightBill, goodsBill].map((bill) => sumOfDebt(items, bill, 'left'))).toEqual([100_00, (birr - 10) * 100]);
+  }
+});
+
 describe('A write-off', () => {
+  it.each([
+    [9_000, 'NOTHING_OPEN', 9_000_00],
+    [5_000, 'ABOVE_OPEN', 5_000_00],
+    [4_500, undefined, 9_000_00],
+  ])('of %d that is entered twice covers no later increase', (birr, code, loss) => {
+    const debt = new LateDebt();
+    const { story } = debt;
+    const writeOff = { itemId: debt.pickBill(0), amount: etb(birr), reason: 'Closed down' };
+    const enter = () =>
+      story.wait(2).world.ask(WriteOff, { party: { kind: 'MEMBER', id: member }, ...writeOff }, treasurer);
+    const answers = [enter(), enter()].map((entered) => story.confirm(entered));
+    debt.correct(10_000);
+    expect([story.owes(member), story.balance('loss')]).toEqual([10_000_00 - loss, loss]);
+    expect(answers.map(({ refusal }) => refusal?.code)).toEqual([undefined, code]);
+  });
+
   it.each([9_000_00, 400_00])('covers no increase after a payment of %d has replaced it', (paid) => {
     const debt = new LateDebt();
     const { story } = debt;

@@ -1,6 +1,6 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
 import { isEqual } from 'es-toolkit';
-import { accept, described, optional, orThrow, type Refusal } from '@jointly/kernel';
+import { accept, described, money, optional, orThrow, type Refusal } from '@jointly/kernel';
 import { getRules, byInterestedOfficer } from '../../authority';
 import type { Proposed } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
@@ -12,7 +12,7 @@ import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem, type AccountState, type Entered } from '../state/account';
-import { isOnHold } from '../state/debts';
+import { isOnHold, sumOfDebt } from '../state/debts';
 import { accountApproval, type AccountRule, hasInterest } from './account-command';
 import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';
@@ -43,6 +43,18 @@ interface Confirming extends OnItem {
 const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty } }, state) =>
   isEqual(getEntry(state, itemId).movedFrom?.party, formerParty) ? undefined : noSuch('payment', 'formerParty');
 
+/** No amount is written off twice, since the spare approval would forgive a later increase. */
+function writeOffRefusal(state: AccountState, { meantFor, amount }: Entered): Refusal | undefined {
+  const bill = findItem(state, meantFor);
+  if (!bill) return undefined;
+  const { items, currency } = requireExisting(state);
+  if (isOnHold(items, bill)) return refusal('ITEM_DISPUTED');
+  const open = sumOfDebt(items, bill, 'open');
+  if (open === 0) return refusal('NOTHING_OPEN');
+  const overlapsAnother = Math.abs(amount.minor) > open && sumOfDebt(items, bill, 'lost') > 0;
+  return overlapsAnother ? refusal('ABOVE_OPEN', { open: money(open, currency) }) : undefined;
+}
+
 /** Checks an entry again when it is confirmed, since the account may have changed while the entry waited. */
 const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, advanceFor } }, state, known) => {
   const entry = getEntry(state, itemId);
@@ -55,8 +67,7 @@ const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, 
   }
   const isPlainReversal = undoes !== undefined;
   if (isPlainReversal) return undefined;
-  if (kind === 'WRITE_OFF' && isOnHold(requireExisting(state).items, findItem(state, billId)))
-    return refusal('ITEM_DISPUTED');
+  if (kind === 'WRITE_OFF') return writeOffRefusal(withoutReplaced(state, entry, now), entry);
   const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
   if (!isPaidOut) return undefined;
   if (settledOfForeignBill) {

@@ -7,12 +7,12 @@
 //
 // A "chain" is a first bill with all bills that continue it. An item's `left` is the part that was not reversed, and
 // `nth` is its place in the order of posting. Only bills that count for reliability have `observed`.
-import { sortBy, sumBy, uniqBy } from 'es-toolkit';
+import { partition, sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
 import { currentDueDate, findItem, type Item, type OpenAccount } from '../state/account';
 import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
-import { findDebtId, wasDisputed } from '../state/debts';
+import { billsOfDebt, findDebtId, wasDisputed } from '../state/debts';
 import { billPartId, cancellationId, isChangeByDispute, toObligationId, redatingId } from '../state/item-ids';
 import { decisionsOnBill, calculateMissingReduction } from './decided-amounts';
 import type { Obligation } from './obligation';
@@ -31,6 +31,8 @@ interface Part {
   readonly added?: number;
   /** Absent if it is due anew. */
   readonly dueAt?: Instant;
+  /** The bill for another invoice, if this part only restores what a correction took off that one. */
+  readonly otherBill?: Item | undefined;
 }
 
 /**
@@ -41,7 +43,7 @@ type ReductionCalculator = (bill: Item, available: number) => number;
 
 /**
  * Divides a new debt among the earlier bills that it continues. The oldest chain is served first, so prepayments come
- * first, as they did on the first bill. What no earlier bill can take is an increase.
+ * first, as they did on the first bill.
  */
 function divideAmongEarlierBills(
   account: OpenAccount,
@@ -84,8 +86,7 @@ function divideAmongEarlierBills(
   const withoutLimit = () => Infinity;
   fillShares(upToLastCorrection);
   fillShares(withoutLimit);
-  const parts = shares.filter(({ minor }) => minor > 0);
-  return remainingAmount > 0 ? withIncrease(parts, remainingAmount, debt.dueAt ?? now, now) : parts;
+  return shares.filter(({ minor }) => minor > 0);
 }
 
 /**
@@ -93,6 +94,7 @@ function divideAmongEarlierBills(
  * and that part is neither overdue nor a prepayment.
  */
 function withIncrease(parts: readonly Part[], added: number, dueAt: Instant, now: Instant): Part[] {
+  if (added === 0) return [...parts];
   const last = parts.at(-1);
   const withSeparateIncrease = [...parts, { minor: added }];
   if (last?.dueAt === undefined) return withSeparateIncrease;
@@ -104,6 +106,23 @@ function withIncrease(parts: readonly Part[], added: number, dueAt: Instant, now
   return [...parts.slice(0, -1), increasedLast];
 }
 
+/** Adds what no earlier bill can take as an increase. Parts of other invoices get none of it, and come last. */
+function completeParts(parts: readonly Part[], { amount, dueAt }: NewItem, now: Instant): Part[] {
+  const [ownParts, otherParts] = partition(parts, ({ otherBill }) => otherBill === undefined);
+  return [...withIncrease(ownParts, amount.minor - sumMinor(parts), dueAt ?? now, now), ...otherParts];
+}
+
+/**
+ * Voiding an invoice can take off more than is left of its bill, as after a moved order. The rest comes off the bill
+ * for another invoice, such as freight. This finds that bill, if the part restores it.
+ */
+function findOtherBill({ items }: OpenAccount, obligation: Obligation, { earlier }: Part): Item | undefined {
+  if (!earlier || obligation.document === undefined || isPrepayment(findDebtId(items, earlier))) return undefined;
+  const bills = billsOfDebt(items, earlier);
+  if (bills.some((bill) => sharesDocument(bill, obligation))) return undefined;
+  return bills.findLast(({ left, document }) => left > 0 && document !== undefined);
+}
+
 /** Builds one item for each part. The first item has the bill's id, so a part that was paid ahead comes last. */
 function buildBillItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]): NewItem[] {
   const isPrepaid = ({ earlier }: Part) => earlier !== undefined && isPrepayment(firstBill(items, earlier).itemId);
@@ -111,7 +130,7 @@ function buildBillItems({ items }: OpenAccount, debt: NewItem, parts: readonly P
   // The member signed for this much of the bill. The first parts use it up, and the rest of the bill is unsigned.
   let remainingSignedAmount = debt.amount.minor - unsigned;
   const prepaidLast = sortBy(parts, [falseFirst(isPrepaid)]);
-  return prepaidLast.map(({ minor, earlier, added = 0, dueAt }, index) => {
+  return prepaidLast.map(({ minor, earlier, added = 0, dueAt, otherBill }, index) => {
     const reliabilityTerms = earlier?.observed ?? debt.observed;
     const unsignedPart = minor > remainingSignedAmount && { unsigned: minor - remainingSignedAmount };
     remainingSignedAmount = Math.max(0, remainingSignedAmount - minor);
@@ -119,7 +138,7 @@ function buildBillItems({ items }: OpenAccount, debt: NewItem, parts: readonly P
       ...debt,
       itemId: index === 0 ? debt.itemId : billPartId(debt.itemId, index + 1),
       amount: money(minor, debt.amount.currency),
-      ...ifSet({ dueAt }),
+      ...ifSet({ dueAt, document: otherBill?.document, formerDocuments: otherBill?.formerDocuments }),
       ...(earlier && { continues: { billId: earlier.itemId, minor: minor - added } }),
       ...(reliabilityTerms && {
         observed: { graceDays: reliabilityTerms.graceDays, reference: reliabilityTerms.reference, ...unsignedPart },
@@ -182,7 +201,8 @@ export function buildItemsOfDebt(account: OpenAccount, obligation: Obligation, d
   const calculateReduction = (bill: Item, available: number) =>
     calculateComingReduction(account, obligation, bill, available);
   const parts = divideAmongEarlierBills(account, continuableBills(account, obligation), debt, calculateReduction, now);
-  return buildBillItems(account, debt, parts);
+  const markedParts = parts.map((part) => ({ ...part, otherBill: findOtherBill(account, obligation, part) }));
+  return buildBillItems(account, debt, completeParts(markedParts, debt, now));
 }
 
 /**
@@ -226,7 +246,7 @@ export function redateReplacement(postings: Postings, obligation: Obligation, no
   const unpostedAmount = 0;
   const calculateReduction = (bill: Item) => calculateComingReduction(account, obligation, bill, unpostedAmount);
   const parts = divideAmongEarlierBills(account, replacement.lowered, debt, calculateReduction, now);
-  const [first, ...furtherItems] = buildBillItems(account, debt, parts);
+  const [first, ...furtherItems] = buildBillItems(account, debt, completeParts(parts, debt, now));
   if (!first?.continues) return;
 
   // The bill is reversed as a whole. Reversing a part of that reversal restores the first part, with the old due date.

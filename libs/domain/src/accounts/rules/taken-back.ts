@@ -39,9 +39,13 @@ const isRedating = ({ itemId, undoes = '' }: Item): boolean => itemId === redati
 export function findLastTakenBack(account: OpenAccount, bills: readonly Item[]): (bill: Item) => number {
   const correctionsSince = (bill: Item) =>
     listCorrections(account, bill).filter(({ nth, left }) => nth > bill.nth && left > 0);
-  const latestDocument = maxBy(bills.flatMap(correctionsSince), ({ nth }) => nth)?.document;
-  if (!latestDocument) return () => 0;
-  return (bill) => sumBy(correctionsSince(bill), ({ document, left }) => (document === latestDocument ? left : 0));
+  const latest = maxBy(bills.flatMap(correctionsSince), ({ nth }) => nth);
+  if (!latest?.document) return () => 0;
+  // A corrected invoice can keep its number. What was taken off before its last bill belongs to an earlier version.
+  const billsOfDocument = bills.filter(({ document, nth }) => document === latest.document && nth < latest.nth);
+  const isOfLatestVersion = ({ document, nth }: Item) =>
+    document === latest.document && billsOfDocument.every((bill) => bill.nth < nth);
+  return (bill) => sumBy(correctionsSince(bill).filter(isOfLatestVersion), ({ left }) => left);
 }
 
 /**
