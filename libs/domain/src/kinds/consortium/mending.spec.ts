@@ -41,6 +41,35 @@ describe('A proposed consortium', () => {
   });
 });
 
+describe('A registered consortium with two shareholders, of which one gives notice', () => {
+  const second = memberId(2);
+  const reason = 'Nobody is left.';
+  const leaves = (story: ConsortiumStory, enterpriseId: typeof first) =>
+    story.does(consortia.LeaveConsortium, { enterpriseId }, delegateOf(enterpriseId));
+
+  it.each<[string, (story: ConsortiumStory) => unknown]>([
+    ['is excluded', (story) => story.decides({ subject: 'EXCLUDE', enterpriseId: second })],
+    ['leaves too', (story) => leaves(story, second)],
+    [
+      'leaves during the dissolution',
+      (story) => {
+        story.decides({ subject: 'DISSOLVE' });
+        leaves(story, second);
+      },
+    ],
+  ])('can be dissolved by a coordinator once both have gone, if the other %s', (_how, loseSecond) => {
+    const story = new ConsortiumStory({ members: 2 });
+    leaves(story, first);
+    loseSecond(story);
+    expect(story.tries(consortia.CallOffConsortium, { reason }).refusal?.code).toBe('FOUNDERS_BOUND');
+    const { events } = story.wait(90).does(consortia.CallOffConsortium, { reason });
+    expect(events).toMatchObject([{ type: 'ConsortiumDissolved', data: { reason } }]);
+    expect([story.owes(first), story.owes(second)]).toEqual([-20_000_00, -20_000_00]);
+    story.pay(first, 20_000_00, { direction: 'OUT', book: story.id });
+    expect(story.owes(first)).toBe(0);
+  });
+});
+
 it('CorrectRegistration replaces the registration number of a consortium', () => {
   const story = new ConsortiumStory();
   story.does(consortia.CorrectRegistration, { registrationNumber: 'MT-17' });

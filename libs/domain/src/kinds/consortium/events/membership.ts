@@ -1,5 +1,5 @@
 // Events about the members of a consortium: their shares, their money, and the officers they elect.
-import { defineEvent, moneySchema, optional, described, enumSchema } from '@jointly/kernel';
+import { defineEvent, moneySchema, optional, personal, described, enumSchema } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
@@ -11,6 +11,7 @@ import {
   listSchema,
   optionalFlag,
   personIdSchema,
+  reasonSchema,
   objectSchema,
 } from '../../../framework/schemas';
 import { officeSchema } from '../../../book-owner/schemas';
@@ -233,6 +234,10 @@ export const OfficerDismissed = defineEvent('OfficerDismissed', 'A person’s of
 
 export const ConsortiumDissolved = defineEvent(
   'ConsortiumDissolved',
-  'The consortium was dissolved. Its last accounts are approved, and what was left is shared.',
-  { consortiumId: idSchema },
+  'The consortium was dissolved. Either its last accounts are approved and what was left is shared, or it had no shareholder left.',
+  {
+    consortiumId: idSchema,
+    /** Present if a coordinator dissolved it, because it had no shareholder left. */
+    reason: optional(personal(reasonSchema, 'consortiumId')),
+  },
 );
