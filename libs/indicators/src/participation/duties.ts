@@ -1,7 +1,7 @@
 // A duty is an obligation as the participation figures keep it: they need to know only whether and when it was met.
 // A discharge reports how an obligation, or a share of it, ended. Its outcome runs from 0 (missed) to 1 (kept), or is
 // `neutral` if that share was excused.
-import { neutral, type Instant } from '@jointly/kernel';
+import { ifSet, neutral, type Instant } from '@jointly/kernel';
 import {
   addDischarge,
   isExcused,
@@ -16,6 +16,8 @@ export interface Duty {
   /** What was owed, such as a payment. */
   readonly of: Extract<ObligationFact, { fact: 'obligationDue' }>['of'];
   readonly dueAt: Instant;
+  /** For an unpaid debt: the end of the due day of its first unpaid part, which may be a later increase. */
+  readonly lateAfter?: Instant;
   readonly metAt: Instant | null;
   /** Set if it was met after `dueAt` and yet on time: later on its due day, or by the due day of an increase. */
   readonly isMetInTime?: true;
@@ -38,7 +40,8 @@ export function noteDuty(
   if (fact.fact === 'obligationDue') {
     // If an obligation is stated again, earlier discharges no longer count, but it stays excused.
     const excuse = existingDuty?.aside ? { aside: true } : {};
-    const duty = { metAt: null, discharges: [], ...excuse, of: fact.of, dueAt: fact.dueAt };
+    const dates = { dueAt: fact.dueAt, ...ifSet({ lateAfter: fact.unpaidParts?.[0]?.lateAfter }) };
+    const duty = { metAt: null, discharges: [], ...excuse, of: fact.of, ...dates };
     return { ...duties, [fact.obligation]: duty };
   }
   if (!existingDuty) return duties;
@@ -64,6 +67,12 @@ export const isMet = (duty: Duty, asOf: Instant): boolean => duty.metAt !== null
  */
 export const isMissed = ({ discharges }: Duty): boolean =>
   discharges.some(({ outcome }) => outcome !== neutral && Number(outcome) === 0);
+
+/** Whether the time to meet the duty is over. A debt whose earlier parts were paid in time waits for its next part. */
+export function isDue({ dueAt, lateAfter = dueAt, discharges }: Duty, asOf: Instant): boolean {
+  const wasPartlyLate = discharges.some(({ outcome }) => outcome !== neutral && outcome !== '1');
+  return (wasPartlyLate ? dueAt : lateAfter) <= asOf;
+}
 
 /** Whether the duty was met by `asOf`, and no later than its due date. */
 export const isOnTime = (duty: Duty, asOf: Instant): boolean =>

@@ -5,7 +5,7 @@
 import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { addCounts, getChange, momentsOf, buildCountTimeline, type Counts, type CountTimeline } from './count-timeline';
-import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
+import { isDue, isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
 import { type Involvement, listQualifyingDuties, isMistaken } from './involvement';
 
 /**
@@ -32,7 +32,7 @@ export function countInvolvement(involvement: Involvement, asOf: Instant): Count
 /** Whether an obligation counts at `asOf`. It counts once it is met, missed or due, unless it was excused. */
 function isCounted(duty: Duty, asOf: Instant): boolean {
   if (isLeftOut(duty, asOf)) return false;
-  return isMet(duty, asOf) || isMissed(duty) || duty.dueAt <= asOf;
+  return isMet(duty, asOf) || isMissed(duty) || isDue(duty, asOf);
 }
 
 /**
@@ -79,8 +79,9 @@ export function timelineOfSteps(sums: CountTimeline): CountTimeline {
 
 /** Lists the moments after `asOf` at which obligations come due, are met or are excused, the earliest first. */
 function listMomentsOfChange({ obligations }: Involvement, asOf: Instant): Instant[] {
-  const moments = Object.values(obligations).flatMap(({ dueAt, metAt, discharges }) => [
+  const moments = Object.values(obligations).flatMap(({ dueAt, lateAfter = dueAt, metAt, discharges }) => [
     dueAt,
+    lateAfter,
     ...(metAt === null ? [] : [metAt]),
     ...discharges.map(({ observedAt }) => observedAt),
   ]);

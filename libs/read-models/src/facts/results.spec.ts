@@ -7,6 +7,7 @@ import {
   RecordSaleCost,
   VerifyHireBaseline,
   VoidAssetCost,
+  VoidInvoice,
 } from '@jointly/domain';
 import {
   AssetStory,
@@ -20,6 +21,7 @@ import {
   oilCluster,
   paper,
   price,
+  PurchaseStory,
   SaleStory,
   supplierId,
   treasurer,
@@ -174,4 +176,14 @@ it('A campaign’s results show a member’s own money, the subsidy and the asso
     saved: etb(200),
   });
   expect(await resultsOf(story)).toMatchObject({ borneByAssociation: etb(300), saved: etb(300) });
+});
+
+it('An increase of a paid bill does not count as an unmet obligation before its own due day', async () => {
+  const story = new PurchaseStory().charge();
+  story.pay(first, story.owes(first));
+  const [invoiceId = ''] = story.purchase.invoices.keys();
+  story.wait(80).does(VoidInvoice, { invoiceId, reason: 'It was too low.' }, treasurer);
+  story.invoice([{ kind: 'GOODS', minor: 54_600_00 }]);
+  const { figure } = await lookAt(story, ({ indicators }) => indicators.participation({ enterprise: first }));
+  expect([story.owes(first), figure.obligations]).toMatchObject([100_00, { k: 0, n: 0 }]);
 });
