@@ -51,6 +51,8 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
     await coordinator.locator('input[type=file]').first().setInputFiles(file);
     await coordinator.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(coordinator);
+    await coordinator.getByLabel('Yes, this is Almaz Tekle').check();
+    await coordinator.getByRole('button', { name: 'Update preview' }).first().click();
     await coordinator.locator('[name=sector]').fill('Edible oil');
     await send(coordinator, 'Import 2 members');
     await approveAll();

@@ -22,9 +22,14 @@ export const hasSameParts = (left: string, right: string): boolean =>
 const hasName = (officer: KnownDelegate, row: Listed): boolean =>
   [officer.name, officer.confirmedName].some((name) => name && hasSameParts(name, row.person ?? row.name));
 
+/** Turns "Tola, Hawi" into "Hawi Tola". */
+const inSpokenOrder = (name: string): string => name.split(/,\s*/).reverse().join(' ');
+
 /** The order matters where a father's name follows one's own: "Kebede Abebe" can be the son of "Abebe Kebede". */
 export const hasExactName = (person: KnownDelegate, row: Listed): boolean =>
-  [person.name, person.confirmedName].some((name) => name && sameName(name, row.person ?? row.name));
+  [person.name, person.confirmedName].some(
+    (name) => name && sameName(inSpokenOrder(name), inSpokenOrder(row.person ?? row.name)),
+  );
 
 /**
  * Whether a contact in the row points to this officer. Officers enter their own phone for members who have none, so a
