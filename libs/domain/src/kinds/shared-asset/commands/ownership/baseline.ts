@@ -89,6 +89,11 @@ const correctsVerifiedRate: AssetRule<BaselineInput & { readonly corrects?: stri
 const isSharedOrCorrection: AssetRule<{ readonly corrects?: string }> = (asset, command, known) =>
   command.data.corrects === undefined ? isShared(asset, command, known) : undefined;
 
+const verifiesForSharedOrCorrection: AssetRule<{ readonly baselineId: string }> = (asset, command, known) =>
+  asset.baselines.get(command.data.baselineId)?.correctsFrom === undefined
+    ? isShared(asset, command, known)
+    : undefined;
+
 export const DeclareHireBaseline = assetCommand({
   type: 'DeclareHireBaseline',
   description:
@@ -137,7 +142,11 @@ export const VerifyHireBaseline = assetCommand({
   fields: { baselineId: described(idSchema, 'The rate of comparison.') },
   allowed: [requiresRole('VERIFIER')],
   allowedWhenClosed: true,
-  rules: [isNoDelegate, isDeclaredByAnother(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],
+  rules: [
+    verifiesForSharedOrCorrection,
+    isNoDelegate,
+    isDeclaredByAnother(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined),
+  ],
   decide: ({ now, data }, asset) => {
     const rate = getOrThrow(asset.baselines, data.baselineId);
     const wrongRate = findWrongRate(asset, rate);
