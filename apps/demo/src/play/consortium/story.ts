@@ -46,7 +46,7 @@ async function playCompany(scene: Scene): Promise<Founded> {
   await buyRefinery(play, chair, treasurer);
 
   await clock.pass(100);
-  // The net assets come from the books: 800,000 birr.
+  // The net assets come from the books: about 800,000 birr.
   const yearlyMeeting = await callAndOpenMeeting(play, 'Yearly meeting', [{ subject: 'APPROVE_ACCOUNTS' }], {
     byTellers: true,
   });
