@@ -66,7 +66,7 @@ export async function differencesAt(server: SpawnedServer, question: Question): 
 
 export interface Corrected {
   /** Whose result it corrects; `*` stands for all releases. By default, the first. */
-  readonly release?: Release | '*';
+  readonly release?: string;
   /** What an answer or a schema differs in; `*` stands for any text. */
   readonly at: string;
   /** The right value. Of a list with another length, it is the length. */
