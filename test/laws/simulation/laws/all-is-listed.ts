@@ -110,8 +110,11 @@ export const allIsListed: Law = {
     const [reviewOfAllTime] = reviews;
     const linesByEventNumber = indexBy(reviewOfAllTime.lines, 'since');
     const items = indexBy(listItems(world), 'itemId');
-    const outflows = listNumberedPostings(world).filter((posting) => isOutflow(posting, items));
-    const outflowIds = new Set(outflows.map(({ itemId }) => itemId));
+    const postings = listNumberedPostings(world);
+    const outflows = postings.filter((posting) => isOutflow(posting, items));
+    // A credit note for a supplier's written-off invoice takes back a gain, and so has a line too.
+    const losses = postings.filter((posting) => sumCredited(posting, /^loss$/) < 0);
+    const outflowIds = new Set([...outflows, ...losses].map(({ itemId }) => itemId));
     for (const posting of outflows) checkOutflow(posting, linesByEventNumber.get(posting.since), items, outflowIds);
     for (const { lines, cashBooks } of reviews)
       for (const { book, moneyOut } of cashBooks) {
