@@ -34,4 +34,4 @@ export * from './results/rows';
 export { addUpLists } from './results/sums';
 export { standingKey } from './results/standing-facts';
 export { isFundingForUpkeep } from './results/saved/funders';
-export { followStock, type StockUse } from './results/saved/stock';
+export { followStock } from './results/saved/stock';

@@ -12,7 +12,7 @@ import {
   type Policy,
   type StreamState,
 } from '@jointly/kernel';
-import { isPrepayment } from '../accounts/rules/waiver';
+import { isPrepayment } from '../accounts/state/item-ids';
 import { getRules, mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { idSchema } from '../framework/schemas';

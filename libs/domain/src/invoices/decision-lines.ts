@@ -3,7 +3,7 @@
 import type { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
 import { allocate, Decimal, ifSet, partId, sumMinor, type Money } from '@jointly/kernel';
-import { isPrepayment } from '../accounts/rules/waiver';
+import { isPrepayment } from '../accounts/state/item-ids';
 import type { AssociationRules } from '../party-states/association/rules';
 import { outputTax } from '../parts/tax';
 import type { MemberInvoice, TaxedAmount } from './content';

@@ -10,4 +10,3 @@ export { accounts } from './projection';
 export type { InBook, ItemFilter } from './conditions';
 export { AccountQueries } from './queries';
 export * from './years';
-export type { DueClock } from './overdue';

@@ -1,12 +1,10 @@
 import { sumBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
-import { kg, paper, testAssociation } from '@jointly/domain/testing';
+import { kg, paper } from '@jointly/domain/testing';
 import { sale } from '../moves/sale';
 import type { Play } from '../play';
 import { reason, type Ending } from './ending';
-
-export const saleOf = ({ world }: Play, saleId: string): domain.Sale =>
-  world.state(domain.jointSaleStream(testAssociation, saleId));
+import { saleOf } from '../moves/sale-state';
 
 function sendRest(play: Play, saleId: string): void {
   const { deliveries, lots } = saleOf(play, saleId);

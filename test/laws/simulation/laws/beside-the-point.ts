@@ -51,9 +51,10 @@ export async function requireSameFigures(changed: Play, plain: Play, isCompared 
  * Exception: the rest of a prepayment stays billed to its member until a new bill uses it up, or until 14 days after
  * the purchase's last payment is entered. Only then can that money pay the member's other bills.
  */
-export function exemptHeldPrepayments(holding: Play, other: Play, actionId = ''): RegExp[] {
+export function exemptHeldPrepayments(holding: Play, releasing: Play, actionId = ''): RegExp[] {
   if (!actionId.startsWith('purchase_')) return [];
-  const isHeldLonger = (minor: number, id: EnterpriseId) => minor > purchaseOf(other, actionId).prepayments.get(id, 0);
+  const isHeldLonger = (minor: number, id: EnterpriseId) =>
+    minor > purchaseOf(releasing, actionId).prepayments.get(id, 0);
   return [...purchaseOf(holding, actionId).prepayments.filter(isHeldLonger).keys()].flatMap((id) => [
     new RegExp(`^${actionId} ${id} .* billed$`),
     new RegExp(`${id} (.* (unpaid|due|kept)|reliability)$`),

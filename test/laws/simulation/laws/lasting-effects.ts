@@ -17,8 +17,8 @@ const matchCommitments = ({ whose: { party }, action }: AccountItem): RegExp[] =
 
 const listStandingBills = ({ world }: Play) => listItems(world).filter((item) => isMembersBill(item) && item.left > 0);
 
-const isForSame = (bill: AccountItem, other: AccountItem): boolean =>
-  bill.whose.party.id === other.whose.party.id && bill.action?.id === other.action?.id;
+const isForSame = (bill: AccountItem, otherBill: AccountItem): boolean =>
+  bill.whose.party.id === otherBill.whose.party.id && bill.action?.id === otherBill.action?.id;
 
 /**
  * Exception: what a member is billed only with the correction is due later. It counts as the same commitment, but
@@ -39,7 +39,7 @@ function listDifferingBills(mended: Play, plain: Play, isOfSort: (bill: AccountI
   const mendedBills = listStandingBills(mended).filter(isOfSort);
   const rightBills = listStandingBills(plain).filter(isOfSort);
   const sumAlike = (bill: AccountItem, bills: readonly AccountItem[]) =>
-    sumBy(bills, (other) => (isForSame(bill, other) ? other.left : 0));
+    sumBy(bills, (otherBill) => (isForSame(bill, otherBill) ? otherBill.left : 0));
   return [...mendedBills, ...rightBills].filter((bill) => sumAlike(bill, mendedBills) !== sumAlike(bill, rightBills));
 }
 

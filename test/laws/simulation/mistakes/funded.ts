@@ -9,7 +9,7 @@ import type { Play } from '../play';
 import { corrects, courseOf, mistakeIn, reason, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
-export const withMachine = (detour?: string): Episode => ({ act: courseOf(machine, detour) });
+const withMachine = (detour?: string): Episode => ({ act: courseOf(machine, detour) });
 
 export const machineMistakes: Mistakes = {
   'a funding has a wrong target': mistakeIn(domain.OpenFunding, {

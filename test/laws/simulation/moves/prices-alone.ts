@@ -1,7 +1,7 @@
 // Corrections of the prices that savings are measured against.
 import * as domain from '@jointly/domain';
 import { paper, price } from '@jointly/domain/testing';
-import { saleOf } from '../endings/sale';
+import { saleOf } from './sale-state';
 import type { Play } from '../play';
 import { reason } from './course';
 import { articlesIn } from './round-prices';

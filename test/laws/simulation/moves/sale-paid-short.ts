@@ -3,7 +3,7 @@ import * as domain from '@jointly/domain';
 import { etb } from '@jointly/domain/testing';
 import { money, subtractMoney } from '@jointly/kernel';
 import { listDebts } from '../books';
-import { saleOf } from '../endings/sale';
+import { saleOf } from './sale-state';
 import type { Play } from '../play';
 import { reason } from './course';
 import { pay } from './payments';

@@ -1,16 +1,6 @@
 import { sumBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
-import {
-  etb,
-  kg,
-  oilCluster,
-  paper,
-  price,
-  supplierId,
-  testAssociation,
-  secondTreasurer,
-  verifier,
-} from '@jointly/domain/testing';
+import { etb, kg, oilCluster, paper, price, supplierId, secondTreasurer, verifier } from '@jointly/domain/testing';
 import type { EnterpriseId } from '@jointly/kernel';
 import { buyerId, members } from '../founding';
 import { created, type Play } from '../play';
@@ -20,6 +10,7 @@ import { settleAction } from './payments';
 import { movePromise } from './sale-moving';
 import { correctGatePrice } from './prices-alone';
 import { payShort } from './sale-paid-short';
+import { saleOf } from './sale-state';
 
 const grade = 'ordinary';
 const sellers = members.slice(0, 3);
@@ -75,9 +66,6 @@ function correctWeight(play: Play, saleId: string): void {
   const delivery = saleOf(play, saleId).deliveries.get(corrects);
   if (delivery) weigh(play, saleId, play.dice.oneIn(3) ? play.dice.pick(sellers) : delivery.enterpriseId, { corrects });
 }
-
-const saleOf = ({ world }: Play, saleId: string): domain.Sale =>
-  world.state(domain.jointSaleStream(testAssociation, saleId));
 
 function judge(play: Play, saleId: string): void {
   const sent = sumBy([...saleOf(play, saleId).deliveries.values()], ({ quantity }) => Number(quantity.value));

@@ -30,7 +30,7 @@ import { closingFigures } from '../financial-years/closing-figures';
 import { reachOfCorrectedPrice } from '../order-round/correct-price-alone';
 import { proposedOrder } from '../order-round/proposed-order';
 import { proposedPrices } from '../order-round/proposed-prices';
-import { effectOfRetirement } from '../shared-asset/retirement.fields';
+import { effectOfRetirement } from './retirement';
 import { auditorInterests } from './auditor-interests';
 import { changeShape, showChanges, type ValueContent } from './change-shapes';
 import { findFormerValues } from './former-values';

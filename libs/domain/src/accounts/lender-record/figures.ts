@@ -16,7 +16,7 @@ import {
 import { isLeadingBill, isOwnUse, isUnbilled } from '../member-record/commitment';
 import type { Counting } from '../member-record/counting';
 import { listParts, type DebtPart } from '../member-record/debt-parts';
-import { isPrepayment } from '../rules/waiver';
+import { isPrepayment } from '../state/item-ids';
 import type { AccountState, Item, OpenAccount } from '../state/account';
 import { allItems, requireItemDate } from '../state/items';
 import type { PaymentFigures, RecordedBill } from './schema';

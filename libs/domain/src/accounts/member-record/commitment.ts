@@ -3,9 +3,8 @@
 import { sumBy } from 'es-toolkit';
 import type { ObligationFact } from '@jointly/indicators';
 import { money, neutral, orThrow, shareOfValue, sumMinor, type EnterpriseId } from '@jointly/kernel';
-import { isPrepayment } from '../rules/waiver';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
-import { ownersPartId, wholeBillId } from '../state/item-ids';
+import { isPrepayment, ownersPartId, wholeBillId } from '../state/item-ids';
 import { itemsOfAction } from '../state/items';
 import type { Counting } from './counting';
 import { describeUnpaid, listParts, observePart, type DebtPart } from './debt-parts';

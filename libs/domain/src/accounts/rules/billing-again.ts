@@ -13,14 +13,20 @@ import type { NewItem } from '../events';
 import { currentDueDate, findItem, type Item, type OpenAccount } from '../state/account';
 import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
 import { billsOfDebt, findDebtId, wasDisputed } from '../state/debts';
-import { billPartId, cancellationId, isChangeByDispute, toObligationId, redatingId } from '../state/item-ids';
+import {
+  isPrepayment,
+  billPartId,
+  cancellationId,
+  isChangeByDispute,
+  toObligationId,
+  redatingId,
+} from '../state/item-ids';
 import { decisionsOnBill, calculateMissingReduction } from './decided-amounts';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
-import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
+import { billsForSameThing, itemsForSameThing, sharesDocument } from '../state/same-thing';
 import { falseFirst } from './sort-keys';
 import { calculateContinuableAmount, findLastTakenBack } from './taken-back';
-import { isPrepayment } from './waiver';
 
 /** A part of a new bill, in minor units. */
 interface Part {

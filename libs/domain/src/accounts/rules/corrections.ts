@@ -6,14 +6,13 @@ import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import type { OpenAccount } from '../state/account';
 import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
-import { deferralId, isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
+import { isPrepayment, deferralId, isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
 import type { Item, Items } from '../state/items';
 import { reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal } from './postings';
-import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
+import { billsForSameThing, itemsForSameThing, sharesDocument } from '../state/same-thing';
 import { falseFirst, trueFirst } from './sort-keys';
-import { isPrepayment } from './waiver';
 
 const toId = ({ itemId }: Item): string => itemId;
 

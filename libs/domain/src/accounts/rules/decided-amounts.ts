@@ -17,7 +17,7 @@ import { findDecisionId, isChangeByDispute, redatingId } from '../state/item-ids
 import { itemsOfDecisions, type Item, type Items } from '../state/items';
 import { isDebtTakenBack, isStandingDecision, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
-import { billsForSameThing, sharesDocument, isForSameThing, itemsForSameThing } from './same-thing';
+import { billsForSameThing, sharesDocument, isForSameThing, itemsForSameThing } from '../state/same-thing';
 
 /** The first reduction of a decision, which names the disputed bill. */
 export type Decision = Item & { readonly undoes: string };

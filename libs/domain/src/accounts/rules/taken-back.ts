@@ -13,11 +13,10 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
 import { billsOfChain, findChainId } from '../state/continued-bills';
-import { isDeferral, isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
+import { isPrepayment, isDeferral, isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
 import { isPostedAfter, itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
-import { isPrepayment } from './waiver';
 
 /** Lists the corrections that lowered a bill's chain, without decisions on disputes and returns of prepayments. */
 function listCorrections({ items }: OpenAccount, bill: Item): Item[] {

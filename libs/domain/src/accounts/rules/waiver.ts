@@ -35,8 +35,3 @@ export function withWaiver<Action extends { readonly waivers?: Waivers }>(
   if (waivers.get(member, 0) === minor) return action;
   return { ...action, waivers: minor > 0 ? waivers.set(member, minor) : waivers.delete(member) };
 }
-
-export const prepaymentPrefix = 'prepayment';
-
-/** Whether an account item asks for money before the order, or reduces what was asked. */
-export const isPrepayment = (itemId: string): boolean => itemId.startsWith(`${prepaymentPrefix}_`);

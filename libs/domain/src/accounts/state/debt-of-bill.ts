@@ -2,10 +2,9 @@
 // fold finds it for their postings in the same way.
 import { maxBy } from 'es-toolkit';
 import type { NewItem, Party } from '../events';
-import { itemsForSameThing, listDocumentNumbers, sharesDocument } from '../rules/same-thing';
-import { isPrepayment } from '../rules/waiver';
+import { itemsForSameThing, listDocumentNumbers, sharesDocument } from './same-thing';
 import { billsOfDebt, findDebtId } from './debts';
-import { wholeBillId } from './item-ids';
+import { isPrepayment, wholeBillId } from './item-ids';
 import type { Item, Items } from './items';
 
 /** What a joint action says about a bill. */

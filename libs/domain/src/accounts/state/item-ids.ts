@@ -74,3 +74,8 @@ export const findDecisionId = (itemId: string): string | undefined => /^outcome_
 /** Whether a decision on a dispute posted the item, or the one that it reverses. */
 export const isChangeByDispute = ({ itemId, undoes }: { readonly itemId: string; readonly undoes?: string }): boolean =>
   isPostedByDecision(itemId) || (undoes !== undefined && isPostedByDecision(undoes));
+
+export const prepaymentPrefix = 'prepayment';
+
+/** Whether an account item asks for money before the order, or reduces what was asked. */
+export const isPrepayment = (itemId: string): boolean => itemId.startsWith(`${prepaymentPrefix}_`);

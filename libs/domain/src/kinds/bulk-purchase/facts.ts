@@ -2,7 +2,7 @@
 // compares a member's joint cost with a baseline, the price of buying alone. It is stated in three stages: ESTIMATED at
 // the commitment, CONTRACTED at the order, and REALISED at the bill. Stating a saving of zero cancels an earlier one.
 import { money, type EnterpriseId, type Money, type NewFact, type Quantity, type SavingStage } from '@jointly/kernel';
-import { prepaymentPrefix } from '../../accounts/rules/waiver';
+import { prepaymentPrefix } from '../../accounts/state/item-ids';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { amountAt } from '../../framework/price';

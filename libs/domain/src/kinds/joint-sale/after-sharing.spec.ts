@@ -20,7 +20,7 @@ describe('After the proceeds of a sale are shared', () => {
   ])('%s asks for a new sharing, in which all bear the shortfall', (_title, command, input) => {
     const story = shareWithShortfall();
     expect(listCosts(story)).toEqual([30_00, 0]);
-    story.confirms(story.does(command as never, { ...ofFirst, ...input } as never));
+    story.confirms(story.does(command as never, { ...ofFirst, ...input }));
     expect(story.sale.shared).toBeUndefined();
     story.shares();
     expect(listCosts(story)).toEqual([10_00, 20_00]);

@@ -34,7 +34,7 @@ function listFundings(facts: StandingFacts): Funding[] {
   const { price = 0, granted = 0, commissionedAt } = facts.named('acquired')[0] ?? {};
   const fundings = facts.named('raised').map((funding) => ({ ...funding, raised: funding.called + funding.granted }));
   return fundings.map((funding) => {
-    const paidByOthers = sumBy(fundings, (other) => (other === funding ? 0 : (other.lost ?? other.raised)));
+    const paidByOthers = sumBy(fundings, ({ id, lost, raised }) => (id === funding.id ? 0 : (lost ?? raised)));
     const isForUpkeep = isFundingForUpkeep(funding, commissionedAt, price + granted - paidByOthers);
     const returnedAt = facts.named('returned').find(({ id }) => id === funding.id)?.at;
     return { ...funding, isForUpkeep, returnedAt, uses: [] };

@@ -4,7 +4,7 @@ import * as domain from '@jointly/domain';
 import { testAssociation } from '@jointly/domain/testing';
 import { sumAmounts, type RecordedEvent } from '@jointly/kernel';
 import { sumChargedItems, sumPayable } from '../../books';
-import { saleOf } from '../../endings/sale';
+import { saleOf } from '../../moves/sale-state';
 import { requireSame, requireThat } from '../law';
 import { paperReaders, type Paper } from './papers';
 import { isRent, sumAmount, type MemberPocket, type Pocket } from './pocket';

@@ -2,7 +2,8 @@
 // this prepayment, and any rest is returned. A member with a good record of payments may get a "waiver" for a part of
 // its cost. Example: a cost of 1,000, a waiver of 400 and a share of 0.5 give a prepayment of 300.
 import { daysAfter, Decimal, money, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { prepaymentPrefix, type Waiver } from '../../../accounts/rules/waiver';
+import type { Waiver } from '../../../accounts/rules/waiver';
+import { prepaymentPrefix } from '../../../accounts/state/item-ids';
 import type { BulkPurchaseEvent } from '../events';
 import type { Commitment, Purchase } from '../state/purchase';
 import { unallocatedInvoices } from './allocation';

@@ -1,8 +1,7 @@
 // Sales tax on invoices and on members' charges.
-import { sumBy } from 'es-toolkit';
-import { addMoney, Decimal, money, sumMoney, type Currency, type Money, type NewFact } from '@jointly/kernel';
+import { addMoney, money, sumMoney, type Currency, type Money, type NewFact } from '@jointly/kernel';
 import { outputTax, taxOn } from '../../../parts/tax';
-import type { AllocatedLine, InvoiceLine } from '../events/schemas';
+import type { InvoiceLine } from '../events/schemas';
 import type { Invoice, Purchase } from '../state/purchase';
 
 type Line = Pick<InvoiceLine, 'amount' | 'taxRate' | 'tax'>;
@@ -43,17 +42,6 @@ export const sumNetOfLines = (lines: readonly Line[], currency: Currency): Money
 /** The part of a line that members share. Tax that the association gets back is left out. */
 export const sharedCost = ({ recovered }: Pick<Invoice, 'recovered'>, line: Line): Money =>
   recovered ? line.amount : grossAmount(line);
-
-/** Adds up the suppliers' tax in a member's parts of invoice lines, in minor units. */
-export const sumSupplierTax = ({ invoices }: Purchase, parts: readonly AllocatedLine[]): number =>
-  sumBy(parts, ({ invoiceId, lineId, amount }) => {
-    const invoice = invoices.get(invoiceId);
-    const line = invoice?.lines.find((candidate) => candidate.lineId === lineId);
-    if (!invoice || !line) return 0;
-    const shared = sharedCost(invoice, line).minor;
-    const tax = shared - line.amount.minor;
-    return tax === 0 || shared === 0 ? 0 : new Decimal(amount.minor).times(tax).div(shared).round().toNumber();
-  });
 
 /** Takes the suppliers' tax out of the cost in realised savings, since baselines are without tax. */
 export const withoutTax = (facts: readonly NewFact[], tax = 0): NewFact[] =>

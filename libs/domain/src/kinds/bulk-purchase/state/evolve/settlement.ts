@@ -18,7 +18,7 @@ import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent } from '../../events';
 import { type BulkPurchaseState, type Invoice, type MemberCost, type Purchase, type Delivery } from '../purchase';
 import type * as settlementEvents from '../../events/settlement';
-import { sumSupplierTax } from '../../rules/tax';
+import { sumSupplierTax } from '../supplier-tax';
 import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 

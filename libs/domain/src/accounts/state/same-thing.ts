@@ -1,7 +1,7 @@
 // An obligation corrects only items for the same thing: the same part of a joint action, and the same kind of cost or
 // income.
 import { intersection } from 'es-toolkit';
-import { isOfAction, itemsOfAction, type Item, type Items } from '../state/items';
+import { isOfAction, itemsOfAction, type Item, type Items } from './items';
 import type { Action, NewItem } from '../events';
 
 type Thing = Pick<NewItem, 'against'> & { readonly action: Action };
