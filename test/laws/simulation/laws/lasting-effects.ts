@@ -15,6 +15,10 @@ const matchCommitments = ({ whose: { party }, action }: AccountItem): RegExp[] =
   matchReliability(party.id),
 ];
 
+/** Matches what a member has not paid in one joint action, or of its dues. Its total is still compared. */
+const matchUnpaid = (member: string, actionId?: string) =>
+  new RegExp(`^${actionId?.startsWith('batch_') ? 'dues' : actionId} ${member} unpaid$`);
+
 const listStandingBills = ({ world }: Play) => listItems(world).filter((item) => isMembersBill(item) && item.left > 0);
 
 const isForSame = (bill: AccountItem, otherBill: AccountItem): boolean =>
@@ -60,14 +64,19 @@ function listSetOffs({ world }: Play) {
     if (type !== 'ItemPosted' || data.kind !== 'OBLIGATION') return [];
     return data.matches.flatMap(({ debit, minor }) => {
       const bill = bills.get(debit);
-      return bill && bill.action?.id !== data.action?.id ? { bill, key: `${debit} ${minor} ${recordedAt}` } : [];
+      if (!bill || bill.action?.id === data.action?.id) return [];
+      return { bill, creditFrom: data.action, key: `${debit} ${minor} ${recordedAt}` };
     });
   });
 }
 
 /** Exception: credit pays a member's other bills on the day on which it is given, even if it comes late or by mistake. */
 const exemptSetOffs = (mended: Play, plain: Play): RegExp[] =>
-  xorBy(listSetOffs(mended), listSetOffs(plain), ({ key }) => key).flatMap(({ bill }) => matchCommitments(bill));
+  xorBy(listSetOffs(mended), listSetOffs(plain), ({ key }) => key).flatMap(({ bill, creditFrom }) => [
+    ...matchCommitments(bill),
+    matchUnpaid(bill.whose.party.id, bill.action?.id),
+    matchUnpaid(bill.whose.party.id, creditFrom?.id),
+  ]);
 
 /** Lists the purchases whose cost above members' maximum prices an officer has decided on, with that cost. */
 const listAbsorbedCosts = ({ world }: Play) =>

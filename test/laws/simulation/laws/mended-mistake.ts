@@ -3,6 +3,7 @@
 // apart from those in `lasting-effects.ts`.
 import { RegisterSupplier } from '@jointly/domain';
 import { etb } from '@jointly/domain/testing';
+import { addTo } from '@jointly/kernel';
 import { listItems } from '../books';
 import { Dice } from '../dice';
 import { payDebts } from '../endings/ending';
@@ -40,13 +41,23 @@ export async function requireNoTrace(play: Play, name: string, variant: Variant,
   const read = async (fork: Play) => {
     const allFigures = await readAllFigures(fork);
     const figures = erring.wasPaidOn ? deductPayments(allFigures, fork) : allFigures;
-    return Object.fromEntries(figures.filter(([figure]) => isCompared(figure)));
+    return Object.fromEntries([...figures.filter(([figure]) => isCompared(figure)), ...sumUnpaid(figures)]);
   };
   const refusals = [...(erring.mending?.after.refusals ?? [])];
   const notes = refusals.map(([type, { message }]) => `\n  ${type} was refused: ${message}`);
   const subject = `The mistake "${name}", ${variant}, left a trace.${notes.join('')}\n  The figures`;
   requireSame(subject, await read(mended), await read(plain), mended);
   return true;
+}
+
+/** Adds up what each member has not paid. Credit may have settled another of its bills, but the total must be equal. */
+function sumUnpaid(figures: readonly [name: string, figure: number][]): Map<string, number> {
+  const totals = new Map<string, number>();
+  for (const [name, figure] of figures) {
+    const [, member, amountName] = name.split(' ');
+    if (amountName === 'unpaid') addTo(totals, `${member} total unpaid`, figure);
+  }
+  return totals;
 }
 
 /** The episode may run in the book of the latest consortium. Its members let the officers spend what that needs. */
