@@ -25,9 +25,20 @@ const isForSame = (bill: AccountItem, otherBill: AccountItem): boolean =>
   bill.whose.party.id === otherBill.whose.party.id && bill.action?.id === otherBill.action?.id;
 
 /**
- * Exception: what a member is billed only with the correction is due later. It counts as the same commitment, but
- * reliability weighs it by that later day.
+ * Exception: reliability weighs a commitment by the terms that the member was given. What only the correction bills is
+ * weighed by its later due day, and a booking by the price at its request. The counts of commitments stay the same.
  */
+const exemptGivenTerms = (mended: Play, plain: Play, { mistake }: Erring): RegExp[] => [
+  ...exemptLaterDueDates(mended, plain),
+  ...(mistake.command.type === 'SetTariff' ? listBookersOfLastTariff(plain).map(matchReliability) : []),
+];
+
+function listBookersOfLastTariff({ world: { log } }: Play): string[] {
+  const stream = log.findLast(({ metadata }) => metadata.command === 'SetTariff')?.stream;
+  const requests = log.filter((event) => event.stream === stream && event.metadata.command === 'RequestBooking');
+  return requests.map(({ data }) => data['enterpriseId'] as string);
+}
+
 function exemptLaterDueDates(mended: Play, plain: Play): RegExp[] {
   const rightBills = listStandingBills(plain);
   const dueDateOf = ({ dues }: AccountItem) => dues[0]?.dueAt;
@@ -95,6 +106,6 @@ const exemptCoverOfLosses = (mended: Play, plain: Play): RegExp[] =>
 /** Lists patterns for the names of the figures that may differ. A mistake that is mended at once has none. */
 export function listLastingEffects(erring: Erring, mended: Play, plain: Play): RegExp[] {
   if (erring.variant !== 'mended late') return [];
-  const exceptions = [exemptLaterDueDates, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
-  return exceptions.flatMap((exempt) => exempt(mended, plain));
+  const exceptions = [exemptGivenTerms, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
+  return exceptions.flatMap((exempt) => exempt(mended, plain, erring));
 }
