@@ -59,10 +59,18 @@ function nameBilledThing({ whose, action, against, document, itemId, debtId }: A
   return thing && !isPrepayment(debtId ?? itemId) ? `${whose.party.id} for ${thing} in ${action?.id}` : undefined;
 }
 
+/**
+ * Whether the bill for another invoice has taken this bill's place. Where the member's maximum had capped that bill,
+ * some of this one stays. That rest is owed for the other invoice, although it has the number of the voided one.
+ */
+const isTakenOver = ({ itemId, document }: AccountItem, bills: readonly AccountItem[]): boolean =>
+  bills.some((bill) => bill.continues?.billId === itemId && bill.document !== document);
+
 /** The account says which bills form a debt. Those for the same thing must form one. */
 function checkDebtIds(play: Play): void {
   const bills = listItems(play.world).filter((item) => countsForTrust(item) && item.left > 0 && nameBilledThing(item));
-  for (const [thing, billsOfThing] of Object.entries(groupBy(bills, (bill) => nameBilledThing(bill)!))) {
+  const currentBills = bills.filter((bill) => !isTakenOver(bill, bills));
+  for (const [thing, billsOfThing] of Object.entries(groupBy(currentBills, (bill) => nameBilledThing(bill)!))) {
     const count = uniq(billsOfThing.map(({ debtId, itemId }) => debtId ?? itemId)).length;
     requireSame(`The debts of ${thing}`, { count }, { count: 1 }, play);
   }
