@@ -159,7 +159,8 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
       const postedId = mustGrow
         ? numberedId(decision.itemId, postings.account.items.size)
         : nextItemId(postings, obligation);
-      postings.post(buildReversal(postings.account, postedId, itemId, limit));
+      const newBill = postings.events.find(({ data }) => data.itemId === itemId && data.continues)?.data;
+      postings.post(buildReversal(postings.account, postedId, itemId, limit), [], { newBill });
       remainingAmount -= limit;
     }
   }

@@ -23,7 +23,7 @@ import { Draft } from './draft';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchUnnamedPayment, releaseLaterPayments, releaseLaterSetOffs } from './members-payments';
-import { settleAsBefore } from './taken-back';
+import { returnUnneededCredit, settleAsBefore } from './taken-back';
 import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
 
 export interface PostingOptions {
@@ -31,6 +31,8 @@ export interface PostingOptions {
   readonly isSwap?: boolean;
   /** Set if further items of the same correction follow. Free credit waits for the last of them. */
   readonly isFollowed?: boolean;
+  /** For a dispute's reduction that is repeated: the posting by which the same command issued its bill again. */
+  readonly newBill?: Posting | undefined;
   /** For a reversal with a new due date: the bills that it must not postpone. */
   readonly isLate?: (bill: Item) => boolean;
 }
@@ -44,7 +46,7 @@ export function computePosting(
   item: NewItem,
   now: Instant,
   settlesFirst: readonly string[] = [],
-  { isSwap = false, isFollowed = false, isLate }: PostingOptions = {},
+  { isSwap = false, isFollowed = false, newBill, isLate }: PostingOptions = {},
 ): Posting {
   const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
@@ -53,6 +55,7 @@ export function computePosting(
   // A bill that `continues` an earlier one gets back the payments of that bill.
   if (continues) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
+  if (newBill) returnUnneededCredit(draft, newBill);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   if (!isFollowed) {

@@ -10,6 +10,7 @@
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { addTo, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import type { Posting } from '../events';
 import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
 import { billsOfChain, findChainId } from '../state/continued-bills';
@@ -206,4 +207,19 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
       }
       draft.match(billId, credit, Math.min(neededAmount, spareAmount(draft.account, credit)));
     }
+}
+
+/**
+ * A bill that is issued again takes its credits back before a dispute's reduction is repeated on it. What it then no
+ * longer needs returns to the bills that had it before the latest correction.
+ */
+export function returnUnneededCredit(draft: Draft, newBill: Posting): void {
+  const correction = listCorrections(draft.account, draft.item(newBill.itemId)).at(-1);
+  if (!correction) return;
+  for (const change of newBill.matches.toReversed()) {
+    const causeOfMatch = draft.account.items.get(change.by);
+    if (!causeOfMatch || causeOfMatch.nth >= correction.nth) continue;
+    const minor = Math.min(-change.minor, draft.item(change.debit).open, spareAmount(draft.account, change.credit));
+    if (minor > 0) draft.restore({ ...change, minor });
+  }
 }
