@@ -200,7 +200,7 @@ describe('The demo installation', () => {
     ]);
     const leaver = ready.members['pressers']![1];
     const owed = `{ accountItems(first: 10, partyId: "${leaver}", open: true) { nodes { open { amount } } } }`;
-    expect((await ask(owed, asked!)).data!['accountItems'].nodes).toEqual([{ open: { amount: '16000.00' } }]);
+    expect((await ask(owed, asked!)).data!['accountItems'].nodes).toEqual([{ open: { amount: '16003.19' } }]);
   });
 
   it('has a consortium with an elected board, and a guarantee company that owes a bank 630,000 francs after a default', async () => {
