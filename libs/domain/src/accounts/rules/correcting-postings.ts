@@ -124,9 +124,13 @@ export function postDecision(postings: Postings, obligation: Obligation, dispute
   const disputed = disputedBill.isDecided && decided < billed ? Math.min(billed, opening) : opening;
   if (decided >= disputed) return;
   const decision = { reduction: disputed - decided, undisputed: billed - disputed };
+  // Among bills with the same due date, the disputed one is lowered first, at its own rates of tax.
+  const bills = sortBy(billsOfDebt(items, disputedBill), [
+    trueFirst((bill: Item) => bill.itemId === disputedBill.itemId),
+  ]);
   // The bills lie end to end in the order of their due dates. Each loses its part between the two amounts.
   let end = billed;
-  for (const { itemId, left } of latestDueFirst(items, billsOfDebt(items, disputedBill))) {
+  for (const { itemId, left } of latestDueFirst(items, bills)) {
     const minor = Math.min(end, disputed) - Math.max(end - left, decided);
     end -= left;
     if (minor <= 0) continue;
