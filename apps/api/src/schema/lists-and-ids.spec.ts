@@ -54,7 +54,7 @@ it('Every object within an entity, a page or a payload has an id, except the typ
       'Figures that are computed':
         'ActionResult AgedDebt ClusterMonth ConsortiumYear DeclineCount MemberParticipation Participation PlaceGoods Readiness Reliability ResultRow Stake Savings TargetResult UninvoicedCost',
       'Views of things that have ids':
-        'ApprovalWarning CalendarDay CalendarEntry FindingPart ProposalChange ProposalTerm ReviewLine SearchHit ToDo ViewerAction',
+        'ApprovalWarning CalendarDay CalendarEntry FindingPart ProposalChange ProposalTerm ReviewLine SearchHit ToDo ViewerAction WaitingLotEntry',
     }),
   );
 });

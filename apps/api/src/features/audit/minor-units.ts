@@ -20,6 +20,7 @@ export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
   'correction',
   'reduction',
   'undisputed',
+  'restored',
 ]);
 
 /** Turns the numbers in these fields into money in `currency`. Only the last part of a field's path is compared. */
