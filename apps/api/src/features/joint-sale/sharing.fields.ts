@@ -73,7 +73,7 @@ export const unsettledLots = defineField(jointSaleShape, 'unsettledLots', {
 });
 
 const gateCorrectionShape = defineDocument('GateCorrection', 'Gate prices that change a gain that was shared.', {
-  formerPrices: described(gatePriceFields.prices, 'The prices that the latest entry replaced.'),
+  formerPrices: described(gatePriceFields.prices, 'The prices before the first correction.'),
   prices: gatePriceFields.prices,
   formerAlone: described(moneySchema, 'What traders would have paid all members, by the last sharing.'),
   alone: described(moneySchema, 'What traders would have paid all members, by the present prices.'),
