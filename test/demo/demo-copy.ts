@@ -5,9 +5,10 @@ import { Client } from '../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
 import { eventsAfter, restoredCopy } from '../support/harness/starting-over';
 import { afterTest, step } from '../support/harness/story';
+import { clutterOf } from '../console/driver/clutter';
 import { compileAtSecondUse, expectSameAnswersCompiled, recordQueries } from './compiled-queries';
 import type { Ready } from './demo-process';
-import { chooseSamples, faultsOf, findPages, type Found, type Visitor } from './every-page';
+import { chooseSamples, faultsOf, findLongPages, findPages, type Found, type Visitor } from './every-page';
 import { figuresAt } from './figures';
 import { expectSameFigures, furtherPages } from './same-figures';
 
@@ -33,7 +34,7 @@ async function expectGoodLooks({ url }: SpawnedServer, pages: readonly Found[]):
   if (!hasBrowser('the look of the demonstration’s pages')) return;
   const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
   await phone.goto(`${url}/enter`);
-  const faults: string[] = [];
+  const faults = await findLongPages(phone, pages);
   for (const found of samples) faults.push(...(await faultsOf(phone, found)));
   expect(faults).toEqual([]);
 }
@@ -51,6 +52,10 @@ export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitor
     expect(downloads).toContainEqual(expect.stringContaining('/audit/history'));
   });
 
+  await step('no page has too many buttons or tabs, and rare steps are in menus', () => {
+    expect(pages.flatMap(({ place, html }) => clutterOf(place, html))).toEqual([]);
+  });
+
   await step('each label has one figure', async () => {
     expectSameFigures([...pages, ...(await furtherPages(atCopy(coordinator), demo.members['reop'] ?? []))]);
   });
@@ -61,5 +66,7 @@ export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitor
     await expectSameAnswersCompiled(uses, await Client.of(server, 'coordinator', demo.association), ids);
   });
 
-  await step('no page has overflow, overlapping text or a fault by axe', () => expectGoodLooks(server, pages));
+  await step('no page is too long, or has overflow, overlapping text or a fault by axe', () =>
+    expectGoodLooks(server, pages),
+  );
 }

@@ -5,6 +5,7 @@ import { styleCookie } from '../../apps/console/src/look/assets';
 import { crawl, firstOfEachKind, type Crawled } from '../support/harness/crawl';
 import { enterWith } from '../support/harness/sign-in';
 import { axeFaultsOf, layoutFaultsOf } from '../console/browser/faults';
+import { greatestHeight, heightWithEightRows, isFirstPage } from '../console/driver/clutter';
 
 /** A page as the server sent it. */
 export interface Found {
@@ -39,11 +40,12 @@ const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/
 /**
  * Of all paths with the same pattern, only one is opened. The main page of each joint action has a pattern of its own,
  * since their stages differ. Other paths share one if they agree in all but ids, and in the name of their last
- * parameter and their download.
+ * parameter and their download, or in the form that they open.
  */
 function patternOf(path: string): string {
   const { pathname, searchParams, search } = new URL(path, 'http://console');
   if (!search && jointAction.test(pathname)) return pathname;
+  if (searchParams.has('form')) return `${withoutIds(pathname)}?form=${searchParams.get('form')}`;
   return `${withoutIds(pathname)}?${[...searchParams.keys()].at(-1)} ${searchParams.get('download')}`;
 }
 
@@ -92,16 +94,30 @@ export async function findPages(visitors: readonly Visitor[]) {
   };
 }
 
+const withoutScript = (html: string): string => html.replace(/<script [^>]*><\/script>/, '');
+
 /**
  * Shows a page with everything unfolded, in the window that is open: starting axe in a new one takes longer than the
  * check. The script is left out, since it changes nothing at first and its timers would run on into the next page.
  */
 async function show(page: Page, place: string, html: string): Promise<void> {
   await page.evaluate((path) => history.replaceState(null, '', path), place);
-  await page.setContent(html.replace(/<script [^>]*><\/script>/, ''));
+  await page.setContent(withoutScript(html));
   await page.evaluate(() => {
     for (const folded of document.querySelectorAll<HTMLDetailsElement>('main details:not(.menu)')) folded.open = true;
   });
+}
+
+/** Lists the first pages of joint actions that are too long on a laptop. */
+export async function findLongPages(page: Page, pages: readonly Found[]): Promise<string[]> {
+  const longPages: string[] = [];
+  await page.setViewportSize({ width: 1_280, height: 800 });
+  for (const { place, html } of pages.filter((found) => isFirstPage(found.place))) {
+    await page.setContent(withoutScript(html));
+    const height = await page.evaluate(heightWithEightRows);
+    if (height > greatestHeight) longPages.push(`${place} is ${height} px long`);
+  }
+  return longPages;
 }
 
 /** Runs in the browser. Keeps two rows of each shape in a list, since axe would find the same in all the others. */
