@@ -3,13 +3,14 @@
 import { hasLimitedPermit } from './components/shell/sections';
 import type { FileContent } from './downloads/download';
 import type { ComponentChildren } from 'preact';
-import { renderToString } from 'preact-render-to-string';
 import { ifSet } from '@jointly/kernel';
 import { Notice, reasonsId } from './components';
+import { PageMenuSlot } from './components/menu/menu';
+import { renderWithMenus } from './components/menu/render';
 import { Languages, RoleSwitch, Shell } from './components/shell/shell';
 import { assets, styleCookie } from './look/assets';
 import { style, styleHash } from './look/style';
-import { isOnlyAuditor, VisitContext, useVisit, type MemberVisit, type Visit } from './visit';
+import { isOnlyAuditor, useVisit, type MemberVisit, type Visit } from './visit';
 
 /** The content of a page inside the frame. */
 export interface PageContent {
@@ -94,6 +95,8 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
           <Outcome />
           {body}
+          {/* A page without a header has its menu here. */}
+          <PageMenuSlot />
           {isSignedIn(visit) && visit.lists?.areCut && <Notice>{t('frame.listIsCut')}</Notice>}
           {!isSignedIn(visit) && (
             <p class="languages">
@@ -137,11 +140,7 @@ const secretPaths = /^\/(enter|my-messages)\//;
 
 /** A page as it is sent. */
 export function renderPage(visit: Visit, content: PageContent): Response {
-  const page = renderToString(
-    <VisitContext.Provider value={visit}>
-      <Page {...content} />
-    </VisitContext.Provider>,
-  );
+  const page = renderWithMenus(visit, content, (shown) => <Page {...shown} />);
   const { status = 200, reloadAfter, retryAfter } = content;
   const pageHeaders = ifSet({
     refresh: reloadAfter,

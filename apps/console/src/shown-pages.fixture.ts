@@ -1,10 +1,9 @@
 import { translatorFor } from '@jointly/languages';
 import { readList } from '@jointly/tables';
-import { h } from 'preact';
-import { renderToString } from 'preact-render-to-string';
+import { renderWithMenus } from './components/menu/render';
 import type { Sheet } from './downloads/sheet';
 import { formatterFor } from './texts/formatter.fixture';
-import { VisitContext, type MemberVisit } from './visit';
+import type { MemberVisit } from './visit';
 import { pages } from './pages';
 
 export interface Asked {
@@ -32,7 +31,16 @@ export const visitBy = (
 
 export async function shown(visit: MemberVisit, name: string, ...path: (string | undefined)[]): Promise<string> {
   const page = await pages[name]!(visit, ...path.filter((part) => part !== undefined));
-  return renderToString(h(VisitContext.Provider, { value: visit }, page!.body));
+  return renderWithMenus(visit, page!, ({ body }) => body);
+}
+
+/** The page, followed by the forms that its menus open. */
+export async function shownWithForms(visit: MemberVisit, name: string, ...path: (string | undefined)[]) {
+  const html = await shown(visit, name, ...path);
+  const forms = [...html.matchAll(/href="([^"]*[?;]form=[^"]*)/g)].map(([, href = '']) =>
+    shown({ ...visit, address: new URL(href.replaceAll('&amp;', '&'), visit.address) }, name, ...path),
+  );
+  return [html, ...(await Promise.all(forms))].join('\n');
 }
 
 /** The sheet that a page gives as a download. */

@@ -1,6 +1,6 @@
 // Stands in for a page that the server can't show yet.
 import type { Unavailable } from './api/unavailable';
-import { Card, Field, Meter, Notice, PageHeader, Row, Stack } from './components';
+import { Button, Card, Field, Meter, Notice, PageHeader, Row, Stack } from './components';
 import { renewDoneCookie } from './forms/done';
 import { renderPage } from './frame';
 import { useVisit, type Visit } from './visit';
@@ -85,7 +85,7 @@ function SendAgain({ form }: { readonly form: FormData }) {
         <p>{t('waiting.reloadToSend')}</p>
       ) : (
         <Row>
-          <button class="primary">{t('waiting.sendAgain')}</button>
+          <Button look="primary">{t('waiting.sendAgain')}</Button>
         </Row>
       )}
     </form>

@@ -4,7 +4,7 @@ import { linksFor } from '../../support/harness/sign-in';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import type { Village } from '../../support/scenes/village';
 import { HttpPage } from './http-page';
-import type { Locator, Page } from './page';
+import type { Finder, Locator, Page, Text } from './page';
 
 export type { Locator, Page };
 
@@ -41,10 +41,34 @@ export async function openTask(page: Page, step: string): Promise<void> {
 
 export const paper = { name: 'paper.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7 a paper') };
 
-/** Fills the fields of a form by their labels, and sends it. It unfolds the form first, and fails if it is refused. */
+/** Clicks the first entry with this name in a "⋯" menu of the page or the row. It unfolds what is around the entry. */
+export async function choose(page: Page, entry: Text, within: Finder = page): Promise<void> {
+  const query = { name: entry, exact: true, includeHidden: true };
+  const link = within.locator('.more').getByRole('link', query).first();
+  const sameLinks = page.locator(`a[href="${await link.getAttribute('href')}"]`);
+  const folded = page.locator('details:not([open])', { has: sameLinks });
+  while ((await folded.count()) > 0) await folded.first().locator('summary').first().click();
+  await link.click();
+}
+
+/** Lists the entries of the "⋯" menus of a page or a row. */
+export const menuEntries = (within: Finder): Promise<string[]> => within.locator('.more a').allTextContents();
+
+/** Opens the page's forms one after the other, until one has this button. */
+async function openFormWith(page: Page, button: Locator): Promise<void> {
+  const links = await page.locator('main a[href*="form="]').all();
+  const hrefs = await Promise.all(links.map((link) => link.getAttribute('href')));
+  for (const href of [...hrefs, page.url()]) {
+    await page.goto(new URL(href!, page.url()).href);
+    if ((await button.count()) > 0) return;
+  }
+}
+
+/** Fills the fields of a form by their labels, and sends it. It opens the form first, and fails if it is refused. */
 export async function send(page: Page, button: string, fields: Record<string, string> = {}): Promise<void> {
   if (!(page instanceof HttpPage)) throw new Error('In a browser, click the button and wait for what it shows.');
   const pressed = page.getByRole('button', { name: button, exact: true, includeHidden: true }).first();
+  if ((await pressed.count()) === 0) await openFormWith(page, pressed);
   const form = page.locator('form', { has: pressed }).first();
   const folded = page.locator('details:not([open])', { has: form }).locator('summary');
   if ((await folded.count()) > 0) await folded.first().click();

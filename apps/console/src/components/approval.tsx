@@ -1,6 +1,7 @@
 // The card on which a second person decides. It shows who asks, all that takes effect, and the papers.
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
+import { Button } from './button';
 import { Input } from './input';
 import { isRefused, MutationForm } from './form';
 import { Hidden } from './hidden';
@@ -175,7 +176,7 @@ function Decision({ id, approve, isDoubtful, pricesOf, then, isImpossible }: Dec
               />
             </>
           )}
-          <button class={isDoubtful ? undefined : 'primary'}>{approve ?? t('decision.approve')}</button>
+          <Button look={isDoubtful ? undefined : 'primary'}>{approve ?? t('decision.approve')}</Button>
         </MutationForm>
       )}
       <details class="reject" open={isRefused(visit, formFor('AGAINST'))}>

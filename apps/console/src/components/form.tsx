@@ -1,18 +1,21 @@
 // Forms that send a mutation.
 import { randomUUID } from 'node:crypto';
-import { isUndefined, omitBy } from 'es-toolkit';
+import { isUndefined, omitBy, sumBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
 import type { FirstValue } from '../forms/first-values';
 import { readText } from '../forms/form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
+import { Button, LinkButton } from './button';
 import { Checkbox } from './choices';
 import { draftFor, draftId } from './draft';
 import { FirstValuesContext, FirstValuesField } from './first-values';
 import { Hidden } from './hidden';
 import { MutationContext, ReasonField } from './input';
-import { LinkButton, Row } from './layout';
+import { Row } from './layout';
+import { isOpened } from './menu/address';
+import { usePageState } from './page-state';
 
 export interface MutationFormProps {
   /** The mutation that it sends. */
@@ -54,6 +57,7 @@ export function MutationForm({
   ...props
 }: MutationFormProps) {
   const visit = useVisit();
+  useAsCandidate({ mutation, values });
   // Fields show what was typed if the visit has a refused form. Only the fields of that one form must do so. So each
   // form gives its fields a copy of the visit, which has `refused` only if this form was refused.
   const refused = isRefused(visit, { mutation, values }) ? visit.refused : undefined;
@@ -132,7 +136,27 @@ export function isRefused(
   );
 }
 
-interface FormProps extends MutationFormProps {
+/**
+ * Says how well the refused form or the draft fits this form: the more of its fixed values they have, the better.
+ * Returns undefined if neither is meant for it.
+ */
+export function measureFit(visit: Visit, form: Pick<MutationFormProps, 'mutation' | 'values'>): number | undefined {
+  const fixedValues = Object.entries(omitBy(form.values ?? {}, isUndefined));
+  if (visit.refused) return isRefused(visit, form) ? fixedValues.length : undefined;
+  const draft = draftFor(visit, form);
+  return draft && sumBy(fixedValues, ([name, value]) => (draft.values.get(name) === value ? 1 : -1));
+}
+
+/** Notes that the request may be meant for this form on the page, and not for a menu's form with the same mutation. */
+function useAsCandidate(form: Pick<MutationFormProps, 'mutation' | 'values'>): void {
+  const visit = useVisit();
+  const { candidates } = usePageState();
+  const isNamed = isOpened(visit, form.mutation) && !visit.address.searchParams.has('row');
+  const fit = isNamed ? Infinity : measureFit(visit, form);
+  if (fit !== undefined) candidates.unshift({ fit });
+}
+
+export interface FormProps extends MutationFormProps {
   /** The text of the button, which names the action. */
   readonly submit: string;
   readonly look?: 'primary' | 'danger' | 'plain';
@@ -147,7 +171,7 @@ export const Form = ({ submit, look = 'primary', cancel, ...form }: FormProps) =
     {...form}
     buttons={
       <Row>
-        <button class={look === 'plain' ? undefined : look}>{submit}</button>
+        <Button look={look}>{submit}</Button>
         {cancel && (
           <LinkButton href={cancel} look="quiet">
             {useVisit().t('common.cancel')}

@@ -1,5 +1,6 @@
 // What pages are composed of. See docs/writing-a-page.md.
 export * from './approval';
+export * from './button';
 export { BarChart, LineChart } from './chart';
 export * from './choices';
 export { Download, DownloadMenu } from './download';
@@ -11,6 +12,9 @@ export * from './hidden';
 export * from './icon';
 export * from './input';
 export * from './layout';
+export * from './menu/address';
+export { MenuLink, RowMenu } from './menu/menu';
+export * from './menu/menu-form';
 export * from './print-sheet';
 export * from './status';
 export type { Column, FileCells, TableColumns } from './table/columns';

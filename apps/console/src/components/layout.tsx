@@ -2,7 +2,8 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { useMemberVisit, useVisit, type BookOwner } from '../visit';
-import { classes, Icon, type IconName } from './icon';
+import { classes, Icon } from './icon';
+import { PageMenuSlot } from './menu/menu';
 
 export interface WithChildren {
   readonly children?: ComponentChildren;
@@ -19,14 +20,14 @@ interface PageHeaderProps extends WithChildren {
 }
 
 /**
- * Lets a wrapper add content, such as an "Edit" link, `beside` and `below` a page's heading. Only the `PageHeader` with
+ * Lets a wrapper add content, such as its edits, `below` a page's heading. Only the `PageHeader` with
  * the same `title` shows it.
  */
-export const TitleExtras = createContext<Partial<Record<'title' | 'beside' | 'below', ComponentChildren>>>({});
+export const TitleExtras = createContext<Partial<Record<'title' | 'below', ComponentChildren>>>({});
 
-function TitleExtra({ title, place }: Pick<PageHeaderProps, 'title'> & { readonly place: 'beside' | 'below' }) {
+function TitleExtra({ title }: Pick<PageHeaderProps, 'title'>) {
   const extras = useContext(TitleExtras);
-  return <>{extras.title === title && extras[place]}</>;
+  return <>{extras.title === title && extras.below}</>;
 }
 
 /** The consortium whose money a page shows. */
@@ -59,32 +60,18 @@ export const PageHeader = ({ back, title, note, badge, actions, children }: Page
       <div class="row">
         <h1>{title}</h1>
         {badge}
-        <TitleExtra title={title} place="beside" />
       </div>
       {note && <p>{note}</p>}
       <WhoseBook />
-      <TitleExtra title={title} place="below" />
+      <TitleExtra title={title} />
       {children}
     </div>
     {actions && <div class="actions">{actions}</div>}
+    <PageMenuSlot />
   </header>
 );
 
-interface LinkButtonProps extends WithChildren {
-  readonly href: string;
-  readonly look?: 'primary' | 'danger' | 'quiet' | undefined;
-  readonly icon?: IconName;
-}
-
-/** A link that looks like a button. A `<button>` takes the same looks as its `class`. */
-export const LinkButton = ({ href, look, icon, children }: LinkButtonProps) => (
-  <a class={classes('btn', look)} href={href}>
-    {icon && <Icon name={icon} />}
-    {children}
-  </a>
-);
-
-/** A button that unfolds a list of links or buttons. */
+/** A button that unfolds a choice, such as of a year or a format. Steps go into the "⋯" menu. */
 export const Menu = ({ label, children }: WithChildren & { readonly label: string }) => (
   <details class="menu">
     <summary class="btn">
@@ -153,6 +140,24 @@ export const Card = ({ title, note, count, action, footer, isFlush, id, children
     {isFlush ? children : children && <div class="body stack">{children}</div>}
     {footer && <footer>{footer}</footer>}
   </section>
+);
+
+interface FinishedStageProps extends Pick<CardProps, 'title' | 'isFlush' | 'id' | 'children'> {
+  /** How the stage ended, in a few words, such as "8 deliveries, 2,400 kg". */
+  readonly outcome: ComponentChildren;
+  readonly isOpen?: boolean;
+}
+
+/** A card that is folded into one line. */
+export const FinishedStage = ({ title, outcome, isOpen, isFlush, id, children }: FinishedStageProps) => (
+  <details class="card stage" id={id} open={isOpen}>
+    <summary>
+      <h2>{title}</h2>
+      <small>{outcome}</small>
+      <Icon name="unfold" />
+    </summary>
+    {isFlush ? children : <div class="body stack">{children}</div>}
+  </details>
 );
 
 interface ColumnsProps extends WithChildren {

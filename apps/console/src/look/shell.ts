@@ -1,22 +1,10 @@
-/** The frame around a page: the association, the navigation, the account and their menus. */
+/** The frame around a page: the association, the navigation and the account. */
 export const shell = `
 .logo { flex: none; inline-size: 1.75rem; block-size: 1.75rem }
 .avatar { flex: none; display: grid; place-content: center; inline-size: 2rem; block-size: 2rem; border-radius: 50%; background: var(--sunk); color: var(--ink); font-size: .75rem; font-weight: 600 }
 .shell .avatar { background: #2d5a50; color: #fff }
 .count { min-inline-size: 1.25rem; padding-inline: .375rem; border-radius: 1rem; background: var(--line); color: var(--ink); font-size: .75rem; font-weight: 600; line-height: 1.25rem; text-align: center }
 h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: .0625rem }
-/* Menu: a details element. While it is open, a tap anywhere else closes it. */
-.menu { position: relative }
-.menu[open] > summary::before { content: ""; position: fixed; inset: 0; z-index: 4; cursor: default }
-.sheet { padding: .375rem; border: 1px solid var(--line); border-radius: .75rem; background: var(--card); color: var(--ink); box-shadow: var(--float) }
-.menu > .sheet { position: absolute; z-index: 5; inline-size: max-content; min-inline-size: 14rem; max-inline-size: calc(100vw - 2rem); max-block-size: 70vh; overflow: auto }
-main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
-@media (max-width: 47.99rem) { .actions, .toolbar { position: relative } :is(.actions, .toolbar) .menu { position: static } }
-.sheet :is(a, button) { display: flex; align-items: center; gap: .625rem; inline-size: 100%; min-block-size: var(--control); padding: .25rem .625rem; border: 0; border-radius: .375rem; background: none; box-shadow: none; color: inherit; font: inherit; justify-content: start; text-align: start; text-decoration: none; cursor: pointer }
-.sheet :is(a, button):hover, .sheet [aria-current] { background: var(--sunk) }
-.sheet [aria-current] { font-weight: 600 }
-.sheet small { padding: .375rem .625rem }
-.sheet hr { margin-block: .375rem; border: 0; border-block-start: 1px solid var(--line) }
 
 
 /* On a phone, the header is a bar at the top. The first entries of the navigation are a bar at the bottom. */

@@ -2,7 +2,8 @@
 import { useVisit } from '../../visit';
 import { Hidden } from '../hidden';
 import { Icon } from '../icon';
-import { LinkButton, Row as SideBySide } from '../layout';
+import { LinkButton } from '../button';
+import { Row as SideBySide } from '../layout';
 import type { List, Listed } from './list';
 import { DownloadMenu } from '../download';
 

@@ -23,6 +23,10 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   readonly columns: TableColumns<Row>;
   /** The `id` of a row in the page, so that a link can lead to it. */
   readonly rowId?: (row: Row) => string | undefined;
+  /** The entries of a row's "⋯" menu. */
+  readonly menu?: ((row: Row) => ComponentChildren) | false | undefined;
+  /** For a finished stage: how it ended, in a few words. The table is then folded into one line. */
+  readonly outcome?: string | false | undefined;
   readonly hasSearch?: boolean;
   /** Offers the rows as a file with the columns that `downloadColumns` declares under this name. */
   readonly download?: DownloadName | false;

@@ -34,6 +34,12 @@ export class TableState {
     return this.address.searchParams.get(this.nameOf(parameter))?.trim() || null;
   }
 
+  /** Whether the person has searched, filtered, ordered or paged this table. */
+  get isInUse(): boolean {
+    const parameters = ['q', 'show', 'sort', 'page', 'after'] as const;
+    return parameters.some((parameter) => this.address.searchParams.has(this.nameOf(parameter)));
+  }
+
   /** Returns the address's parameters with these changes. Null removes one. The page is reset unless it is given. */
   with(changes: Partial<Record<Parameter, string | null>>): URLSearchParams {
     const query = new URLSearchParams(this.address.search);

@@ -1,11 +1,11 @@
 import { orThrow } from '@jointly/kernel';
-import type { ComponentChildren } from 'preact';
 import { useVisit, type MemberVisit } from '../../visit';
 import { Checkbox } from '../choices';
 import { MutationForm } from '../form';
 import { classes, Icon } from '../icon';
-import { Card } from '../layout';
-import { Badge, EmptyState } from '../status';
+import { Card, FinishedStage } from '../layout';
+import { EmptyState } from '../status';
+import { Cell, Content, MenuCell } from './cells';
 import { sumValues, writeValue } from './columns';
 import { Pages, Toolbar } from './controls';
 import { buildList, type List, type Listed, type ShownColumn, type TableProps } from './list';
@@ -15,7 +15,7 @@ import { sendIfAsked } from '../download';
 /** Rows that people can search, filter, order, tick and download. All of that is in the address, and needs no script. */
 export function Table<Row>(props: TableProps<Row>) {
   const visit = useVisit();
-  const { id, title, note, action, empty, isBare, download } = props;
+  const { id, title, note, action, empty, isBare, download, outcome } = props;
   const list = buildList(props, visit);
   // If the address asks for a download, the file is sent in place of the page, and nothing needs to be rendered.
   const buildSheet = download && prepareSheet(download, props, list, visit as MemberVisit);
@@ -27,8 +27,17 @@ export function Table<Row>(props: TableProps<Row>) {
   ) : (
     <RowsWithControls {...props} list={list} />
   );
-  return isBare ? (
-    content
+  if (isBare) return content;
+  return outcome ? (
+    <FinishedStage {...{ id, title, outcome }} isOpen={list.state.isInUse} isFlush>
+      {(note || action) && (
+        <header>
+          <small>{note}</small>
+          {action}
+        </header>
+      )}
+      {content}
+    </FinishedStage>
   ) : (
     <Card {...{ id, title, note, action }} isFlush>
       {content}
@@ -79,7 +88,7 @@ function InForm<Row>(props: Listed<Row>) {
   );
 }
 
-function Rows<Row>({ select, rowId, list }: Listed<Row>) {
+function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
   const { t, format } = useVisit();
   const { name, columns, shown, matching } = list;
   const calculateTotal = ({ total, value }: ShownColumn<Row>) => {
@@ -102,6 +111,7 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
           {columns.map((column) => (
             <Heading column={column} list={list} />
           ))}
+          {menu && <td class="has-menu" />}{' '}
         </tr>
       </thead>
       <tbody>
@@ -123,6 +133,7 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
                 <Content column={column} row={row} />
               </Cell>
             ))}
+            {menu && <MenuCell {...{ menu, list, row }} />}{' '}
           </tr>
         ))}
       </tbody>
@@ -135,6 +146,7 @@ function Rows<Row>({ select, rowId, list }: Listed<Row>) {
                 {writeTotal(column) || (index === 0 && t('table.total'))}
               </Cell>
             ))}
+            {menu && <td class="has-menu" />}{' '}
           </tr>
         </tfoot>
       )}
@@ -183,51 +195,5 @@ function Heading<Row>({ column, list: { sort, state } }: { column: ShownColumn<R
         <span class={place === 'end' ? 'hide' : undefined}>{heading}</span>
       )}
     </th>
-  );
-}
-
-function Cell<Row>({
-  column,
-  isFirst,
-  children,
-}: {
-  column: ShownColumn<Row>;
-  isFirst: boolean;
-  children: ComponentChildren;
-}) {
-  const { place, isFigure, label, isSelfExplanatory } = column;
-  const holdsButtons = place === 'end';
-  const isTextBesideFirstColumn = place === 'key' && !isFigure;
-  // A phone shows no headings, so the style sheet writes `data-label` into the cell.
-  const hidesLabel = isSelfExplanatory || holdsButtons || isTextBesideFirstColumn;
-  const alignsLikeNumber = isFigure || holdsButtons;
-  return isFirst ? (
-    <th scope="row" class="lead">
-      {children}
-    </th>
-  ) : (
-    <td class={classes(alignsLikeNumber && 'num', place)} data-label={hidesLabel ? undefined : label}>
-      {children}
-    </td>
-  );
-}
-
-function Content<Row>({
-  column: { cell, value, tone, href, note, currency },
-  row,
-}: {
-  column: ShownColumn<Row>;
-  row: Row;
-}) {
-  const { format } = useVisit();
-  const content = cell ? cell(row) : writeValue(value?.(row), format, currency);
-  const styledContent = tone ? <Badge tone={tone(row)}>{content}</Badge> : content;
-  const link = href?.(row);
-  const secondLine = note?.(row);
-  return (
-    <>
-      {link ? <a href={link}>{styledContent}</a> : styledContent}
-      {secondLine && <small>{secondLine}</small>}
-    </>
   );
 }

@@ -2,8 +2,7 @@
 // member may get an advance payment for a delivery. Deliveries are sent on to the buyer in shipments, called lots.
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Input, Table } from '../../components';
-import { FormsInCell } from '../../parts/corrections/row-forms';
+import { Input, MenuForm, Table } from '../../components';
 import { nameColumn } from '../../parts/members/member-column';
 import { isAboveZero } from '../../parts/money/amounts';
 import { useMemberVisit, useVisit, type MemberVisit, type Visit } from '../../visit';
@@ -43,6 +42,8 @@ export function Deliveries(data: StaffData) {
   const visit = useMemberVisit();
   const { t } = visit;
   const rows = listDeliveries(data.sale);
+  const mayCorrect = ({ enterprise }: Delivery) =>
+    maySend(data.sale, 'recordSaleDelivery') && !actsFor(visit, enterprise?.id);
   return (
     <Table
       id="deliveries"
@@ -61,17 +62,8 @@ export function Deliveries(data: StaffData) {
           total: true,
         },
         quantity: { label: t('common.quantity'), value: 'quantity', total: true, place: 'key' },
-        mend: maySend(data.sale, 'recordSaleDelivery') && {
-          label: t('mend.correct'),
-          cell: (delivery) =>
-            !actsFor(visit, delivery.enterprise?.id) && (
-              <FormsInCell>
-                <MendDelivery data={data} delivery={delivery} />
-              </FormsInCell>
-            ),
-          place: 'end',
-        },
       }}
+      menu={(delivery) => mayCorrect(delivery) && <MendDelivery data={data} delivery={delivery} />}
     />
   );
 }
@@ -96,7 +88,6 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
   const { unit } = sale.item;
   const commonFormProps = {
     mutation: 'recordSaleDelivery',
-    look: 'plain',
     done: t('sale.correct.deliveryDone'),
   } as const;
   const values = { saleId: sale.id, corrects };
@@ -112,23 +103,24 @@ function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly d
   const deliveryNoteInput = <Input name="evidence" label={t('sale.fields.deliveryNote')} required />;
   return (
     <>
-      <FoldedForm {...commonFormProps} title={t('mend.correct')} values={values} submit={t('mend.saveCorrection')}>
+      <MenuForm {...commonFormProps} title={t('mend.correct')} values={values} submit={t('mend.saveCorrection')}>
         <Consequences sale={sale} delivery={delivery} />
         <Input name="enterpriseId" options={listDeliverers(visit, data)} value={enterprise?.id} />
         <Input name="grade" options={listGrades(sale)} value={grade} />
         <CorrectedQuantity name="quantity" label={t('sale.fields.weight', { unit })} recorded={quantity} />
         <Input name="weighedAt" day="start" value={weighedAt} />
         {deliveryNoteInput}
-      </FoldedForm>
-      <FoldedForm
+      </MenuForm>
+      <MenuForm
         {...commonFormProps}
         title={t('mend.withdraw')}
         values={withdrawalValues}
+        isDangerous
         submit={t('sale.withdraw.delivery')}
       >
         <Consequences sale={sale} delivery={delivery} />
         {deliveryNoteInput}
-      </FoldedForm>
+      </MenuForm>
     </>
   );
 }

@@ -2,7 +2,7 @@
 import { orThrow } from '@jointly/kernel';
 import { compact } from 'es-toolkit';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, Table } from '../../components';
+import { Button, Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -79,7 +79,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
           buttons={
             <>
               <Input name="evidence" label={t('approval.signedList')} required />
-              <button class="primary">{t('people.networks.addSelected')}</button>
+              <Button look="primary">{t('people.networks.addSelected')}</Button>
             </>
           }
         />

@@ -4,7 +4,7 @@ import { groupBy, orThrow } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { EmptyState, Hidden, LinkButton, PrintSheet, Table, type Column } from '../../components';
+import { Button, EmptyState, Hidden, LinkButton, PrintSheet, Table, type Column } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { unclear } from '../../texts/typed';
@@ -228,7 +228,7 @@ function HandOutForm({ round, articles }: SheetProps) {
           <Hidden values={Object.fromEntries(memberIdFields)} />
           <SlipInput />
           <TreasurerWarning />
-          <button class="primary">{t('round.handOut.submit')}</button>
+          <Button look="primary">{t('round.handOut.submit')}</Button>
         </>
       }
     />

@@ -1,6 +1,6 @@
 // The form in which an officer chooses who needs a code to sign in.
 import { indexBy } from '@jointly/kernel';
-import { Card, Input, Table } from '../../components';
+import { Button, Card, Input, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { withParameter, useMemberVisit, type MemberVisit } from '../../visit';
 import type { Sheet } from '../../parts/approvals/approve-codes';
@@ -60,7 +60,7 @@ export function Prepare({ data, sheets }: PrepareProps) {
                 label={t('people.codes.meeting')}
                 hint={t('people.codes.meetingHelp')}
               />
-              <button class="primary">{t('people.codes.submit')}</button>
+              <Button look="primary">{t('people.codes.submit')}</Button>
             </>
           }
           columns={{

@@ -1,5 +1,5 @@
 import type { MessageServer } from '@jointly/console-contract';
-import { Card, Field, Notice, Row } from '../../components';
+import { Button, Card, Field, Notice, Row } from '../../components';
 import { readText } from '../../forms/form-text';
 import { renderPage } from '../../frame';
 import { withHeader } from '../../parts/page-content';
@@ -26,7 +26,7 @@ export function appCodePage(visit: Visit, messages: MessageServer | undefined, f
           <form method="post" action="/enter/app" class="form">
             <Field name="to" label={t('signIn.requestCode.contact')} required />
             <Row>
-              <button class="primary">{t('signIn.requestCode.submit')}</button>
+              <Button look="primary">{t('signIn.requestCode.submit')}</Button>
             </Row>
           </form>
         )}

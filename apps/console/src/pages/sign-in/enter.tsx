@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Server } from '@jointly/console-contract';
 import { readText } from '../../forms/form-text';
-import { Card, Field, Row } from '../../components';
+import { Button, Card, Field, Row } from '../../components';
 import { renderPage, type PageContent } from '../../frame';
 import { redirectTo } from '../../forms/sent-to';
 import type { Visit } from '../../visit';
@@ -44,7 +44,7 @@ export function signInPage({ t, address }: Visit, code = '', extraContent?: Comp
             />
           )}
           <Row>
-            <button class="primary">{t('signIn.submit')}</button>
+            <Button look="primary">{t('signIn.submit')}</Button>
           </Row>
         </form>
       </Card>

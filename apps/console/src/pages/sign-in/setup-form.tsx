@@ -2,7 +2,7 @@ import { countBy, memoize } from 'es-toolkit';
 import { countryOf } from '@jointly/contacts';
 import { isCurrency } from '@jointly/kernel';
 import { languageNames } from '../../language/chosen-language';
-import { Card, Field, Row, Stack } from '../../components';
+import { Button, Card, Field, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import { useVisit, type Visit } from '../../visit';
@@ -50,7 +50,7 @@ export const setupForm = ({ t }: Visit): PageContent =>
         <Officer role="coordinator" />
         <Officer role="treasurer" />
         <Row>
-          <button class="primary">{t('setup.submit')}</button>
+          <Button look="primary">{t('setup.submit')}</Button>
         </Row>
       </Stack>
     </form>,

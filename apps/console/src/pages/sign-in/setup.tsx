@@ -7,7 +7,7 @@ import {
   type SetupState,
   type SetupVisitor,
 } from '@jointly/console-contract';
-import { Card, LinkButton, Notice, Row } from '../../components';
+import { Button, Card, LinkButton, Notice, Row } from '../../components';
 import { readCookie, withCookie } from '../../cookies/cookies';
 import { renderPage, type PageContent } from '../../frame';
 import { Send } from '../../parts/members/send';
@@ -126,7 +126,7 @@ function SignInCard({ association, officer }: SignInCardProps) {
       <Send to={officer} subject={association} text={`${t('setup.done.message', { name, association })} ${link}`} />
       <form method="post" action="/enter">
         <input type="hidden" name="code" value={code} />
-        <button class="primary">{t('setup.done.signIn', { name })}</button>
+        <Button look="primary">{t('setup.done.signIn', { name })}</Button>
       </form>
     </Card>
   );

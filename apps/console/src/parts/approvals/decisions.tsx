@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { groupBy, orThrow } from '@jointly/kernel';
-import { Card, FoldedForm, Input, Meter, PaperLink, Row, Table } from '../../components';
+import { Button, Card, FoldedForm, Input, Meter, PaperLink, Row, Table } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { question } from '../../forms/questions';
 import { useVisit } from '../../visit';
@@ -98,7 +98,7 @@ export function ApproveTogether<Item extends ListedProposal>({
         isBare
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: true }}
         form={{ mutation: 'decide', done: t('approval.approvedSelected') }}
-        buttons={<button class="primary">{t('approval.approveSelected')}</button>}
+        buttons={<Button look="primary">{t('approval.approveSelected')}</Button>}
         columns={{
           name: { label: t('common.name'), value: formatName, note: (proposal) => props.noteOf?.(proposal) },
           changes: { label: t('common.details'), cell: (proposal) => <ChangesInBrief of={proposal} />, place: 'full' },

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { uniq } from 'es-toolkit';
 import type { Translate } from '@jointly/languages';
 import type { Remark } from '@jointly/tables';
-import { Checkbox, Field, Hidden, type FieldProps } from '../../components';
+import { Button, Checkbox, Field, Hidden, type FieldProps } from '../../components';
 import { useVisit, VisitContext } from '../../visit';
 import { withoutSubject } from './answers';
 import type { Said } from './said';
@@ -39,9 +39,9 @@ interface ButtonProps {
 export function UpdateButton({ says = {}, isPrimary, children }: ButtonProps) {
   const { t } = useVisit();
   return (
-    <button name="ask" value={JSON.stringify(says)} class={isPrimary ? 'primary' : undefined} formNoValidate>
+    <Button name="ask" value={JSON.stringify(says)} look={isPrimary ? 'primary' : undefined} formNoValidate>
       {children ?? t('list.update')}
-    </button>
+    </Button>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { Alert, Card, Field, Row } from '../../components';
+import { Alert, Button, Card, Field, Row } from '../../components';
 import { useVisit } from '../../visit';
 
 interface Props {
@@ -28,7 +28,7 @@ export function ListForm({ title, label, hint, paste, accept = '', fault, childr
         <Field type="file" name="file" label={label} hint={hint} accept={`.xlsx,.xls,.ods,.csv,.tsv,.txt${accept}`} />
         <Field name="text" type="textarea" label={paste ?? t('list.paste')} />
         <Row>
-          <button class="primary">{t('common.preview')}</button>
+          <Button look="primary">{t('common.preview')}</Button>
         </Row>
       </form>
     </Card>

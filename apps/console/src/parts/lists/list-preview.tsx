@@ -5,6 +5,7 @@ import { partition, sortBy, uniq } from 'es-toolkit';
 import type { ListRow, Remark } from '@jointly/tables';
 import {
   Alert,
+  Button,
   Card,
   Hidden,
   MutationForm,
@@ -101,7 +102,7 @@ export function ListPreview<Value>({
   );
   const buttons = (
     <Row>
-      {isReady && submit && <button class="primary">{submit}</button>}
+      {isReady && submit && <Button look="primary">{submit}</Button>}
       {isReady && submit && followUp}
       <UpdateButton />
       <a href="">{t('list.chooseAnother')}</a>

@@ -2,7 +2,7 @@ import { orThrow } from '@jointly/kernel';
 import type { NameIn } from '@jointly/languages';
 import type { ComponentChildren, ComponentProps } from 'preact';
 import type { Mutation } from '../../api/mutations';
-import { Badge, Card, FoldedForm, Form, Stack } from '../../components';
+import { Badge, Card, Form, MenuForm, Row } from '../../components';
 import { useVisit } from '../../visit';
 
 type Titled<Name> = Name extends `${infer Step extends Mutation}.title` ? Step : never;
@@ -16,7 +16,7 @@ export type TitledStep = Titled<NameIn<'step'>>;
 interface NextStepsProps<Step> {
   /** What the viewer can do now, the next step first. */
   readonly steps?: readonly Step[];
-  /** Other possible actions, which are never the next step. */
+  /** Other possible actions, which are never the next step. They go into the page's menu. */
   readonly also?: readonly Step[];
   /** Overrides a step's text on this page. `name` is "title", "help", "submit" or "done". */
   readonly textOf?: (step: Step, name: string) => string | undefined;
@@ -30,10 +30,7 @@ export const NextStepCard = (props: ComponentProps<typeof Card>) => (
   <Card {...props} action={<Badge tone="wait">{useVisit().t('common.nextStep')}</Badge>} />
 );
 
-/**
- * The forms for the viewer's next steps. The first is open, and the others are folded. A form that was refused is open
- * too.
- */
+/** Shows the form of the viewer's next step, and a button for each further step that is due. */
 export function NextSteps<Step extends TitledStep>({
   steps = [],
   also = [],
@@ -43,13 +40,18 @@ export function NextSteps<Step extends TitledStep>({
 }: NextStepsProps<Step>) {
   const { t } = useVisit();
   const [nextStep, ...laterSteps] = steps;
-  const foldedSteps = [...laterSteps, ...also];
   const text = (step: Step, name: string) => textOf?.(step, name) ?? t.optional(`step.${step}.${name}`);
   const buildFormProps = (step: Step) => ({
     mutation: step,
     values,
     submit: text(step, 'submit') ?? t('common.save'),
     done: textOf?.(step, 'done'),
+  });
+  const buildEntryProps = (step: Step) => ({
+    ...buildFormProps(step),
+    title: orThrow(text(step, 'title'), `the title of the step ${step}`),
+    note: text(step, 'help'),
+    children: fieldsOf(step),
   });
   return (
     <>
@@ -58,20 +60,16 @@ export function NextSteps<Step extends TitledStep>({
           <Form {...buildFormProps(nextStep)}>{fieldsOf(nextStep)}</Form>
         </NextStepCard>
       )}
-      {foldedSteps.length > 0 && (
-        <Stack isTight>
-          {foldedSteps.map((step) => (
-            <FoldedForm
-              title={orThrow(text(step, 'title'), `the title of the step ${step}`)}
-              look="plain"
-              {...buildFormProps(step)}
-            >
-              {text(step, 'help') && <small>{text(step, 'help')}</small>}
-              {fieldsOf(step)}
-            </FoldedForm>
+      {laterSteps.length > 0 && (
+        <Row>
+          {laterSteps.map((step) => (
+            <MenuForm {...buildEntryProps(step)} button="plain" />
           ))}
-        </Stack>
+        </Row>
       )}
+      {also.map((step) => (
+        <MenuForm {...buildEntryProps(step)} />
+      ))}
     </>
   );
 }

@@ -1,8 +1,8 @@
-// People can edit texts of a joint action afterwards, such as its title. This file puts the link "Edit" beside the
-// title of a page, and lists the earlier edits below the title.
+// People can edit texts of a joint action afterwards, such as its title. This file puts the link "Edit" into the
+// menu of a page, and lists the earlier edits below the title.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Unavailable } from '../../api/unavailable';
-import { LinkButton } from '../../components';
+import { MenuLink } from '../../components';
 import { TitleExtras } from '../../components/layout';
 import type { Page } from '../../page';
 import { isDownload, useMemberVisit, type MemberVisit } from '../../visit';
@@ -36,14 +36,10 @@ export const loadTexts = async ({ query }: MemberVisit, id: string) => (await qu
 
 export const titleIn = ({ texts }: Texts): string => texts.find(({ edited }) => edited === 'TITLE')?.text ?? '';
 
-/** Links to the form for the texts of a joint action, a meeting, a run, maintenance, a cluster or a network. */
+/** A menu's link to the form for the texts of a joint action, a meeting, a run, maintenance, a cluster or a network. */
 export function EditLink({ id }: { readonly id: string }) {
   const { t, linkTo } = useMemberVisit();
-  return (
-    <LinkButton href={linkTo('edit', id)} look="quiet">
-      {t('mend.edit')}
-    </LinkButton>
-  );
+  return <MenuLink href={linkTo('edit', id)} label={t('menu.editTexts')} />;
 }
 
 /** Lists the edits with the former texts, for people who relied on the earlier wording. */
@@ -92,11 +88,15 @@ export const withEdit =
     if (!content || !idPattern.test(id) || isDownload(visit)) return content;
     const texts = await loadTexts(visit, id).catch(nullIfUnavailable);
     if (!texts) return content;
-    // The page's heading reads this context. It shows `beside` and `below` only if its own text equals `title`.
+    // The page's heading reads this context. It shows `below` only if its own text equals `title`.
     const extras = {
       title: titleIn(texts),
-      beside: texts.mayEdit && <EditLink id={id} />,
-      below: <Edits of={texts} />,
+      below: (
+        <>
+          {texts.mayEdit && <EditLink id={id} />}
+          <Edits of={texts} />
+        </>
+      ),
     };
     return { ...content, body: <TitleExtras.Provider value={extras}>{content.body}</TitleExtras.Provider> };
   };

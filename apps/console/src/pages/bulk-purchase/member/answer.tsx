@@ -5,7 +5,7 @@
 import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
-import { MutationForm, Notice } from '../../../components';
+import { Button, MutationForm, Notice } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
 import type { Check } from '../../../forms/define-form';
@@ -176,11 +176,11 @@ function describeDeadline(visit: MemberVisit, pageData: Parts): ComponentChildre
 function SendButton({ firm, purchase, quantity, quote }: Parts) {
   const { t, format } = useVisit();
   if (findAnswerMutation(purchase) === 'registerDemand')
-    return <button class="primary">{t('purchase.answer.submitDemand', { firm: firm.name })}</button>;
+    return <Button look="primary">{t('purchase.answer.submitDemand', { firm: firm.name })}</Button>;
   if (!quote || !quantity) return <PriceButton />;
   const hasOrdered = purchase.part?.commitment?.status === 'BINDING';
   const text = hasOrdered ? 'purchase.answer.submitChange' : 'purchase.answer.submitOrder';
-  return <button class="primary">{t(text, { amount: format.quantity(quantity), firm: firm.name })}</button>;
+  return <Button look="primary">{t(text, { amount: format.quantity(quantity), firm: firm.name })}</Button>;
 }
 
 /** Shows the price of the quantity in the field. A form that is sent with the button `ask` changes nothing. */

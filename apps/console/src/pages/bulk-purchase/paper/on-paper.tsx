@@ -1,5 +1,8 @@
 import {
+  Alert,
+  Button,
   Checkbox,
+  Download,
   Hidden,
   Input,
   LinkButton,
@@ -7,8 +10,6 @@ import {
   rowsPerForm,
   Stack,
   Table,
-  Download,
-  Alert,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
@@ -130,7 +131,7 @@ function AnswerTable(props: TableProps) {
           rows={buildRows(visit, props)}
           pageSize={rowsPerForm}
           {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
-          buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
+          buttons={<Button look="primary">{t('purchase.onPaper.preview')}</Button>}
           columns={{
             name: { label: t('common.member'), value: 'name', note: ({ savedAnswer }) => savedAnswer },
             quantity: {

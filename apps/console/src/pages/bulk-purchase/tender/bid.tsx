@@ -1,5 +1,6 @@
 import type { Refusal, Server, Invitation, Receipt } from '@jointly/console-contract';
 import {
+  Button,
   Card,
   Facts,
   Field,
@@ -69,7 +70,7 @@ const otherHalfPage = ({ t, address }: Visit): PageContent => ({
         <form class="form">
           <Hidden values={{ of: address.searchParams.get('of') ?? '' }} />
           <Field name="other" label={t('tender.bid.pasteSecondLink')} required />
-          <button class="primary">{t('tender.bid.continue')}</button>
+          <Button look="primary">{t('tender.bid.continue')}</Button>
         </form>
       </Card>
     </>
@@ -163,7 +164,7 @@ function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
           <OfferFields currency={currency} unit={item.unit} />
           <Input name="evidence" label={t('tender.bid.paper')} required={false} />
         </MutationContext.Provider>
-        <button class="primary">{t('tender.bid.submit')}</button>
+        <Button look="primary">{t('tender.bid.submit')}</Button>
       </form>
     </Card>
   );

@@ -1,5 +1,5 @@
 // What all forms that correct an entry share: the amount, the day, the paper, and the list of what will change.
-import { Facts, Hidden, Input, MutationForm, Notice, PaperLink, Row, LinkButton } from '../../../components';
+import { Button, Facts, Hidden, Input, LinkButton, MutationForm, Notice, PaperLink, Row } from '../../../components';
 import type { MutationFormProps } from '../../../components/form';
 import { readText } from '../../../forms/form-text';
 import { isZero, less, plus } from '../../../parts/money/amounts';
@@ -46,7 +46,7 @@ export function CorrectionForm({ mutation, values, then, paper, children, ...rec
   const returnedForm = form?.has('ask') ? { form, reasons: [] } : visit.refused;
   const buttons = (
     <Row>
-      <button class="primary">{t('money.correct.submit')}</button>
+      <Button look="primary">{t('money.correct.submit')}</Button>
       <button id={previewButtonId} name="ask" value="changes" formNoValidate>
         {t('money.correct.preview')}
       </button>

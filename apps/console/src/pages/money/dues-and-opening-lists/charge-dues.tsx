@@ -2,7 +2,7 @@
 // run, previews what each member would pay, and sends the run for approval.
 import { sortBy } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
-import { Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../../components';
+import { Button, Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { VisitContext, useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -78,7 +78,7 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
         <form method="post" encType="multipart/form-data" class="stack">
           <DuesFields texts={texts} classes={classes} currency={book.currency} />
           <Row>
-            <button class={preview ? undefined : 'primary'}>{t(preview ? 'list.update' : 'common.preview')}</button>
+            <Button look={preview ? undefined : 'primary'}>{t(preview ? 'list.update' : 'common.preview')}</Button>
           </Row>
         </form>
       </VisitContext.Provider>

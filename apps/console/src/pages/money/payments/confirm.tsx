@@ -2,7 +2,7 @@
 // changes of accounts. Each entry is a proposal, whose `changes` list the fields that were entered.
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
-import { Badge, Card, EmptyState, Input, Notice, Table, type TableColumns } from '../../../components';
+import { Badge, Button, Card, EmptyState, Input, Notice, Table, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
@@ -139,7 +139,7 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
         columns={buildColumns(visit)}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
         form={{ mutation: 'decide', done: t('money.confirm.done') }}
-        buttons={<button class="primary">{t('approval.approveSelected')}</button>}
+        buttons={<Button look="primary">{t('approval.approveSelected')}</Button>}
         empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
       />
       {entries.length > 0 && <Reject entries={entries} />}

@@ -3,7 +3,9 @@
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
 import {
+  Alert,
   Badge,
+  Button,
   Card,
   EmptyState,
   Expected,
@@ -13,7 +15,6 @@ import {
   MutationForm,
   Row,
   Stack,
-  Alert,
 } from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
 import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
@@ -257,7 +258,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
           saving={showsSaving && t('round.basket.youSave', { amount: format.exact(saving) })}
         >
           {editing.isUnsaved && <Unsaved />}
-          <button class="primary">{t('round.basket.save')}</button>
+          <Button look="primary">{t('round.basket.save')}</Button>
           {isFromPaper && <button name="byPhone">{t('round.phone.save')}</button>}
         </Checkout>
       </Stack>

@@ -2,7 +2,7 @@
 // round, or one unit of each article.
 import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
-import { Badge, Card, CheckboxList, Field, Notice, Row, Table } from '../../../components';
+import { Badge, Button, Card, CheckboxList, Field, Notice, Row, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { joinWithDots } from '../../../texts/join';
@@ -138,7 +138,7 @@ export const comparisonPage: Page = async (visit) => {
           />
           <Field name="round" label={t('round.compare.quantities')} options={quantities} value={roundId ?? ''} />
           <Row>
-            <button class="primary">{t('common.compare')}</button>
+            <Button look="primary">{t('common.compare')}</Button>
           </Row>
         </form>
       </Card>

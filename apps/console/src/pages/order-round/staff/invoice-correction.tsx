@@ -1,7 +1,7 @@
 // The page that corrects a supplier's invoice or credit note in one step. Both are called papers here. A credit note's
 // `creditsId` is the id of the invoice that it reduces. A free line is an amount without an article, such as packaging.
 import { graphql, type ResultField } from '../../../api/graphql';
-import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
+import { Button, Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
@@ -98,7 +98,7 @@ export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) =
               />
               <PaperFields paper={paper} />
               <Row>
-                <button class="primary">{t('round.receipt.save')}</button>
+                <Button look="primary">{t('round.receipt.save')}</Button>
                 {billedAt && (
                   <FollowUpButton mutation="billRound" values={{ roundId: id }} then={billingTab}>
                     {t('round.invoice.correctAndBill')}

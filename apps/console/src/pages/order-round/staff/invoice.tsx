@@ -1,5 +1,15 @@
 // The forms that record a round's papers: an invoice of the supplier, an invoice of somebody else, or a credit note.
-import { Card, Checkbox, CheckboxList, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
+import {
+  Button,
+  Card,
+  Checkbox,
+  CheckboxList,
+  FollowUpButton,
+  Input,
+  MutationForm,
+  Row,
+  Stack,
+} from '../../../components';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
@@ -75,7 +85,7 @@ export function InvoiceForm({ round }: StaffProps) {
         <DocumentFields round={round} kind="INVOICE" total={invoiceDraft.total} />
         {mayBillAtOnce && <SellerWarning missing={round.missingSellerDetails} />}
         <Row>
-          <button class="primary">{t('round.invoice.submit')}</button>
+          <Button look="primary">{t('round.invoice.submit')}</Button>
           {mayBillAtOnce && (
             <FollowUpButton mutation="billRound" values={{ roundId: id }} then={linkTo('rounds', id, 'billing')}>
               {t('round.invoice.submitAndBill', { amount: format.money(billing.total) })}
@@ -155,7 +165,7 @@ export const invoicePage: RoundPage = async (visit, round, pathPart) => {
               <DocumentFields round={round} kind={kind} />
               <Checkbox name="isPart">{t('round.invoice.isPart')}</Checkbox>
               <Row>
-                <button class="primary">{t(creditedInvoiceId ? 'round.credit.submit' : 'round.invoice.submit')}</button>
+                <Button look="primary">{t(creditedInvoiceId ? 'round.credit.submit' : 'round.invoice.submit')}</Button>
               </Row>
             </div>
           </Card>

@@ -2,7 +2,7 @@
 // to any member. With `isAdded`, the quantities are added to what the member has already taken.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
-import { EmptyState, Input, Row, Stack, Table } from '../../../components';
+import { Button, EmptyState, Input, Row, Stack, Table } from '../../../components';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { linkToExtra } from '../extras/page';
@@ -32,7 +32,7 @@ export const leftoversPage: RoundPage = async (visit, round) => {
       <SlipInput />
       <TreasurerWarning />
       <Row>
-        <button class="primary">{t('round.handOut.submit')}</button>
+        <Button look="primary">{t('round.handOut.submit')}</Button>
       </Row>
     </Stack>
   );

@@ -5,6 +5,7 @@ import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import {
+  Button,
   EmptyState,
   Hidden,
   Input,
@@ -145,7 +146,7 @@ function Grid({ round: { id, version }, members, articles }: GridProps) {
       buttons={
         <>
           <Input name="evidence" label={t('round.paper.signed')} required />
-          <button class="primary">{t('round.meeting.submit')}</button>
+          <Button look="primary">{t('round.meeting.submit')}</Button>
         </>
       }
       empty={<EmptyState icon="check" title={t('round.remind.nobody')} />}

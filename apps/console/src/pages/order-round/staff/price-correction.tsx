@@ -3,7 +3,7 @@
 // is an invoice, or a credit note whose `creditsId` names its invoice.
 import { Decimal } from 'decimal.js';
 import { graphql, type ResultField } from '../../../api/graphql';
-import { Card, FollowUpButton, Hidden, MutationForm, Row } from '../../../components';
+import { Button, Card, FollowUpButton, Hidden, MutationForm, Row } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { CorrectedInput, RecordedFigure } from '../../../parts/corrections/compared-figures';
@@ -153,7 +153,7 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
             {t('round.invoice.correctAndBill')}
           </FollowUpButton>
         ) : (
-          <button class="primary">{t('mend.saveCorrection')}</button>
+          <Button look="primary">{t('mend.saveCorrection')}</Button>
         )}
       </Row>
     </MutationForm>

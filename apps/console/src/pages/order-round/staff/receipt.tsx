@@ -1,5 +1,5 @@
 // The form on which an officer records how much of each article was delivered, or corrects that count.
-import { Card, Checkbox, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
+import { Button, Card, Checkbox, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import type { Ask } from '../../../forms/define-form';
 import { showCorrection } from '../../../parts/corrections/compared-figures';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
@@ -54,7 +54,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt, billedAt
       {billedAt && <Checkbox name="isCorrection">{t('round.receipt.miscounted')}</Checkbox>}
       <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>
-        <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>
+        <Button look="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</Button>
         <FollowUpButton then={linkTo('rounds', id, 'sheet')}>{t('round.receipt.submitAndSheet')}</FollowUpButton>
         <FollowUpButton then={linkToExtra(visit, id, 'show', 'delivered')}>
           {t('round.extras.afterReceipt')}

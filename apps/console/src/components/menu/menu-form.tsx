@@ -1,0 +1,114 @@
+// Entries of a menu that open a form. The form is then shown in place of the page.
+import { createHash } from 'node:crypto';
+import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
+import { useVisit, VisitContext } from '../../visit';
+import { LinkButton, type Look } from '../button';
+import { Form, measureFit, type FormProps } from '../form';
+import { ReasonField } from '../input';
+import { Card } from '../layout';
+import { usePageState } from '../page-state';
+import { addressWithForm, isOpened } from './address';
+import { MenuLink, RowContext } from './menu';
+
+interface EntryProps {
+  /** The text of the entry. */
+  readonly title: string;
+  /** The heading above the form. By default it is the title, followed by the name of the row. */
+  readonly heading?: string | undefined;
+  /** One line below the heading. */
+  readonly note?: ComponentChildren;
+  /** Tells this entry from others with the same name in the address. A `MenuForm` derives it from its `values`. */
+  readonly row?: string | undefined;
+  /** For a frequent step: a button with this look stands at the entry's own place, and the menu does not have it. */
+  readonly button?: Look | undefined;
+  readonly isWide?: boolean | undefined;
+}
+
+interface MenuStepProps extends EntryProps {
+  /** The value of `form` in the address: the mutation, if there is only one. */
+  readonly name: string;
+  readonly isDangerous?: boolean;
+  /** From `measureFit`, if a refusal or a draft should open the step without its address. */
+  readonly fit?: number | undefined;
+  readonly children?: ComponentChildren;
+}
+
+/** Returns the entry's address, and whether this request has it. Without `row`, an address means the page's own entry. */
+function useAddress({ name, row = '' }: MenuStepProps) {
+  const visit = useVisit();
+  const isOfPage = useContext(RowContext) === undefined;
+  const count = usePageState().count(`${name} ${row}`);
+  const uniqueRow = count > 1 ? `${row}-${count}` : row;
+  const askedRow = visit.address.searchParams.get('row');
+  return {
+    href: addressWithForm(visit, { form: name, row: uniqueRow }),
+    isAsked: isOpened(visit, name) && (askedRow === null ? isOfPage : askedRow === uniqueRow),
+  };
+}
+
+/** An entry that opens its children, for a step that is more than one plain form. */
+export function MenuStep(props: MenuStepProps, contexts: object) {
+  const { title: label, heading, note, button, isWide, isDangerous, children } = props;
+  const visit = useVisit();
+  const page = usePageState();
+  const row = useContext(RowContext);
+  const { href, isAsked } = useAddress(props);
+  // The page is rendered only to read the present values of its forms.
+  if (visit.onForm) return <>{children}</>;
+  const fit = isAsked ? Infinity : props.fit;
+  if (fit !== undefined) {
+    const title = heading ?? (row ? visit.t('frame.mendingTitle', { way: label, name: row.about }) : label);
+    const body = (
+      <VisitContext.Provider value={visit}>
+        {row?.facts && <Card>{row.facts}</Card>}
+        {children}
+      </VisitContext.Provider>
+    );
+    page.candidates.push({ fit, step: { title, note, body, isWide, contexts } });
+  }
+  if (!button) return <MenuLink {...{ href, label, isDangerous }} />;
+  return (
+    <LinkButton href={href} look={button}>
+      {label}
+    </LinkButton>
+  );
+}
+
+interface MenuFormProps extends EntryProps, Omit<FormProps, 'submit' | 'look' | 'cancel'> {
+  /** The text of the form's button, if it differs from the title. */
+  readonly submit?: string | undefined;
+  /** For a step that withdraws, ends or removes something. */
+  readonly isDangerous?: boolean | undefined;
+}
+
+const fingerprint = (values: object = {}): string =>
+  createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 10);
+
+/** An entry that opens a form. Saving and "Cancel" lead back to the page. */
+export function MenuForm(props: MenuFormProps) {
+  const { title, heading, note, row, button, isWide, isDangerous = false, submit = title, ...form } = props;
+  const visit = useVisit();
+  const back = addressWithForm(visit);
+  const entry = { title, heading, note, button, isWide, isDangerous };
+  return (
+    <MenuStep {...entry} name={form.mutation} row={row ?? fingerprint(form.values)} fit={measureFit(visit, form)}>
+      <Card>
+        <Form
+          {...form}
+          submit={submit}
+          then={form.then ?? back}
+          cancel={back}
+          look={isDangerous ? 'danger' : 'primary'}
+        />
+      </Card>
+    </MenuStep>
+  );
+}
+
+/** An entry whose form only asks for a reason, for example to take something back. */
+export const MenuFormWithReason = (props: Omit<MenuFormProps, 'children'>) => (
+  <MenuForm {...props}>
+    <ReasonField />
+  </MenuForm>
+);

@@ -1,0 +1,70 @@
+// Renders a page with its menu. If the request is meant for the form of a menu's entry, it renders that form instead.
+import { maxBy } from 'es-toolkit';
+import type { ComponentChildren } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { VisitContext, type MemberVisit, type Visit } from '../../visit';
+import { PageHeader } from '../layout';
+import { PageState, PageStateContext, type OpenedStep } from '../page-state';
+import { Notice } from '../status';
+import { addressWithForm } from './address';
+import { MoreMenu, PageMenuSlot, RowContext } from './menu';
+
+interface Content {
+  readonly title: string;
+  readonly body: ComponentChildren;
+  readonly isNarrow?: boolean | undefined;
+}
+
+/** Users' texts can't contain this, since their angle brackets are escaped. */
+const slot = renderToString(<PageMenuSlot />);
+
+function render(visit: Visit, children: ComponentChildren, contexts?: object) {
+  const page = new PageState();
+  const toHtml = (part: ComponentChildren) =>
+    renderToString(
+      <VisitContext.Provider value={visit}>
+        <PageStateContext.Provider value={page}>
+          <RowContext.Provider value={undefined}>{part}</RowContext.Provider>
+        </PageStateContext.Provider>
+      </VisitContext.Provider>,
+      contexts,
+    );
+  const [beforeMenu = '', ...afterMenu] = toHtml(children).split(slot);
+  const menu = toHtml(<MoreMenu entries={page.menu} />);
+  return { html: beforeMenu + menu + afterMenu.join(''), asked: maxBy(page.candidates, ({ fit }) => fit) };
+}
+
+const pageOfStep = (visit: Visit, page: Content, { title, note, body, isWide }: OpenedStep): Content => ({
+  title,
+  isNarrow: !isWide,
+  body: (
+    <>
+      <PageHeader back={[addressWithForm(visit), page.title]} title={title} note={note} />
+      {body}
+    </>
+  ),
+});
+
+const withMissingStep = ({ t }: Visit, page: Content): Content => ({
+  ...page,
+  body: (
+    <>
+      <Notice id="no-step">{t('menu.missingStep')}</Notice>
+      {page.body}
+    </>
+  ),
+});
+
+/** @param frame puts the rest of the document around the content */
+export function renderWithMenus(
+  visit: Visit & Pick<MemberVisit, 'secret'>,
+  content: Content,
+  frame: (content: Content) => ComponentChildren,
+): string {
+  const { html, asked } = render(visit, frame(content));
+  // A form that has made a key is done. The answer to it is the page, which shows the key's secret.
+  if (visit.secret || visit.onForm) return html;
+  if (asked?.step) return render(visit, frame(pageOfStep(visit, content, asked.step)), asked.step.contexts).html;
+  const isStepMissing = visit.address.searchParams.has('form') && !asked && !visit.refused;
+  return isStepMissing ? render(visit, frame(withMissingStep(visit, content))).html : html;
+}
