@@ -1,7 +1,8 @@
 // Forms that send a mutation.
 import { randomUUID } from 'node:crypto';
 import { isUndefined, omitBy, sumBy } from 'es-toolkit';
-import type { ComponentChildren } from 'preact';
+import { createContext, type ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
 import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
 import type { FirstValue } from '../forms/first-values';
@@ -164,22 +165,28 @@ export interface FormProps extends MutationFormProps {
   readonly cancel?: string;
 }
 
+/** Lets a wrapper put a search above the forms that need it, also where a menu opens them. Forms can't be nested. */
+export const AboveForm = createContext<(mutation: Mutation) => ComponentChildren>(() => null);
+
 /** The usual form: its fields below each other, and its button. Without fields it is only a button. */
 export const Form = ({ submit, look = 'primary', cancel, ...form }: FormProps) => (
-  <MutationForm
-    class="form"
-    {...form}
-    buttons={
-      <Row>
-        <Button look={look}>{submit}</Button>
-        {cancel && (
-          <LinkButton href={cancel} look="quiet">
-            {useVisit().t('common.cancel')}
-          </LinkButton>
-        )}
-      </Row>
-    }
-  />
+  <>
+    {useContext(AboveForm)(form.mutation)}
+    <MutationForm
+      class="form"
+      {...form}
+      buttons={
+        <Row>
+          <Button look={look}>{submit}</Button>
+          {cancel && (
+            <LinkButton href={cancel} look="quiet">
+              {useVisit().t('common.cancel')}
+            </LinkButton>
+          )}
+        </Row>
+      }
+    />
+  </>
 );
 
 interface FollowUpProps extends Pick<MutationFormProps, 'values' | 'done' | 'children'> {

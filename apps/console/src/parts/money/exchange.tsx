@@ -1,5 +1,5 @@
 // The fields for prices in a foreign currency: the choice of the currency, and its exchange rate.
-import { Input, Tabs } from '../../components';
+import { Input } from '../../components';
 import { useVisit, withParameter, type Visit } from '../../visit';
 
 /** The currencies in which suppliers and buyers from abroad usually trade. */
@@ -63,7 +63,7 @@ export function Rate({
   );
 }
 
-/** Links that choose the currency in which prices are entered. */
+/** Links that choose the currency in which prices are entered. They reload the form, so put them before its fields. */
 export function Currencies({
   all: currencies,
   named: priceCurrency,
@@ -72,12 +72,20 @@ export function Currencies({
   readonly named: string;
 }) {
   const visit = useVisit();
-  const tabs = currencies.map((currency) => ({
-    href: withParameter(visit, 'currency', currency),
-    label: currency,
-    isCurrent: currency === priceCurrency,
-  }));
-  return <Tabs label={visit.t('purchase.exchange.pricesIn')} tabs={tabs} />;
+  const label = visit.t('purchase.exchange.pricesIn');
+  return (
+    <div class="as" role="group" aria-label={label}>
+      {label}
+      {currencies.map((currency) => (
+        <a
+          href={withParameter(visit, 'currency', currency)}
+          aria-current={currency === priceCurrency ? 'true' : undefined}
+        >
+          {currency}
+        </a>
+      ))}
+    </div>
+  );
 }
 
 interface StatedRate {

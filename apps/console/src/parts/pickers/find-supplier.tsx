@@ -1,3 +1,5 @@
+import type { Mutation } from '../../api/mutations';
+import { AboveForm, type WithChildren } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Search } from './search';
 
@@ -22,4 +24,15 @@ export function FindSupplier({ of: suppliers }: FindProps) {
   const listsAllSuppliers = !suppliers.pageInfo.hasNextPage && !searchedSupplier(visit);
   if (listsAllSuppliers) return null;
   return <Search found={suppliers.nodes.length} name={parameterName} label={visit.t('people.suppliers.search')} />;
+}
+
+interface WithSearchProps extends FindProps, WithChildren {
+  /** The forms in which a supplier is chosen. By default, these are all forms among the children. */
+  readonly forms?: readonly Mutation[];
+}
+
+/** Puts `FindSupplier` above the forms among its children, whether they stand on the page or are opened from a menu. */
+export function WithSupplierSearch({ of: suppliers, forms, children }: WithSearchProps) {
+  const searchFor = (mutation: Mutation) => (!forms || forms.includes(mutation)) && <FindSupplier of={suppliers} />;
+  return <AboveForm.Provider value={searchFor}>{children}</AboveForm.Provider>;
 }

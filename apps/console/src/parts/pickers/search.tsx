@@ -1,4 +1,5 @@
-import { Field, LinkButton, Row } from '../../components';
+import { omit } from 'es-toolkit';
+import { Field, Hidden, LinkButton, Row } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import { linkToNextPage, type Connection } from '../../api/all';
 
@@ -14,9 +15,12 @@ interface SearchProps {
 export function Search({ found, label, name = 'q' }: SearchProps) {
   const { t, address } = useVisit();
   const search = address.searchParams.get(name) ?? '';
+  // The search keeps the opened form and other choices, and begins with the first page of names.
+  const keptParameters = omit(Object.fromEntries(address.searchParams), [name, 'after']);
   return (
     <>
       <form method="get" class="inline">
+        <Hidden values={keptParameters} />
         <Field name={name} label={label ?? t('people.search.label')} value={search} autocomplete="off" />
         <button>{t('people.search.submit')}</button>
       </form>
