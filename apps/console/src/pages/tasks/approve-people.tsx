@@ -4,9 +4,10 @@ import { partition } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
 import { Form, Hidden } from '../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
-import { ApprovalCard } from '../../parts/approvals/approval-card';
+import { toSingleRequest } from '../../parts/approvals/approval-card';
 import { ApproveTogether, groupEnteredTogether, type Proposal } from '../../parts/approvals/decisions';
 import type { Sheet } from '../../parts/approvals/approve-codes';
+import type { ApprovalRequest } from '../../parts/approvals/queue';
 import type { Named } from '../../parts/pickers/parties';
 
 type PersonProposal = Proposal & {
@@ -27,25 +28,24 @@ interface PeopleProps {
 }
 
 /** New delegates, roles, logins, names and contacts. Those that were entered together are approved together. */
-export function ApprovePeople({ proposals, sheets }: PeopleProps) {
-  const visit = useMemberVisit();
-  const { t } = visit;
+export function listRequestsAboutPeople(visit: MemberVisit, { proposals, sheets }: PeopleProps): ApprovalRequest[] {
   return groupEnteredTogether(proposals).map((group) => {
     const first = orThrow(group[0], 'the first proposal of a group');
     const kind = first.kind as (typeof kindsAboutPeople)[number];
     const codesForm = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst proposals={group} sheets={sheets} />;
-    return group.length === 1 ? (
-      <ApprovalCard proposal={first} aside={codesForm} />
-    ) : (
+    if (group.length === 1) return toSingleRequest(visit, first, codesForm);
+    const title = visit.t(`people.confirm.kinds.${kind}`, { count: group.length });
+    const card = (
       <ApproveTogether
         all={putOwnHandoverLast(visit, group)}
-        title={t(`people.confirm.kinds.${kind}`, { count: group.length })}
+        title={title}
         progress={unlessWithheld(() => first.samePaper)}
         nameOf={(proposal) => (proposal.person ?? proposal.supplier ?? proposal.enterprise)?.name}
       >
         {codesForm}
       </ApproveTogether>
     );
+    return { proposals: group, title, card };
   });
 }
 

@@ -1,6 +1,6 @@
 // The table of requests for approval that were accepted, rejected or withdrawn, or have lapsed, the latest first.
 import { graphql } from '../../api/graphql';
-import { loadPage, Table } from '../../components';
+import { loadPage, MenuLink, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { isViewer, type MemberVisit } from '../../visit';
 import { linkToForm } from '../../parts/approvals/form-place';
@@ -87,14 +87,11 @@ export async function decidedRequests(visit: MemberVisit) {
           tone: ({ status, isWithdrawn }) => (isWithdrawn ? undefined : tones[status]),
           place: 'key',
         },
-        again: {
-          label: t('ownEntries.mistake'),
-          cell: (request) => {
-            const isOwnAndRejected = request.status === 'REJECTED' && isViewer(visit.who, request.proposedBy);
-            const href = isOwnAndRejected && linkToForm(visit, request);
-            return href && <a href={href}>{t('ownEntries.again')}</a>;
-          },
-        },
+      }}
+      menu={(request) => {
+        const isOwnAndRejected = request.status === 'REJECTED' && isViewer(visit.who, request.proposedBy);
+        const href = isOwnAndRejected && linkToForm(visit, request);
+        return href && <MenuLink href={href} label={t('ownEntries.again')} />;
       }}
     />
   );

@@ -1,14 +1,16 @@
 // `/tasks`: what the viewer has to approve, their other tasks, and what others have to do.
+import { difference } from 'es-toolkit';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, Facts, LinkButton, Notice, PageHeader, Tabs } from '../../components';
+import { Card, Facts, Notice, PageHeader, RowMenu, Tabs, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
-import { proposalFields, ProposalsToDecide, RejectForm } from '../../parts/approvals/decisions';
+import { listRequests, proposalFields, RejectForm } from '../../parts/approvals/decisions';
 import { OwnEntries } from '../../parts/approvals/own-entries';
 import { entriesPerPage, loadOwnEntries } from '../../parts/approvals/own-entries.query';
-import { ApproveCodes, sheetFields } from '../../parts/approvals/approve-codes';
-import { ApprovePeople, isAboutPerson } from './approve-people';
+import { sheetFields, toCodesRequest, type Sheet } from '../../parts/approvals/approve-codes';
+import { ApprovalQueue } from '../../parts/approvals/queue';
+import { isAboutPerson, listRequestsAboutPeople } from './approve-people';
 import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { decidedRequests } from './decided';
@@ -117,23 +119,13 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const approvalIds = new Set(approvals.map(({ id }) => id));
   // A proposal with a card is not listed among the other tasks again.
   const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !approvalIds.has(subject?.id ?? ''));
-  const sheets = signInSheets ?? [];
   const skip = readSkippedEntries(visit);
   const entries = await loadOwnEntries(visit, { skip });
   const isTruncated = proposals?.length === maxProposals;
-  // Requests about people and requests for sign-in codes have components of their own.
-  const remainingApprovals = approvals.filter(
-    (proposal) => !isPersonToApprove(proposal) && proposal.kind !== 'SIGN_IN',
-  );
   const body = (
     <>
       <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isTruncated })} />
-      <ApprovePeople proposals={approvals.filter(isPersonToApprove)} sheets={sheets} />
-      <ApproveCodes all={approvals} sheets={sheets} />
-      <ProposalsToDecide
-        all={remainingApprovals}
-        asideOf={(proposal) => <ProposalContext proposal={proposal} waiting={waiting} />}
-      />
+      <Approvals all={approvals} sheets={signInSheets ?? []} waiting={waiting} />
       {(toDos.length > 0 || approvals.length === 0) && (
         <Card title={approvals.length > 0 && t('tasks.others')} isFlush>
           <ToDos all={toDos} />
@@ -145,11 +137,40 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   return { title: t('navigation.to.tasks'), body };
 }
 
+interface ApprovalsProps {
+  readonly all: readonly Proposal[];
+  readonly sheets: readonly Sheet[];
+  readonly waiting: readonly Waiting[];
+}
+
+/** Requests about people come first, then those for sign-in codes, and then all others. */
+function Approvals({ all, sheets, waiting }: ApprovalsProps) {
+  const visit = useMemberVisit();
+  const aboutPeople = all.filter(isPersonToApprove);
+  const forCodes = all.filter(({ kind }) => kind === 'SIGN_IN');
+  const remaining = difference(all, [...aboutPeople, ...forCodes]);
+  const requests = [
+    ...listRequestsAboutPeople(visit, { proposals: aboutPeople, sheets }),
+    ...forCodes.map((proposal) => toCodesRequest(visit, proposal, sheets)),
+    ...listRequests(visit, remaining, (proposal) => <ProposalContext proposal={proposal} waiting={waiting} />),
+  ];
+  return <ApprovalQueue requests={requests} mostCards={3} subjectOf={({ id }) => findPlace(waiting, id)?.title} />;
+}
+
+/** Finds the page of a proposal's joint action. The task's copy of the proposal has the fields that name it. */
+function findPlace(waiting: readonly Waiting[], proposalId: string) {
+  const proposal = waiting.find(({ subject }) => subject?.id === proposalId)?.subject;
+  if (proposal?.__typename !== 'Proposal') return undefined;
+  const path = getDecisionPath(proposal);
+  // A proposal without a page of its own has the path `['tasks']`.
+  return path.length > 1 ? { path, title: titleAbout(proposal) } : undefined;
+}
+
 async function othersTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { stuck, proposals } = await visit.query(othersDocument);
   // `stuck` lists the tasks of other officers that are overdue or have no deadline. It lacks the requests that nobody
-  // can approve, and those that wait for a member's contact person. These are shown as notices above the tasks.
+  // can approve, and those that wait for a member's contact person. These are listed above the tasks.
   const stuckSubjectIds = new Set(stuck?.map(({ subject }) => subject?.id));
   const viewerId = visit.who.me?.person?.id;
   const stuckRequests = (proposals ?? []).filter(({ id, noApprover, waitsFor: approvers }) => {
@@ -163,9 +184,11 @@ async function othersTasksPage(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <Header note={t('tasks.ofOthersHelp')} />
-      {stuckRequests.map((request) => (
-        <StuckRequest request={request} />
-      ))}
+      <TaskCard empty={false}>
+        {stuckRequests.map((request) => (
+          <StuckRequest request={request} />
+        ))}
+      </TaskCard>
       {proposals?.length === maxProposalsOfOthers && <Notice>{t('tasks.onlyNewest')}</Notice>}
       {(othersTasks.length > 0 || stuckRequests.length === 0) && <OthersTasks rows={othersTasks} />}
     </>
@@ -178,16 +201,14 @@ function StuckRequest({ request }: { readonly request: ResultRow<typeof othersDo
   const { t } = useVisit();
   const { id, kind, enterprise, noApprover, mayReject, waitsFor } = request;
   const approvers = waitsFor.slice(0, maxNamedApprovers).map(({ name }) => name);
+  const title = joinWithCommas(enterprise?.name, t(`approval.question.${kind}`));
+  const note = noApprover ? t('frame.noApprover') : t('tasks.approvers', { names: joinWithCommas(...approvers) });
   return (
-    <>
-      <Notice
-        tone={noApprover ? 'bad' : 'wait'}
-        title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}
-      >
-        {noApprover ? t('frame.noApprover') : t('tasks.approvers', { names: joinWithCommas(...approvers) })}
-      </Notice>
-      {noApprover && mayReject && <RejectForm id={id} title={t('decision.reject')} />}
-    </>
+    <Task title={title} note={note} icon={noApprover ? 'warning' : 'clock'} tone={noApprover ? 'bad' : 'wait'}>
+      <RowMenu about={title}>
+        {noApprover && mayReject && <RejectForm id={id} title={t('decision.rejectRequest')} />}
+      </RowMenu>
+    </Task>
   );
 }
 
@@ -224,14 +245,10 @@ interface ProposalContextProps {
 /** Shows a link to a proposal's joint action, and the record of its supplier. `waiting` has the viewer's tasks. */
 function ProposalContext({ proposal, waiting }: ProposalContextProps) {
   const { t, linkTo } = useMemberVisit();
-  // The task's copy of the proposal has the fields that name the joint action.
-  const taskSubject = waiting.find(({ subject }) => subject?.id === proposal.id)?.subject;
-  const path = taskSubject?.__typename === 'Proposal' ? getDecisionPath(taskSubject) : [];
-  // A proposal without a page of its own has the path `['tasks']`.
-  const hasOwnPage = taskSubject?.__typename === 'Proposal' && path.length > 1;
+  const place = findPlace(waiting, proposal.id);
   return (
     <>
-      {hasOwnPage && <LinkButton href={linkTo(...path)}>{titleAbout(taskSubject) ?? t('tasks.open')}</LinkButton>}
+      {place && <a href={linkTo(...place.path)}>{place.title ?? t('tasks.open')}</a>}
       <SupplierRecord of={proposal.supplier} />
     </>
   );

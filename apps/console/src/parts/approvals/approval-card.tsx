@@ -8,6 +8,7 @@ import { valuesInWords, type Change } from './change-words';
 import { Changes } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
+import type { ApprovalRequest } from './queue';
 
 /**
  * The possible titles for each kind of question. A title is the text `approval.ask.<name>`, and is listed with the
@@ -120,3 +121,9 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
     </Approval>
   );
 }
+
+export const toSingleRequest = (visit: Visit, proposal: Proposal, aside?: ComponentChildren): ApprovalRequest => ({
+  proposals: [proposal],
+  title: buildTitle(visit, proposal).title,
+  card: <ApprovalCard proposal={proposal} aside={aside} />,
+});

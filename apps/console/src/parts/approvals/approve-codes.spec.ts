@@ -3,7 +3,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { formatterFor } from '../../texts/formatter.fixture';
 import { VisitContext, type MemberVisit } from '../../visit';
-import { ApproveCodes, type Sheet } from './approve-codes';
+import { toCodesRequest, type Sheet } from './approve-codes';
 
 const now = '2026-04-02T00:00:00.000Z';
 const t = translatorFor('en');
@@ -27,8 +27,8 @@ function pageFor(phone: string | null): string {
   };
   const email = { field: 'email', type: 'TEXT', text: 'abebe@example.org' };
   const changes = [{ field: 'email', before: [], after: [email] }];
-  const all = [{ id: 'proposal_1', kind: 'SIGN_IN', proposedAt: now, changes }] as never;
-  const children = h(ApproveCodes, { all, sheets: [sheet] });
+  const proposal = { id: 'proposal_1', kind: 'SIGN_IN', proposedAt: now, changes } as never;
+  const children = toCodesRequest(visit, proposal, [sheet]).card;
   return renderToString(h(VisitContext.Provider, { value: visit, children }));
 }
 

@@ -1,9 +1,10 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Approval, Checks } from '../../components';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { type MemberVisit } from '../../visit';
 import { Changes } from './changes';
 import type { Proposal } from './decisions';
+import type { ApprovalRequest } from './queue';
 
 /**
  * A sign-in sheet lists people who each get a code to sign in. Two officers each hand out one half of every code.
@@ -56,33 +57,25 @@ export type Sheet = ResultOf<typeof sheetFields>;
 export const representedBy = ({ mandates }: Sheet, id: string | undefined) =>
   mandates.filter(({ person }) => person?.id === id).map(({ enterprise }) => enterprise);
 
-interface ApproveCodesProps {
-  /** The proposals that wait for the viewer. */
-  readonly all: readonly Proposal[];
-  readonly sheets: readonly Sheet[];
-}
-
-/** Shows a card for each request for sign-in codes. After approving, the viewer goes on to send their halves. */
-export function ApproveCodes({ all: proposals, sheets }: ApproveCodesProps) {
-  const visit = useMemberVisit();
+/** A request for sign-in codes. After approving, the viewer goes on to send their halves. */
+export function toCodesRequest(visit: MemberVisit, proposal: Proposal, sheets: readonly Sheet[]): ApprovalRequest {
   const { t, linkTo } = visit;
-  return proposals.map((proposal) => {
-    if (proposal.kind !== 'SIGN_IN') return null;
-    const sheet = sheets.find((candidate) => candidate.proposal?.id === proposal.id);
-    const count = (proposal.changes ?? []).filter(({ field }) => field === 'people').length;
-    const warning = sheet && warnOfUnchecked(visit, sheet);
-    return (
-      <Approval
-        proposal={proposal}
-        title={t('people.confirm.kinds.SIGN_IN', { count })}
-        approve={t('people.confirm.approveCodes')}
-        then={linkTo('people', 'codes')}
-        aside={<Checks of={[warning && { tone: 'bad', text: warning }, { text: t('people.codes.twoPeopleHelp') }]} />}
-      >
-        <Changes of={proposal} />
-      </Approval>
-    );
-  });
+  const sheet = sheets.find((candidate) => candidate.proposal?.id === proposal.id);
+  const count = (proposal.changes ?? []).filter(({ field }) => field === 'people').length;
+  const warning = sheet && warnOfUnchecked(visit, sheet);
+  const title = t('people.confirm.kinds.SIGN_IN', { count });
+  const card = (
+    <Approval
+      proposal={proposal}
+      title={title}
+      approve={t('people.confirm.approveCodes')}
+      then={linkTo('people', 'codes')}
+      aside={<Checks of={[warning && { tone: 'bad', text: warning }, { text: t('people.codes.twoPeopleHelp') }]} />}
+    >
+      <Changes of={proposal} />
+    </Approval>
+  );
+  return { proposals: [proposal], title, card };
 }
 
 /** Warns of phone numbers that no second person has checked. It names the people, unless all numbers are unchecked. */

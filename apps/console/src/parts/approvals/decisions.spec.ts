@@ -77,7 +77,7 @@ describe('The approver of a proposal', () => {
       'A field of tomorrow yes',
     ])
       expect(text).toContain(`|${line}|`);
-    expect(text).toContain('TypeAmountfreight30.00 ETB');
+    expect(text).toMatch(/TypeAmount\s*freight30\.00\sETB/);
   });
 
   it('sees a removed row with its former values and a single label "Removed"', () => {
@@ -155,6 +155,38 @@ describe('The approver of a proposal', () => {
     const answer = () => ({ proposals: Array.from({ length }, (_, n) => ({ ...one, id: `proposal_${n}` })) });
     const html = await shown(visitBy(['TREASURER'], answer), 'tasks');
     expect(/You have .*? approvals/.exec(html)?.[0]).toBe(heading);
+  });
+
+  describe('who has many requests', () => {
+    const proposals = Array.from({ length: 30 }, (_, index) => ({
+      ...waiting('RULES', [change('costLimit', [birr(`${100 + index}.00`)])]),
+      id: `proposal_${index}`,
+    }));
+    const tasks = (more = {}) =>
+      shown(
+        visitBy(['TREASURER'], () => ({ proposals }), more),
+        'tasks',
+      );
+    const cardsIn = (html: string) => html.match(/(?<=approval" id="proposal_)\d+/g);
+
+    it('gets three cards on Tasks, and a link to each further request', async () => {
+      const html = await tasks();
+      expect(cardsIn(html)).toEqual(['0', '1', '2']);
+      expect(html.match(/\?request=proposal_/g)).toHaveLength(27);
+    });
+
+    it('sees the chosen request first, with its changes', async () => {
+      const html = await tasks({ address: new URL('http://localhost/village/tasks?request=proposal_17') });
+      expect(cardsIn(html)).toEqual(['17', '0', '1']);
+      expect(html).toContain('117.00');
+    });
+
+    it('gets one card and three lines on a joint action’s page, with the number of further requests', () => {
+      const text = page(...proposals);
+      expect(text.match(/Reject…/g)).toHaveLength(1);
+      expect(text.match(/From /g)).toHaveLength(4);
+      expect(text).toContain('More to approve 29');
+    });
   });
 
   it('sees the terms that change, are new or end, and not those that stay', () => {

@@ -1,14 +1,16 @@
+import { difference } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { groupBy, orThrow } from '@jointly/kernel';
-import { Button, Card, FoldedForm, Input, Meter, PaperLink, Row, Table } from '../../components';
+import { Button, Card, Input, MenuForm, Meter, PaperLink, Row, Table } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { question } from '../../forms/questions';
-import { useVisit } from '../../visit';
-import { ApprovalCard } from './approval-card';
+import { useVisit, type Visit } from '../../visit';
+import { toSingleRequest } from './approval-card';
 import { ChangesInBrief } from './changes';
 import { OwnEntriesHere } from './own-entries';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, givesCredit, type Proposal } from './proposal';
+import { ApprovalQueue, type ApprovalRequest } from './queue';
 
 export * from './proposal';
 export { termsInWords } from './terms-in-words';
@@ -25,21 +27,21 @@ interface RejectProps {
   readonly children?: ComponentChildren;
 }
 
-/** A folded form that refuses a proposal and asks for the reason. */
+/** An entry of a menu that rejects a proposal and asks for the reason. */
 export function RejectForm({ id, title, button, children }: RejectProps) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={title}
       mutation="decide"
       values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'AGAINST' }}
       submit={button ?? t('decision.rejectRequest')}
-      look="danger"
+      isDangerous
       done={t('decision.rejected')}
     >
       {children}
       <Input name="decisions.0.reason" label={t('common.reason')} required />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -72,7 +74,6 @@ export function ApproveTogether<Item extends ListedProposal>({
   const formatName = (proposal: Item) => format.name(props.nameOf(proposal));
   const { proposedBy, proposedAt, evidence } = orThrow(proposals[0], 'the first proposal of the list');
   const byline = t('decision.from', { name: format.name(proposedBy), day: format.shortDay(proposedAt) });
-  const names = Object.fromEntries(proposals.map((proposal) => [proposal.id, formatName(proposal)]));
   return (
     <Card
       title={title}
@@ -84,11 +85,6 @@ export function ApproveTogether<Item extends ListedProposal>({
         </Row>
       }
       isFlush
-      footer={
-        <RejectForm title={t('approval.rejectOne')}>
-          <Input name="decisions.0.proposalId" label={t('common.name')} options={{ '': '', ...names }} required />
-        </RejectForm>
-      }
     >
       {progress && progress.total > proposals.length && <Progress of={progress} shownCount={proposals.length} />}
       <Table
@@ -103,6 +99,11 @@ export function ApproveTogether<Item extends ListedProposal>({
           name: { label: t('common.name'), value: formatName, note: (proposal) => props.noteOf?.(proposal) },
           changes: { label: t('common.details'), cell: (proposal) => <ChangesInBrief of={proposal} />, place: 'full' },
         }}
+        menu={(proposal) => (
+          <RejectForm id={proposal.id} title={t('decision.rejectRequest')}>
+            <ChangesInBrief of={proposal} />
+          </RejectForm>
+        )}
       />
     </Card>
   );
@@ -131,38 +132,43 @@ export function groupEnteredTogether<Item extends Proposal>(proposals: readonly 
   return [...groupBy(proposals, buildKey).values()];
 }
 
-interface DecisionsProps<Item> {
-  readonly all: readonly Item[];
-  /** Beside a proposal, such as a link to its joint action. */
-  readonly asideOf?: (proposal: Item) => ComponentChildren;
-}
-
 /**
- * Shows the proposals that wait for the viewer's decision, followed by the viewer's own entries that wait for others.
  * A proposal of the kind WORD is a member's answer or a supplier's bid that was recorded from a signed paper. Several
  * such proposals from one paper share a table. Every other proposal gets a card of its own.
+ * @param asideOf gives what stands beside a proposal, such as a link to its joint action
  */
-export function ProposalsToDecide<Item extends Proposal>({ all: proposals, asideOf }: DecisionsProps<Item>) {
-  const { t } = useVisit();
+export function listRequests<Item extends Proposal>(
+  visit: Visit,
+  proposals: readonly Item[],
+  asideOf?: (proposal: Item) => ComponentChildren,
+): ApprovalRequest[] {
   const proposalsFromPapers = proposals.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle);
   const lists = groupEnteredTogether(proposalsFromPapers).filter((list) => list.length > 1);
-  const proposalsInLists = new Set(lists.flat());
+  const title = visit.t('approval.question.WORD');
+  const renderList = (list: readonly Item[]) => (
+    <ApproveTogether
+      all={list}
+      title={title}
+      nameOf={(proposal) => (proposal.enterprise ?? proposal.supplier)?.name}
+      noteOf={(proposal) => givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
+    >
+      {asideOf?.(orThrow(list[0], 'the first proposal of the list'))}
+    </ApproveTogether>
+  );
+  return [
+    ...lists.map((list) => ({ proposals: list, title, card: renderList(list) })),
+    ...difference(proposals, lists.flat()).map((proposal) => toSingleRequest(visit, proposal, asideOf?.(proposal))),
+  ];
+}
+
+/** Shows the proposals that wait for the viewer's decision, followed by the viewer's own entries that wait for others. */
+export function ProposalsToDecide({ all: proposals }: { readonly all: readonly Proposal[] }) {
+  const requests = listRequests(useVisit(), proposals);
+  // The lines of further requests take the room of the second card, so that the page does not grow with their number.
+  const mostCards = requests.length > 2 ? 1 : 2;
   return (
     <>
-      {lists.map((list) => (
-        <ApproveTogether
-          all={list}
-          title={t('approval.question.WORD')}
-          nameOf={(proposal) => (proposal.enterprise ?? proposal.supplier)?.name}
-          noteOf={(proposal) => givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
-        >
-          {asideOf?.(orThrow(list[0], 'the first proposal of the list'))}
-        </ApproveTogether>
-      ))}
-      {proposals.map(
-        (proposal) =>
-          !proposalsInLists.has(proposal) && <ApprovalCard proposal={proposal} aside={asideOf?.(proposal)} />,
-      )}
+      <ApprovalQueue requests={requests} mostCards={mostCards} mostLines={3} />
       <OwnEntriesHere />
     </>
   );

@@ -1,7 +1,7 @@
 // What is due in a joint action: the viewer's steps, and whom the others wait for.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { LinkButton, Notice } from '../../components';
+import { LinkButton, Notice, Row } from '../../components';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../visit';
 import { describePayments } from './describe-task';
 import { NextStepCard } from './next-steps';
@@ -50,7 +50,11 @@ export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
     if (paymentTask && isViewersNextStep)
       return (
         <NextStepCard title={title} note={t(step.isPayout ? 'task.payoutsHelp' : 'step.enterPayments.help')}>
-          <LinkButton href={linkTo(...paymentTask.path)}>{title}</LinkButton>
+          <Row>
+            <LinkButton href={linkTo(...paymentTask.path)} look="primary">
+              {title}
+            </LinkButton>
+          </Row>
         </NextStepCard>
       );
     const names = format.either(persons.map(format.name));
