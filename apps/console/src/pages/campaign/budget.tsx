@@ -4,24 +4,21 @@ import {
   FieldGroup,
   Hidden,
   Input,
+  MenuForm,
   Meter,
   present,
   showsNextRow,
   Table,
-  Row,
-  type Some,
 } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import { isAboveZero, plus, padToCurrencyDigits, subtract, withoutSign } from '../../parts/money/amounts';
 import type { Campaign, CampaignData, CampaignProps } from './query';
-import type { ComponentChildren } from 'preact';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { maySend } from '../../api/mutations';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
-import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 
 // A campaign's budget: its figures, its table, and the form that proposes or corrects it. A budget consists of named
 // lines, such as "Stand" or "Printing". Lines have no ids, so each cost refers to its line by name.
@@ -62,79 +59,74 @@ export function listBudgetFigures({ t }: Visit, campaign: Budgeted): (readonly [
   ]);
 }
 
-interface BudgetProps extends CampaignProps {
-  /** The fields of the form that corrects the budget. They are absent for viewers who don't run the campaign. */
-  readonly fields?: ComponentChildren;
-}
-
-function buildCorrectionForm(visit: Visit, { campaign, fields }: BudgetProps): RowForm | undefined {
-  const { t } = visit;
-  if (!fields || !maySend(campaign, 'proposeCampaignBudget')) return undefined;
-  return {
-    ...mendingWords(visit, 'correct', t('campaign.budget')),
-    mutation: 'proposeCampaignBudget',
-    note: campaign.costs.length > 0 ? t('campaign.correctionHelp') : undefined,
-    values: { campaignId: campaign.id, isCorrection: 'true' },
-    fields,
-    submit: t('common.sendForApproval'),
-  };
+/** The entry of the page's menu that corrects an approved or proposed budget. */
+export function CorrectBudget({ data }: { readonly data: CampaignData }) {
+  const { t } = useVisit();
+  const { id, budget, proposedBudget, costs } = data.campaign;
+  if (!(budget ?? proposedBudget) || !maySend(data.campaign, 'proposeCampaignBudget')) return null;
+  return (
+    <MenuForm
+      title={t('campaign.correctBudget')}
+      note={costs.length > 0 && t('campaign.correctionHelp')}
+      mutation="proposeCampaignBudget"
+      row={id}
+      values={{ campaignId: id, isCorrection: 'true' }}
+      submit={t('common.sendForApproval')}
+    >
+      <BudgetFields data={data} />
+    </MenuForm>
+  );
 }
 
 /**
  * Shows each budget line with what was spent on it. Until a budget is approved, the table shows the proposed budget. A
  * line's `alone` is what a member would pay for the same thing alone.
  */
-export function Budget({ campaign, fields }: BudgetProps) {
-  const visit = useVisit();
-  const { t } = visit;
+export function Budget({ campaign, isFinished }: CampaignProps & { readonly isFinished: boolean }) {
+  const { t, format } = useVisit();
   const { budget, proposedBudget } = campaign;
   const lines = (budget ?? proposedBudget)?.lines.map((line) => ({
     ...line,
     spent: calculateSpent(campaign, line.name),
   }));
   if (!lines) return null;
-  const forms: Some<RowForm> = [buildCorrectionForm(visit, { campaign, fields })];
+  const totals = { count: lines.length, amount: format.money(sumAmounts(campaign, lines)) };
   return (
-    <>
-      <OpenedForm rows={[campaign]} formsOf={() => forms} />
-      <Table
-        title={t('campaign.budget')}
-        action={
-          <Row>
-            {proposedBudget && (
-              <Badge tone="wait">{t(budget ? 'campaign.changeWaits' : 'campaign.costStatuses.WAITING')}</Badge>
-            )}
-            <FormLinks row={campaign} forms={forms} />
-          </Row>
-        }
-        rows={lines}
-        pageSize={Infinity}
-        columns={{
-          name: { label: t('campaign.line'), value: (line) => line.name },
-          alone: lines.some(({ alone }) => alone) && {
-            label: t('campaign.alone'),
-            value: 'alone',
-            note: ({ name }) => budget?.correctedAfterSpending.includes(name) && t('campaign.correctedAfterSpending'),
-          },
-          amount: { label: t('campaign.budget'), value: 'amount', total: true, place: 'key' },
-          spent: budget !== null && {
-            label: t('campaign.spent'),
-            value: 'spent',
-            total: true,
-          },
-          progress: budget !== null && {
-            label: t('campaign.progress'),
-            place: 'end',
-            cell: ({ spent, amount }) =>
-              isAboveZero(subtract(spent, amount)) ? (
-                <Badge tone="bad">{t('campaign.overBudget')}</Badge>
-              ) : (
-                <Meter value={spent} of={amount} />
-              ),
-          },
-        }}
-      />
-    </>
+    <Table
+      title={t('campaign.budget')}
+      outcome={isFinished && !proposedBudget && t('campaign.budgetOutcome', totals)}
+      action={
+        proposedBudget && (
+          <Badge tone="wait">{t(budget ? 'campaign.changeWaits' : 'campaign.costStatuses.WAITING')}</Badge>
+        )
+      }
+      rows={lines}
+      pageSize={Infinity}
+      columns={{
+        name: { label: t('campaign.line'), value: (line) => line.name },
+        alone: lines.some(({ alone }) => alone) && {
+          label: t('campaign.alone'),
+          value: 'alone',
+          note: ({ name }) => budget?.correctedAfterSpending.includes(name) && t('campaign.correctedAfterSpending'),
+        },
+        amount: { label: t('campaign.budget'), value: 'amount', total: true, place: 'key' },
+        spent: budget !== null && {
+          label: t('campaign.spent'),
+          value: 'spent',
+          total: true,
+        },
+        progress: budget !== null && {
+          label: t('campaign.progress'),
+          place: 'end',
+          cell: ({ spent, amount }) =>
+            isAboveZero(subtract(spent, amount)) ? (
+              <Badge tone="bad">{t('campaign.overBudget')}</Badge>
+            ) : (
+              <Meter value={spent} of={amount} />
+            ),
+        },
+      }}
+    />
   );
 }
 

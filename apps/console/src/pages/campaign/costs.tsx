@@ -1,12 +1,12 @@
 // The costs of a campaign, with the forms that record and mend them.
 import { maySend } from '../../api/mutations';
-import { Input, Table, type Some } from '../../components';
+import { Input, MenuForm, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
-import { linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
-import { costColumns, withdrawalForm, withoutReplaced } from '../../parts/funding/cost-columns';
+import { costColumns, WithdrawCost, withoutReplaced } from '../../parts/funding/cost-columns';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { useVisit } from '../../visit';
+import { calculateSpent } from './budget';
 import type { Campaign, CampaignProps } from './query';
 import { isOver } from './stage';
 
@@ -20,38 +20,36 @@ export function Costs({ campaign, suppliers }: CostsProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const rows = withoutReplaced(campaign.costs).toReversed();
-  const buildForms = (cost: Cost): Some<RowForm> => {
-    if (cost.status === 'VOIDED' || !maySend(campaign, 'recordCampaignCost')) return [];
-    const name = `${cost.line}, ${format.money(cost.amount)}`;
-    const values = { campaignId: campaign.id, corrects: cost.id };
-    const fields = <CostFields campaign={campaign} suppliers={suppliers} wrong={cost} />;
-    return [
-      {
-        ...mendingWords(visit, 'correct', name),
-        mutation: 'recordCampaignCost',
-        values,
-        fields,
-        done: t('funding.costCorrected'),
-      },
-      withdrawalForm(visit, 'voidCampaignCost', cost.id, name),
-    ];
-  };
+  const isFinished = isOver(campaign) && rows.every(({ status }) => status !== 'WAITING');
+  const renderMenu = (cost: Cost) =>
+    cost.status !== 'VOIDED' && (
+      <>
+        <MenuForm
+          title={t('mend.correct')}
+          mutation="recordCampaignCost"
+          row={cost.id}
+          values={{ campaignId: campaign.id, corrects: cost.id }}
+          done={t('funding.costCorrected')}
+        >
+          <CostFields campaign={campaign} suppliers={suppliers} wrong={cost} />
+        </MenuForm>
+        <WithdrawCost mutation="voidCampaignCost" costId={cost.id} />
+      </>
+    );
   return (
-    <>
-      <OpenedForm rows={rows} formsOf={buildForms} />
-      <Table
-        id="costs"
-        title={t('campaign.costs')}
-        rows={rows}
-        empty={false}
-        hasSearch={rows.length > 10}
-        columns={{
-          line: { label: t('campaign.line'), value: 'line', note: (cost) => cost.supplier?.name },
-          ...costColumns(visit),
-          actions: linksColumn(visit, rows, buildForms),
-        }}
-      />
-    </>
+    <Table
+      id="costs"
+      title={t('campaign.costs')}
+      rows={rows}
+      empty={false}
+      hasSearch={rows.length > 10}
+      columns={{
+        line: { label: t('campaign.line'), value: 'line', note: (cost) => cost.supplier?.name },
+        ...costColumns(visit),
+      }}
+      outcome={isFinished && t('campaign.costsOutcome', { amount: format.money(calculateSpent(campaign)) })}
+      menu={maySend(campaign, 'recordCampaignCost') && renderMenu}
+    />
   );
 }
 

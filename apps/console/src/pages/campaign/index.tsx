@@ -1,18 +1,17 @@
-import { Badge, Card, Columns, Facts, ReasonField, Stack, Stat, Stats, Steps } from '../../components';
+import { Badge, Card, Columns, Facts, MenuFormWithReason, Stack, Stat, Stats, Steps } from '../../components';
 import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, loadFormOptions } from '../../parts/funding/contributors';
 import { Raised } from '../../parts/funding/raised';
-import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 import { maySend } from '../../api/mutations';
 import { FundingSteps, isFunded, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
-import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
+import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
-import { Budget, BudgetFields, listBudgetFigures, sumAmounts } from './budget';
+import { Budget, CorrectBudget, listBudgetFigures, sumAmounts } from './budget';
 import { campaignDocument, hasCampaign, type CampaignData, type CampaignProps } from './query';
 import { Costs } from './costs';
 import { Sales, SalesReport } from './sales';
@@ -44,13 +43,11 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const { t, linkTo } = visit;
   const phase = needsMoney(campaign) ? 'FUNDING' : campaign.phase;
   const { stages, current } = campaignProgress(phase, visit);
-  const headerForms = [isOfficersView && buildCallOffForm(visit, campaign)];
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
       title: campaign.title,
       note: campaign.purpose,
-      actions: <FormLinks row={campaign} forms={headerForms} />,
       badge: (phase === 'CANCELLED' || phase === 'CLOSED') && (
         <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
       ),
@@ -58,39 +55,42 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
     },
     <>
       {phase !== 'CANCELLED' && <Steps steps={stages} current={current} />}
-      <OpenedForm rows={[campaign]} formsOf={() => headerForms} />
       <Saved campaign={campaign} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       {isOfficersView && <Figures campaign={campaign} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <RejectedPapers of={campaign} />
-      <Waiting of={campaign} />
       {firm ? <ForMember campaign={campaign} firm={firm} /> : await forOfficers(visit, data)}
     </>,
   );
 }
 
-function buildCallOffForm(visit: MemberVisit, campaign: CampaignProps['campaign']): RowForm | undefined {
-  if (isOver(campaign) || !maySend(campaign, 'endCampaign')) return undefined;
+function CallOff({ campaign }: CampaignProps) {
+  const { t } = useVisit();
+  if (isOver(campaign) || !maySend(campaign, 'endCampaign')) return null;
   // `isOpen` says whether money is still being raised.
   const hasRaisedMoney = isFunded(campaign) && !isOpen(campaign);
-  return {
-    ...mendingWords(visit, 'callOff', campaign.title),
-    mutation: 'endCampaign',
-    note: visit.t('campaign.callOffHelp'),
-    values: { campaignId: campaign.id },
-    fields: <ReasonField />,
-    done: visit.t(hasRaisedMoney ? 'frame.saved' : 'campaign.calledOff'),
-  };
+  return (
+    <MenuFormWithReason
+      title={t('campaign.callOff')}
+      note={t('campaign.callOffHelp')}
+      mutation="endCampaign"
+      row={campaign.id}
+      values={{ campaignId: campaign.id }}
+      done={t(hasRaisedMoney ? 'frame.saved' : 'campaign.calledOff')}
+      isDangerous
+    />
+  );
 }
 
 function ForMember({ campaign, firm }: CampaignProps & { readonly firm: Firm }) {
   return (
     <>
+      <Waiting of={campaign} />
       <Contribution firm={firm} action={campaign} />
       <SalesReport firm={firm} campaign={campaign} />
       <Raised action={campaign} />
-      <Budget campaign={campaign} />
+      <Budget campaign={campaign} isFinished={isOver(campaign)} />
       <Contributors action={campaign} />
     </>
   );
@@ -100,35 +100,37 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   const { campaign } = data;
   const members = await membersToPledgeFor(visit, campaign);
   const target = campaign.budget ? sumAmounts(campaign, campaign.budget.lines).amount : undefined;
-  // While money is being raised, its steps come first. At other times, they stand in the side column.
-  const isRaisingMoney = needsMoney(campaign) || isOpen(campaign);
-  const fundingSteps = (
-    <FundingSteps
-      action={campaign}
-      members={members}
-      needsMoney={needsMoney(campaign)}
-      target={target}
-      suppliers={data.suppliers?.nodes}
-    />
+  const suppliers = data.suppliers?.nodes;
+  const steps = (
+    <Stack>
+      <FundingSteps action={campaign} needsMoney={needsMoney(campaign)} {...{ members, target, suppliers }} />
+      <CampaignSteps data={data} />
+      <Waiting of={campaign} />
+      <Raised action={campaign} />
+    </Stack>
   );
+  const records = (
+    <Stack>
+      <Budget campaign={campaign} isFinished={isOpen(campaign) || isOver(campaign)} />
+      <CorrectBudget data={data} />
+      <Contributors action={campaign} options={await loadFormOptions(visit)} />
+      <Costs campaign={campaign} suppliers={suppliers} />
+      <Sales campaign={campaign} />
+    </Stack>
+  );
+  // The form for the first budget needs the whole width.
   return (
-    <Columns hasAside>
-      <Stack>
-        {isOpen(campaign) && <Raised action={campaign} />}
-        {isRaisingMoney && fundingSteps}
-        <CampaignSteps data={data} show="next" />
-        <Budget campaign={campaign} fields={<BudgetFields data={data} />} />
-        <Contributors action={campaign} options={await loadFormOptions(visit)} />
-        <Costs campaign={campaign} suppliers={data.suppliers?.nodes} />
-        <Sales campaign={campaign} />
-      </Stack>
-      <Stack>
-        {!isOpen(campaign) && <Raised action={campaign} />}
-        <FindSupplier of={data.suppliers} />
-        <CampaignSteps data={data} show="others" />
-        {!isRaisingMoney && fundingSteps}
-      </Stack>
-    </Columns>
+    <WithSupplierSearch of={data.suppliers} forms={['recordCampaignCost', 'recordGrant']}>
+      {campaign.budget ? (
+        <Columns hasAside isAsideFirst>
+          {steps}
+          {records}
+        </Columns>
+      ) : (
+        [steps, records]
+      )}
+      <CallOff campaign={campaign} />
+    </WithSupplierSearch>
   );
 }
 

@@ -1,48 +1,52 @@
 // What members sold because of a campaign.
 import { maySend } from '../../api/mutations';
-import { Card, Form, SignedPaperInput, Table, type Some } from '../../components';
+import { Card, Form, MenuForm, SignedPaperInput, Table } from '../../components';
 import { isCoordinator, useMemberVisit, useVisit, type Firm } from '../../visit';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
-import { linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { sumAmounts } from './budget';
 import type { CampaignProps } from './query';
 import { nameColumn } from '../../parts/members/member-column';
+import { isOver } from './stage';
 
-export function Sales({ campaign: { id: campaignId, sales, salesRule } }: CampaignProps) {
+/** The reported sales. They are only summed up while the campaign still spends its money. */
+export function Sales({ campaign }: CampaignProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const rows = sales.map((report) => ({ ...report, id: report.enterprise?.id ?? '' }));
-  const buildForms = ({ enterprise, amount }: (typeof rows)[number]): Some<RowForm> => [
-    enterprise &&
-      isCoordinator(visit) && {
-        ...mendingWords(visit, 'correct', format.name(enterprise)),
-        mutation: 'reportCampaignSales',
-        note: t('campaign.salesHelp'),
-        values: { campaignId, enterpriseId: enterprise.id },
-        fields: [<CorrectedInput name="amount" currency={amount.currency} value={amount} />, <SignedPaperInput />],
-      },
-  ];
+  const { id: campaignId, sales, salesRule } = campaign;
+  const totals = { count: sales.length, amount: format.money(sumAmounts(campaign, sales)) };
+  const renderMenu = ({ enterprise, amount }: (typeof sales)[number]) =>
+    enterprise && (
+      <MenuForm
+        title={t('mend.correct')}
+        note={t('campaign.salesHelp')}
+        mutation="reportCampaignSales"
+        row={enterprise.id}
+        values={{ campaignId, enterpriseId: enterprise.id }}
+      >
+        <CorrectedInput name="amount" currency={amount.currency} value={amount} />
+        <SignedPaperInput />
+      </MenuForm>
+    );
   return (
-    <>
-      <OpenedForm rows={rows} formsOf={buildForms} />
-      <Table
-        id="sales"
-        title={t('campaign.sales')}
-        note={salesRule}
-        rows={rows}
-        empty={false}
-        hasSearch={sales.length > 10}
-        columns={{
-          member: nameColumn(visit),
-          status: {
-            label: t('funding.status'),
-            cell: ({ isVerified }) => t(isVerified ? 'campaign.verified' : 'campaign.notVerified'),
-            tone: ({ isVerified }) => (isVerified ? 'good' : 'wait'),
-          },
-          amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
-          actions: linksColumn(visit, rows, buildForms),
-        }}
-      />
-    </>
+    <Table
+      id="sales"
+      title={t('campaign.sales')}
+      note={salesRule}
+      rows={sales}
+      empty={false}
+      hasSearch={sales.length > 10}
+      columns={{
+        member: nameColumn(visit),
+        status: {
+          label: t('funding.status'),
+          cell: ({ isVerified }) => t(isVerified ? 'campaign.verified' : 'campaign.notVerified'),
+          tone: ({ isVerified }) => (isVerified ? 'good' : 'wait'),
+        },
+        amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
+      }}
+      outcome={!isOver(campaign) && t('campaign.salesOutcome', totals)}
+      menu={isCoordinator(visit) && renderMenu}
+    />
   );
 }
 
@@ -57,8 +61,8 @@ export function SalesReport({ firm, campaign }: CampaignProps & { readonly firm:
       <Form
         mutation="reportCampaignSales"
         values={{ campaignId: id, enterpriseId: firm.id }}
-        submit={t(reported ? 'mend.correct' : 'campaign.reportSales')}
-        look="plain"
+        submit={t('campaign.reportSales')}
+        look={isOver(campaign) && !reported ? 'primary' : 'plain'}
       >
         <CorrectedInput
           name="amount"

@@ -1,6 +1,6 @@
-import { uniqBy } from 'es-toolkit';
+import { uniqBy, without } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { CheckboxList, Input } from '../../components';
+import { CheckboxList, Input, MenuForm, Row } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
 import { isCountedPledge } from '../../parts/funding/query';
 import { offered } from '../../parts/funding/steps';
@@ -10,17 +10,13 @@ import { BudgetFields } from './budget';
 import { CostFields } from './costs';
 import { isOver } from './stage';
 import type { Campaign, CampaignData, CampaignProps } from './query';
-import { isOpened } from '../../parts/corrections/row-forms';
 
 /** Whether raising money is the next step. */
 export const needsMoney = ({ dueSteps }: Campaign): boolean =>
   dueSteps.some(({ command }) => command === 'openFunding');
 
-/**
- * Shows the forms with which officers run a campaign. With `show="next"`, these are the steps that are due for the
- * viewer. With `show="others"`, they are the other steps that the viewer can take.
- */
-export function CampaignSteps({ data, show }: { readonly data: CampaignData; readonly show: 'next' | 'others' }) {
+/** Shows the steps that are due for an officer. The other steps that run a campaign go into the page's menu. */
+export function CampaignSteps({ data }: { readonly data: CampaignData }) {
   const visit = useMemberVisit();
   const campaign = data.campaign;
   const fields = {
@@ -28,26 +24,40 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
     recordCampaignCost: <CostFields campaign={campaign} suppliers={data.suppliers?.nodes} />,
     endCampaign: <EndFields campaign={campaign} />,
   };
-  // A step is hidden while the address opens a correction with the same mutation (`isOpened`). Otherwise a refusal
-  // would show in both forms.
-  const dueSteps = ownSteps(visit, campaign, fields).filter((step) => !isOpened(visit, step));
+  const dueSteps = ownSteps(visit, campaign, fields);
   const fittingSteps = offered({
     recordCampaignCost: campaign.budget !== null,
-    // A budget that exists is corrected from its table.
+    // A budget that exists is changed with `CorrectBudget`.
     proposeCampaignBudget: !isOver(campaign) && !campaign.budget && !campaign.proposedBudget,
     // A campaign can be ended again, to name other members or to include what the accounts have lost.
     endCampaign: campaign.budget !== null,
   });
-  const otherSteps = fittingSteps.filter(
-    (step) => maySend(campaign, step) && !dueSteps.includes(step) && !isOpened(visit, step),
-  );
+  const otherSteps = fittingSteps.filter((step) => maySend(campaign, step) && !dueSteps.includes(step));
+  // While the campaign runs, costs are everyday work, even if every line has one already.
+  const hasCostButton = campaign.phase === 'UNDERWAY' && otherSteps.includes('recordCampaignCost');
   return (
-    <NextSteps
-      {...(show === 'next' ? { steps: dueSteps } : { also: otherSteps })}
-      values={{ campaignId: campaign.id }}
-      fieldsOf={(step) => fields[step]}
-      textOf={(step, name) => (isOver(campaign) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
-    />
+    <>
+      <NextSteps
+        steps={dueSteps}
+        also={hasCostButton ? without(otherSteps, 'recordCampaignCost') : otherSteps}
+        values={{ campaignId: campaign.id }}
+        fieldsOf={(step) => fields[step]}
+        textOf={(step, name) => (isOver(campaign) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
+      />
+      {hasCostButton && (
+        <Row>
+          <MenuForm
+            title={visit.t('step.recordCampaignCost.title')}
+            mutation="recordCampaignCost"
+            values={{ campaignId: campaign.id }}
+            submit={visit.t('step.recordCampaignCost.submit')}
+            button="plain"
+          >
+            {fields.recordCampaignCost}
+          </MenuForm>
+        </Row>
+      )}
+    </>
   );
 }
 

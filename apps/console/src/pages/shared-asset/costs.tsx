@@ -1,10 +1,8 @@
-// Lists the running costs of a shared asset, with the forms that record, correct and withdraw a cost. A row links to
-// its forms, and `OpenedForm` shows the form that the page's address names.
+// Lists the running costs of a shared asset, with the forms that record, correct and withdraw a cost.
 import { maySend } from '../../api/mutations';
-import { EmptyState, FoldedForm, Input, Table, type Some } from '../../components';
+import { EmptyState, Input, MenuForm, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
-import { isOpened, linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
-import { costColumns, withdrawalForm, withoutReplaced } from '../../parts/funding/cost-columns';
+import { costColumns, WithdrawCost, withoutReplaced } from '../../parts/funding/cost-columns';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { useVisit } from '../../visit';
 import type { AssetProps } from './asset.query';
@@ -22,63 +20,58 @@ export function getCostStatus({ voidedAt, awaitsApproval }: Pick<Cost, 'voidedAt
 
 export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs: readonly Cost[] }) {
   const visit = useVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   const rows = withoutReplaced(costs.map((cost) => ({ ...cost, status: getCostStatus(cost) }) as const));
-  const listCostForms = (cost: Cost): Some<RowForm> => {
-    if (cost.voidedAt || !maySend(asset, 'recordAssetCost')) return [];
-    const name = `${t(`equipment.costs.${cost.category}`)}, ${format.money(cost.amount)}`;
-    const values = { assetId: asset.id, corrects: cost.id };
-    const fields = <CostFields asset={asset} suppliers={suppliers} wrong={cost} />;
-    return [
-      {
-        ...mendingWords(visit, 'correct', name),
-        mutation: 'recordAssetCost',
-        values,
-        fields,
-        done: t('funding.costCorrected'),
-      },
-      withdrawalForm(visit, 'voidAssetCost', cost.id, name),
-    ];
-  };
+  const mayRecord = maySend(asset, 'recordAssetCost');
+  const renderMenu = (cost: Cost) =>
+    !cost.voidedAt && (
+      <>
+        <MenuForm
+          title={t('mend.correct')}
+          mutation="recordAssetCost"
+          row={cost.id}
+          values={{ assetId: asset.id, corrects: cost.id }}
+          done={t('funding.costCorrected')}
+        >
+          <CostFields asset={asset} suppliers={suppliers} wrong={cost} />
+        </MenuForm>
+        <WithdrawCost mutation="voidAssetCost" costId={cost.id} />
+      </>
+    );
   return (
-    <>
-      <OpenedForm rows={rows} formsOf={listCostForms} />
-      <Table
-        title={t('equipment.runningCosts')}
-        rows={rows}
-        hasSearch={rows.length > 10}
-        download="costs"
-        empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
-        columns={{
-          category: {
-            label: t('funding.cost'),
-            value: ({ category }) => t(`equipment.costs.${category}`),
-            note: ({ supplier }) => supplier?.name,
-          },
-          day: { label: t('common.date'), day: 'incurredAt' },
-          ...costColumns(visit),
-          actions: linksColumn(visit, rows, listCostForms),
-        }}
-      />
-    </>
+    <Table
+      title={t('equipment.runningCosts')}
+      action={mayRecord && <RecordCost asset={asset} suppliers={suppliers} />}
+      rows={rows}
+      hasSearch={rows.length > 10}
+      download="costs"
+      empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
+      columns={{
+        category: {
+          label: t('funding.cost'),
+          value: ({ category }) => t(`equipment.costs.${category}`),
+          note: ({ supplier }) => supplier?.name,
+        },
+        day: { label: t('common.date'), day: 'incurredAt' },
+        ...costColumns(visit),
+      }}
+      menu={mayRecord && renderMenu}
+    />
   );
 }
 
-export function RecordCost({ asset, suppliers }: CostProps) {
-  const visit = useVisit();
-  const { t } = visit;
-  // The form that corrects a cost uses the same mutation. This form is hidden while a correction is open, since a
-  // refusal would otherwise show in both forms.
-  if (!maySend(asset, 'recordAssetCost') || isOpened(visit, 'recordAssetCost')) return null;
+function RecordCost({ asset, suppliers }: CostProps) {
+  const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
+      button="primary"
       title={t('equipment.recordCost')}
       mutation="recordAssetCost"
       values={{ assetId: asset.id }}
       submit={t('step.recordCampaignCost.submit')}
     >
       <CostFields asset={asset} suppliers={suppliers} />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 

@@ -6,10 +6,10 @@ import { Card, Columns, Facts, Notice, present, Stack, Stat, Stats } from '../..
 import { shift } from '../../texts/moments';
 import type { StatProps } from '../../components/figures';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
-import { FindSupplier } from '../../parts/pickers/find-supplier';
+import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import type { Asset } from './asset.query';
 import { costsDocument, statementDocument, type Statement } from './finances.query';
-import { Costs, RecordCost } from './costs';
+import { Costs } from './costs';
 import { Retirement } from './retirement';
 import { loadSavings } from './savings';
 import { loadSuppliersForOfficer } from './set-up';
@@ -122,7 +122,9 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
             {!isZero(sums.depreciation) && <small>{t('equipment.figures.depreciationNote')}</small>}
           </Card>
           <Retirement asset={asset} statement={statement} />
-          <Costs asset={asset} costs={costRows} suppliers={suppliers?.nodes} />
+          <WithSupplierSearch of={suppliers} forms={['recordAssetCost']}>
+            <Costs asset={asset} costs={costRows} suppliers={suppliers?.nodes} />
+          </WithSupplierSearch>
         </Stack>
         <Stack>
           <Card title={t('equipment.figures.use')}>
@@ -141,8 +143,6 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
             />
           </Card>
           {await loadSavings(visit, asset.id)}
-          <FindSupplier of={suppliers} />
-          <RecordCost asset={asset} suppliers={suppliers?.nodes} />
         </Stack>
       </Columns>
     </>

@@ -1,12 +1,11 @@
 // The table of a funding's contributors: the grantors, and the members that have pledged.
 import { maySend } from '../../api/mutations';
 import { EmptyState, Table } from '../../components';
-import { useMemberVisit, type MemberVisit } from '../../visit';
-import { FormLinks, linksColumn, OpenedForm } from '../corrections/row-forms';
+import { isStaff, useMemberVisit, type MemberVisit } from '../../visit';
 import { isAboveZero } from '../money/amounts';
 import type { Named } from '../pickers/parties';
-import { advanceForm, grantForms, lateGrantForm, loadAdvancers } from './mending';
-import { latePledgeForm, loadPledgers, pledgeForms } from './pledge-forms';
+import { AddLateGrant, AdvanceGrant, loadAdvancers, MendGrant } from './mending';
+import { AddLatePledge, loadPledgers, MendPledge } from './pledge-forms';
 import {
   isCountedPledge,
   isWrittenOff,
@@ -52,22 +51,25 @@ function getPledgeStatus(pledge: Pledge) {
  * The rows of the table. `share` is what the contributor really gives, which is known once the funding is closed and
  * has an `outcome`. It is first what the contributor must pay (`called`), and later what was spent of that (`borne`).
  */
-const listContributors = (visit: MemberVisit, { action, options = [] }: ContributorsProps, funding: Funding) => [
+const listContributors = ({ action, options = [] }: ContributorsProps, funding: Funding) => [
   ...funding.grants.map((grant) => ({
-    id: grant.id,
     name: grant.grantor,
     status: 'GRANT' as const,
     pledged: grant.amount,
     share: grant.borne ?? (funding.outcome ? grant.amount : undefined),
-    forms: [...grantForms(visit, action, funding, grant), advanceForm(visit, action, grant, options)],
+    menu: (
+      <>
+        <MendGrant {...{ action, funding, grant }} />
+        <AdvanceGrant {...{ action, funding, grant }} advancers={options} />
+      </>
+    ),
   })),
   ...funding.pledges.filter(isCountedPledge).map((pledge) => ({
-    id: pledge.id,
     name: pledge.enterprise?.name,
     status: getPledgeStatus(pledge),
     pledged: pledge.amount,
     share: pledge.called ? latestAmount(pledge) : undefined,
-    forms: pledgeForms(visit, action, funding, pledge, options),
+    menu: <MendPledge {...{ action, funding, pledge }} members={options} />,
   })),
 ];
 
@@ -77,20 +79,24 @@ export function Contributors(props: ContributorsProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const fundings = action.fundings.filter(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
-  const rows = fundings.flatMap((funding) => listContributors(visit, props, funding));
+  const rows = fundings.flatMap((funding) => listContributors(props, funding));
   const isPartial = fundings.some(hidesPledges);
   // A list that lacks some pledges shows no totals.
   const showsTotal = isPartial ? undefined : true;
-  const addingForms = [latePledgeForm(visit, action, options), lateGrantForm(visit, action, options)];
+  const isClosed = rows.length > 0 && fundings.every(({ outcome }) => outcome);
+  const counts = { count: rows.length, unpaid: rows.filter(({ status }) => status === 'CALLED').length };
+  // Members can offer to advance a grant.
+  const hasMenus = isStaff(visit) || rows.some(({ status }) => status === 'GRANT');
   return (
     <>
-      <OpenedForm rows={[action]} formsOf={() => addingForms} />
-      <OpenedForm rows={rows} formsOf={({ forms }) => forms} />
+      <AddLatePledge action={action} members={options} />
+      <AddLateGrant action={action} suppliers={options} />
       <Table
         id="contributors"
         title={t('funding.contributors')}
-        note={isPartial && t('funding.othersHidden')}
-        action={<FormLinks row={action} forms={addingForms} />}
+        note={isPartial && !isClosed && t('funding.othersHidden')}
+        outcome={isClosed && (isPartial ? t('funding.othersHidden') : t('funding.contributorsOutcome', counts))}
+        menu={hasMenus && (({ menu }) => menu)}
         rows={rows}
         hasSearch={rows.length > 10}
         download="contributors"
@@ -104,7 +110,6 @@ export function Contributors(props: ContributorsProps) {
           },
           pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total: showsTotal, place: 'key' },
           share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total: showsTotal },
-          actions: linksColumn(visit, rows, ({ forms }) => forms),
         }}
       />
       <LossesOfCalledOff {...props} />
@@ -119,22 +124,19 @@ function LossesOfCalledOff(props: ContributorsProps) {
   const rows = props.action.fundings
     .filter(({ outcome }) => outcome === 'CANCELLED')
     .filter(wasCalled)
-    .flatMap((funding) => listContributors(visit, props, funding))
+    .flatMap((funding) => listContributors(props, funding))
     .filter(({ share }) => isAboveZero(share));
   return (
-    <>
-      <OpenedForm rows={rows} formsOf={({ forms }) => forms} />
-      <Table
-        id="calledOff"
-        title={t('funding.calledOffTitle')}
-        rows={rows}
-        empty={false}
-        columns={{
-          name: { label: t('funding.contributor'), value: format.name },
-          share: { label: t('funding.notReturned'), value: 'share', place: 'key' },
-          actions: linksColumn(visit, rows, ({ forms }) => forms),
-        }}
-      />
-    </>
+    <Table
+      id="calledOff"
+      title={t('funding.calledOffTitle')}
+      rows={rows}
+      empty={false}
+      menu={({ menu }) => menu}
+      columns={{
+        name: { label: t('funding.contributor'), value: format.name },
+        share: { label: t('funding.notReturned'), value: 'share', place: 'key' },
+      }}
+    />
   );
 }

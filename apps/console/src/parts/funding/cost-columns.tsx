@@ -1,8 +1,7 @@
 // What the tables of costs of assets and campaigns have in common.
-import { ReasonField, type Column } from '../../components';
+import { MenuFormWithReason, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
-import type { Visit } from '../../visit';
-import { mendingWords, type RowForm } from '../corrections/row-forms';
+import { useVisit, type Visit } from '../../visit';
 
 const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
@@ -36,15 +35,21 @@ export const costColumns = ({
   amount: { label: t('common.amount'), value: (cost) => cost.amount, place: 'key' },
 });
 
-export const withdrawalForm = (
-  visit: Visit,
-  mutation: 'voidAssetCost' | 'voidCampaignCost',
-  costId: string,
-  name: string,
-): RowForm => ({
-  ...mendingWords(visit, 'withdraw', name),
-  mutation,
-  note: visit.t('funding.withdrawCostHelp'),
-  values: { costId },
-  fields: <ReasonField />,
-});
+interface WithdrawalProps {
+  readonly mutation: 'voidAssetCost' | 'voidCampaignCost';
+  readonly costId: string;
+}
+
+export function WithdrawCost({ mutation, costId }: WithdrawalProps) {
+  const { t } = useVisit();
+  return (
+    <MenuFormWithReason
+      title={t('mend.withdraw')}
+      note={t('funding.withdrawCostHelp')}
+      mutation={mutation}
+      row={costId}
+      values={{ costId }}
+      isDangerous
+    />
+  );
+}

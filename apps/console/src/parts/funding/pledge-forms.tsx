@@ -1,13 +1,12 @@
 // The forms with which a coordinator corrects, withdraws or adds a member's pledge, based on a paper that the member
 // signed. A funding has no `outcome` while it is open. Once it succeeds, its pledges are called: members must pay them.
 import { uniqBy } from 'es-toolkit';
-import { Checkbox, Hidden, Input, type Some } from '../../components';
-import { isCoordinator, isStaff, useVisit, type MemberVisit } from '../../visit';
+import { Checkbox, Hidden, Input, isOpened, MenuForm } from '../../components';
+import { isCoordinator, isStaff, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { CorrectedInput, Planned } from '../corrections/compared-figures';
-import { isOpened, mendingWords, type RowForm } from '../corrections/row-forms';
 import { membersByName } from '../pickers/members-by-name';
 import type { Named } from '../pickers/parties';
-import { canChange, type Funded, type Funding, type Pledge } from './query';
+import { canChange, type Funded, type Funding, type FundingProps, type Pledge } from './query';
 
 const mayMend = (visit: MemberVisit, action: Funded, funding: Funding): boolean =>
   canChange(action, funding) && isStaff(visit) && isCoordinator(visit);
@@ -30,76 +29,86 @@ function SignedPledge() {
   return <Input name="evidence" label={useVisit().t('funding.signedPledge')} required />;
 }
 
-/** The forms that correct or withdraw a pledge. A coordinator gets none for the pledge of their own enterprise. */
-export function pledgeForms(
-  visit: MemberVisit,
-  action: Funded,
-  funding: Funding,
-  pledge: Pledge,
-  members: readonly Named[],
-): Some<RowForm> {
-  const { t, format, who } = visit;
-  const { enterprise, amount } = pledge;
+interface PledgeProps extends FundingProps {
+  readonly pledge: Pledge;
+  readonly members: readonly Named[];
+}
+
+/** The entries that correct or withdraw a pledge. A coordinator gets none for the pledge of their own enterprise. */
+export function MendPledge(props: PledgeProps) {
+  const visit = useMemberVisit();
+  const { t, who } = visit;
+  const { action, funding, pledge } = props;
+  const { enterprise } = pledge;
   const isOwn = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
-  if (!enterprise || isOwn || !mayMend(visit, action, funding)) return [];
-  const note = t('step.pledge.help');
-  const values = { actionId: action.id, enterpriseId: enterprise.id };
-  const correction = { note, ...mendingWords(visit, 'correct', format.name(enterprise)) };
-  const amountProps = { name: 'amount', currency: amount.currency, value: amount };
-  // While the funding is open, a new pledge replaces the wrong one.
-  const correctOpenPledge = (): RowForm => ({
-    ...correction,
-    mutation: 'pledge',
-    values,
-    fields: [<CorrectedInput {...amountProps} />, <Planned name="amount" amount={funding.target} />, <SignedPledge />],
-  });
-  // Once the funding is closed, the correction can also move the pledge to another member.
-  const correctCalledPledge = (): RowForm => ({
-    ...correction,
-    mutation: 'correctPledge',
-    values: { actionId: action.id, corrects: pledge.id },
-    fields: [
+  if (!enterprise || isOwn || !mayMend(visit, action, funding)) return null;
+  const isLatestFunding = funding === action.fundings.at(-1);
+  return (
+    <>
+      <CorrectPledge {...props} enterprise={enterprise} />
+      {isLatestFunding && (
+        <MenuForm
+          title={t('mend.withdraw')}
+          note={t(funding.outcome ? 'funding.withdrawCalledHelp' : 'step.pledge.help')}
+          mutation="withdrawPledge"
+          row={pledge.id}
+          values={{ actionId: action.id, enterpriseId: enterprise.id }}
+          isDangerous
+        >
+          <Input name="evidence" label={t('funding.withdrawalPaper')} required />
+        </MenuForm>
+      )}
+    </>
+  );
+}
+
+/** While the funding is open, a new pledge replaces the wrong one. Later, the pledge can also move to another member. */
+function CorrectPledge({ action, funding, pledge, members, enterprise }: PledgeProps & { readonly enterprise: Named }) {
+  const { t } = useVisit();
+  const entry = { title: t('mend.correct'), note: t('step.pledge.help'), row: pledge.id };
+  const amountProps = { name: 'amount', currency: pledge.amount.currency, value: pledge.amount };
+  if (!funding.outcome)
+    return (
+      <MenuForm {...entry} mutation="pledge" values={{ actionId: action.id, enterpriseId: enterprise.id }}>
+        <CorrectedInput {...amountProps} />
+        <Planned name="amount" amount={funding.target} />
+        <SignedPledge />
+      </MenuForm>
+    );
+  return (
+    <MenuForm {...entry} mutation="correctPledge" values={{ actionId: action.id, corrects: pledge.id }}>
       <Input
         name="enterpriseId"
         label={t('common.member')}
         hint={t('funding.rightMemberHelp')}
         options={uniqBy([...members, enterprise], ({ id }) => id)}
         value={enterprise.id}
-      />,
-      <CorrectedInput {...amountProps} follows={t('funding.follows.pledge')} />,
-      <SignedPledge />,
-    ],
-  });
-  const isLatestFunding = funding === action.fundings.at(-1);
-  return [
-    funding.outcome ? correctCalledPledge() : correctOpenPledge(),
-    isLatestFunding && {
-      ...mendingWords(visit, 'withdraw', format.name(enterprise)),
-      mutation: 'withdrawPledge',
-      note: funding.outcome ? t('funding.withdrawCalledHelp') : note,
-      values,
-      fields: <Input name="evidence" label={t('funding.withdrawalPaper')} required />,
-    },
-  ];
+      />
+      <CorrectedInput {...amountProps} follows={t('funding.follows.pledge')} />
+      <SignedPledge />
+    </MenuForm>
+  );
 }
 
 /** The form that adds a forgotten pledge after the funding was closed. */
-export function latePledgeForm(visit: MemberVisit, action: Funded, members: readonly Named[]): RowForm | false {
+export function AddLatePledge({ action, members }: Pick<PledgeProps, 'action' | 'members'>) {
+  const visit = useMemberVisit();
   const { t } = visit;
   const funding = action.fundings.at(-1);
-  if (!funding?.outcome || funding.outcome === 'CANCELLED' || !mayMend(visit, action, funding)) return false;
-  return {
-    mutation: 'correctPledge',
-    label: t('funding.addPledge'),
-    title: t('funding.addPledge'),
-    note: t('funding.follows.pledge'),
-    values: { actionId: action.id },
-    submit: t('common.sendForApproval'),
-    fields: [
-      <Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />,
-      <Input name="amount" currency={action.currency} />,
-      funding.outcome === 'SPENT' && <Checkbox name="onlyPaid">{t('funding.onlyPaid')}</Checkbox>,
-      <SignedPledge />,
-    ],
-  };
+  if (!funding?.outcome || funding.outcome === 'CANCELLED' || !mayMend(visit, action, funding)) return null;
+  return (
+    <MenuForm
+      title={t('funding.addPledge')}
+      note={t('funding.follows.pledge')}
+      mutation="correctPledge"
+      row={action.id}
+      values={{ actionId: action.id }}
+      submit={t('common.sendForApproval')}
+    >
+      <Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />
+      <Input name="amount" currency={action.currency} />
+      {funding.outcome === 'SPENT' && <Checkbox name="onlyPaid">{t('funding.onlyPaid')}</Checkbox>}
+      <SignedPledge />
+    </MenuForm>
+  );
 }

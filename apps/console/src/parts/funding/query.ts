@@ -86,6 +86,11 @@ export interface Funded extends WithViewerActions {
   readonly fundings: readonly Funding[];
 }
 
+export interface FundingProps {
+  readonly action: Funded;
+  readonly funding: Funding;
+}
+
 /**
  * Whether a pledge counts towards its funding, which it does unless it was withdrawn or not called. A pledge is not
  * called if the funding misses its target, or reaches the target without this pledge.

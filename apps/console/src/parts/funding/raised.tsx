@@ -1,14 +1,13 @@
 // How much a funding has raised, from members' pledges and from grants.
 import { Decimal } from 'decimal.js';
 import { compact } from 'es-toolkit';
-import { Badge, Card, Figure, Meter } from '../../components';
+import { Badge, Card, Figure, Meter, Row, RowMenu } from '../../components';
 import { countDecimals } from '../../texts/decimals';
 import type { Money } from '../../texts/formatter';
-import { useMemberVisit } from '../../visit';
-import { FormLinks, OpenedForm } from '../corrections/row-forms';
+import { useVisit } from '../../visit';
 import { isAboveZero, subtract, sum } from '../money/amounts';
-import { wholeFundingForms } from './mending';
-import type { Funded, Funding } from './query';
+import { CallOffFunding, CorrectTarget, MoveDeadline } from './funding-forms';
+import type { Funded, Funding, FundingProps } from './query';
 
 /** What pledges and grants come to. Undefined if the viewer may not see the sum of the pledges. */
 export function raisedBy({
@@ -45,11 +44,9 @@ const outcomeTones = { REACHED: 'good', SPENT: undefined, FAILED: 'bad', CANCELL
 
 /** Shows the progress of the latest funding. A viewer who may not see the sum yet sees only the target. */
 export function Raised({ action }: { readonly action: Funded }) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t, format } = useVisit();
   const funding = action.fundings.at(-1);
   if (!funding) return null;
-  const forms = wholeFundingForms(visit, action, funding);
   const { target, outcome, closesAt } = funding;
   const raised = raisedBy(funding);
   // The target was reached, but the sum has fallen below it since.
@@ -60,17 +57,29 @@ export function Raised({ action }: { readonly action: Funded }) {
     </Badge>
   );
   return (
-    <>
-      <Card title={t(raised ? 'funding.raised' : 'funding.target')} action={status}>
-        <Figure value={raised ?? target} unit={raised && t('common.ofTotal', { figure: format.money(target) })} />
-        {raised && <Meter value={raised} of={target} tone="gold" isThick />}
-        {!raised && <small>{t('funding.totalHidden')}</small>}
-        {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}
-        {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
-        {hasFallenBelowTarget && <p>{t('funding.lowered')}</p>}
-        <FormLinks row={funding} forms={forms} />
-      </Card>
-      <OpenedForm rows={[funding]} formsOf={() => forms} />
-    </>
+    <Card
+      title={t(raised ? 'funding.raised' : 'funding.target')}
+      action={
+        <Row>
+          {status}
+          <FundingMenu action={action} funding={funding} />
+        </Row>
+      }
+    >
+      <Figure value={raised ?? target} unit={raised && t('common.ofTotal', { figure: format.money(target) })} />
+      {raised && <Meter value={raised} of={target} tone="gold" isThick />}
+      {!raised && <small>{t('funding.totalHidden')}</small>}
+      {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}
+      {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
+      {hasFallenBelowTarget && <p>{t('funding.lowered')}</p>}
+    </Card>
   );
 }
+
+const FundingMenu = (props: FundingProps) => (
+  <RowMenu about={useVisit().t('equipment.tabs.funding')}>
+    <MoveDeadline {...props} />
+    <CorrectTarget {...props} />
+    <CallOffFunding {...props} />
+  </RowMenu>
+);

@@ -2,9 +2,8 @@
 // `reserves` that get a share of the surplus, the `interest` on members' capital, and the method for the `rest`.
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Card, Facts, FieldGroup, Input, showsNextRow, Table, type Some } from '../../components';
+import { Card, Facts, FieldGroup, Input, MenuForm, showsNextRow, Table } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
-import { FormLinks, linksColumn, mendingWords, OpenedForm, type RowForm } from '../corrections/row-forms';
 import type { Funded } from './query';
 import { hasRightTo } from './rights';
 
@@ -48,7 +47,6 @@ export async function sharingOut(visit: MemberVisit, action: Funded) {
   const sharing = (await visit.query(document, { id: action.id })).sharedAsset;
   if (!sharing) return null;
   const { rest, interest, reserves } = sharing.sharingTerms;
-  const forms = agreementForms(visit, action, sharing.sharingTerms);
   return (
     <>
       <Card title={t('sharing.title')}>
@@ -61,32 +59,41 @@ export async function sharingOut(visit: MemberVisit, action: Funded) {
             [t('field.rest'), t(`code.${rest}`)],
           ]}
         />
-        <FormLinks row={action} forms={forms} />
       </Card>
-      <OpenedForm rows={[action]} formsOf={() => forms} />
+      <SharingEntries action={action} terms={sharing.sharingTerms} />
       <Distributions action={action} distributions={sharing.distributions} />
     </>
   );
 }
 
-const agreementForms = (visit: MemberVisit, action: Funded, terms: Terms): Some<RowForm> => [
-  maySend(action, 'agreeOnSharing') && {
-    ...mendingWords(visit, 'edit', visit.t('sharing.title')),
-    mutation: 'agreeOnSharing',
-    note: visit.t('sharing.help'),
-    values: { actionId: action.id },
-    fields: <TermsFields terms={terms} currency={action.currency} />,
-    submit: visit.t('common.save'),
-  },
-  maySend(action, 'proposeDistribution') && {
-    mutation: 'proposeDistribution',
-    label: visit.t('sharing.propose'),
-    title: visit.t('sharing.propose'),
-    note: visit.t('sharing.proposeHelp'),
-    values: { actionId: action.id },
-    submit: visit.t('common.sendForApproval'),
-  },
-];
+function SharingEntries({ action, terms }: { readonly action: Funded; readonly terms: Terms }) {
+  const { t } = useVisit();
+  const entry = { row: action.id, values: { actionId: action.id } };
+  return (
+    <>
+      {maySend(action, 'proposeDistribution') && (
+        <MenuForm
+          {...entry}
+          title={t('sharing.propose')}
+          note={t('sharing.proposeHelp')}
+          mutation="proposeDistribution"
+          submit={t('common.sendForApproval')}
+        />
+      )}
+      {maySend(action, 'agreeOnSharing') && (
+        <MenuForm
+          {...entry}
+          title={t('sharing.edit')}
+          note={t('sharing.help')}
+          mutation="agreeOnSharing"
+          submit={t('common.save')}
+        >
+          <TermsFields terms={terms} currency={action.currency} />
+        </MenuForm>
+      )}
+    </>
+  );
+}
 
 function TermsFields({
   terms: { rest, interest, reserves },
@@ -126,41 +133,43 @@ function TermsFields({
 }
 
 function Distributions({ action, distributions }: { readonly action: Funded } & Pick<Sharing, 'distributions'>) {
-  const visit = useVisit();
-  const { t, format } = visit;
+  const { t, format } = useVisit();
   // A distribution that only undoes an earlier one gets no row. The earlier one has the status TAKEN_BACK.
   const rows = distributions.filter(({ undoes }) => !undoes).toReversed();
   const latestApproved = rows.find(({ status }) => status === 'APPROVED');
   // Undoing uses the same mutation as proposing. These three refusals apply only to a new distribution.
   const mayUndo = hasRightTo(action, 'proposeDistribution', 'NO_SURPLUS', 'NOBODY_TO_SHARE', 'TOO_MANY_PARTS');
-  const listForms = (row: (typeof rows)[number]): Some<RowForm> => [
-    mayUndo &&
-      row === latestApproved && {
-        ...mendingWords(visit, 'withdraw', t('sharing.ofDay', { day: format.shortDay(row.countedAt) })),
-        mutation: 'proposeDistribution',
-        note: t('sharing.withdrawHelp'),
-        values: { actionId: action.id, undoes: row.id },
-      },
-  ];
-  return (
-    <>
-      <OpenedForm rows={rows} formsOf={listForms} />
-      <Table
-        id="distributions"
-        title={t('sharing.distributions')}
-        rows={rows}
-        empty={false}
-        columns={{
-          day: { label: t('common.date'), day: 'countedAt' },
-          status: {
-            label: t('funding.status'),
-            value: ({ status }) => t(`sharing.statuses.${status}`),
-            tone: ({ status }) => tones[status],
-          },
-          surplus: { label: t('common.amount'), value: 'surplus', place: 'key' },
-          actions: linksColumn(visit, rows, listForms),
-        }}
+  const renderMenu = ({ id, countedAt }: (typeof rows)[number]) =>
+    id === latestApproved?.id && (
+      <MenuForm
+        title={t('mend.withdraw')}
+        heading={t('frame.mendingTitle', {
+          way: t('mend.withdraw'),
+          name: t('sharing.ofDay', { day: format.shortDay(countedAt) }),
+        })}
+        note={t('sharing.withdrawHelp')}
+        mutation="proposeDistribution"
+        row={id}
+        values={{ actionId: action.id, undoes: id }}
+        isDangerous
       />
-    </>
+    );
+  return (
+    <Table
+      id="distributions"
+      title={t('sharing.distributions')}
+      rows={rows}
+      empty={false}
+      columns={{
+        day: { label: t('common.date'), day: 'countedAt' },
+        status: {
+          label: t('funding.status'),
+          value: ({ status }) => t(`sharing.statuses.${status}`),
+          tone: ({ status }) => tones[status],
+        },
+        surplus: { label: t('common.amount'), value: 'surplus', place: 'key' },
+      }}
+      menu={mayUndo && renderMenu}
+    />
   );
 }

@@ -1,6 +1,6 @@
 // The officers' forms for a funding, which raises money for a joint action from members' pledges and from grants.
 import { maySend } from '../../api/mutations';
-import { Input } from '../../components';
+import { Input, MenuForm, Row } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import type { Named } from '../pickers/parties';
 import { NextSteps } from '../tasks/next-steps';
@@ -10,7 +10,6 @@ import { Planned } from '../corrections/compared-figures';
 import type { Suppliers } from './creditor';
 import { GrantFields } from './mending';
 import { SinceLastChange } from './pledge-forms';
-import { isOpened } from '../corrections/row-forms';
 
 /** Whether the latest funding has no outcome yet. */
 export const isOpen = ({ fundings }: Pick<Funded, 'fundings'>): boolean => fundings.at(-1)?.outcome === null;
@@ -35,14 +34,8 @@ interface FundingStepsProps {
 
 /** What officers do to raise money: set a target, enter pledges from paper and grants, and ask for payment. */
 export function FundingSteps({ action, members, needsMoney, target, suppliers }: FundingStepsProps) {
-  const visit = useVisit();
-  const { t, format } = visit;
+  const { t, format } = useVisit();
   const { currency } = action;
-  const currentTarget = action.fundings.at(-1)?.target;
-  const amountFields = [
-    <Input name="amount" currency={currency} />,
-    currentTarget && <Planned name="amount" amount={currentTarget} />,
-  ];
   const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (
@@ -52,13 +45,6 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
       </>
     ),
     closeFunding: null,
-    pledge: (
-      <>
-        <Input name="enterpriseId" options={members} blank="" required />
-        {amountFields}
-        <Input name="evidence" label={t('funding.signedPledge')} required />
-      </>
-    ),
     recordGrant: <GrantFields action={action} suppliers={suppliers} />,
   };
   const maySendStep = (step: keyof typeof fields) => maySend(action, step);
@@ -68,18 +54,42 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
     closeFunding: isRaising && maySendStep('closeFunding'),
   };
   const otherSteps = {
-    // This form is hidden while a pledge is being corrected. Both forms send `pledge`, so a refusal would show in both.
-    pledge: members.length > 0 && !isOpened(visit, 'pledge'),
     recordGrant: maySendStep('recordGrant'),
     openFunding: !needsMoney && maySendStep('openFunding'),
   };
   return (
-    <NextSteps
-      steps={offered(nextSteps)}
-      also={offered(otherSteps)}
-      values={{ actionId: action.id }}
-      fieldsOf={(step) => fields[step] && [fields[step], <SinceLastChange action={action} />]}
-    />
+    <>
+      <NextSteps
+        steps={offered(nextSteps)}
+        also={offered(otherSteps)}
+        values={{ actionId: action.id }}
+        fieldsOf={(step) => fields[step] && [fields[step], <SinceLastChange action={action} />]}
+      />
+      {members.length > 0 && <PledgeFromPaper action={action} members={members} />}
+    </>
+  );
+}
+
+function PledgeFromPaper({ action, members }: Pick<FundingStepsProps, 'action' | 'members'>) {
+  const { t } = useVisit();
+  const target = action.fundings.at(-1)?.target;
+  return (
+    <Row>
+      <MenuForm
+        title={t('step.pledge.title')}
+        note={t('step.pledge.help')}
+        mutation="pledge"
+        values={{ actionId: action.id }}
+        submit={t('step.pledge.submit')}
+        button="plain"
+      >
+        <Input name="enterpriseId" options={members} blank="" required />
+        <Input name="amount" currency={action.currency} />
+        {target && <Planned name="amount" amount={target} />}
+        <Input name="evidence" label={t('funding.signedPledge')} required />
+        <SinceLastChange action={action} />
+      </MenuForm>
+    </Row>
   );
 }
 
