@@ -87,7 +87,7 @@ test('People can finish a sale, a fair and a machine using only the forms that t
     expect(await coordinator.getByRole('table').innerText()).toMatch(/^(?![^]*Seed Union)[^]*Any/);
   });
   await step(
-    'a sale ends, although every folded form is sent too',
+    'a sale ends, although every form of its menus is sent too',
     async () =>
       void (await play(
         await startSale('Benches'),
@@ -114,7 +114,7 @@ test('People can finish a sale, a fair and a machine using only the forms that t
     await first!.getByText('Alone this costs 80.00, together 50.00.').waitFor();
   });
   await step(
-    'a fair ends, although every folded form is sent too',
+    'a fair ends, although every form of its menus is sent too',
     async () => void (await play(await startFair('Autumn fair'), 'CLOSED', fair, true)),
   );
 

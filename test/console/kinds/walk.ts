@@ -13,7 +13,7 @@ export interface Walk {
   readonly officers: Readonly<Record<string, Page>>;
   readonly members: Readonly<Record<string, Page>>;
   readonly answers: Answers;
-  /** Whether people also send each folded form once, before what is due. */
+  /** Whether people also send each form of the menus once, before what is due. */
   readonly isCurious: boolean;
   isAtEnd(): Promise<boolean>;
   /** Records and approves the payments of the list to which the next step leads. */
@@ -27,7 +27,6 @@ const maxRounds = 40;
 
 const selectAll = (page: Page, selector: string): Element[] => [...(page as HttpPage).root.querySelectorAll(selector)];
 const mutationOf = (form: Element): string => fieldsIn(form).find(({ name }) => name === 'do')!.value;
-const isFolded = (form: Element): boolean => form.closest('details:not([open])') !== null;
 const formsOn = (page: Page): Element[] =>
   selectAll(page, 'main form').filter((form) => fieldsIn(form).some(({ name }) => name === 'do'));
 
@@ -81,6 +80,18 @@ async function submit(page: Page, form: Element, answers: Answers): Promise<stri
   return page.getByRole('alert').allTextContents();
 }
 
+/** Opens the first form of the page's menus and buttons that is new and does not end the story. */
+async function openNewForm(page: Page, isNew: (mutation: string) => boolean): Promise<Element | undefined> {
+  for (const link of selectAll(page, 'main a[href*="form="]:not(.danger)')) {
+    const address = new URL(link.getAttribute('href') ?? '', page.url());
+    const mutation = address.searchParams.get('form') ?? '';
+    if (!isNew(mutation) || endsStory.test(mutation)) continue;
+    await page.goto(address.href);
+    return formsOn(page)[0];
+  }
+  return undefined;
+}
+
 /**
  * Lets people take turns until the joint action is at its end. In each round, every officer opens the page and sends
  * its first open form. If no officer has one, the members take their turns.
@@ -91,15 +102,13 @@ export async function walk({ address, officers, members, answers, isCurious, isA
   const done: string[] = [];
   const takeTurn = async (name: string, page: Page): Promise<void> => {
     await page.goto(address);
-    const isNew = (form: Element) => !done.includes(`${name} ${mutationOf(form)}`);
-    const forms = formsOn(page);
-    const unusedFoldedForm =
-      isCurious && forms.find((form) => isFolded(form) && isNew(form) && !endsStory.test(mutationOf(form)));
+    const isNew = (mutation: string) => !done.includes(`${name} ${mutation}`);
+    const openedForm = isCurious ? await openNewForm(page, isNew) : undefined;
     // A member's answer stays open for changes. An officer's step must not.
     const mayRepeat = (form: Element) => name in officers || mutationOf(form) === 'decide';
     const isDue = (form: Element) =>
-      !isFolded(form) && !/^withdraw/.test(mutationOf(form)) && (mayRepeat(form) || isNew(form));
-    const form = unusedFoldedForm || forms.find(isDue);
+      !/^withdraw/.test(mutationOf(form)) && (mayRepeat(form) || isNew(mutationOf(form)));
+    const form = openedForm ?? formsOn(page).find(isDue);
     const [paymentsLink] = selectAll(page, '.card:has(> header .badge) a.btn[href*="/money/"]');
     if (form) {
       done.push(`${name} ${mutationOf(form)}`);
