@@ -48,7 +48,7 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
     expect(await phone.getByLabel('Quantity (kg)').inputValue()).toBe('200');
     // This member changes its mind below.
     await at(members[2]!);
-    await members[2]!.locator('summary', { hasText: 'Not this time' }).click();
+    await members[2]!.getByRole('link', { name: 'Not this time' }).click();
     await members[2]!.getByRole('button', { name: 'Not this time' }).click();
     await members[2]!.getByText('You are not ordering this time. You can change this until').waitFor();
     for (const [index, page] of [phone, ...members.slice(1)].entries()) {

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { download } from '../browser/browser';
-import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, openTask, send, signIn, type Page } from '../driver';
 import {
   alert,
   button,
@@ -77,7 +77,7 @@ test('Officers and members run order rounds in the pages, from the price list to
     await button(coordinator, 'Send for approval').click();
     expect(await text(coordinator)).toContain('Another officer has to approve them');
     // The corrected row stays in sight when one article of the list that waits is changed.
-    await link(coordinator, 'Change one article').click();
+    await choose(coordinator, 'Change one article');
     await link(coordinator, 'Salt').click();
     await send(coordinator, 'Send for approval');
     await approver.goto(coordinator.url());
@@ -215,7 +215,7 @@ test('Officers and members run order rounds in the pages, from the price list to
   });
 
   await step('a treasurer records a credit note, and bills the difference', async () => {
-    await link(treasurer, 'Record a credit note').click();
+    await choose(treasurer, 'Record a credit note');
     await send(treasurer, 'Record credit note', {
       'Credit note number': 'C-1',
       'Price: White flour': '90',

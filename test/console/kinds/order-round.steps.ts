@@ -5,7 +5,7 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock } from '../../support/harness/client';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { hasBrowser, withScript } from '../browser/browser';
-import { confirmColumns, openTask, paper, send, type Locator, type Page } from '../driver';
+import { choose, confirmColumns, openTask, paper, send, type Locator, type Page } from '../driver';
 
 export const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true }).first();
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
@@ -37,7 +37,7 @@ async function confirmShopPrice(officer: Page, submit: string): Promise<void> {
 
 export async function changeSingleArticles(coordinator: Page, approver: Page): Promise<void> {
   const change = async (name: string) => {
-    await link(coordinator, 'Change one article').click();
+    await choose(coordinator, 'Change one article');
     await link(coordinator, name).click();
   };
   await link(coordinator, 'Order rounds').click();

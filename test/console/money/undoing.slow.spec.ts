@@ -4,6 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { cheeseDelivered } from '../../support/scenes/cheese';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { send, signIn, type Page } from '../driver';
+import { chooseInRow } from '../purchases/correcting';
 
 const text = (page: Page) => page.locator('main').innerText();
 
@@ -33,7 +34,7 @@ test('Undoing an approved invoice, or dismissing a payment notice with a receipt
 
   await step('withdrawing the invoice waits, and the approver sees which one it is', async () => {
     await open(treasurer);
-    await treasurer.getByRole('link', { name: 'Withdraw: Invoice F-1' }).click();
+    await chooseInRow(treasurer, 'Invoice F-1', 'Withdraw');
     await send(treasurer, 'Withdraw', { Why: 'It is not ours.' });
     expect(await text(treasurer)).toContain('It still counts. A second person now has to approve it.');
     expect(await read(cashier)).toMatch(

@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { agreed, millPrices, opened } from '../../support/scenes/mill';
 import { found } from '../../support/scenes/village';
 import { paper, send, signIn } from '../driver';
-import { correct } from './correcting';
+import { chooseInRow, correct } from './correcting';
 
 let server: SpawnedServer;
 afterAll(() => server?.discard());
@@ -23,7 +23,7 @@ test('A coordinator corrects a member’s basket after the order is placed, and 
   await coordinator.getByRole('button', { name: /^Place order/ }).click();
 
   await coordinator.goto(`${round}/baskets`);
-  await coordinator.getByRole('link', { name: 'Correct: Presser 0' }).click();
+  await chooseInRow(coordinator, 'Presser 0', 'Correct the basket');
   const wanted = coordinator.getByLabel('Wanted: White flour');
   expect(await wanted.inputValue()).toBe('8');
   await coordinator.locator('[name=evidence]').first().setInputFiles(paper);

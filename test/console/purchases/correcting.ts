@@ -1,4 +1,11 @@
-import type { Page } from '../driver';
+import { choose, type Page } from '../driver';
+
+/** Finds a row by its first cell, even in a folded stage. */
+export const rowNamed = (page: Page, name: string) =>
+  page.locator('tr', { has: page.locator('th.lead', { hasText: name }) });
+
+/** Chooses an entry in the menu of the row with this name. */
+export const chooseInRow = (page: Page, name: string, entry = 'Correct') => choose(page, entry, rowNamed(page, name));
 
 /** Sends a correction, which shows its differences first. Resolves to the text with these differences. */
 export async function correct(page: Page, fields: Record<string, string>, button = 'Save correction'): Promise<string> {

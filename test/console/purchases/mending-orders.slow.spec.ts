@@ -5,7 +5,7 @@ import { agreed, opened } from '../../support/scenes/mill';
 import { demanded } from '../../support/scenes/tender';
 import { birr, evidence, found, kg } from '../../support/scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
-import { correct } from './correcting';
+import { chooseInRow, correct } from './correcting';
 
 let server: SpawnedServer;
 beforeAll(async () => {
@@ -15,8 +15,6 @@ afterAll(() => server?.discard());
 
 const textAt = (page: Page, url: string) => page.goto(url).then(() => page.getByRole('main').innerText());
 const shows = async (page: Page, url: string, pattern: RegExp) => expect(await textAt(page, url)).toMatch(pattern);
-const follow = (page: Page, url: string, name: string) =>
-  page.goto(url).then(() => page.getByRole('link', { name }).click());
 
 test('Officers correct a purchase’s wrong shop price, offer, order and required quality', async () => {
   const village = await found(server, 'village', 3);
@@ -32,7 +30,8 @@ test('Officers correct a purchase’s wrong shop price, offer, order and require
   const { offerId } = await by.coordinator.does('recordOffer', { ...offer(60), supplierId }, 'offerId');
 
   await step('does not ask the verifier about the shop price that a correction replaces', async () => {
-    await follow(coordinator, url, 'Correct: Buying alone');
+    await coordinator.goto(url);
+    await chooseInRow(coordinator, 'Buying alone');
     expect(await correct(coordinator, { 'ETB per kg': '70' })).toContain('630 ETB less');
     await verifier.goto(url);
     await send(verifier, 'Approve');
@@ -41,7 +40,8 @@ test('Officers correct a purchase’s wrong shop price, offer, order and require
   await step('gives a finding if a rival’s offer was corrected before the award', async () => {
     const rival = await by.coordinator.does('registerSupplier', { name: 'Wollo Seed' }, 'supplierId');
     await by.coordinator.does('recordOffer', { ...offer(56), supplierId: rival['supplierId'] });
-    await follow(coordinator, url, 'Correct: Wollo Seed');
+    await coordinator.goto(url);
+    await chooseInRow(coordinator, 'Wollo Seed');
     await correct(coordinator, { 'ETB per kg': '65' });
     const award = await by.coordinator.does('awardDirectly', { offerId }, proposals);
     await by.approver.does('decide', verdict(award));
@@ -54,7 +54,8 @@ test('Officers correct a purchase’s wrong shop price, offer, order and require
       await own.does('makeCommitment', { ...commitment, enterpriseId, quantity: kg(place === 2 ? 2000 : 200) });
     await by.coordinator.does('confirmPurchase', { purchaseId });
     await shows(member, url, /ask a coordinator to correct it/);
-    await follow(coordinator, url, 'Correct: Presser 2');
+    await coordinator.goto(url);
+    await chooseInRow(coordinator, 'Presser 2');
     await coordinator.getByLabel('Photo of what the member signed').setInputFiles(paper);
     expect(await correct(coordinator, { Quantity: '200' })).toContain('1,800 kg less');
     expect(await textAt(treasurer, url)).toMatch(/120,000\.00[^]*12,000\.00/);
@@ -94,7 +95,8 @@ test('An association’s only treasurer corrects a price and a collected quantit
   const [coordinator, treasurer, member] = await signIn(server, village, [by.coordinator, by.treasurer, own]);
 
   await step('has the price corrected on the article’s row, and the member billed again', async () => {
-    await follow(treasurer, url, 'Correct price: White flour');
+    await treasurer.goto(url);
+    await chooseInRow(treasurer, 'White flour', 'Correct price');
     const differences = await correct(treasurer, { 'ETB per bag': '90' }, 'Save and bill the differences');
     expect(differences).toMatch(/10 ETB less[^]*515 ETB becomes 471 ETB/);
     expect(await textAt(coordinator, url)).toMatch(/White flour[^]*90\.00[^]*Ordered at 100\.00[^]*360\.00/);
@@ -102,7 +104,8 @@ test('An association’s only treasurer corrects a price and a collected quantit
   });
 
   await step('lets the treasurer bill her own correction once the coordinator has confirmed it', async () => {
-    await follow(treasurer, `${url}/baskets`, 'Correct: Presser 0');
+    await treasurer.goto(`${url}/baskets`);
+    await chooseInRow(treasurer, 'Presser 0', 'Correct what the member took');
     await correct(treasurer, { Salt: '8' }, 'Record hand-out');
     expect(await textAt(treasurer, url)).toContain('Waiting for Almaz to confirm');
     await shows(coordinator, `${server.url}/mill/tasks`, /Confirm what members took/);

@@ -2,8 +2,8 @@ import { eventually, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, kg, opening } from '../../support/scenes/village';
-import { send, signIn, type Page, paper } from '../driver';
-import { correct } from './correcting';
+import { choose, paper, send, signIn, type Page } from '../driver';
+import { chooseInRow, correct } from './correcting';
 
 test('A purchase keeps its requests and orders while its terms, offer, delivery and invoice are corrected', async () => {
   const server = await SpawnedServer.here();
@@ -21,10 +21,6 @@ test('A purchase keeps its requests and orders while its terms, offer, delivery 
   const [coordinator, verifier, approver, inspector, treasurer, member] = await signIn(server, village, people);
 
   const open = (page: Page) => page.goto(`${server.url}/village/purchases/${purchaseId}`);
-  async function follow(page: Page, name: string): Promise<void> {
-    await open(page);
-    await page.getByRole('link', { name }).click();
-  }
   const shows = (page: Page, text: string | RegExp) =>
     eventually(
       () => open(page).then(() => page.getByText(text).count()),
@@ -34,7 +30,7 @@ test('A purchase keeps its requests and orders while its terms, offer, delivery 
   await step('keeps the requests when its deadline moves or its minimum falls', async () => {
     await open(coordinator);
     await send(coordinator, 'Move date', { 'Last day for requests': '2026-01-25' });
-    await follow(coordinator, 'Edit terms');
+    await choose(coordinator, 'Edit terms');
     expect(await coordinator.getByLabel('Last day for requests').inputValue()).toBe('2026-01-25');
     await send(coordinator, 'Save', { 'Total quantity': '400' });
     await coordinator.getByText('The new terms are saved.').waitFor();
@@ -67,7 +63,8 @@ test('A purchase keeps its requests and orders while its terms, offer, delivery 
     const offer = { purchaseId, supplierId, tiers, charges: [], expiresAt: '2026-03-01T00:00:00Z', evidence };
     const { offerId } = await by.coordinator.does('recordOffer', offer, 'offerId');
     await by.approver.does('decide', verdict(await by.coordinator.does('awardDirectly', { offerId }, proposals)));
-    await follow(coordinator, 'Correct: Buying alone');
+    await open(coordinator);
+    await chooseInRow(coordinator, 'Buying alone');
     expect(await coordinator.getByLabel('ETB per kg').first().inputValue()).toBe('8.9');
     expect(await correct(coordinator, { 'ETB per kg': '89' })).toContain('80.1 ETB more');
     await coordinator.getByText('The correction is saved.').waitFor();
@@ -82,9 +79,9 @@ test('A purchase keeps its requests and orders while its terms, offer, delivery 
       await own.does('makeCommitment', { ...answer, enterpriseId, maximumLandedUnitPrice: birr(85) });
     await open(coordinator);
     await send(coordinator, 'Move date', { 'Last day for orders': '2026-02-20' });
-    await follow(coordinator, 'Edit terms');
+    await choose(coordinator, 'Edit terms');
     await send(coordinator, 'Save', { 'Total quantity': '300' });
-    await coordinator.getByRole('link', { name: 'Correct: Seed Union' }).click();
+    await chooseInRow(coordinator, 'Seed Union');
     await correct(coordinator, { 'ETB per kg': '80' });
     await coordinator.getByText('A second person now has to approve it.').waitFor();
     await shows(treasurer, 'Correct the chosen offer');
@@ -99,11 +96,13 @@ test('A purchase keeps its requests and orders while its terms, offer, delivery 
 
   await step('has its delivery and its inspection corrected', async () => {
     await by.coordinator.does('recordDelivery', { purchaseId, quantity: kg(60) });
-    await follow(coordinator, 'Correct: 60 kg delivered');
+    await open(coordinator);
+    await chooseInRow(coordinator, '60 kg delivered');
     expect(await correct(coordinator, { Quantity: '600' })).toContain('540 kg more');
     await open(inspector);
     await send(inspector, 'Save inspection', { Accepted: '500' });
-    await follow(inspector, 'Correct: 500 kg accepted');
+    await open(inspector);
+    await chooseInRow(inspector, '500 kg accepted');
     expect(await correct(inspector, { Accepted: '600' })).toContain('100 kg more');
     await shows(coordinator, '600 kg accepted');
   });
@@ -122,7 +121,8 @@ test('A purchase keeps its requests and orders while its terms, offer, delivery 
   });
 
   await step('bills members again when the invoice is corrected', async () => {
-    await follow(treasurer, 'Correct: Invoice SU-1');
+    await open(treasurer);
+    await chooseInRow(treasurer, 'Invoice SU-1');
     await treasurer.getByLabel('Goods (ETB)').fill('48,000');
     await treasurer.getByRole('button', { name: 'Show the difference' }).click();
     expect(await treasurer.locator('.facts .total').innerText()).toContain('4,200.00');
@@ -131,7 +131,8 @@ test('A purchase keeps its requests and orders while its terms, offer, delivery 
   });
 
   await step('calls nobody paid once the invoice is withdrawn', async () => {
-    await follow(treasurer, 'Withdraw: Invoice SU-1');
+    await open(treasurer);
+    await chooseInRow(treasurer, 'Invoice SU-1', 'Withdraw');
     await send(treasurer, 'Withdraw', { Why: 'It belongs to another purchase.' });
     await shows(member, 'Nothing to pay');
     await shows(treasurer, 'Ordered (3)');

@@ -7,8 +7,9 @@ import { layoutFaultsOf } from '../browser/faults';
 import { agreed, opened } from '../../support/scenes/mill';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { lookAt } from '../browser/browser';
-import { paper, send, signIn, type Page } from '../driver';
+import { menuEntries, paper, send, signIn, type Page } from '../driver';
 import { approve, shows } from '../kinds/mending';
+import { chooseInRow, rowNamed } from './correcting';
 
 /** The treasurer acts for the first member, and the coordinator for the last. */
 async function appointOfficers({ by: { coordinator, treasurer }, members }: Village): Promise<void> {
@@ -24,7 +25,7 @@ async function appointOfficers({ by: { coordinator, treasurer }, members }: Vill
 
 async function move(page: Page, url: string, wrong: string, right: string): Promise<void> {
   await page.goto(url);
-  await page.getByRole('link', { name: `Wrong member? ${wrong}` }).click();
+  await chooseInRow(page, wrong, 'Wrong member?');
   await page.getByLabel('Right member').selectOption({ label: right });
   await page.getByLabel('Photo of what the member signed').setInputFiles(paper);
   await send(page, 'Move to this member');
@@ -32,7 +33,7 @@ async function move(page: Page, url: string, wrong: string, right: string): Prom
 
 async function correctOrder(page: Page, url: string, member: string, quantity: string): Promise<void> {
   await page.goto(url);
-  await page.getByRole('link', { name: `Correct: ${member}` }).click();
+  await chooseInRow(page, member);
   await page.getByLabel('Quantity').fill(quantity);
   await page.getByLabel('Photo of what the member signed').setInputFiles(paper);
   await page.getByRole('button', { name: 'Save correction' }).click();
@@ -59,15 +60,10 @@ test('Officers move a purchase’s order and a round’s basket from the wrong m
   const url = `${server.url}/village/purchases/${purchaseId}`;
   const tasks = `${server.url}/village/tasks`;
 
-  await step('keep the two links of a row apart, and within a phone’s screen', async () => {
+  await step('offer both corrections in a row’s menu, within a phone’s screen', async () => {
     await hisPage.goto(url);
+    expect(await menuEntries(rowNamed(hisPage, 'Presser 0'))).toEqual(['Correct', 'Wrong member?']);
     await lookAt(hisPage, async (shown) => {
-      await shown.setViewportSize({ width: 1280, height: 800 });
-      const boxOf = (name: string) => shown.getByRole('link', { name }).boundingBox();
-      const left = await boxOf('Correct: Presser 0');
-      const right = await boxOf('Wrong member? Presser 0');
-      const gaps = left && right ? [right.x - left.x - left.width, right.y - left.y - left.height] : [];
-      expect(Math.max(...gaps)).toBeGreaterThanOrEqual(8);
       expect(await layoutFaultsOf(shown, 360)).toEqual([]);
     });
   });
@@ -114,7 +110,8 @@ test('Officers move a purchase’s order and a round’s basket from the wrong m
     await second?.by.does('setBasket', basket);
     for (const mutation of ['changeRoundDeadline', 'placeRoundOrder']) await coordinator.does(mutation, { roundId });
     const basketUrl = `${server.url}/village/rounds/${roundId}/members/${second?.enterpriseId}`;
-    await shows(hisPage, basketUrl, 'This member never ordered');
+    await hisPage.goto(basketUrl);
+    expect(await menuEntries(hisPage)).toContain('This member never ordered');
     await coordinator.does('recordRoundReceipt', { roundId, lines: [] });
     await treasurer.does('recordRoundInvoice', { roundId, number: 'B', total: birr(530), evidence });
     await treasurer.does('billRound', { roundId });

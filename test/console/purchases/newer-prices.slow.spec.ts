@@ -6,6 +6,7 @@ import { agreed, millPrices, opened } from '../../support/scenes/mill';
 import { found } from '../../support/scenes/village';
 import { openTask, paper, send, signIn } from '../driver';
 import { alert, button, link, quantity, row, text } from '../kinds/order-round.steps';
+import { chooseInRow } from './correcting';
 
 let server: SpawnedServer;
 afterAll(() => server?.discard());
@@ -29,7 +30,7 @@ test('Members are asked to confirm their baskets when a coordinator applies a ch
   await step('the coordinator corrects a price from the round’s page, and sees what it changes', async () => {
     await slowMember.goto(`${round}/basket`);
     await coordinator.goto(round);
-    await link(coordinator, 'Correct: Salt').click();
+    await chooseInRow(coordinator, 'Salt');
     await coordinator.getByLabel('Price', { exact: true }).fill('8');
     await send(coordinator, 'Send for approval');
     expect(await text(coordinator)).toContain('After that, this round can take it');

@@ -4,8 +4,8 @@ import { step } from '../../support/harness/story';
 import { agreed, opened } from '../../support/scenes/mill';
 import { demanded } from '../../support/scenes/tender';
 import { birr, evidence, found, kg, type Village } from '../../support/scenes/village';
-import { paper, send, signIn, type Page } from '../driver';
-import { correct } from './correcting';
+import { menuEntries, paper, send, signIn, type Page } from '../driver';
+import { chooseInRow, correct, rowNamed } from './correcting';
 
 let server: SpawnedServer;
 beforeAll(async () => {
@@ -46,7 +46,8 @@ test('A treasurer who recorded a roundâ€™s delivery can bill members only after 
   });
 
   await step('corrects a price in the filled-in invoice', async () => {
-    await follow(treasurer, url, 'Correct price: Salt');
+    await treasurer.goto(url);
+    await chooseInRow(treasurer, 'Salt', 'Correct price');
     expect(Number(await treasurer.getByLabel('Price: Salt').inputValue())).toBe(5);
     await send(treasurer, 'Record invoice', { 'Price: Salt': '4', 'Invoice number': 'A-1', 'Total with tax': '70' });
   });
@@ -78,7 +79,8 @@ test('A coordinator reopens a purchaseâ€™s closed requests to correct a memberâ€
   const { offerId } = await by.coordinator.does('recordOffer', offer, 'offerId');
   const [coordinator] = await signIn(server, village, [by.coordinator]);
   const request = async (wrong: string, right: string): Promise<void> => {
-    await follow(coordinator, url, 'Correct: Presser 2');
+    await coordinator.goto(url);
+    await chooseInRow(coordinator, 'Presser 2');
     await send(coordinator, 'Open requests again');
     expect(await coordinator.getByLabel('Quantity').first().inputValue()).toBe(wrong);
     await coordinator.getByLabel('Photo of what the member signed').setInputFiles(paper);
@@ -93,7 +95,8 @@ test('A coordinator reopens a purchaseâ€™s closed requests to correct a memberâ€
   });
 
   await step('does so after their last day too, and keeps the memberâ€™s other wishes', async () => {
-    await follow(coordinator, url, 'Correct: Presser 2');
+    await coordinator.goto(url);
+    await chooseInRow(coordinator, 'Presser 2');
     await send(coordinator, 'Open requests again');
     const wishes = { quantity: kg(250), flexibleMaximum: kg(400), maximumUnitPrice: birr(65), termsVersion: 1 };
     await members[2]?.by.does('registerDemand', { purchaseId, enterpriseId: members[2].enterpriseId, ...wishes });
@@ -105,7 +108,9 @@ test('A coordinator reopens a purchaseâ€™s closed requests to correct a memberâ€
 
   await step('reads what to do instead once an offer is chosen', async () => {
     await by.coordinator.does('awardDirectly', { offerId });
-    expect(await textAt(coordinator, url)).toContain('the member gives the right quantity with its order');
-    expect(await coordinator.getByRole('link', { name: 'Correct: Presser 2' }).count()).toBe(0);
+    await coordinator.goto(url);
+    await coordinator.locator('#members > summary').click();
+    expect(await textOf(coordinator)).toContain('the member gives the right quantity with its order');
+    expect(await menuEntries(rowNamed(coordinator, 'Presser 2'))).toEqual(['Wrong member?']);
   });
 });

@@ -4,8 +4,8 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { lookAt } from '../browser/browser';
-import { paper, send, signIn, type Page } from '../driver';
-import { correct } from './correcting';
+import { choose, paper, send, signIn, type Page } from '../driver';
+import { chooseInRow, correct } from './correcting';
 
 let server: SpawnedServer;
 let coordinator: Page;
@@ -64,7 +64,8 @@ test('Officers correct an order round’s baskets, delivery and invoice in the p
     expect(await textAt(treasurer, round)).toContain('it should be 360.00 ETB');
     await send(treasurer, 'Record invoice', { 'Invoice number': 'A-1', 'Total with tax': '360' });
     await treasurer.goto(`${round}/billing`);
-    await send(treasurer, 'Withdraw: Invoice A-1', { Why: 'Wrong paper' });
+    await chooseInRow(treasurer, 'Invoice A-1', 'Withdraw');
+    await send(treasurer, 'Withdraw', { Why: 'Wrong paper' });
     expect(await textAt(treasurer, round)).toContain('Record the supplier’s invoice');
   });
 
@@ -73,13 +74,13 @@ test('Officers correct an order round’s baskets, delivery and invoice in the p
     await treasurer.goto(`${round}/invoice`);
     await send(treasurer, 'Record invoice', { 'Invoice number': 'A-1', ...prices });
     await treasurer.getByRole('button', { name: /^Bill / }).click();
-    await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
+    await chooseInRow(treasurer, 'Invoice A-1');
     expect(await treasurer.getByLabel('Price: White flour').inputValue()).toBe('90');
     await correct(treasurer, { 'Price: White flour': '100', 'Total with tax': '360' });
     expect(await treasurer.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(
       /White flour[^]*33\.00\s*$/,
     );
-    await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
+    await chooseInRow(treasurer, 'Invoice A-1');
     await send(treasurer, 'Save and bill the differences');
     expect(await textAt(treasurer, `${round}/billing`)).not.toContain('Bill the differences');
   });
@@ -94,7 +95,8 @@ test('Officers correct an order round’s baskets, delivery and invoice in the p
 
   await step('a version that its proposer withdraws reads "Withdrawn"', async () => {
     await coordinator.goto(agreement);
-    for (const name of ['Change one article', 'White flour']) await coordinator.getByRole('link', { name }).click();
+    await choose(coordinator, 'Change one article');
+    await coordinator.getByRole('link', { name: 'White flour' }).click();
     await coordinator.getByLabel('Price', { exact: true }).first().fill('101');
     await send(coordinator, 'Send for approval');
     await coordinator.goto(agreement);

@@ -6,6 +6,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { opened } from '../../support/scenes/mill';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { openTask, paper, send, signIn, type Page } from '../driver';
+import { chooseInRow } from './correcting';
 
 const textAt = async (page: Page, url: string) => page.goto(url).then(() => page.getByRole('main').innerText());
 const follow = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).first().click();
@@ -85,7 +86,7 @@ test('Officers record and bill goods that are not on the price list, and differe
 
   await step('corrects a price after the billing', async () => {
     await officer.goto(`${url}/extras`);
-    await follow(officer, 'Correct: Honey');
+    await chooseInRow(officer, 'Honey');
     await officer.getByLabel('Price without').fill('6');
     await officer.getByRole('button', { name: 'Save correction' }).click();
     await officer.locator('[name=agreed]').check();
@@ -115,7 +116,7 @@ test('Officers record and bill goods that are not on the price list, and differe
     const taken = [{ enterpriseId: first?.enterpriseId, lines: [{ article: await codeOf('Brie'), quantity: '1' }] }];
     await by.coordinator.does('recordRoundHandOut', { roundId, members: taken });
     await officer.goto(`${url}/leftovers`);
-    await follow(officer, 'Lower the price: Brie');
+    await chooseInRow(officer, 'Brie', 'Lower the price');
     await record('Presser 1', { 'Price without': '2', Quantity: '1' });
     expect(await textAt(officer, `${url}/leftovers`)).not.toContain('Brie');
     await biller.goto(`${url}/billing`);

@@ -4,9 +4,9 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { cheeseDelivered } from '../../support/scenes/cheese';
 import { birr, evidence, found, kg } from '../../support/scenes/village';
-import { paper, send, signIn } from '../driver';
+import { choose, paper, send, signIn } from '../driver';
 import { shows } from '../kinds/mending';
-import { correct } from './correcting';
+import { chooseInRow, correct } from './correcting';
 
 test('Officers whose firms take part in a purchase need a member’s approval for changes that favour one of them', async () => {
   const server = await SpawnedServer.here();
@@ -36,7 +36,7 @@ test('Officers whose firms take part in a purchase need a member’s approval fo
 
   await step('are told that a credit note waits, since it lowers their own bill', async () => {
     await herPage.goto(`${server.url}/village/purchases/${purchaseId}`);
-    await herPage.locator('details:not([open])', { hasText: 'Invoice number' }).locator('summary').first().click();
+    await choose(herPage, 'Record the supplier’s invoice');
     await herPage.locator('select[name$=credits]').selectOption(invoiceId);
     await send(herPage, 'Record invoice', { 'Invoice number': 'C-1', 'Goods (ETB)': '40' });
     await herPage.getByText('A second person now has to approve it.').waitFor();
@@ -67,7 +67,7 @@ test('Officers whose firms take part in a purchase need a member’s approval fo
     expect(await hisPage.locator(`a[href$="/order/${hers}"]`).count()).toBe(1);
     expect(await hisPage.locator(`a[href$="/order/${his}"]`).count()).toBe(0);
     await herPage.goto(url);
-    await herPage.getByRole('link', { name: 'Correct: Presser 1' }).click();
+    await chooseInRow(herPage, 'Presser 1');
     await herPage.getByLabel('Photo of what the member signed').setInputFiles(paper);
     expect(await correct(herPage, { Quantity: '3' })).toContain('2 kg less');
     for (const officer of [coordinator, treasurer])

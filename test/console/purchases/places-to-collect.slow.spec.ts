@@ -3,7 +3,7 @@ import { step } from '../../support/harness/story';
 import { agreed, opened } from '../../support/scenes/mill';
 import { found } from '../../support/scenes/village';
 import { download, flawsOf } from '../browser/browser';
-import { send, signIn, type Page } from '../driver';
+import { choose, send, signIn, type Page } from '../driver';
 import { alert, button, link, row, text } from '../kinds/order-round.steps';
 
 let server: SpawnedServer;
@@ -24,7 +24,7 @@ test('Members choose where to collect an order round’s goods, and sheets and h
 
   await step('a coordinator names two places', async () => {
     await coordinator.goto(round);
-    await link(coordinator, 'Offer several places to collect').click();
+    await choose(coordinator, 'Offer several places to collect');
     await coordinator.getByLabel('Name of place 1').fill('Hall');
     await coordinator.getByLabel('Name of place 2').fill('hall');
     await button(coordinator, 'Save places').click();
@@ -98,12 +98,12 @@ test('Members choose where to collect an order round’s goods, and sheets and h
     await member.goto(next);
     expect(await text(member)).toContain('You collect at: Hall');
     await coordinator.goto(`${next}/places`);
-    await link(coordinator, 'Edit the places').click();
+    await choose(coordinator, 'Edit the places');
     await coordinator.getByLabel('Remove “Hall”').check();
     await send(coordinator, 'Save places', { 'Name of place 3': 'Market' });
     await member.goto(next);
     expect(await text(member)).toContain('Your place “Hall” is no longer offered.');
-    await link(coordinator, 'Edit the places').click();
+    await choose(coordinator, 'Edit the places');
     await coordinator.getByLabel('Remove “Market”').check();
     await send(coordinator, 'Save places');
     await member.goto(next);

@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, kg, opening } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { send, signIn } from '../driver';
+import { choose, send, signIn } from '../driver';
 
 test('A purchase bills members for what was handed out, and is then repeated with the same members', async () => {
   const server = await SpawnedServer.here();
@@ -56,7 +56,7 @@ test('A purchase bills members for what was handed out, and is then repeated wit
 
   await step('is opened again with its members, whose requests keep what they did not change', async () => {
     await coordinator.goto(purchase);
-    await coordinator.getByRole('link', { name: 'Open again' }).click();
+    await choose(coordinator, 'Open again');
     await send(coordinator, 'Open purchase', { Name: 'Oilseed for autumn' });
     await coordinator.getByRole('heading', { name: 'Oilseed for autumn' }).waitFor();
     const invited = coordinator.getByText('No answer yet (3)');

@@ -7,7 +7,7 @@ import { doesWithApproval, foundExportCompany } from '../../support/scenes/expor
 import { agreed, millPrices } from '../../support/scenes/mill';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { openTask, send, signIn } from '../driver';
+import { choose, openTask, send, signIn } from '../driver';
 
 /** The deadlines of all rounds, the oldest first, once there are so many. */
 async function deadlinesFor(officer: Client, count: number): Promise<string[]> {
@@ -41,10 +41,14 @@ test('Weekly order rounds in Berlin keep closing on Thursday at 18:00 when the c
 
   await step('lets the rounds repeat, skips two weeks, and takes one skip back', async () => {
     await officer.goto(agreementUrl);
-    await officer.getByRole('link', { name: 'Repeat rounds' }).click();
+    await choose(officer, 'Repeat rounds');
     await send(officer, 'Save the rhythm', { 'Days open': '3' });
-    for (const day of ['9 April', '16 April']) await rowOf(day).getByRole('button', { name: 'Skip' }).click();
-    await rowOf('16 April').getByRole('button', { name: 'Don’t skip' }).click();
+    for (const day of ['9 April', '16 April']) {
+      await choose(officer, 'Skip', rowOf(day));
+      await send(officer, 'Skip');
+    }
+    await choose(officer, 'Don’t skip', rowOf('16 April'));
+    await send(officer, 'Don’t skip');
     expect(await rowOf('9 April').innerText()).toContain('Skipped');
     expect(await rowOf('16 April').innerText()).toMatch(/Thursday,? 16 April, 18:00[^]*Planned/);
     expect(await rowOf('23 April').innerText()).toContain('No prices');

@@ -4,8 +4,8 @@ import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { demanded } from '../../support/scenes/tender';
 import { flawsOf, withScript } from '../browser/browser';
-import { newPage, paper, send, signIn, type Page } from '../driver';
-import { correct } from './correcting';
+import { choose, menuEntries, newPage, paper, send, signIn, type Page } from '../driver';
+import { chooseInRow, correct } from './correcting';
 
 const names = ['Gojam Grain', 'Metema House', 'Wollo Seed'];
 
@@ -121,7 +121,7 @@ test('Suppliers send sealed bids from their phones, and two officers open and ra
 
   await step('are entered from paper by one officer and confirmed by another', async () => {
     await coordinator.goto(purchase);
-    await coordinator.getByText('Add an offer').click();
+    await choose(coordinator, 'Add an offer');
     await coordinator.getByLabel('Supplier').first().selectOption('Wollo Seed');
     await send(coordinator, 'Add offer', { 'ETB per kg': '1,000', 'Valid until': '2026-03-01' });
     await approver.goto(purchase);
@@ -143,8 +143,10 @@ test('Suppliers send sealed bids from their phones, and two officers open and ra
     const prices = await costs.locator('[data-label^="All included"]').allInnerTexts();
     expect(prices.map((cell) => /[\d,.]+/.exec(cell)![0])).toEqual(['640.00', '700.00', '940.00', '1,000.00']);
     expect(await costs.getByText('Written offer').count()).toBe(2);
-    expect(await costs.getByRole('link', { name: /^Correct: (?!Buying)/ }).count()).toBe(1);
-    await costs.getByRole('link', { name: 'Correct: Wollo Seed' }).click();
+    const entries = await Promise.all((await costs.locator('tbody tr').all()).map(menuEntries));
+    // Only the shop price and the bid from paper can be corrected.
+    expect(entries).toEqual([[], ['Correct'], [], ['Correct']]);
+    await chooseInRow(coordinator, 'Wollo Seed');
     expect(await correct(coordinator, { 'ETB per kg': '990' })).toContain('10 ETB less');
     await approver.goto(purchase);
     await send(approver, 'Approve');

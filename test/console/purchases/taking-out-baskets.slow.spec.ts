@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { agreed, millPrices, opened } from '../../support/scenes/mill';
 import { found } from '../../support/scenes/village';
-import { paper, send, signIn } from '../driver';
+import { choose, paper, send, signIn } from '../driver';
 
 let server: SpawnedServer;
 afterAll(() => server?.discard());
@@ -36,7 +36,7 @@ test('A coordinator removes a member’s basket from a round after the order is 
   await send(coordinator, 'Place order for 470.00 ETB');
 
   await openBasket();
-  await coordinator.getByText('This member never ordered').click();
+  await choose(coordinator, 'This member never ordered');
   await sendPaper(
     'Take the basket out',
     /never ordered[^]*owes nothing[^]*leftovers[^]*Freight\s+No other basket is left/,

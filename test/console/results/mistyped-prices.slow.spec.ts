@@ -7,9 +7,10 @@ import { buyerPays, cocoaBilled } from '../../support/scenes/cocoa';
 import { billed, opened } from '../../support/scenes/mill';
 import { birr, evidence } from '../../support/scenes/village';
 import { hireRate, local, pressInService, slot } from '../../support/scenes/workshop';
-import { send, signIn } from '../driver';
-import { approve, correct, follow, openInRow, shows } from '../kinds/mending';
+import { choose, send, signIn } from '../driver';
+import { approve, correct, openInRow, shows } from '../kinds/mending';
 import { begin, type Scene } from './own-bills';
+import { chooseInRow } from '../purchases/correcting';
 
 const march = '2026-03-20T08:00:00Z';
 
@@ -61,9 +62,8 @@ test('Two people correct a shop price in all rounds that copied it, and in no ro
 
   await step('the coordinator finds the form from the round', async () => {
     await coordinator.goto(`${server.url}/village/rounds/${roundId}`);
-    await coordinator.getByRole('main').locator('summary', { hasText: 'More' }).first().click();
-    await follow(coordinator, 'Correct a mistyped shop price');
-    await openInRow(coordinator, 'Salt', 'Correct the shop price');
+    await choose(coordinator, 'Correct a mistyped shop price');
+    await chooseInRow(coordinator, 'Salt', 'Correct the shop price');
     await coordinator.getByLabel('Shop price without tax').fill('6.80');
     await coordinator.getByLabel('Reason').fill('Two digits were swapped.');
     await coordinator.getByRole('button', { name: 'Send for approval' }).click();

@@ -39,7 +39,7 @@ export function RoundDecisions({ proposals }: { readonly proposals: readonly Pro
     <>
       <ProposalsToDecide all={proposals.filter(waitsForViewer)} />
       {proposalsForOthers.length > 0 && (
-        <Notice tone="wait" title={`${title}.`}>
+        <Notice tone="wait" title={`${title || t('common.awaitingApproval')}.`}>
           {names ? t('round.waitingFor', { names }) : t('round.waitingForNobody')}
         </Notice>
       )}

@@ -1,6 +1,6 @@
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
-import { Card, Checks, FoldedForm, FormWithReason, Input, Notice } from '../../../components';
+import { Card, Checks, Input, MenuForm, MenuFormWithReason, Notice, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { QueryFailed, useVisit, useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -158,14 +158,23 @@ function Decline({ firm, purchase }: Parts) {
   const { t } = useVisit();
   const values = { purchaseId: purchase.id, enterpriseId: firm.id };
   if (maySend(purchase, 'withdrawFromPurchase'))
-    return <FormWithReason title={t('purchase.answer.withdraw')} mutation="withdrawFromPurchase" values={values} />;
+    return (
+      <MenuFormWithReason
+        title={t(isBuyer(purchase) ? 'purchase.answer.withdrawOrder' : 'purchase.answer.withdrawRequest')}
+        submit={t('purchase.answer.withdraw')}
+        mutation="withdrawFromPurchase"
+        values={values}
+        isDangerous
+      />
+    );
   // While the member can still answer, `AnswerForm` says that it has declined. Afterwards, this notice does.
   if (isDeclined(purchase) && !findAnswerMutation(purchase)) return <Notice>{t('purchase.answer.declined')}</Notice>;
   if (!maySend(purchase, 'declineInvitation') || isDeclined(purchase)) return null;
-  const title = t('purchase.answer.decline');
   return (
-    <FoldedForm title={title} submit={title} look="plain" mutation="declineInvitation" values={values}>
-      <Input name="reason" label={t('common.reason')} options={getDeclineReasons(t)} />
-    </FoldedForm>
+    <Row>
+      <MenuForm title={t('purchase.answer.decline')} button="plain" mutation="declineInvitation" values={values}>
+        <Input name="reason" label={t('common.reason')} options={getDeclineReasons(t)} />
+      </MenuForm>
+    </Row>
   );
 }

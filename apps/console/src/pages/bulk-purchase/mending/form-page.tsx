@@ -10,6 +10,7 @@ interface Mending extends Pick<MutationFormProps, 'mutation' | 'values' | 'done'
   /** The text below the title, which says what the form will change. */
   readonly note: string;
   readonly submit?: string;
+  readonly look?: 'danger';
 }
 
 /** A page with one form that corrects or withdraws something in a purchase. It leads back to the purchase. */

@@ -1,6 +1,6 @@
 // Says which records of a purchase the viewer can correct or withdraw, and links to their forms.
 import { maySend } from '../../../api/mutations';
-import { present } from '../../../components';
+import { MenuLink } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Baseline, Delivery, Invoice, Offer, OfPurchase, StaffPurchase } from '../staff/data';
 import { validInvoices } from '../staff/invoices';
@@ -79,26 +79,19 @@ export const mayCorrectInvoice = (purchase: StaffPurchase, invoice: Invoice): bo
 
 interface MendLinksProps extends OfPurchase {
   readonly recordId: string;
-  /** The record's name for screen readers, which read the links without their row. */
-  readonly name: string;
   /** The subpages that the two links lead to. Without a subpage, the link is left out. */
   readonly correct?: 'correct' | 'inspection' | false;
   readonly withdraw?: 'withdraw' | 'withdraw-inspection' | false;
 }
 
-/** The links "Correct" and "Withdraw" beside a record. */
-export function MendLinks({ purchase, recordId, name, correct, withdraw }: MendLinksProps) {
+/** The entries "Correct" and "Withdraw" of a record's menu. */
+export function MendLinks({ purchase, recordId, correct, withdraw }: MendLinksProps) {
   const { t, linkTo } = useMemberVisit();
-  const links = present([
-    correct && { page: correct, text: t('mend.correct') },
-    withdraw && { page: withdraw, text: t('mend.withdraw') },
-  ]);
-  return links.map(({ page, text }) => (
+  const linkToForm = (page: string) => linkTo('purchases', purchase.id, page, recordId);
+  return (
     <>
-      {' '}
-      <a class="btn quiet" href={linkTo('purchases', purchase.id, page, recordId)} aria-label={`${text}: ${name}`}>
-        {text}
-      </a>
+      {correct && <MenuLink href={linkToForm(correct)} label={t('mend.correct')} />}
+      {withdraw && <MenuLink href={linkToForm(withdraw)} label={t('mend.withdraw')} isDangerous />}
     </>
-  ));
+  );
 }

@@ -1,6 +1,6 @@
 // Moves a request or an order that was entered for the wrong member.
 // A member's request is its `demand`, and its order is its `commitment`. A member `isBound` if its order is binding.
-import { Input, Notice, SignedPaperInput } from '../../../components';
+import { Input, MenuLink, Notice, SignedPaperInput } from '../../../components';
 import { formPage } from '../../../parts/page-content';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import {
@@ -36,13 +36,10 @@ export function mayMoveOrder(purchase: StaffPurchase, member: Participant): bool
 
 /** The link to the page that moves this member's request or order. */
 export function MoveOrder({ purchase, member }: OfMember) {
-  const { t, format, linkTo } = useMemberVisit();
+  const { t, linkTo } = useMemberVisit();
   if (!member.enterprise || !mayMoveOrder(purchase, member)) return null;
-  const label = `${t('purchase.move.link')} ${format.name(member.enterprise)}`;
   return (
-    <a href={linkTo('purchases', purchase.id, 'move', member.enterprise.id)} aria-label={label}>
-      {t('purchase.move.link')}
-    </a>
+    <MenuLink href={linkTo('purchases', purchase.id, 'move', member.enterprise.id)} label={t('purchase.move.link')} />
   );
 }
 

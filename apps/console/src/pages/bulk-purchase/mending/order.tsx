@@ -1,7 +1,7 @@
 // Corrects the quantity that a member asked for or ordered.
 // A member's request is its `demand`, and its order is its `commitment`. A member `isBound` if its order is binding.
 import { maySend } from '../../../api/mutations';
-import { Input, SignedPaperInput } from '../../../components';
+import { Input, MenuLink, SignedPaperInput } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { membersCanAnswer } from '../stage';
@@ -47,15 +47,10 @@ export function findQuantityForm(visit: MemberVisit, purchase: StaffPurchase, me
 
 export function CorrectQuantity({ purchase, member }: OfPurchase & { readonly member: Participant }) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const path = findQuantityForm(visit, purchase, member);
   if (!path) return null;
-  const label = `${t('mend.correct')}: ${format.name(member.enterprise)}`;
-  return (
-    <a href={linkTo('purchases', purchase.id, ...path)} aria-label={label}>
-      {t('mend.correct')}
-    </a>
-  );
+  return <MenuLink href={linkTo('purchases', purchase.id, ...path)} label={t('mend.correct')} />;
 }
 
 /** Chooses the note on what the correction changes, which depends on how far the purchase has come. */

@@ -2,7 +2,7 @@
 import { mapKeys } from 'es-toolkit';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
-import { FoldedForm, Hidden, Input } from '../../../components';
+import { Hidden, Input, MenuForm } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import { loadStaffData, type OfPurchase, type StaffPurchase } from '../staff/data';
 import { MinimumFields, TermsFields } from '../terms-fields';
@@ -19,20 +19,19 @@ export function MoveDates({ purchase }: OfPurchase) {
   if (!maySend(purchase, 'movePurchaseDates')) return null;
   const areGoodsOrdered = Boolean(confirmation);
   return (
-    <FoldedForm
-      title={t('mend.moveDate')}
+    <MenuForm
+      title={t(areGoodsOrdered ? 'purchase.dates.moveDelivery' : 'purchase.dates.moveDeadlines')}
+      note={t(areGoodsOrdered ? 'purchase.dates.deliveryHelp' : 'purchase.dates.help')}
       submit={t('mend.moveDate')}
-      look="plain"
       mutation="movePurchaseDates"
       values={{ purchaseId: id }}
     >
-      <small>{t(areGoodsOrdered ? 'purchase.dates.deliveryHelp' : 'purchase.dates.help')}</small>
       {areGoodsOrdered ? (
         <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={deliveryAt} required />
       ) : (
         <Deadlines purchase={purchase} />
       )}
-    </FoldedForm>
+    </MenuForm>
   );
 }
 

@@ -16,6 +16,7 @@ const buildTexts = ({ t }: MemberVisit, record: 'delivery' | 'inspection' | 'inv
   title: t(`purchase.withdraw.${record}.title`, { name }),
   note: t(`purchase.withdraw.${record}.effect`),
   submit: t('mend.withdraw'),
+  look: 'danger' as const,
 });
 
 function withdrawDelivery(visit: MemberVisit, purchase: StaffPurchase, corrects: string) {

@@ -3,6 +3,7 @@ import {
   Button,
   Checkbox,
   Download,
+  FinishedStage,
   Hidden,
   Input,
   LinkButton,
@@ -62,10 +63,12 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
       {isEmptyForm && <Alert>{t('purchase.onPaper.noAnswers')}</Alert>}
       {isPreview && <PaperPreview purchase={purchase} answers={answers} then={nextPage} />}
       {isPreview ? (
-        <details>
-          <summary>{t('purchase.onPaper.edit')}</summary>
+        <FinishedStage
+          title={t('purchase.onPaper.edit')}
+          outcome={t('purchase.onPaper.entered', { count: answers.length })}
+        >
           {table}
-        </details>
+        </FinishedStage>
       ) : (
         table
       )}

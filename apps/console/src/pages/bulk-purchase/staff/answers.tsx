@@ -116,13 +116,18 @@ function buildStatusFilters({ t, format }: Visit, rows: readonly Row[]) {
 /** The links that correct a member's quantity, or move it to another member. */
 function CorrectionLinks({ purchase, member }: OfPurchase & { readonly member: Participant }) {
   return (
-    <div>
-      <div class="row ends">
-        <CorrectQuantity purchase={purchase} member={member} />
-        <MoveOrder purchase={purchase} member={member} />
-      </div>
-    </div>
+    <>
+      <CorrectQuantity purchase={purchase} member={member} />
+      <MoveOrder purchase={purchase} member={member} />
+    </>
   );
+}
+
+/** Whether members have finished answering, and have nothing to pay yet. */
+function waitsForSupplier({ phase }: StaffPurchase, rows: readonly Row[]): boolean {
+  if (comparesOffers(phase)) return true;
+  const hasPayments = rows.some(({ status }) => status === 'unpaid' || status === 'paid');
+  return ['ORDERED', 'DELIVERING', 'SETTLING'].includes(phase) && !hasPayments;
 }
 
 export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices: readonly MemberInvoice[] }) {
@@ -139,12 +144,14 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
     const mayCorrectQuantity = Boolean(findQuantityForm(visit, purchase, row));
     return mayCorrectQuantity || mayMoveOrder(purchase, row);
   });
+  const isFolded = waitsForSupplier(purchase, rows);
   const areRequestsFixed = comparesOffers(purchase.phase) && isDemandFixed(purchase);
   return (
     <Table
       id="members"
       title={t('common.members')}
-      note={areRequestsFixed ? `${statusCounts} · ${t('purchase.correct.request.fixed')}` : statusCounts}
+      outcome={isFolded && statusCounts}
+      note={isFolded ? areRequestsFixed && t('purchase.correct.request.fixed') : statusCounts}
       action={
         invoices.length > 0 && <a href={`${linkTo('invoices')}?action=${purchase.id}`}>{t('purchase.allInvoices')}</a>
       }
@@ -184,12 +191,8 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           total: true,
           place: 'brief',
         },
-        correct: hasCorrectableRows && {
-          label: t('mend.correct'),
-          cell: (row) => <CorrectionLinks purchase={purchase} member={row} />,
-          place: 'end',
-        },
       }}
+      menu={hasCorrectableRows && ((row) => <CorrectionLinks purchase={purchase} member={row} />)}
     />
   );
 }

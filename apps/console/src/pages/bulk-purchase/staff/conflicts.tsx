@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { FormWithReason, Notice } from '../../../components';
+import { MenuFormWithReason, Notice } from '../../../components';
 import type { OfPurchase } from './data';
 import { useMemberVisit } from '../../../visit';
 
@@ -13,8 +13,9 @@ export function Conflicts({ purchase }: OfPurchase) {
     <>
       <Notice>{t('purchase.conflict.notice', { name: format.name(person) })}</Notice>
       {person && person.id !== who.me?.person?.id && maySend(purchase, 'endConflictOfInterest') && (
-        <FormWithReason
-          title={t('purchase.conflict.withdraw')}
+        <MenuFormWithReason
+          title={t('frame.mendingTitle', { way: t('purchase.conflict.withdraw'), name: format.name(person) })}
+          submit={t('purchase.conflict.withdraw')}
           mutation="endConflictOfInterest"
           values={{ purchaseId: purchase.id, personId: person.id }}
         />

@@ -1,7 +1,8 @@
-import { Card, Row, Stack } from '../../../components';
+import { Card, MenuStep, Row } from '../../../components';
 import { useVisit } from '../../../visit';
 import { membersCanAnswer } from '../stage';
 import type { OfPurchase } from './data';
+import { Send } from '../../../parts/members/send';
 
 /**
  * A text for the members’ WhatsApp group while they can answer, to copy or to send from the viewer’s own phone. It says
@@ -17,19 +18,12 @@ export function GroupMessage({ purchase }: OfPurchase) {
     link: address.origin + address.pathname,
   });
   return (
-    <Card>
-      <details>
-        <summary>{t('people.groupMessage.title')}</summary>
-        <Stack isTight>
-          <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
-          <Row>
-            <a class="btn" target="_blank" rel="noreferrer" href={`https://wa.me/?text=${encodeURIComponent(text)}`}>
-              WhatsApp
-            </a>
-          </Row>
-        </Stack>
-      </details>
-    </Card>
+    <MenuStep name="tellGroup" title={t('people.groupMessage.title')} button="plain">
+      <Card>
+        <TextToCopy label={t('people.groupMessage.textLabel')} text={text} />
+        <Send to={null} text={text} subject={title} />
+      </Card>
+    </MenuStep>
   );
 }
 

@@ -1,9 +1,8 @@
 import { h } from 'preact';
-import { renderToString } from 'preact-render-to-string';
-import { VisitContext } from '../../../visit';
 import { visitBy } from '../../../shown-pages.fixture';
 import { Steps } from './steps';
 import { PurchaseRecord } from './record';
+import { renderWithMenus } from '../../../components/menu/render';
 
 const invoice = { id: 'invoice_1', number: 'A-1', total: { amount: '540.00', currency: 'ETB' } };
 
@@ -23,29 +22,26 @@ function pageIn(phase: string, invoices: readonly object[]): string {
   };
   const visit = visitBy(['TREASURER']);
   const data = { purchase, members: [], suppliers: [] };
-  const steps = [false, true].map((areRare) => h(Steps, { data, areRare } as never));
-  return renderToString(h(VisitContext.Provider, { value: visit }, [...steps, h(PurchaseRecord, data as never)]));
+  const body = [h(Steps, { data } as never), h(PurchaseRecord, data as never)];
+  return renderWithMenus(visit, { title: 'Seed', body }, () => body);
 }
 
-/** The titles of the steps that a treasurer can take. */
-const stepsIn = (phase: string, invoices: readonly object[]): string[] =>
-  pageIn(phase, invoices).match(/(?<=<(summary|h2)>)[^<]*[^< ]/g) ?? [];
-
+/** The pages to which the menus of the invoices lead. */
 const linksBeside = (invoices: readonly object[]): string[] =>
-  pageIn('CLOSED', invoices).match(/(?<=aria-label=")[^"]*/g) ?? [];
+  pageIn('CLOSED', invoices).match(/\w+\/invoice_\d/g) ?? [];
 
 describe('A supplier’s invoice', () => {
   it('can be recorded before the goods arrive, since some suppliers want their money first', () => {
-    expect(stepsIn('ORDERED', [])).toContain('Record the supplier’s invoice');
+    expect(pageIn('ORDERED', [])).toContain('Record the supplier’s invoice');
   });
 
   it('can be corrected or withdrawn, also after the purchase is closed', () => {
-    expect(linksBeside([invoice])).toEqual(['Correct: Invoice A-1', 'Withdraw: Invoice A-1']);
+    expect(linksBeside([invoice])).toEqual(['correct/invoice_1', 'withdraw/invoice_1']);
     expect(linksBeside([{ ...invoice, voided: true }])).toEqual([]);
   });
 
   it('has no links to correct or withdraw it while a credit note refers to it', () => {
     const note = { ...invoice, id: 'invoice_2', number: 'C-1', creditsId: invoice.id };
-    expect(linksBeside([invoice, note])).toEqual(['Correct: Credit note C-1', 'Withdraw: Credit note C-1']);
+    expect(linksBeside([invoice, note])).toEqual(['correct/invoice_2', 'withdraw/invoice_2']);
   });
 });

@@ -6,6 +6,7 @@ import { comparesOffers } from '../stage';
 import { type OfPurchase, type StaffPurchase, type Offer } from './data';
 import { isAboveZero, subtract } from '../../../parts/money/amounts';
 import { mayCorrectBaseline, mayCorrectOffer, MendLinks } from '../mending/links';
+import { joinWithDots } from '../../../texts/join';
 
 type Cost = NonNullable<StaffPurchase['offerComparison']>['offers'][number];
 
@@ -50,11 +51,13 @@ export function Offers({ purchase }: OfPurchase) {
       <Table
         title={t('purchase.offers.title')}
         note={describeOffers(visit, purchase, comparison)}
+        outcome={!comparesOffers(phase) && summarize(visit, rows)}
         rows={rows}
         pageSize={Infinity}
         columns={{
           supplier: {
             label: t('common.supplier'),
+            value: 'name',
             cell: (row) => <NameWithBadges {...row} />,
             note: (row) => row.note,
           },
@@ -75,16 +78,21 @@ export function Offers({ purchase }: OfPurchase) {
             place: 'full',
           },
           total: !!comparison && { label: t('table.total'), value: ({ cost }) => cost?.total, place: 'key' },
-          correct: rows.some(({ correctableId }) => correctableId) && {
-            label: t('mend.correct'),
-            cell: ({ correctableId, name }) =>
-              correctableId && <MendLinks purchase={purchase} recordId={correctableId} name={name} correct="correct" />,
-            place: 'end',
-          },
         }}
+        menu={
+          rows.some(({ correctableId }) => correctableId) &&
+          (({ correctableId }) =>
+            correctableId && <MendLinks purchase={purchase} recordId={correctableId} correct="correct" />)
+        }
       />
     </>
   );
+}
+
+/** Names the chosen offer, and says whether the price of buying alone is verified. */
+function summarize({ format }: MemberVisit, rows: readonly Row[]): string {
+  const outcomes = rows.map(({ name, badge }) => badge && `${name} (${badge.text})`);
+  return joinWithDots(...outcomes) || format.list(rows.map(({ name }) => name));
 }
 
 /** Returns the table's note. It names the quantity that is compared, and says which prices can't be corrected. */

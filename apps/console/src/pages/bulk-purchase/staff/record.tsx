@@ -1,4 +1,5 @@
-import { Card, Timeline } from '../../../components';
+import type { ComponentChildren } from 'preact';
+import { present, Table } from '../../../components';
 import { type OfPurchase, type Delivery, type Invoice, type StaffPurchase } from './data';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { validInvoices } from './invoices';
@@ -12,82 +13,105 @@ import {
   MendLinks,
 } from '../mending/links';
 
-/** The supplier's invoices, the deliveries, the order and the opening of a purchase, the latest first. */
+interface Entry {
+  readonly text: string;
+  readonly at?: string;
+  readonly note?: ComponentChildren;
+  readonly menu?: ComponentChildren;
+}
+
+/**
+ * The supplier's invoices, the deliveries, the order and the opening of a purchase, the latest first. The list is open
+ * only while deliveries and invoices come in.
+ */
 export function PurchaseRecord({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
-  const { deliveries, confirmation, award, openedAt, previous } = purchase;
-  const supplier = format.name(award?.supplier);
-  const invoiceEntries = validInvoices(purchase).map((invoice) => buildInvoiceEntry(visit, purchase, invoice));
-  const deliveryEntries = (deliveries ?? []).map((delivery) => buildDeliveryEntry(visit, purchase, delivery));
-  const openingEntry = {
-    text: t('purchase.history.opened'),
-    at: openedAt,
-    note: previous?.purchase && <a href={linkTo('purchases', previous.purchase.id)}>{t('purchase.history.repeats')}</a>,
-  };
-  const orderEntry = confirmation && { text: t('purchase.history.ordered', { supplier }) };
+  const { t, format } = visit;
+  const entries = listEntries(visit, purchase).reverse();
+  const isUnderWay = purchase.phase === 'DELIVERING' || purchase.phase === 'SETTLING';
   return (
-    <Card title={t('purchase.history.title')}>
-      <Timeline entries={[openingEntry, orderEntry, ...deliveryEntries, ...invoiceEntries].reverse()} />
-    </Card>
+    <Table
+      id="activity"
+      title={t('purchase.history.title')}
+      outcome={!isUnderWay && entries[0]?.text}
+      rows={entries}
+      columns={{
+        entry: { label: t('purchase.history.entry'), value: 'text', note: ({ note }) => note },
+        time: {
+          label: t('common.date'),
+          cell: ({ at }) => at && format.shortDayAndTime(at),
+          place: 'brief',
+          isSelfExplanatory: true,
+        },
+      }}
+      menu={({ menu }) => menu}
+    />
   );
 }
 
-/** Builds an invoice's entry, with the links "Correct" and "Withdraw" (`MendLinks`) where the viewer may use them. */
-function buildInvoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoice: Invoice) {
+function listEntries(visit: MemberVisit, purchase: StaffPurchase): Entry[] {
+  const { t, format, linkTo } = visit;
+  const { deliveries, confirmation, award, openedAt, previous } = purchase;
+  const linkToPrevious = previous?.purchase && (
+    <a href={linkTo('purchases', previous.purchase.id)}>{t('purchase.history.repeats')}</a>
+  );
+  return present<Entry>([
+    { text: t('purchase.history.opened'), at: openedAt, note: linkToPrevious },
+    confirmation && { text: t('purchase.history.ordered', { supplier: format.name(award?.supplier) }) },
+    ...(deliveries ?? []).flatMap((delivery) => [
+      buildDeliveryEntry(visit, purchase, delivery),
+      buildInspectionEntry(visit, purchase, delivery),
+    ]),
+    ...validInvoices(purchase).map((invoice) => buildInvoiceEntry(visit, purchase, invoice)),
+  ]);
+}
+
+function buildInvoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoice: Invoice): Entry {
   const { id, number, total, allocationId, awaitsApproval, creditsId } = invoice;
   // An invoice has an `allocationId` once its costs were shared out among the members.
   const sharingNote = t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared');
   const name = t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number });
   return {
-    text: (
-      <>
-        {`${name}: ${format.money(total)}`}
-        <MendLinks
-          purchase={purchase}
-          recordId={id}
-          name={name}
-          correct={mayCorrectInvoice(purchase, invoice) && 'correct'}
-          withdraw={mayWithdrawInvoice(purchase, invoice) && 'withdraw'}
-        />
-      </>
-    ),
+    text: `${name}: ${format.money(total)}`,
     note: awaitsApproval ? t('common.awaitingApproval') : sharingNote,
+    menu: (
+      <MendLinks
+        purchase={purchase}
+        recordId={id}
+        correct={mayCorrectInvoice(purchase, invoice) && 'correct'}
+        withdraw={mayWithdrawInvoice(purchase, invoice) && 'withdraw'}
+      />
+    ),
   };
 }
 
-function buildDeliveryEntry(visit: MemberVisit, purchase: StaffPurchase, delivery: Delivery) {
-  const { t, format } = visit;
-  const { id: recordId, quantity, recordedAt, inspection } = delivery;
-  const deliveryText = t('purchase.history.delivered', { quantity: format.quantity(quantity) });
-  const inspectionText = inspection
-    ? t('purchase.history.accepted', { amount: format.quantity(inspection.accepted) })
-    : t('purchase.history.notInspected');
+function buildDeliveryEntry({ t, format }: MemberVisit, purchase: StaffPurchase, delivery: Delivery): Entry {
   return {
-    text: (
-      <>
-        {deliveryText}
-        <MendLinks
-          purchase={purchase}
-          recordId={recordId}
-          name={deliveryText}
-          correct={maySend(purchase, 'recordDelivery') && 'correct'}
-          withdraw={mayWithdrawDelivery(purchase, delivery) && 'withdraw'}
-        />
-      </>
+    text: t('purchase.history.delivered', { quantity: format.quantity(delivery.quantity) }),
+    at: delivery.recordedAt,
+    note: !delivery.inspection && t('purchase.history.notInspected'),
+    menu: (
+      <MendLinks
+        purchase={purchase}
+        recordId={delivery.id}
+        correct={maySend(purchase, 'recordDelivery') && 'correct'}
+        withdraw={mayWithdrawDelivery(purchase, delivery) && 'withdraw'}
+      />
     ),
-    at: recordedAt,
-    note: (
-      <>
-        {inspectionText}
-        <MendLinks
-          purchase={purchase}
-          recordId={recordId}
-          name={inspectionText}
-          correct={mayCorrectInspection(visit, purchase, delivery) && 'inspection'}
-          withdraw={mayWithdrawInspection(purchase, delivery) && 'withdraw-inspection'}
-        />
-      </>
+  };
+}
+
+function buildInspectionEntry(visit: MemberVisit, purchase: StaffPurchase, delivery: Delivery): Entry | undefined {
+  if (!delivery.inspection) return undefined;
+  return {
+    text: visit.t('purchase.history.accepted', { amount: visit.format.quantity(delivery.inspection.accepted) }),
+    menu: (
+      <MendLinks
+        purchase={purchase}
+        recordId={delivery.id}
+        correct={mayCorrectInspection(visit, purchase, delivery) && 'inspection'}
+        withdraw={mayWithdrawInspection(purchase, delivery) && 'withdraw-inspection'}
+      />
     ),
   };
 }

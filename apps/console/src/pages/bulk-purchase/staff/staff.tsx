@@ -1,10 +1,9 @@
 import { maySend } from '../../../api/mutations';
-import { LinkButton, Notice } from '../../../components';
+import { LinkButton, MenuLink, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
-import { FindSupplier } from '../../../parts/pickers/find-supplier';
-import { Waiting } from '../../../parts/tasks/due';
+import { WithSupplierSearch } from '../../../parts/pickers/find-supplier';
 import { GroupMessage } from './group-message';
 import { RejectedPapers } from '../../../parts/approvals/rejected-papers';
 import { Invited } from '../tender/invited';
@@ -23,6 +22,7 @@ import { Steps } from './steps';
 import { listSpecialTerms } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
 import { MoveDates } from '../mending/terms';
+import { PurchaseWaiting } from './waiting';
 
 /** The page of a purchase for officers. It shows the current stage, the next step, and each member's answer. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -34,7 +34,6 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
   const { saving, invoices } = await loadOutcome(visit, purchase);
   const waitingAnswerCount = membersCanAnswer(purchase) ? waitingAnswers(purchase).length : 0;
   const specialTerms = isOver(phase) ? [] : listSpecialTerms(visit, purchase);
-  const isCollectingOffers = phase === 'POOLED' || phase === 'TENDERING';
   return withHeader(
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],
@@ -52,49 +51,43 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
         <Notice tone="wait">{t('purchase.onPaper.waiting', { count: waitingAnswerCount })}</Notice>
       )}
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>}
-      <Waiting of={purchase} />
+      <PurchaseWaiting purchase={purchase} />
       {purchase.confirmation ? <AfterOrder purchase={purchase} saving={saving} /> : <BeforeOrder purchase={purchase} />}
       <Conflicts purchase={purchase} />
       {comparesOffers(phase) && <Offers purchase={purchase} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <RejectedPapers of={purchase} />
       <Invited purchase={purchase} />
-      {isCollectingOffers && <FindSupplier of={data.foundSuppliers} />}
       <Order purchase={purchase} />
-      <Steps data={data} />
-      <GroupMessage purchase={purchase} />
+      <WithSupplierSearch of={data.foundSuppliers} forms={['recordOffer', 'inviteSuppliers']}>
+        <Steps data={data} />
+      </WithSupplierSearch>
       <Answers purchase={purchase} invoices={invoices} />
       {!comparesOffers(phase) && <Offers purchase={purchase} />}
       <PurchaseRecord purchase={purchase} />
-      <Steps data={data} areRare />
     </>,
   );
 }
 
-/** The buttons in the header. They lead to the actions that have a page of their own. */
+/** The steps that have a page of their own. Each is a button in its usual phase, and otherwise in the page's menu. */
 function Actions({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  const linkToSubpage = (subpage: string): string => linkTo('purchases', purchase.id, subpage);
-  const canBeRepeated = isOver(purchase.phase) || purchase.phase === 'SETTLING';
+  const { id, phase } = purchase;
+  const entry = (subpage: string, label: string) => <MenuLink href={linkTo('purchases', id, subpage)} label={label} />;
+  const button = (subpage: string, label: string) => (
+    <LinkButton href={linkTo('purchases', id, subpage)}>{label}</LinkButton>
+  );
+  const showHandOut = isOver(phase) ? entry : button;
+  const showRepeat = isOver(phase) ? button : entry;
+  const canBeRepeated = isOver(phase) || phase === 'SETTLING';
   return (
     <>
-      {membersCanAnswer(purchase) && isCoordinator(visit) && (
-        <LinkButton href={linkToSubpage('answers')} icon="paper">
-          {t('purchase.onPaper.title')}
-        </LinkButton>
-      )}
-      {maySend(purchase, 'recordHandOut') && (
-        <LinkButton href={linkToSubpage('hand-out')}>{t('purchase.handOut.title')}</LinkButton>
-      )}
-      {canBeRepeated && isCoordinator(visit) && (
-        <LinkButton href={linkToSubpage('again')} icon="add">
-          {t('purchase.again.title')}
-        </LinkButton>
-      )}
-      {maySend(purchase, 'changeTerms') && (
-        <LinkButton href={linkToSubpage('terms')}>{t('purchase.editTerms.title')}</LinkButton>
-      )}
+      {membersCanAnswer(purchase) && isCoordinator(visit) && button('answers', t('purchase.onPaper.title'))}
+      <GroupMessage purchase={purchase} />
+      {maySend(purchase, 'recordHandOut') && showHandOut('hand-out', t('purchase.handOut.title'))}
+      {canBeRepeated && isCoordinator(visit) && showRepeat('again', t('purchase.again.title'))}
+      {maySend(purchase, 'changeTerms') && entry('terms', t('purchase.editTerms.title'))}
     </>
   );
 }

@@ -49,22 +49,17 @@ const rareSteps: readonly Step[] = [
   'cancelBulkPurchase',
 ];
 
-interface StepsProps {
-  readonly data: StaffData;
-  /** If true, only the `rareSteps` are shown, and otherwise all other steps. The rare ones stand last on the page. */
-  readonly areRare?: boolean;
-}
-
 /** Whether the purchase would reach its threshold if all members ordered what they asked for. */
 const isEnoughAskedFor = ({ demanded, threshold }: StaffPurchase): boolean =>
   demanded !== null &&
   demanded.members >= threshold.members &&
   Number(demanded.quantity.value) >= Number(threshold.quantity.value);
 
-/** Whether the step is done already or needed only sometimes. It is then listed below the next steps. */
+/** Whether the step is done already or needed only sometimes. It is then in the page's menu. */
 function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   const { phase, baselines, tender } = purchase;
   if (rareSteps.includes(step)) return true;
+  if (step === 'inviteEnterprises') return phase !== 'DRAFT';
   if (step === 'closeDemand') return !isEnoughAskedFor(purchase);
   // Most purchases have only one invoice. Once it is recorded, the next thing to happen is that members pay.
   if (step === 'recordInvoice') return phase !== 'SETTLING' || validInvoices(purchase).length > 0;
@@ -92,13 +87,11 @@ function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   return maySend(purchase, step);
 }
 
-export function Steps({ data, areRare = false }: StepsProps) {
+export function Steps({ data }: { readonly data: StaffData }) {
   const visit = useMemberVisit();
   const { id, phase } = data.purchase;
   const stepsOfPhase: Step[] = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase'];
-  const offeredSteps = stepsOfPhase.filter(
-    (step) => rareSteps.includes(step) === areRare && isOffered(visit, step, data),
-  );
+  const offeredSteps = stepsOfPhase.filter((step) => isOffered(visit, step, data));
   return (
     <NextSteps
       steps={offeredSteps.filter((step) => !comesLater(step, data))}

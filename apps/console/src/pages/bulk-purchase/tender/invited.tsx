@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { Notice, Task, TaskCard, FoldedForm, Input } from '../../../components';
+import { Input, MenuForm, Notice, RowMenu, Task, TaskCard } from '../../../components';
 import type { OfPurchase } from '../staff/data';
 import { Send } from '../../../parts/members/send';
 import { Answers } from './bid';
@@ -42,17 +42,40 @@ function Invitations({ purchase, tender }: TenderProps) {
   const messageValues = { association: nameOfBook(visit), title, time: deadline };
   return (
     <TaskCard
+      action={maySend(purchase, 'moveBidDeadline') && <TenderMenu purchase={purchase} tender={tender} />}
       title={tender.approvedBy ? t('tender.deadline', { time: deadline }) : t('tender.awaitingApproval')}
       note={canSendLinks && `${t('tender.sendLinksHelp')} ${t('tender.biddersHidden')}`}
     >
       {tender.invited.map(({ supplier, link, ...contacts }) => (
         <Task title={format.name(supplier)}>
           {canSendLinks && link && (
-            <Send to={contacts} text={`${t(messageKey, messageValues)} ${address.origin}${link}`} subject={title} />
+            <Send
+              to={contacts}
+              text={`${t(messageKey, messageValues)} ${address.origin}${link}`}
+              subject={title}
+              isInRow
+            />
           )}
         </Task>
       ))}
     </TaskCard>
+  );
+}
+
+function TenderMenu({ purchase, tender }: TenderProps) {
+  const { t } = useMemberVisit();
+  const label = t('tender.invite.closesAt');
+  return (
+    <RowMenu about={label}>
+      <MenuForm
+        title={t('mend.moveDate')}
+        submit={t('tender.move.submit')}
+        mutation="moveBidDeadline"
+        values={{ purchaseId: purchase.id }}
+      >
+        <Input name="closesAt" label={label} hint={t('tender.move.help')} value={tender.closesAt} />
+      </MenuForm>
+    </RowMenu>
   );
 }
 
@@ -75,22 +98,6 @@ function SealedTender({ purchase, tender }: TenderProps) {
         <Notice tone="wait">{t('tender.linksNotSent', { names: format.list(otherSenders.map(format.name)) })}</Notice>
       )}
       <Invitations purchase={purchase} tender={tender} />
-      {maySend(purchase, 'moveBidDeadline') && (
-        <FoldedForm
-          title={`${t('mend.moveDate')}: ${t('tender.invite.closesAt')}`}
-          submit={t('tender.move.submit')}
-          look="plain"
-          mutation="moveBidDeadline"
-          values={{ purchaseId: purchase.id }}
-        >
-          <Input
-            name="closesAt"
-            label={t('tender.invite.closesAt')}
-            hint={t('tender.move.help')}
-            value={tender.closesAt}
-          />
-        </FoldedForm>
-      )}
       {maySend(purchase, 'answerBidder') && <small>{t('tender.isFinal')}</small>}
       {tender.answers.length > 0 && <Answers answers={tender.answers} />}
     </>

@@ -23,7 +23,7 @@ export function TellDeadline({ purchase: { tender, title } }: OfPurchase) {
             {format.name(supplier)}
           </Checkbox>
           <small>{t(isReachable ? 'tender.move.messageWaits' : 'tender.move.unreachable')}</small>
-          <Send to={contacts} text={text} subject={title} />
+          <Send to={contacts} text={text} subject={title} isInRow />
         </Stack>
       ))}
     </>

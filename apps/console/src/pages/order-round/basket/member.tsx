@@ -2,7 +2,7 @@
 // the joint order. Later the page shows what the member gets and pays.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
-import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from '../../../components';
+import { Card, Checks, Columns, Facts, Form, LinkButton, Notice, Row, Stack, Stat, Stats } from '../../../components';
 import type { Page } from '../../../page';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -248,13 +248,14 @@ export const memberPage: Page = async (visit, id = '', part) => {
   // An officer can enter a basket from a signed paper or a phone call. It then waits for approval.
   const waitsAsSignedPaper = basket?.paperWaits && phoneOrders.length === 0;
   const hasAbandonedDraft = hasUnsaved && !editing && !round.orderedAt;
+  const hasQuestion = phoneOrders.length > 0 || basket?.priceChanges.some(({ awaitsAnswer }) => awaitsAnswer);
   const changeButton = mayChange && !editing && (
-    <LinkButton href={linkTo('rounds', id, 'basket')} look="primary">
+    <LinkButton href={linkTo('rounds', id, 'basket')} look={hasQuestion ? 'plain' : 'primary'}>
       {t('round.basket.change')}
     </LinkButton>
   );
   return withHeader(
-    { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: changeButton, isNarrow: true },
+    { title, note, back: [linkTo('rounds'), t('navigation.to.rounds')], actions: changeButton, isNarrow: !editing },
     <ToFillContext.Provider value={await loadToFill(visit, round)}>
       <ProposalsToDecide all={phoneOrders} />
       <OwnTakings round={round} />
@@ -268,11 +269,13 @@ export const memberPage: Page = async (visit, id = '', part) => {
       {hasAbandonedDraft && <Notice tone="wait">{t('round.basket.neverSaved')}</Notice>}
       <OwnPlace round={round} basket={basket} isOrdering={editing !== undefined} />
       {editing ? (
-        <>
-          {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}
-          <BasketEditor editing={editing} roundId={id} enterpriseId={firm.id} />
+        <Columns hasAside>
+          <Stack>
+            {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}
+            <BasketEditor editing={editing} roundId={id} enterpriseId={firm.id} />
+          </Stack>
           <WhatHappensNext round={round} />
-        </>
+        </Columns>
       ) : (
         <Summary round={round} changes={basket?.bill ? await loadBillChanges(visit, id, firm.id) : undefined} />
       )}

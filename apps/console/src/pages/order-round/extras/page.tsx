@@ -1,12 +1,10 @@
 // The tab with the extras of a round, and with those that earlier rounds had. An extra is an article at a price of its
 // own, such as a replacement, leftovers at a lower price, or goods from the shelf.
 import { maySend } from '../../../api/mutations';
-import { LinkButton, Row, Table } from '../../../components';
-import { FormsInCell } from '../../../parts/corrections/row-forms';
+import { MenuLink, Row, Table } from '../../../components';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { CorrectLink } from '../staff/correct-link';
 import { subpage, tabPage, type RoundPage } from '../staff/head';
 import type { StaffProps } from '../staff/query';
 import { ExtraCorrectionForm, ExtraForm } from './form';
@@ -40,13 +38,15 @@ const extraColumn = (visit: MemberVisit) => ({
 function Takers({ round, extra: { takers, unit } }: StaffProps & { readonly extra: Extra }) {
   const visit = useMemberVisit();
   return (
-    <FormsInCell>
-      {takers.map((taker) => (
-        <a href={visit.linkTo('rounds', round.id, 'members', taker.enterprise?.id ?? '')}>
-          {describeTakers(visit, [taker], unit)}
-        </a>
-      ))}
-    </FormsInCell>
+    <div>
+      <Row>
+        {takers.map((taker) => (
+          <a href={visit.linkTo('rounds', round.id, 'members', taker.enterprise?.id ?? '')}>
+            {describeTakers(visit, [taker], unit)}
+          </a>
+        ))}
+      </Row>
+    </div>
   );
 }
 
@@ -54,13 +54,11 @@ function Extras({ round, extras }: StaffProps & { readonly extras: readonly Extr
   const visit = useMemberVisit();
   const { t } = visit;
   if (extras.length === 0) return null;
-  const renderLinks = ({ code, name }: Extra) => (
-    <FormsInCell>
-      <a href={linkToExtra(visit, round.id, 'again', code)} aria-label={`${t('round.extras.again')}: ${name}`}>
-        {t('round.extras.again')}
-      </a>
-      <CorrectLink href={linkToExtra(visit, round.id, 'correct', code)} name={name} />
-    </FormsInCell>
+  const menu = ({ code }: Extra) => (
+    <>
+      <MenuLink href={linkToExtra(visit, round.id, 'again', code)} label={t('round.extras.again')} />
+      <MenuLink href={linkToExtra(visit, round.id, 'correct', code)} label={t('mend.correct')} />
+    </>
   );
   return (
     <Table
@@ -71,8 +69,8 @@ function Extras({ round, extras }: StaffProps & { readonly extras: readonly Extr
       columns={{
         article: extraColumn(visit),
         takers: { label: t('round.taken'), cell: (extra) => <Takers round={round} extra={extra} />, place: 'full' },
-        correct: maySend(round, 'recordRoundHandOut') && { label: t('mend.correct'), cell: renderLinks, place: 'end' },
       }}
+      menu={maySend(round, 'recordRoundHandOut') && menu}
     />
   );
 }
@@ -149,11 +147,6 @@ export const extrasPage: RoundPage = async (visit, round) => {
       <Extras round={round} extras={extras} />
       {!isFormPrefilled && form}
       {members && <EarlierExtras round={round} extras={previousExtras} />}
-      {round.depositArticles.length === 0 && (
-        <Row>
-          <LinkButton href={linkTo('rounds', round.id, 'empties')}>{t('round.empties.title')}</LinkButton>
-        </Row>
-      )}
     </>,
   );
 };

@@ -1,8 +1,7 @@
 // A taking is the goods that a member took in addition to its basket, without signing a slip. The goods are not billed
 // until the member confirms them. This file has the member's card, the officers' list, and the slips to print.
 import { maySend } from '../../../api/mutations';
-import { Card, EmptyState, Facts, FoldedForm, Form, Input, Notice, PrintSheet, Row, Table } from '../../../components';
-import { FormsInCell } from '../../../parts/corrections/row-forms';
+import { Card, EmptyState, Facts, Form, Input, MenuForm, Notice, PrintSheet, Row, Table } from '../../../components';
 import { nameColumn } from '../../../parts/members/member-column';
 import { isCoordinator, nameOfBook, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { StaffProps } from '../staff/query';
@@ -110,25 +109,29 @@ function SlipOrWithdrawal({ round, taking }: StaffProps & { readonly taking: Tak
   const visit = useMemberVisit();
   const { t } = visit;
   return (
-    <FormsInCell>
+    <>
       {isCoordinator(visit) && (
-        <FoldedForm
+        <MenuForm
           title={t('round.taking.slip')}
+          row={taking.enterprise?.id}
           mutation="answerRoundTaking"
           values={answerValues(visit, round.id, taking, { isAccepted: true })}
           submit={t('round.handOut.submit')}
           done={t('round.taking.signed')}
         >
+          <TakenGoods taking={taking} />
           <Input name="evidence" label={t('round.handOut.slip')} required />
-        </FoldedForm>
+        </MenuForm>
       )}
-      <Form
+      <MenuForm
+        title={t('mend.withdraw')}
         mutation="withdrawRoundTaking"
         values={{ roundId: round.id, enterpriseId: taking.enterprise?.id }}
-        submit={t('mend.withdraw')}
-        look="plain"
-      />
-    </FormsInCell>
+        isDangerous
+      >
+        <TakenGoods taking={taking} />
+      </MenuForm>
+    </>
   );
 }
 
@@ -159,12 +162,11 @@ export function WaitingTakings({ round, slips }: StaffProps & { readonly slips: 
           place: 'brief',
         },
         total: { label: t('round.sum.total'), value: 'total', place: 'key' },
-        mend: maySend(round, 'recordRoundHandOut') && {
-          label: t('mend.withdraw'),
-          cell: (taking) => !taking.isDeclined && <SlipOrWithdrawal round={round} taking={taking} />,
-          place: 'end',
-        },
       }}
+      menu={
+        maySend(round, 'recordRoundHandOut') &&
+        ((taking) => !taking.isDeclined && <SlipOrWithdrawal round={round} taking={taking} />)
+      }
     />
   );
 }

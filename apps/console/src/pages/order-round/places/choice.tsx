@@ -1,33 +1,39 @@
 // A round can have several places at which members collect their goods. A member chooses its own place, or an officer
 // enters the place for the member.
 import { maySend } from '../../../api/mutations';
-import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../components';
+import { addressWithForm, Card, Form, Input, MenuForm, MenuStep, Notice, Stack } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { MemberRound } from '../basket/member.query';
-import type { Basket, Round } from '../fields.query';
+import type { Basket } from '../fields.query';
 import { isCalledOff } from '../progress';
 import type { StaffProps, StaffRound } from '../staff/query';
 import { describePlace, type Place } from './words';
 
-const placeOptions = (visit: Visit, { places }: Pick<Round, 'places'>) =>
+const placeOptions = (visit: Visit, places: readonly Place[]) =>
   places.map((place) => ({ id: place.placeId, name: describePlace(visit, place) }));
+
+const mostPlaceButtons = 4;
 
 /**
  * Shows a button for each place, which saves the choice at once. A list to tick could be mistaken for a part of the
- * basket's form.
+ * basket's form. Many places are chosen from a drop-down list.
  */
 function PlaceButtons({ roundId, places }: { readonly roundId: string; readonly places: readonly Place[] }) {
-  const { t, firm } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, firm } = visit;
+  const form = { mutation: 'chooseRoundPlace', then: addressWithForm(visit), look: 'plain' } as const;
+  const values = { roundId, enterpriseId: firm?.id };
+  if (places.length > mostPlaceButtons)
+    return (
+      <Form {...form} values={values} submit={t('round.places.savePlace')}>
+        <Input name="placeId" label={t('round.places.place')} options={placeOptions(visit, places)} blank="" required />
+      </Form>
+    );
   return (
     <Stack>
       {places.map(({ placeId, name, details }) => (
         <Stack isTight>
-          <Form
-            mutation="chooseRoundPlace"
-            values={{ roundId, enterpriseId: firm?.id, placeId }}
-            submit={t('round.places.collectAt', { name })}
-            look="plain"
-          />
+          <Form {...form} values={{ ...values, placeId }} submit={t('round.places.collectAt', { name })} />
           {details && <small>{details}</small>}
         </Stack>
       ))}
@@ -57,14 +63,22 @@ export function OwnPlace({ round, basket, isOrdering }: OwnPlaceProps) {
   const buttons = maySend(round, 'chooseRoundPlace') && <PlaceButtons roundId={round.id} places={otherPlaces} />;
   if (place)
     return (
-      <Card title={t('round.places.yours', { name: place.name })} note={place.details}>
-        {buttons && (
-          <details>
-            <summary>{t('round.places.change')}</summary>
-            {buttons}
-          </details>
-        )}
-      </Card>
+      <Card
+        title={t('round.places.yours', { name: place.name })}
+        note={place.details}
+        action={
+          buttons && (
+            <MenuStep
+              name="chooseRoundPlace"
+              title={t('round.places.change')}
+              note={t('round.places.yours', { name: place.name })}
+              button="quiet"
+            >
+              <Card>{buttons}</Card>
+            </MenuStep>
+          )
+        }
+      />
     );
   if (!buttons) return round.billedAt ? null : <Notice tone="wait">{t('round.places.ask')}</Notice>;
   return (
@@ -89,25 +103,24 @@ export function AssignPlace({ round, basket: { place, enterprise } }: StaffProps
   const visit = useMemberVisit();
   const { t } = visit;
   if (round.places.length === 0) return null;
-  return (
-    <Card title={t('round.places.place')} note={describePlace(visit, place)}>
-      {mayAssignPlaces(visit, round) && (
-        <FoldedForm
-          title={t('round.places.assign')}
-          mutation="assignRoundPlace"
-          values={{ roundId: round.id, enterpriseId: enterprise?.id }}
-          submit={t('round.places.savePlace')}
-        >
-          <Input
-            name="placeId"
-            type="radio"
-            label={t('round.places.place')}
-            options={placeOptions(visit, round)}
-            value={place?.placeId}
-            required
-          />
-        </FoldedForm>
-      )}
-    </Card>
+  const form = mayAssignPlaces(visit, round) && (
+    <MenuForm
+      title={t('round.places.assign')}
+      note={visit.format.name(enterprise)}
+      button="quiet"
+      mutation="assignRoundPlace"
+      values={{ roundId: round.id, enterpriseId: enterprise?.id }}
+      submit={t('round.places.savePlace')}
+    >
+      <Input
+        name="placeId"
+        type="radio"
+        label={t('round.places.place')}
+        options={placeOptions(visit, round.places)}
+        value={place?.placeId}
+        required
+      />
+    </MenuForm>
   );
+  return <Card title={t('round.places.place')} note={describePlace(visit, place)} action={form} />;
 }

@@ -6,7 +6,6 @@ import { toForm } from '../../../forms/requests';
 import { formPage } from '../../../parts/page-content';
 import { useMemberVisit } from '../../../visit';
 import type { RoundPage } from '../staff/head';
-import type { StaffProps } from '../staff/query';
 import type { Place } from './words';
 
 const mostPlaces = 20;
@@ -69,10 +68,3 @@ export const editPlacesPage: RoundPage = (visit, round) => {
     </Form>,
   );
 };
-
-export function EditPlacesLink({ round }: StaffProps) {
-  const { t, linkTo } = useMemberVisit();
-  if (!maySend(round, 'setRoundPlaces')) return null;
-  const text = t(round.places.length > 0 ? 'round.places.edit' : 'round.places.offer');
-  return <a href={linkTo('rounds', round.id, 'edit-places')}>{text}</a>;
-}

@@ -1,7 +1,6 @@
 // A round's tab about the places at which members collect their goods. Its three tables list the places, the place of
 // each member, and the goods for each place. An `Answer` is one member's response to the round: usually a basket.
-import { Input, Notice, Table } from '../../../components';
-import { FormsInCell } from '../../../parts/corrections/row-forms';
+import { Input, Notice, Row, Table } from '../../../components';
 import { nameColumn } from '../../../parts/members/member-column';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { articleColumn, quantityColumn } from '../article-lines';
@@ -12,7 +11,6 @@ import { loadAnswers } from '../staff/answers.query';
 import type { StaffProps, StaffRound } from '../staff/query';
 import { isPositive } from '../words';
 import { mayAssignPlaces } from './choice';
-import { EditPlacesLink } from './edit';
 import { loadGoodsByPlace, type PlaceGoods } from './goods';
 import { isAt, keyOfPlace, nameOfPlace, placeColumn, placesWithNone } from './words';
 
@@ -33,10 +31,12 @@ function Places({ round, goods }: GoodsProps) {
   const { t, linkTo } = visit;
   const printLinks = ({ place, basketCount }: PlaceGoods) =>
     basketCount > 0 && (
-      <FormsInCell>
-        <a href={`${linkTo('rounds', round.id, 'sheet')}?place=${keyOfPlace(place)}`}>{t('round.sheet.title')}</a>
-        <a href={`${linkTo('rounds', round.id, 'slips')}?place=${keyOfPlace(place)}`}>{t('round.slips.title')}</a>
-      </FormsInCell>
+      <div>
+        <Row>
+          <a href={`${linkTo('rounds', round.id, 'sheet')}?place=${keyOfPlace(place)}`}>{t('round.sheet.title')}</a>
+          <a href={`${linkTo('rounds', round.id, 'slips')}?place=${keyOfPlace(place)}`}>{t('round.slips.title')}</a>
+        </Row>
+      </div>
     );
   // `goods` is empty if the viewer may not see all baskets. The table then lists the places without their counts.
   const seesAllBaskets = goods.length > 0;
@@ -46,7 +46,6 @@ function Places({ round, goods }: GoodsProps) {
     <Table
       id="places"
       title={t('round.places.title')}
-      action={<EditPlacesLink round={round} />}
       rows={rows}
       columns={{
         place: {

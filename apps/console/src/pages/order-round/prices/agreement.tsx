@@ -3,7 +3,17 @@
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
-import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, Timeline } from '../../../components';
+import {
+  Badge,
+  Card,
+  Columns,
+  LinkButton,
+  MenuFormWithReason,
+  MenuLink,
+  Meter,
+  Notice,
+  Timeline,
+} from '../../../components';
 import type { Page } from '../../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide, type Proposal } from '../../../parts/approvals/decisions';
@@ -94,7 +104,8 @@ function CurrentTerms({ agreement }: AgreementProps) {
         </div>
       )}
       {maySend(agreement, 'endSupplyAgreement') && (
-        <FormWithReason
+        <MenuFormWithReason
+          isDangerous
           title={t('round.agreement.end')}
           mutation="endSupplyAgreement"
           values={{ agreementId: agreement.id }}
@@ -162,13 +173,16 @@ export const agreementPage: Page = async (visit, id = '', part) => {
         {t('round.import.title')}
       </LinkButton>
       {(findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT')) && (
-        <LinkButton href={linkTo('rounds', id, 'article')}>{t('round.oneArticle.title')}</LinkButton>
+        <MenuLink href={linkTo('rounds', id, 'article')} label={t('round.oneArticle.title')} />
       )}
       {!agreement.rhythm && maySend(agreement, 'repeatRounds') && (
-        <LinkButton href={linkTo('rounds', id, 'repeat')}>{t('round.rhythm.start')}</LinkButton>
+        <MenuLink href={linkTo('rounds', id, 'repeat')} label={t('round.rhythm.start')} />
       )}
       {findAgreementVersion(agreement, 'CURRENT') && (
-        <LinkButton href={linkTo('rounds', id, 'open')} look="primary">
+        <LinkButton
+          href={linkTo('rounds', id, 'open')}
+          look={proposals.length > 0 || agreement.rhythm ? 'plain' : 'primary'}
+        >
           {t('round.open.title')}
         </LinkButton>
       )}

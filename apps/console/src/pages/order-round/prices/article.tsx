@@ -2,7 +2,7 @@
 // list. An article's `tiers` are its prices by quantity. The first tier is the list price, and the further tiers are
 // lower prices for larger quantities.
 import { orThrow } from '@jointly/kernel';
-import { FieldGroup, Form, Hidden, Input, LinkButton } from '../../../components';
+import { FieldGroup, Form, Hidden, Input, LinkButton, MenuForm } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { formPage, withHeader } from '../../../parts/page-content';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
@@ -159,11 +159,12 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
         </p>
       )}
       {article && (
-        <Form
+        <MenuForm
           {...form}
           values={{ agreementId, withdraws: article.code }}
-          submit={t('round.oneArticle.withdraw')}
-          look="danger"
+          title={t('round.oneArticle.withdraw')}
+          note={`${article.name}. ${header.note}`}
+          isDangerous
         />
       )}
     </>,

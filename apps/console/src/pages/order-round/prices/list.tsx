@@ -54,7 +54,7 @@ export const pricesPage: Page = async (visit) => {
   const nextRounds = showsNextRounds ? (await loadNextRounds(visit)).next : [];
   const body = (
     <>
-      <RoundsHeader stressesImport />
+      <RoundsHeader stressesImport={nextRounds.length === 0} />
       <NextRounds all={nextRounds} />
       <Table
         id="agreements"

@@ -1,7 +1,7 @@
 // The page of one imported price list. It shows how the list differs from the approved one, and lists its articles. A
 // "price alone" is the shop price that a member would pay without the round.
 import { graphql } from '../../../api/graphql';
-import { Card, LinkButton, loadPage, Table } from '../../../components';
+import { Card, LinkButton, loadPage, MenuLink, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
@@ -107,13 +107,14 @@ export async function articlesTable(
             ),
           place: 'key',
         },
-        mend: correctsShopPrices && {
-          label: t('mend.correct'),
-          cell: ({ code, priceAlone }) =>
-            priceAlone && <a href={linkToShopPrice(visit, id, code)}>{t('purchase.correct.baseline.title')}</a>,
-          place: 'end',
-        },
       }}
+      menu={
+        correctsShopPrices &&
+        (({ code, priceAlone }) =>
+          priceAlone && (
+            <MenuLink href={linkToShopPrice(visit, id, code)} label={t('purchase.correct.baseline.title')} />
+          ))
+      }
     />
   );
 }
@@ -136,7 +137,7 @@ export const priceListPage: Page = async (visit, id = '', part) => {
       {file?.path && <LinkButton href={file.path}>{t('round.import.original')}</LinkButton>}
       {agreement && <LinkButton href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</LinkButton>}
       {actsAsCoordinator(visit) && (
-        <LinkButton href={linkTo('rounds', id, 'propose')} look="primary">
+        <LinkButton href={linkTo('rounds', id, 'propose')} look={isAgreed ? 'plain' : 'primary'}>
           {t('round.propose.title')}
         </LinkButton>
       )}

@@ -2,7 +2,7 @@
 // with the next dates, and the page that sets the rhythm.
 import { range } from 'es-toolkit';
 import { maySend } from '../../../api/mutations';
-import { Card, Form, Input, LinkButton, Notice, Row, Table } from '../../../components';
+import { Card, Form, Input, MenuForm, MenuLink, Notice, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { formPage } from '../../../parts/page-content';
 import { loadClusters } from '../../../parts/pickers/clusters';
@@ -18,12 +18,12 @@ const mostWeeksBetweenRounds = 12;
 
 const tones = { PLANNED: undefined, OPENED: 'good', SKIPPED: 'wait', NO_PRICES: 'bad' } as const;
 
-function SkipButton({ agreement, date: { status, closesAt } }: AgreementProps & { readonly date: RoundDate }) {
+function SkipDate({ agreement, date: { status, closesAt } }: AgreementProps & { readonly date: RoundDate }) {
   const { t } = useMemberVisit();
   const mutation = status === 'SKIPPED' ? 'restoreRoundDate' : 'skipRoundDate';
   if (status === 'OPENED' || !maySend(agreement, mutation)) return null;
-  const submit = t(status === 'SKIPPED' ? 'round.rhythm.restore' : 'round.rhythm.skip');
-  return <Form mutation={mutation} values={{ agreementId: agreement.id, closesAt }} submit={submit} look="plain" />;
+  const title = t(status === 'SKIPPED' ? 'round.rhythm.restore' : 'round.rhythm.skip');
+  return <MenuForm title={title} mutation={mutation} values={{ agreementId: agreement.id, closesAt }} />;
 }
 
 function NextDates({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rhythm }) {
@@ -43,7 +43,7 @@ function NextDates({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rh
       columns={{
         deadline: {
           label: t('round.deadline'),
-          cell: ({ closesAt }) => `${format.weekday(closesAt)}, ${format.time(closesAt)}`,
+          value: ({ closesAt }) => `${format.weekday(closesAt)}, ${format.time(closesAt)}`,
           href: ({ round }) => round && linkTo('rounds', round.id),
           note: (date) => date.round?.title ?? describePlan(date),
         },
@@ -53,12 +53,8 @@ function NextDates({ agreement, rhythm }: AgreementProps & { readonly rhythm: Rh
           tone: ({ status }) => tones[status],
           place: 'key',
         },
-        skip: {
-          label: t('round.rhythm.skip'),
-          cell: (date) => <SkipButton agreement={agreement} date={date} />,
-          place: 'end',
-        },
       }}
+      menu={(date) => <SkipDate agreement={agreement} date={date} />}
     />
   );
 }
@@ -80,19 +76,18 @@ export function RhythmCard({ agreement }: AgreementProps) {
     <Card title={t('round.rhythm.title')} note={t('round.rhythm.every', { count: rhythm.everyWeeks })}>
       <MissingPrices agreement={agreement} rhythm={rhythm} />
       <NextDates agreement={agreement} rhythm={rhythm} />
-      <Row>
-        {maySend(agreement, 'repeatRounds') && (
-          <LinkButton href={linkTo('rounds', id, 'repeat')}>{t('round.rhythm.change')}</LinkButton>
-        )}
-        {maySend(agreement, 'stopRepeatingRounds') && (
-          <Form
-            mutation="stopRepeatingRounds"
-            values={{ agreementId: id }}
-            submit={t('round.rhythm.stop')}
-            look="plain"
-          />
-        )}
-      </Row>
+      {maySend(agreement, 'repeatRounds') && (
+        <MenuLink href={linkTo('rounds', id, 'repeat')} label={t('round.rhythm.change')} />
+      )}
+      {maySend(agreement, 'stopRepeatingRounds') && (
+        <MenuForm
+          title={t('round.rhythm.stop')}
+          note={t('round.rhythm.stopEffect')}
+          mutation="stopRepeatingRounds"
+          values={{ agreementId: id }}
+          isDangerous
+        />
+      )}
     </Card>
   );
 }

@@ -1,6 +1,6 @@
 // The form with which an officer corrects a member's basket after the order was placed. Each line of a basket has the
 // `quantity` that the member wants, and the `most` that the member accepts to help fill a case.
-import { Card, Form, Input, SignedPaperInput } from '../../../components';
+import { Input, MenuForm, SignedPaperInput } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { LineInput } from '../article-lines';
 import type { Basket } from '../fields.query';
@@ -10,7 +10,7 @@ import type { StaffProps, StaffRound } from './query';
 
 type Answer = Pick<Basket, 'status'> & { readonly enterprise: { readonly id: string } | null };
 
-export const mayCorrectAnyBasket = (visit: MemberVisit, { phase }: StaffRound): boolean =>
+const mayCorrectAnyBasket = (visit: MemberVisit, { phase }: StaffRound): boolean =>
   keepsBooks(visit) && ['ORDERED', 'RECEIVED', 'BILLED'].includes(phase);
 
 /** Whether the viewer may correct this basket. Officers can't correct the basket of an enterprise of their own. */
@@ -55,21 +55,23 @@ export function CorrectBasketForm({ round, basket }: StaffProps & { readonly bas
   if (!mayCorrectBasket(visit, round, basket)) return null;
   // A line whose `most` is zero has goods that the member took without ordering them.
   const lines = basket.lines.filter(({ most }) => isPositive(most));
+  const title = t('round.correctBasket.title');
   const note = t(round.phase === 'ORDERED' ? 'round.correctBasket.ordered' : 'round.correctBasket.delivered');
   return (
-    <Card title={t('round.correctBasket.title')} note={note}>
-      <Form
-        mutation="correctBasket"
-        values={{ roundId: round.id, enterpriseId: basket.enterprise?.id }}
-        submit={t('round.correctBasket.submit')}
-        then={linkTo('rounds', round.id, 'baskets')}
-      >
-        {lines.map((line, row) => (
-          <WantedInputs line={line} path={`lines.${row}`} />
-        ))}
-        <OtherArticles title={t('round.correctBasket.other')} list="lines" start={lines.length} articles={undefined} />
-        <SignedPaperInput />
-      </Form>
-    </Card>
+    <MenuForm
+      title={title}
+      heading={t('frame.mendingTitle', { way: title, name: visit.format.name(basket.enterprise) })}
+      note={note}
+      mutation="correctBasket"
+      values={{ roundId: round.id, enterpriseId: basket.enterprise?.id }}
+      submit={t('round.correctBasket.submit')}
+      then={linkTo('rounds', round.id, 'baskets')}
+    >
+      {lines.map((line, row) => (
+        <WantedInputs line={line} path={`lines.${row}`} />
+      ))}
+      <OtherArticles title={t('round.correctBasket.other')} list="lines" start={lines.length} articles={undefined} />
+      <SignedPaperInput />
+    </MenuForm>
   );
 }

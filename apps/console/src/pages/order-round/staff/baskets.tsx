@@ -3,18 +3,17 @@
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
-import { Card, EmptyState, Table, type TableColumns } from '../../../components';
+import { Card, EmptyState, MenuLink, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { Send } from '../../../parts/members/send';
 import { placeColumn } from '../places/words';
 import { subpage, tabPage, type RoundPage } from './head';
 import { PlaceOrder } from './place-order';
 import { loadAnswers } from './answers.query';
-import { loadRound, type StaffRound } from './query';
-import type { MemberVisit } from '../../../visit';
+import { loadRound, type StaffProps, type StaffRound } from './query';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { nameColumn } from '../../../parts/members/member-column';
-import { mayCorrectBasket, mayCorrectAnyBasket } from './basket-correction';
-import { CorrectLink } from './correct-link';
+import { mayCorrectBasket } from './basket-correction';
 import { mayMoveBaskets, MoveBasket } from './move';
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
@@ -74,15 +73,23 @@ async function previewWithout(
   );
 }
 
-/** Leads to the member's page, where an officer corrects its basket or records what it took. */
-function correctionLink(visit: MemberVisit, round: StaffRound, { enterprise, status }: Answer) {
-  if (!enterprise) return null;
-  if (!maySend(round, 'recordRoundHandOut') && !mayCorrectBasket(visit, round, { enterprise, status })) return null;
+/** The menu of a basket. An officer corrects the basket, and records what was taken, on the member's page. */
+function BasketMenu({ round, answer }: StaffProps & { readonly answer: Answer }) {
+  const visit = useMemberVisit();
+  const { t, linkTo, address } = visit;
+  const memberPage = linkTo('rounds', round.id, 'members', enterpriseIdOf(answer));
+  const correction = new URL(memberPage, address);
+  correction.searchParams.set('form', 'correctBasket');
+  const correctLabel = t('round.correctBasket.title');
   return (
-    <CorrectLink
-      href={visit.linkTo('rounds', round.id, 'members', enterprise.id)}
-      name={visit.format.name(enterprise)}
-    />
+    <>
+      {maySend(round, 'recordRoundHandOut') && <MenuLink href={memberPage} label={t('round.handOut.correct')} />}
+      {round.phase === 'OPEN' && keepsBooks(visit) && <MenuLink href={memberPage} label={correctLabel} />}
+      {mayCorrectBasket(visit, round, answer) && (
+        <MenuLink href={correction.pathname + correction.search} label={correctLabel} />
+      )}
+      <MoveBasket round={round} answer={answer} />
+    </>
   );
 }
 
@@ -126,17 +133,8 @@ export const basketsPage: RoundPage = async (visit, round) => {
           total: true,
           place: 'brief',
         },
-        correct: (mayHandOut || mayCorrectAnyBasket(visit, round)) && {
-          label: t('mend.correct'),
-          cell: (answer) => correctionLink(visit, round, answer),
-          place: 'end',
-        },
-        move: mayMoveBaskets(visit, round) && {
-          label: t('purchase.move.link'),
-          cell: (answer) => <MoveBasket round={round} answer={answer} />,
-          place: 'end',
-        },
       }}
+      menu={(mayHandOut || mayMoveBaskets(visit, round)) && ((answer) => <BasketMenu round={round} answer={answer} />)}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />,
   );

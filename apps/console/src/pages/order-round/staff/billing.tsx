@@ -1,8 +1,7 @@
 // A round's billing tab shows what the members are billed, and lists the supplier's invoices. Some prices and
 // differences (`figuresToAccept`) have to be accepted before the members are billed. `refusalIfAccepted` is the reason
 // why the billing would be refused even with these figures accepted.
-import { maySend } from '../../../api/mutations';
-import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Stack, Table } from '../../../components';
+import { Card, Facts, Form, LinkButton, Notice, Row, Table } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isViewersStep, tabPage, type RoundPage } from './head';
 import { type StaffProps, type StaffRound } from './query';
@@ -13,7 +12,7 @@ import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
 import { nameColumn } from '../../../parts/members/member-column';
 import { HandOutsToConfirm } from './confirmation';
-import { CorrectLink } from './correct-link';
+import { SupplierInvoices } from './supplier-invoices';
 
 /**
  * Chooses the text of the button that bills. The text says whether the round is billed again, and whether the click
@@ -130,91 +129,6 @@ function Differences({ round: { billDifferences } }: StaffProps) {
         difference: { label: t('purchase.correct.difference'), value: 'difference', total: true, place: 'key' },
       }}
     />
-  );
-}
-
-const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
-
-/**
- * Whether the viewer is one of those who record this round's invoices. The API lists that command in `viewerActions`
- * only for such people, even while the command is refused.
- */
-export const recordsRoundInvoices = ({ viewerActions }: StaffRound): boolean =>
-  viewerActions.some(({ command }) => command === 'recordRoundInvoice');
-
-function SupplierInvoices({ round }: StaffProps) {
-  const { t, format, linkTo } = useMemberVisit();
-  const { id, invoices } = round;
-  if (!invoices) return null;
-  const validPapers = invoices.filter(({ status }) => status !== 'VOIDED');
-  // An invoice and its credit notes are the papers of that invoice. Only the latest of these papers can be voided. A
-  // credit note's `creditsId` is the id of its invoice, so the map keeps the latest paper of each invoice.
-  const latestByInvoice = new Map(validPapers.map((paper) => [paper.creditsId ?? paper.id, paper]));
-  const voidablePapers = [...latestByInvoice.values()];
-  const mayRecord = maySend(round, 'recordRoundInvoice') || isViewersStep(round, 'recordRoundInvoice');
-  const mayCorrect = maySend(round, 'voidRoundInvoice') && recordsRoundInvoices(round);
-  const describePaper = ({ isCreditNote, number }: (typeof invoices)[number]) =>
-    `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
-  return (
-    <Card
-      title={t('round.invoice.list')}
-      footer={
-        <Stack>
-          {mayRecord && (
-            <Row>
-              <LinkButton href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.submit')}</LinkButton>
-              <LinkButton href={linkTo('rounds', id, 'invoice', 'other')}>{t('round.invoice.other')}</LinkButton>
-            </Row>
-          )}
-          {maySend(round, 'voidRoundInvoice') &&
-            voidablePapers.map((paper) => (
-              <FormWithReason
-                title={`${t('mend.withdraw')}: ${describePaper(paper)}`}
-                mutation="voidRoundInvoice"
-                values={{ invoiceId: paper.id }}
-              />
-            ))}
-        </Stack>
-      }
-      isFlush
-    >
-      <Table
-        name={t('round.invoice.list')}
-        rows={invoices}
-        isBare
-        columns={{
-          number: {
-            label: t('invoices.number'),
-            value: describePaper,
-            note: (paper) => format.name(paper.supplier),
-            href: (paper) => paper.evidence.path,
-          },
-          status: {
-            label: t('common.status'),
-            cell: ({ status }) => t(`round.invoice.status.${status}`),
-            tone: ({ status }) => tones[status],
-            place: 'brief',
-          },
-          day: { label: t('common.date'), day: 'invoicedAt', place: 'brief' },
-          total: { label: t('round.sum.total'), value: 'total', place: 'key' },
-          correct: mayCorrect && {
-            label: t('mend.correct'),
-            cell: (paper) =>
-              voidablePapers.includes(paper) && (
-                <CorrectLink href={linkTo('rounds', id, 'correct', paper.id)} name={describePaper(paper)} />
-              ),
-            place: 'end',
-          },
-          credit: mayRecord && {
-            label: t('invoices.kind.CREDIT_NOTE'),
-            cell: (paper) =>
-              paper.status === 'OWED' &&
-              !paper.isCreditNote && <a href={linkTo('rounds', id, 'invoice', paper.id)}>{t('round.credit.title')}</a>,
-            place: 'end',
-          },
-        }}
-      />
-    </Card>
   );
 }
 

@@ -1,7 +1,7 @@
 // Empties are crates and bottles that members return to get their deposit back. This tab lists and records them.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
-import { Card, Checkbox, Form, Hidden, Input, Table } from '../../../components';
+import { Card, Checkbox, Form, Hidden, Input, MenuLink, Table } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { loadMembers } from '../../../parts/pickers/parties';
@@ -10,7 +10,6 @@ import { tabPage, type RoundPage, subpage } from './head';
 import { quantityColumn, LineInput, TreasurerWarning } from '../article-lines';
 import { nameColumn } from '../../../parts/members/member-column';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { CorrectLink } from './correct-link';
 import { type StaffProps, type StaffRound } from './query';
 
 const document = graphql(`
@@ -61,7 +60,7 @@ function FromEarlierRounds({ round }: StaffProps) {
 }
 
 export const emptiesPage: RoundPage = async (visit, round, memberId) => {
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const { orderRound } = await visit.query(document, { id: round.id });
   if (!orderRound || !round.receivedAt) return undefined;
   const membersEmpties = orderRound.empties.filter(({ enterprise }) => enterprise?.id === memberId);
@@ -99,18 +98,14 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
           member: nameColumn(visit),
           article: { label: t('round.article'), value: (returned) => returned.article.name, place: 'brief' },
           quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
-          correct: mayRecord && {
-            label: t('mend.correct'),
-            cell: ({ enterprise, article }) =>
-              enterprise && (
-                <CorrectLink
-                  href={linkTo('rounds', round.id, 'empties', enterprise.id)}
-                  name={`${format.name(enterprise)}, ${article.name}`}
-                />
-              ),
-            place: 'end',
-          },
         }}
+        menu={
+          mayRecord &&
+          (({ enterprise }) =>
+            enterprise && (
+              <MenuLink href={linkTo('rounds', round.id, 'empties', enterprise.id)} label={t('mend.correct')} />
+            ))
+        }
       />
     </>,
   );

@@ -1,11 +1,10 @@
 // The frame that the officers' tabs of a round share: the title, the buttons, the steps and the main figures.
 import type { ComponentChildren } from 'preact';
 import { maySend, type Mutation } from '../../../api/mutations';
-import { LinkButton, Menu, present, Stat, Stats, Tabs } from '../../../components';
+import { LinkButton, Menu, present, Stat, Stats } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
-import { isPositive } from '../words';
 import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { printPage, withHeader, type Header } from '../../../parts/page-content';
@@ -13,7 +12,8 @@ import type { Page } from '../../../page';
 import { roundFigures } from '../figures';
 import { ActionSavings } from '../../../parts/results/action-savings';
 import { unlessWithheld } from '../../../api/withheld';
-import { actsAsCoordinator } from '../list';
+import { RoundMenu } from './round-menu';
+import { RoundTabs } from './tabs';
 
 function Figures({ round }: StaffProps) {
   const visit = useVisit();
@@ -37,11 +37,10 @@ function Figures({ round }: StaffProps) {
 export const isViewersStep = ({ viewerActions }: StaffRound, mutation: Mutation): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && refusal?.remedy !== 'ASK_SOMEBODY');
 
-/** The buttons for what is needed in the round's phase, and a menu with its other pages. */
+/** The buttons for what is needed in the round's phase, and a list of its other documents. */
 function Actions({ round }: StaffProps) {
-  const visit = useMemberVisit();
-  const { t, linkTo } = visit;
-  const { id, phase, orderedAt, receivedAt, agreement, priceList, deliveryNote, order } = round;
+  const { t, linkTo } = useMemberVisit();
+  const { id, phase, orderedAt, agreement, deliveryNote, order } = round;
   const link = (part: string, text: string) => <a href={linkTo('rounds', id, part)}>{text}</a>;
   const button = (part: string, text: string, icon?: 'people' | 'print') => (
     <LinkButton href={linkTo('rounds', id, part)} {...(icon && { icon })}>
@@ -49,20 +48,16 @@ function Actions({ round }: StaffProps) {
     </LinkButton>
   );
   const isOrdered = orderedAt && !isCalledOff(round) && !round.orderSkippedAt;
-  const menuLinks = present([
+  const documents = present([
     isOrdered && order && phase !== 'ORDERED' && link('order', t('round.purchaseOrder.title')),
     isOrdered && phase !== 'RECEIVED' && link('sheet', t('round.sheet.title')),
     isOrdered && phase !== 'RECEIVED' && link('slips', t('round.slips.title')),
-    receivedAt && maySend(round, 'recordRoundReceipt') && link('receipt', t('round.receipt.correct')),
     deliveryNote?.path && <a href={deliveryNote.path}>{t('round.receipt.note')}</a>,
     agreement && <a href={linkTo('rounds', agreement.id)}>{t('round.agreement.title')}</a>,
-    priceList?.hasPricesAlone && actsAsCoordinator(visit) && (
-      <a href={linkTo('rounds', priceList.id)}>{t('code.CorrectPriceAlone')}</a>
-    ),
   ]);
   return (
     <>
-      {menuLinks.length > 0 && <Menu label={t('common.more')}>{menuLinks}</Menu>}
+      {documents.length > 0 && <Menu label={t('round.documents')}>{documents}</Menu>}
       {phase === 'OPEN' &&
         maySend(round, 'changeRoundDeadline') &&
         button('meeting', t('round.meeting.title'), 'people')}
@@ -73,9 +68,6 @@ function Actions({ round }: StaffProps) {
   );
 }
 
-/** Lists the order's lines that have leftovers, which are goods that arrived and that no member takes. */
-export const listLeftoverLines = ({ order }: StaffRound) => order?.lines.filter(({ left }) => isPositive(left)) ?? [];
-
 /** A page of a round for officers. `part` is the next part of the path. */
 export type RoundPage = (visit: MemberVisit, round: StaffRound, part?: string) => ReturnType<Page>;
 
@@ -85,19 +77,7 @@ export function tabPage(
   round: StaffRound,
   content: ComponentChildren,
 ): PageContent {
-  const { id, title, reference, phase, order, billing } = round;
-  const leftoverCount = listLeftoverLines(round).length;
-  const tab = (part: string, label: string, count?: number) => ({ href: linkTo('rounds', id, part), label, count });
-  const tabs = [
-    { href: linkTo('rounds', id), label: t('common.overview') },
-    tab('baskets', t('round.baskets'), order?.basketCount),
-    phase === 'OPEN' && tab('no-answer', t('round.answer.NO_ANSWER')),
-    round.places.length > 0 && tab('places', t('round.places.title'), round.places.length),
-    leftoverCount > 0 && tab('leftovers', t('round.leftovers.title'), leftoverCount),
-    round.receivedAt && tab('extras', t('round.extras.title')),
-    round.receivedAt && round.depositArticles.length > 0 && tab('empties', t('round.empties.title')),
-    billing && tab('billing', t('round.billing')),
-  ];
+  const { title, reference } = round;
   return withHeader(
     {
       title,
@@ -108,7 +88,8 @@ export function tabPage(
     <>
       <Progress round={round} />
       {!isCalledOff(round) && <Figures round={round} />}
-      <Tabs label={title} tabs={tabs} />
+      <RoundTabs round={round} />
+      <RoundMenu round={round} />
       {content}
     </>,
   );

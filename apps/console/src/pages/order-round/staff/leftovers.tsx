@@ -2,13 +2,14 @@
 // to any member. With `isAdded`, the quantities are added to what the member has already taken.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
-import { Button, EmptyState, Input, Row, Stack, Table } from '../../../components';
+import { Button, EmptyState, Input, MenuLink, Row, Stack, Table } from '../../../components';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { linkToExtra } from '../extras/page';
-import { listLeftoverLines, tabPage, type RoundPage } from './head';
+import { tabPage, type RoundPage } from './head';
 import type { OrderLine } from './query';
 import { articleColumn, LineInput, quantityColumn, SlipInput, TreasurerWarning } from '../article-lines';
+import { listLeftoverLines } from './tabs';
 
 export const leftoversPage: RoundPage = async (visit, round) => {
   const { t } = visit;
@@ -55,19 +56,13 @@ export const leftoversPage: RoundPage = async (visit, round) => {
         },
         left: quantityColumn(t('round.leftovers.left'), 'left'),
         taken: mayGive && { label: t('round.taken'), cell: takenInput, place: 'full' },
-        lower: mayGive && {
-          label: t('round.extras.lower'),
-          cell: ({ article: { code, name } }) => (
-            <a
-              href={linkToExtra(visit, round.id, 'leftovers', code)}
-              aria-label={`${t('round.extras.lower')}: ${name}`}
-            >
-              {t('round.extras.lower')}
-            </a>
-          ),
-          place: 'end',
-        },
       }}
+      menu={
+        mayGive &&
+        (({ article }) => (
+          <MenuLink href={linkToExtra(visit, round.id, 'leftovers', article.code)} label={t('round.extras.lower')} />
+        ))
+      }
       empty={<EmptyState icon="check" title={t('round.leftovers.none')} />}
     />,
   );

@@ -74,17 +74,13 @@ async function articleChooser(visit: MemberVisit, { id }: StaffRound, codes: rea
     async (page) => (await query(document, { id, chosen: [], ...page })).orderRound?.articles,
     'articles',
   );
-  const button = ({ code }: Article) => {
+  const link = ({ code }: Article) => {
     if (codes.includes(code)) {
       const remainingCodes = codes.filter((chosenCode) => chosenCode !== code);
-      return (
-        <LinkButton href={linkWithColumns(visit, remainingCodes)} look="quiet">
-          {t('common.remove')}
-        </LinkButton>
-      );
+      return <a href={linkWithColumns(visit, remainingCodes)}>{t('round.meeting.takeOff')}</a>;
     }
     if (codes.length >= mostColumns) return false;
-    return <LinkButton href={linkWithColumns(visit, [...codes, code])}>{t('round.meeting.add')}</LinkButton>;
+    return <a href={linkWithColumns(visit, [...codes, code])}>{t('round.meeting.add')}</a>;
   };
   return (
     <Table
@@ -97,7 +93,7 @@ async function articleChooser(visit: MemberVisit, { id }: StaffRound, codes: rea
       columns={{
         article: { label: t('round.article'), value: 'name', note: (article) => describePack(visit, article) },
         price: { label: t('common.price'), value: getListPrice, place: 'key' },
-        choose: { label: t('round.meeting.add'), cell: button, place: 'end' },
+        choose: { label: t('round.meeting.add'), cell: link, place: 'end' },
       }}
     />
   );

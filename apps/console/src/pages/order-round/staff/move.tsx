@@ -1,7 +1,7 @@
 // Moves a basket that was entered for the wrong member to the right one, which must not have a basket yet.
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import { Card, Form, Input, SignedPaperInput } from '../../../components';
+import { Card, Form, Input, MenuLink, SignedPaperInput } from '../../../components';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { subpage, type RoundPage } from './head';
@@ -32,17 +32,12 @@ export const mayMoveBaskets = (visit: MemberVisit, { phase }: StaffRound): boole
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
-/** The link in a row of the baskets' table, which leads to `movePage`. */
+/** The entry of a basket's menu that leads to `movePage`. */
 export function MoveBasket({ round, answer: { enterprise, status } }: StaffProps & { readonly answer: Answer }) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   if (!enterprise || status !== 'FILLED' || !mayMoveBaskets(visit, round)) return null;
-  const label = `${t('purchase.move.link')} ${format.name(enterprise)}`;
-  return (
-    <a href={linkTo('rounds', round.id, 'move', enterprise.id)} aria-label={label}>
-      {t('purchase.move.link')}
-    </a>
-  );
+  return <MenuLink href={linkTo('rounds', round.id, 'move', enterprise.id)} label={t('purchase.move.link')} />;
 }
 
 export const movePage: RoundPage = async (visit, round, fromEnterpriseId = '') => {

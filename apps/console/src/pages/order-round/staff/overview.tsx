@@ -1,38 +1,19 @@
-// The officers' first tab of a round. It shows the next step, the ordered articles, and the forms that change the
-// round.
+// The officers' first tab of a round. It shows the next step and the ordered articles.
 import { maySend } from '../../../api/mutations';
-import {
-  Card,
-  EmptyState,
-  FoldedForm,
-  Form,
-  FormWithReason,
-  Input,
-  Meter,
-  Notice,
-  Table,
-  Timeline,
-} from '../../../components';
+import { Card, EmptyState, MenuLink, Meter, Table, Timeline } from '../../../components';
 import { useVisit, useMemberVisit } from '../../../visit';
-import { CollectionFields } from '../collection';
 import { RoundDecisions } from '../decisions';
-import { EditPlacesLink } from '../places/edit';
-import { FiguresToAccept, waitsForAcceptance } from '../extras/figures';
 import { OwnTakings } from '../extras/takings';
 import { comesInCases, describePack, isPositive } from '../words';
-import { FormsInCell } from '../../../parts/corrections/row-forms';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
-import { BillingCard, recordsRoundInvoices } from './billing';
-import { HandOutsToConfirm } from './confirmation';
-import { isViewersStep, tabPage, type RoundPage } from './head';
-import { InvoiceForm } from './invoice';
+import { recordsRoundInvoices } from './supplier-invoices';
+import { tabPage, type RoundPage } from './head';
 import { linkToArticle, PricesOfRound, mayTakeNewerPrices } from './newer-prices';
 import { loadRoundPrices } from './newer-prices.query';
-import { PlaceOrder, SkipOrder } from './place-order';
+import { SkipOrder } from './place-order';
 import type { OrderLine, StaffProps, StaffRound } from './query';
-import { ReceiptForm } from './receipt';
 import { articleColumn, quantityColumn } from '../article-lines';
-import { CorrectLink } from './correct-link';
+import { findViewersStep, NextStep } from './next-step';
 
 /**
  * Shows how many cases of an article are ordered. `rest` is the part of the order that no member accepts. `toFillCase`
@@ -55,24 +36,25 @@ function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: 
 }
 
 /**
- * Shows the links that correct a line. Whoever counts the goods corrects the quantity, and a treasurer corrects the
- * price.
+ * The menu of a line. Before the order, a coordinator corrects the article. After the delivery, whoever counts the
+ * goods corrects the quantity, and a treasurer corrects the price.
  */
 function Corrections({ round, line: { article } }: StaffProps & { readonly line: OrderLine }) {
-  const { t, linkTo } = useMemberVisit();
-  const pricePage = new URL(linkTo('rounds', round.id, 'price'), useVisit().address);
+  const visit = useMemberVisit();
+  const { t, linkTo, address } = visit;
+  if (mayTakeNewerPrices(round))
+    return <MenuLink href={linkToArticle(visit, round, article.code)} label={t('mend.correct')} />;
+  const pricePage = new URL(linkTo('rounds', round.id, 'price'), address);
   pricePage.searchParams.set('article', article.code);
   return (
-    <FormsInCell>
+    <>
       {maySend(round, 'recordRoundReceipt') && (
-        <CorrectLink href={linkTo('rounds', round.id, 'receipt')} name={article.name} />
+        <MenuLink href={linkTo('rounds', round.id, 'receipt')} label={t('round.receipt.correct')} />
       )}
       {recordsRoundInvoices(round) && (
-        <a href={pricePage.pathname + pricePage.search} aria-label={`${t('round.price.correct')}: ${article.name}`}>
-          {t('round.price.correct')}
-        </a>
+        <MenuLink href={pricePage.pathname + pricePage.search} label={t('round.price.correct')} />
       )}
-    </FormsInCell>
+    </>
   );
 }
 
@@ -93,12 +75,17 @@ function Articles({ round }: StaffProps) {
     return t('round.price.agreed', { price: format.exact(padToCurrencyDigits(unitPrice)) });
   };
   const isReceived = receivedAt !== null;
+  const isViewerBilling = isReceived && findViewersStep(round) !== undefined;
   const mayCorrectLines = isReceived && (maySend(round, 'recordRoundReceipt') || recordsRoundInvoices(round));
   return (
     <Table
       name={reference}
       title={t('round.articles')}
       note={orderedAt ? `${t('round.withoutTax')} ${t('round.price.follows')}` : t('round.cases.about')}
+      outcome={
+        isViewerBilling &&
+        t('round.receipt.outcome', { count: order.lines.filter(({ received }) => isPositive(received)).length })
+      }
       rows={order.lines}
       hasSearch={order.lines.length > 12}
       download={chooseDownload(round)}
@@ -121,109 +108,17 @@ function Articles({ round }: StaffProps) {
           total: true,
           place: 'key',
         },
-        change: mayTakeNewerPrices(round) && {
-          label: t('mend.correct'),
-          cell: ({ article }) => <CorrectLink href={linkToArticle(visit, round, article.code)} name={article.name} />,
-          place: 'end',
-        },
-        correct: mayCorrectLines && {
-          label: t('mend.correct'),
-          cell: (line) => <Corrections round={round} line={line} />,
-          place: 'end',
-        },
       }}
+      menu={(mayCorrectLines || mayTakeNewerPrices(round)) && ((line) => <Corrections round={round} line={line} />)}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />
-  );
-}
-
-const stepForms = {
-  placeRoundOrder: PlaceOrder,
-  recordRoundReceipt: ReceiptForm,
-  recordRoundInvoice: InvoiceForm,
-  billRound: BillingCard,
-};
-
-const stepCommands = Object.keys(stepForms) as (keyof typeof stepForms)[];
-
-/** Shows the form of the next step to those who take it. Others read whose step it is. */
-function NextStep({ round }: StaffProps) {
-  const { t } = useVisit();
-  const { nextStep } = round;
-  // A step without a command is one that the server takes by itself.
-  const isServersStep = nextStep?.command === null;
-  if (isServersStep) return <Notice tone="wait">{t('round.busy')}</Notice>;
-  const command = stepCommands.find((stepCommand) => stepCommand === nextStep?.command);
-  if (!command) return null;
-  const hasHandOutsToConfirm = Boolean(round.handOutsToConfirm?.length);
-  const isBillingHeldUp = command === 'billRound' && (hasHandOutsToConfirm || waitsForAcceptance(round));
-  if (isBillingHeldUp)
-    return (
-      <>
-        <HandOutsToConfirm round={round} />
-        <FiguresToAccept round={round} />
-      </>
-    );
-  const StepForm = stepForms[command];
-  return isViewersStep(round, command) ? (
-    <StepForm round={round} />
-  ) : (
-    <Notice tone="wait">{t(`step.${command}.waits`)}</Notice>
-  );
-}
-
-function ChangeRound({ round }: StaffProps) {
-  const visit = useMemberVisit();
-  const { t } = visit;
-  const mayMoveDeadline = maySend(round, 'changeRoundDeadline');
-  const mayCancel = maySend(round, 'cancelOrderRound');
-  const values = { roundId: round.id };
-  const isOpen = round.phase === 'OPEN';
-  const mayChangeCollection = maySend(round, 'changeRoundCollection');
-  if (!mayMoveDeadline && !mayCancel && !mayChangeCollection) return null;
-  return (
-    <Card title={t('round.edit.title')}>
-      {mayMoveDeadline && isOpen && (
-        <Form
-          mutation="changeRoundDeadline"
-          values={{ ...values, closes: 'now' }}
-          submit={t('round.edit.close')}
-          look="plain"
-          done={t('round.edit.closed')}
-        />
-      )}
-      {mayMoveDeadline && (
-        <FoldedForm
-          title={`${t('mend.moveDate')}: ${t(isOpen ? 'round.edit.deadline' : 'round.edit.reopen')}`}
-          mutation="changeRoundDeadline"
-          values={{ ...values, closes: 'later' }}
-          submit={t('round.edit.saveDeadline')}
-        >
-          <Input name="closesAt" value={isOpen ? round.closesAt : undefined} required />
-        </FoldedForm>
-      )}
-      {mayChangeCollection && (
-        <FoldedForm
-          title={`${t('mend.moveDate')}: ${t('round.edit.collection')}`}
-          mutation="changeRoundCollection"
-          values={values}
-          submit={t('round.edit.saveCollection')}
-        >
-          <small>{t('round.edit.whoIsTold')}</small>
-          <CollectionFields of={round} />
-        </FoldedForm>
-      )}
-      <EditPlacesLink round={round} />
-      {mayTakeNewerPrices(round) && <a href={linkToArticle(visit, round)}>{t('round.newPrices.changeArticle')}</a>}
-      {mayCancel && <FormWithReason title={t('mend.callOff')} mutation="cancelOrderRound" values={values} />}
-    </Card>
   );
 }
 
 export const overviewPage: RoundPage = async (visit, round) => {
   // While the viewer counts the delivery, the receipt's form lists the articles. The table of articles is then left
   // out.
-  const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
+  const isCounting = findViewersStep(round) === 'recordRoundReceipt';
   const rejectedPaperEntries = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
     text: visit.format.name(enterprise),
     note: reason,
@@ -249,7 +144,6 @@ export const overviewPage: RoundPage = async (visit, round) => {
           <Timeline entries={rejectedPaperEntries} />
         </Card>
       )}
-      <ChangeRound round={round} />
     </>,
   );
 };

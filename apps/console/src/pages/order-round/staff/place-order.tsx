@@ -1,5 +1,5 @@
 // The card with which a coordinator places a round's order with the supplier, or goes on without an order.
-import { Card, Facts, Field, Form, Hidden, LinkButton, Notice, Row } from '../../../components';
+import { Card, Facts, Field, Form, Hidden, Notice } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';
 import { describeSums } from '../words';
 import { readRoundUp, type OrderLine, type StaffProps } from './query';
@@ -32,14 +32,10 @@ function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayC
     cost: format.money(restCost),
   };
   return (
-    <Row>
-      <p>{t(isRoundedUp ? 'round.place.roundedUp' : 'round.place.fullCase', values)}</p>
-      {mayChange && (
-        <LinkButton href={link}>
-          {t(isRoundedUp ? 'round.place.notRoundUp' : 'round.place.roundUp', { name })}
-        </LinkButton>
-      )}
-    </Row>
+    <p>
+      {t(isRoundedUp ? 'round.place.roundedUp' : 'round.place.fullCase', values)}{' '}
+      {mayChange && <a href={link}>{t(isRoundedUp ? 'round.place.notRoundUp' : 'round.place.roundUp', { name })}</a>}
+    </p>
   );
 }
 

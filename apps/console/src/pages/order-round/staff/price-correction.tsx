@@ -9,7 +9,7 @@ import { readText } from '../../../forms/form-text';
 import { CorrectedInput, RecordedFigure } from '../../../parts/corrections/compared-figures';
 import { EarlierPaper, earlierPaperFields } from '../../../parts/corrections/earlier-paper';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { recordsRoundInvoices } from './billing';
+import { recordsRoundInvoices } from './supplier-invoices';
 import { subpage, type RoundPage } from './head';
 import { invoicePage } from './invoice';
 import { invoiceCorrectionPage } from './invoice-correction';

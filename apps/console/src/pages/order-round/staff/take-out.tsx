@@ -1,6 +1,6 @@
 // The form with which a coordinator removes a basket from a round after the order was placed, because the member never
 // ordered that basket. The form sends `setBasket` without any lines.
-import { FoldedForm, SignedPaperInput } from '../../../components';
+import { MenuForm, SignedPaperInput } from '../../../components';
 import { useMemberVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
 import { actsAsCoordinator } from '../list';
@@ -19,10 +19,11 @@ export function TakeOutBasket({ round, basket }: StaffProps & { readonly basket:
   if (status !== 'FILLED' || !hasNoGoods) return null;
   if (!actsAsCoordinator(visit) || isViewersOwnBasket) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('round.takeOut.title')}
       submit={t('round.takeOut.submit')}
-      look="plain"
+      isDangerous
+      note={visit.format.name(enterprise)}
       mutation="setBasket"
       values={{ roundId: round.id, enterpriseId: enterprise?.id }}
       then={linkTo('rounds', round.id, 'baskets')}
@@ -30,6 +31,6 @@ export function TakeOutBasket({ round, basket }: StaffProps & { readonly basket:
     >
       <p>{t('round.takeOut.about')}</p>
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }
