@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Notice, present } from '../../components';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
-import { isViewer, useMemberVisit } from '../../visit';
+import { isViewer, useMemberVisit, type MemberVisit } from '../../visit';
 
 export const waitingFields = graphql(
   `
@@ -19,10 +19,14 @@ export const waitingFields = graphql(
 );
 type Proposal = ResultOf<typeof waitingFields>;
 
+export const mayDecide = ({ who }: MemberVisit, { waitsFor }: Proposal): boolean =>
+  waitsFor.some((person) => isViewer(who, person));
+
 /** Shows the proposals on which the viewer can decide, and says whom the others wait for. */
 export function RoundDecisions({ proposals }: { readonly proposals: readonly Proposal[] }) {
-  const { t, format, who } = useMemberVisit();
-  const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some((person) => isViewer(who, person));
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const waitsForViewer = (proposal: Proposal) => mayDecide(visit, proposal);
   const proposalsForOthers = proposals.filter((proposal) => !waitsForViewer(proposal));
   // The notice names the people who can approve the first of these proposals.
   const names = format.either(proposalsForOthers[0]?.waitsFor.map(format.name) ?? []);

@@ -2,7 +2,7 @@
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, MenuLink, Meter, Table, Timeline } from '../../../components';
 import { useVisit, useMemberVisit } from '../../../visit';
-import { RoundDecisions } from '../decisions';
+import { mayDecide, RoundDecisions } from '../decisions';
 import { OwnTakings } from '../extras/takings';
 import { comesInCases, describePack, isPositive } from '../words';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
@@ -76,16 +76,14 @@ function Articles({ round }: StaffProps) {
   };
   const isReceived = receivedAt !== null;
   const isViewerBilling = isReceived && findViewersStep(round) !== undefined;
+  const isViewerApproving = round.proposals.some((proposal) => mayDecide(visit, proposal));
   const mayCorrectLines = isReceived && (maySend(round, 'recordRoundReceipt') || recordsRoundInvoices(round));
   return (
     <Table
       name={reference}
       title={t('round.articles')}
       note={orderedAt ? `${t('round.withoutTax')} ${t('round.price.follows')}` : t('round.cases.about')}
-      outcome={
-        isViewerBilling &&
-        t('round.receipt.outcome', { count: order.lines.filter(({ received }) => isPositive(received)).length })
-      }
+      outcome={(isViewerBilling || isViewerApproving) && t('round.articleCount', { count: order.lines.length })}
       rows={order.lines}
       hasSearch={order.lines.length > 12}
       download={chooseDownload(round)}

@@ -1,5 +1,5 @@
 // The card with which a coordinator places a round's order with the supplier, or goes on without an order.
-import { Card, Facts, Field, Form, Hidden, Notice } from '../../../components';
+import { Card, Facts, Field, Form, Hidden, Notice, Stack } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';
 import { describeSums } from '../words';
 import { readRoundUp, type OrderLine, type StaffProps } from './query';
@@ -32,10 +32,10 @@ function FullCase({ line, mayChange }: { readonly line: OrderLine; readonly mayC
     cost: format.money(restCost),
   };
   return (
-    <p>
+    <small>
       {t(isRoundedUp ? 'round.place.roundedUp' : 'round.place.fullCase', values)}{' '}
       {mayChange && <a href={link}>{t(isRoundedUp ? 'round.place.notRoundUp' : 'round.place.roundUp', { name })}</a>}
-    </p>
+    </small>
   );
 }
 
@@ -103,11 +103,13 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
           {isPreview && <Field name="reason" label={t('common.reason')} size={32} required />}
         </Form>
       )}
-      {order.lines
-        .filter((line) => isRoundedUp(line) || mayBeRoundedUp(line))
-        .map((line) => (
-          <FullCase line={line} mayChange={!isPreview} />
-        ))}
+      <Stack isTight>
+        {order.lines
+          .filter((line) => isRoundedUp(line) || mayBeRoundedUp(line))
+          .map((line) => (
+            <FullCase line={line} mayChange={!isPreview} />
+          ))}
+      </Stack>
     </Card>
   );
 }
