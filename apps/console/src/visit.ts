@@ -11,6 +11,7 @@ import type { Section } from './components/shell/section';
 import type { Format } from './downloads/download';
 import type { Sheet } from './downloads/sheet';
 import type { FirstValue } from './forms/first-values';
+import type { Guard } from './forms/guard';
 import type { Formatter } from './texts/formatter';
 
 /** The API answered with an error instead of data. */
@@ -58,9 +59,9 @@ export interface Visit {
   readonly draft?: Draft | undefined;
   /** What the form that led to this page did. */
   readonly done?: string | undefined;
-  /** The declared forms by their mutations. A form that `replacesRecord` edits an existing record as a whole. */
-  readonly forms?: ReadonlyMap<string, { readonly replacesRecord: boolean }>;
-  /** Is called during rendering with the values with which a form begins, for each form that replaces a record. */
+  /** The declared forms by their mutations. */
+  readonly forms?: ReadonlyMap<string, Guard>;
+  /** Is called during rendering with the values with which a form begins, for each guarded form. */
   readonly onForm?: (values: readonly FirstValue[]) => void;
   /** Is called during rendering with the table that the address asks to download. It is sent in place of the page. */
   readonly onDownload?: (sheet: Sheet, format: Format) => void;

@@ -2,6 +2,8 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { agreed, millPrices, opened } from '../../support/scenes/mill';
 import { found, type Village } from '../../support/scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
+import { submission } from '../driver/form';
+import type { HttpPage } from '../driver/http-page';
 
 let server: SpawnedServer;
 let village: Village;
@@ -98,4 +100,23 @@ describe('A form for a new campaign that is sent again after going back in the b
     await coordinator.getByLabel('Yes, this is another one').check();
     await send(coordinator, 'Continue to budget');
   });
+});
+
+it('A cash form that the browser sends several times is saved once, and each answer says that it is saved', async () => {
+  const page = treasurer as HttpPage;
+  const fillIn = async () => {
+    await page.goto(`${server.url}/mill/money/cash`);
+    await page.locator('[name="payments.0.party.id"]').selectOption({ label: 'Presser 1' });
+    await page.getByLabel('Amount').fill('50');
+    await page.locator('main button.primary').click();
+  };
+  await fillIn();
+  await page.locator('[name=agreed]').check();
+  const { url, body } = submission(page.root.querySelector('main form[method=post]')!, undefined, page.url());
+  const answers = [...(await Promise.all([page.fetch(url, body), page.fetch(url, body)])), await page.fetch(url, body)];
+  expect(answers.map(({ status }) => status)).toEqual([200, 200, 200]);
+  expect(new Set(answers.map((answer) => answer.url)).size).toBe(1);
+  await fillIn();
+  expect(await readAlert(page)).toMatch(/recorded already.*Nothing new is saved yet/);
+  expect(await readAlert(page)).not.toContain('Nothing is saved yet');
 });

@@ -9,7 +9,6 @@ export interface Draft {
 
 interface WithDraft {
   readonly draft?: Draft | undefined;
-  readonly forms?: ReadonlyMap<string, { readonly replacesRecord: boolean }>;
 }
 
 /** The id of the form that is filled in. Links to its page end with it. */
@@ -22,11 +21,10 @@ interface FormIdentity {
 
 /**
  * Returns the visit's draft if it is meant for this form, and otherwise undefined. If a page has several forms for one
- * mutation, the ids among their fixed `values` tell them apart. A form that replaces a record gets no draft: it has to
- * begin with the record's present values, since changes are found by comparing with them.
+ * mutation, the ids among their fixed `values` tell them apart.
  */
-export function draftFor({ draft, forms }: WithDraft, { mutation, values = {} }: FormIdentity): Draft | undefined {
-  if (draft?.mutation !== mutation || forms?.get(mutation)?.replacesRecord) return undefined;
+export function draftFor({ draft }: WithDraft, { mutation, values = {} }: FormIdentity): Draft | undefined {
+  if (draft?.mutation !== mutation) return undefined;
   for (const [name, value] of Object.entries(values)) {
     const isForOtherRecord = name.endsWith('Id') && (draft.values.get(name) ?? value) !== value;
     if (isForOtherRecord) return undefined;

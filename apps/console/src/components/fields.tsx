@@ -27,6 +27,8 @@ export interface FieldProps {
   /** In a table, the heading says it already. */
   readonly isLabelHidden?: boolean;
   readonly value?: string | undefined;
+  /** A text from a draft. It is shown in place of `value`, as if the person had typed it. */
+  readonly drafted?: string | undefined;
   readonly required?: boolean | undefined;
   /** With options, the field is a drop-down list, or a group of radio buttons if its type is `radio`. */
   readonly options?: Options;
@@ -65,10 +67,10 @@ function belongsBeside(refusal: { readonly path?: string | null }, fieldName: st
  * A field with its label, hint and error. Pages use it directly only for what is no part of a mutation's input, such as
  * a search or a filter. For the fields of a mutation they use `Input`.
  */
-export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
+export function Field({ label, hint, isLabelHidden, drafted, ...props }: FieldProps) {
   const { refused, format } = useVisit();
   const id = useId();
-  const typedValue = refused?.form.get(props.name);
+  const typedValue = refused?.form.get(props.name) ?? drafted;
   useNoteFirstValue({ label, ...props });
   const reason = refused?.reasons.find((refusal) => belongsBeside(refusal, props.name));
   if (reason) shownAt.set(reason, props.name);

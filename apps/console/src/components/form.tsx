@@ -7,11 +7,12 @@ import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
 import type { FirstValue } from '../forms/first-values';
 import { readText } from '../forms/form-text';
-import { VisitContext, useVisit, type Visit } from '../visit';
+import { carriesFirstValues, type Unguarded } from '../forms/guard';
+import { VisitContext, useMemberVisit, useVisit, type Visit } from '../visit';
 import { Button, LinkButton } from './button';
 import { Checkbox } from './choices';
 import { draftFor, draftId } from './draft';
-import { FirstValuesContext, FirstValuesField } from './first-values';
+import { FirstValuesContext, FirstValuesField, Unmerged } from './first-values';
 import { Hidden } from './hidden';
 import { MutationContext, ReasonField } from './input';
 import { Row } from './layout';
@@ -35,6 +36,8 @@ export interface MutationFormProps {
    * This is the page on which the form can be found after that.
    */
   readonly correctionPage?: string | undefined;
+  /** Why this form needs no guard against concurrent edits, although other forms of its mutation do. */
+  readonly unguarded?: Unguarded;
   readonly id?: string;
   /** `form` puts the fields below each other, and `inline` side by side. */
   readonly class?: string;
@@ -53,20 +56,23 @@ export function MutationForm({
   then,
   done,
   correctionPage,
+  unguarded,
   children,
   buttons,
   ...props
 }: MutationFormProps) {
-  const visit = useVisit();
+  const visit = useMemberVisit();
   useAsCandidate({ mutation, values });
   // Fields show what was typed if the visit has a refused form. Only the fields of that one form must do so. So each
   // form gives its fields a copy of the visit, which has `refused` only if this form was refused.
   const refused = isRefused(visit, { mutation, values }) ? visit.refused : undefined;
   const visitOfThisForm = { ...visit, refused, draft: draftFor(visit, { mutation, values }) };
-  // In a form that replaces a record, each field adds the value with which it begins to this list. The list is sent
+  // In a guarded form, each field adds the value with which it begins to this list. The list is sent
   // with the form, so that the server can merge the person's changes with those that others made meanwhile.
-  const replacesRecord = visit.forms?.get(mutation)?.replacesRecord;
-  const firstValues: FirstValue[] | undefined = replacesRecord ? [] : undefined;
+  const guard = unguarded ? { unguarded } : visit.forms?.get(mutation);
+  const firstValues: FirstValue[] | undefined = guard && carriesFirstValues(guard, values) ? [] : undefined;
+  // A button named `ask` also shows the form again as it was typed.
+  const askedForm = visit.form?.has('ask') && isSameForm(visit.form, { mutation, values }) ? visit.form : undefined;
   // A draft is an earlier entry that fills this form. Links jump to such a form by its id.
   const idIfDrafted = visitOfThisForm.draft ? draftId : undefined;
   return (
@@ -74,8 +80,7 @@ export function MutationForm({
       <VisitContext.Provider value={visitOfThisForm}>
         <FirstValuesContext.Provider value={firstValues}>
           <Hidden values={{ do: mutation, ...values }} isFixed />
-          {/* These fields are no part of the record, so their first values are not collected. */}
-          <FirstValuesContext.Provider value={undefined}>
+          <Unmerged>
             <Hidden
               values={{
                 idempotencyKey: chooseIdempotencyKey(visitOfThisForm),
@@ -84,13 +89,13 @@ export function MutationForm({
                 correctionPage,
               }}
             />
-          </FirstValuesContext.Provider>
+          </Unmerged>
           {!buttons && <Answers />}
           <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
           {buttons && <Answers />}
           {buttons}
         </FirstValuesContext.Provider>
-        {firstValues && <FirstValuesField values={firstValues} />}
+        {firstValues && <FirstValuesField values={firstValues} sentForm={refused?.form ?? askedForm} />}
       </VisitContext.Provider>
     </form>
   );
@@ -106,11 +111,11 @@ function Answers() {
   return refused?.form.getAll('asked').map((value) => {
     const [code, ...answers] = (value as string).split(' ');
     return (
-      <FirstValuesContext.Provider value={undefined}>
+      <Unmerged>
         <Checkbox name="agreed" value={value as string}>
           {t.optional(`frame.confirm.${code}`, { count: answers.length })}
         </Checkbox>
-      </FirstValuesContext.Provider>
+      </Unmerged>
     );
   });
 }
@@ -125,17 +130,16 @@ function chooseIdempotencyKey({ refused }: Visit): string {
   return earlierKey || randomUUID();
 }
 
-/** Whether this form was refused. If a page has several forms for one mutation, their fixed values tell them apart. */
-export function isRefused(
-  { refused }: Visit,
-  { mutation, values = {} }: Pick<MutationFormProps, 'mutation' | 'values'>,
-): boolean {
-  const refusedForm = refused?.form;
+/** Whether this form was sent. If a page has several forms for one mutation, their fixed values tell them apart. */
+function isSameForm(sentForm: FormData, { mutation, values = {} }: Pick<MutationFormProps, 'mutation' | 'values'>) {
   return (
-    refusedForm?.get('do') === mutation &&
-    Object.entries(values).every(([name, value]) => value === undefined || refusedForm.get(name) === String(value))
+    sentForm.get('do') === mutation &&
+    Object.entries(values).every(([name, value]) => value === undefined || sentForm.get(name) === String(value))
   );
 }
+
+export const isRefused = ({ refused }: Visit, form: Pick<MutationFormProps, 'mutation' | 'values'>): boolean =>
+  refused !== undefined && isSameForm(refused.form, form);
 
 /**
  * Says how well the refused form or the draft fits this form: the more of its fixed values they have, the better.

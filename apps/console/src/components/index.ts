@@ -7,6 +7,7 @@ export { Download, DownloadMenu } from './download';
 export { Expected, type GivenFigure } from './expected';
 export * from './fields';
 export * from './figures';
+export { OutsideField, Unmerged } from './first-values';
 export * from './form';
 export * from './hidden';
 export * from './icon';

@@ -46,7 +46,7 @@ export function Input({
   required,
   value,
   expected = value,
-  text: firstText,
+  text,
   currency,
   unit,
   unitFrom,
@@ -65,11 +65,19 @@ export function Input({
   };
   // A draft is an earlier entry that the person enters again. Its value is preferred to both `value` and `text`.
   const draftedValue = draftValue(useVisit(), name, currency ?? unit);
-  const firstValue = draftedValue ?? value ?? undefined;
-  const text = draftedValue ? undefined : firstText;
+  const writeTexts = (write = (given: string) => given) => ({
+    value: text ?? writeGiven(value, write),
+    drafted: writeGiven(draftedValue, write),
+  });
   const renderFigure = (path: string) => (
     <>
-      <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, firstValue)} />
+      <Field
+        type="decimal"
+        {...field}
+        name={path}
+        value={text ?? writeFigure(format, value)}
+        drafted={writeFigure(format, draftedValue)}
+      />
       {declaredField.type !== 'Int' && (
         <Expected
           name={path}
@@ -81,8 +89,7 @@ export function Input({
       )}
     </>
   );
-  const firstValueAsText = firstValue as string | undefined;
-  if (rest.options) return <Field {...field} value={firstValueAsText} />;
+  if (rest.options) return <Field {...field} {...writeTexts()} />;
   // The server converts fields whose names end in `.percent`, `.start`, `.end` or `.at` into the API's values.
   if (declaredField.isShare)
     return (
@@ -90,7 +97,7 @@ export function Input({
         type="decimal"
         {...field}
         name={`${name}.percent`}
-        value={firstValueAsText && format.typedPercent(firstValueAsText)}
+        {...writeTexts((share) => format.typedPercent(share))}
       />
     );
   switch (declaredField.type) {
@@ -113,14 +120,12 @@ export function Input({
           <Hidden values={{ [unitFrom ? `same.${name}.unit` : `${name}.unit`]: unit ?? unitFrom }} />
         </>
       );
-    case 'DateTime': {
-      const momentText = text ?? (firstValueAsText && writeMoment(format, firstValueAsText, day));
-      return <Moment {...field} day={day} value={momentText} />;
-    }
+    case 'DateTime':
+      return <Moment {...field} day={day} {...writeTexts((at) => writeMoment(format, at, day))} />;
     case 'EvidenceInput':
       return <Evidence {...field} label={label} />;
     default:
-      return <Field {...field} value={firstValueAsText} />;
+      return <Field {...field} {...writeTexts()} />;
   }
 }
 
@@ -134,6 +139,12 @@ function useDeclaredField(name: string): InputField {
 /** The usual label of a field. Approvals have labels for most fields already. */
 export const findLabel = (t: Visit['t'], name: string): string | undefined =>
   t.optional(`field.${name}`) ?? t.optional(`change.field.${name}`) ?? t.optional(`code.${name}`);
+
+/** Writes a value that the API gives as a text, such as a name, a share or a moment. */
+function writeGiven(value: GivenFigure, write: (given: string) => string): string | undefined {
+  const given = (value ?? undefined) as string | undefined;
+  return given && write(given);
+}
 
 function writeFigure(format: Formatter, value: GivenFigure): string | undefined {
   if (typeof value === 'number') return String(value);

@@ -2,7 +2,7 @@ import { h, type ComponentChildren, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { translatorFor } from '@jointly/languages';
 import type { Mutation } from '../api/mutations';
-import { Checkbox, Field, MutationForm } from '../components';
+import { Checkbox, Field, Input, MutationForm } from '../components';
 import { Formatter } from '../texts/formatter';
 import { VisitContext, type MemberVisit } from '../visit';
 import { keepOthersChanges } from './changed-meanwhile';
@@ -14,8 +14,9 @@ const mutation: Mutation = 'applyForMark';
 const t = translatorFor('en');
 const visit = {
   t,
+  address: new URL('http://localhost/village'),
   format: new Formatter(t, 'UTC', '2026-01-01T00:00:00Z'),
-  forms: collectForms([defineForm(mutation, { replacesRecord: true })]),
+  forms: collectForms([defineForm(mutation)]),
 } as unknown as MemberVisit;
 
 const formWith = (values: Record<string, string>, ...children: ComponentChildren[]) =>
@@ -67,4 +68,12 @@ it('Submitting the form for a sale lot leaves out a delivery that arrived after 
   const lotOf = (...ids: string[]) => formWith({}, ...ids.map(tick));
   const { fields, codes } = await send(lotOf('a'), { 'deliveries.0.deliveryId': 'a' }, lotOf('a', 'b'));
   expect([fields['deliveries.0.deliveryId'], fields['deliveries.1.deliveryId'], codes]).toEqual(['a', undefined, []]);
+});
+
+it('A draft fills a guarded form, whose first value stays that of the record', () => {
+  const draft = { mutation, values: new Map([['products.0', 'Soap']]) };
+  const onForm = jest.fn();
+  const form = formWith({}, h(Input, { name: 'products.0', label: 'Product', value: 'Oil' }));
+  expect(render({ ...visit, draft, onForm }, form as VNode<object>)).toContain('name="products.0" value="Soap"');
+  expect(onForm).toHaveBeenCalledWith(expect.arrayContaining([expect.objectContaining({ value: 'Oil' })]));
 });

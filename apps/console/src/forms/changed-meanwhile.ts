@@ -4,7 +4,7 @@
 //
 // A `FirstValue` is one field of a form with the value that it has before anybody types. The sent form carries the
 // first values from the time when it was opened. Those of the newly rendered form are called the present values.
-import { minBy, xor } from 'es-toolkit';
+import { minBy, uniq, xor } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { unclear } from '../texts/typed';
 import type { MemberVisit, Visit } from '../visit';
@@ -60,7 +60,7 @@ function findSameForm(
   return minBy(candidates, (values) => countDifferences(names, listTypedNames(values)));
 }
 
-/** Renders the page again. Each form on it that replaces a record reports its values by calling `onForm`. */
+/** Renders the page again. Each guarded form on it reports its values by calling `onForm`. */
 async function loadPresentValues(form: FormData, visit: MemberVisit, render: RenderPage, address?: string) {
   const shownForms: (readonly FirstValue[])[] = [];
   await render({ ...visit, form, onForm: (values) => void shownForms.push(values) }, address);
@@ -77,6 +77,13 @@ function describeClash({ t }: Visit, { field, typed }: Clash): Refusal {
   return { ...unclear('CHANGED_MEANWHILE', values), path: field.name };
 }
 
+/** Builds the refusals for changed rows that are gone. A row can give its name in the hidden field `about`. */
+function describeLostRows(sentForm: FormData, rowPrefixes: readonly string[]): Refusal[] {
+  const fields = new Map(sentForm);
+  const names = uniq(rowPrefixes.map((prefix) => fields.get(`${prefix}about`) as string | undefined));
+  return names.map((about) => ({ ...unclear('ROW_GONE', {}), about }));
+}
+
 export interface Compared {
   /** The form with what others have changed since it was opened. */
   readonly form: FormData;
@@ -89,15 +96,20 @@ export interface Compared {
  * Merges other people's changes into the sent form. Returns the merged form, and any reasons not to save it yet. The
  * merged form has the present values as its first values, so the same clash does not stop it a second time.
  */
-export async function keepOthersChanges(sentForm: FormData, visit: MemberVisit, render: RenderPage): Promise<Compared> {
+export async function keepOthersChanges(
+  sentForm: FormData,
+  visit: MemberVisit,
+  render: RenderPage,
+  isOfferedWhileAllowed = false,
+): Promise<Compared> {
   if (!sentForm.has(firstValuesField)) return { form: sentForm, reasons: [] };
   const valuesOnOwnPage = await loadPresentValues(sentForm, visit, render);
   // Some forms leave their page once the record is saved. `correctionPage` names the page that has the form afterwards.
   const movedTo = valuesOnOwnPage ? undefined : readText(sentForm, 'correctionPage');
   const presentValues = movedTo ? await loadPresentValues(sentForm, visit, render, movedTo) : valuesOnOwnPage;
-  if (!presentValues) return { form: sentForm, reasons: [unclear('FORM_GONE', {})] };
-  const { form, clashes, hasLostRow } = mergeChanges(sentForm, presentValues);
+  if (!presentValues) return { form: sentForm, reasons: isOfferedWhileAllowed ? [] : [unclear('FORM_GONE', {})] };
+  const { form, clashes, lostRows } = mergeChanges(sentForm, presentValues);
   const visibleClashes = clashes.filter(({ field }) => field.kind !== 'hidden');
   const reasons = visibleClashes.map((clash) => describeClash(visit, clash));
-  return { form, movedTo, reasons: hasLostRow ? [...reasons, unclear('ROW_GONE', {})] : reasons };
+  return { form, movedTo, reasons: [...reasons, ...describeLostRows(sentForm, lostRows)] };
 }

@@ -2,6 +2,8 @@
 import type { Refusal } from '@jointly/console-contract';
 import type { introspection_types } from '../api/schema';
 import type { MemberVisit } from '../visit';
+import type { Compared } from './changed-meanwhile';
+import type { Unguarded } from './guard';
 import type { Ask } from './questions';
 
 export type { Ask };
@@ -21,11 +23,15 @@ export type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal |
 interface FormRules {
   readonly checks: readonly Check[];
   readonly questions: readonly Ask[];
+  /** Without this reason, the server merges in what other people have changed since the form was opened. */
+  readonly unguarded?: Unguarded;
+  /** Replaces the general merge, for a form that shows other rows with each search. */
+  readonly merge?: (form: FormData, visit: MemberVisit) => Promise<Compared>;
   /**
-   * True if the form begins with a record's values and saves them as a whole. The server then merges in what other
-   * people have changed since the form was opened.
+   * Set if the form leaves its page only when the API would refuse it, as after a deadline. A form that is gone is then
+   * still sent, so that the API says why it is too late.
    */
-  readonly replacesRecord: boolean;
+  readonly isOfferedWhileAllowed?: boolean;
 }
 
 export interface FormDeclaration extends FormRules {
@@ -37,7 +43,6 @@ export const defineForm = (mutation: MutationName, rules: Partial<FormRules> = {
   mutation,
   checks: [],
   questions: [],
-  replacesRecord: false,
   ...rules,
 });
 

@@ -1,4 +1,4 @@
-// The first values of a form are the values with which it begins. A form that replaces a record carries them in its
+// The first values of a form are the values with which it begins. A guarded form carries them in its
 // hidden field `firstValues`. The server uses them to tell the person's changes from those that others made meanwhile.
 import { parsedField } from './form-text';
 

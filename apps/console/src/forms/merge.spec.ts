@@ -60,8 +60,8 @@ it('If two people each add a row to the same form at the same time, both rows ar
 it('Saving a form does not bring back a row that somebody else removed meanwhile', () => {
   const first = lines({ flour: '5', oil: '1' });
   const untouched = save(first, lines({ flour: '5', oil: '2' }), lines({ oil: '1' }));
-  expect([readLines(untouched.form), untouched.hasLostRow]).toEqual([{ oil: '2' }, false]);
-  expect(save(first, lines({ flour: '4', oil: '1' }), lines({ oil: '1' })).hasLostRow).toBe(true);
+  expect([readLines(untouched.form), untouched.lostRows]).toEqual([{ oil: '2' }, []]);
+  expect(save(first, lines({ flour: '4', oil: '1' }), lines({ oil: '1' })).lostRows).toEqual(['lines.0.']);
 });
 
 it('Merging two people’s edits never mixes them in a form row that is identified only by its position', () => {
@@ -84,7 +84,7 @@ it('Merging two people’s edits does not count a browser’s different line bre
 it('Merging a form whose 500 rows were removed meanwhile does not search the form once for each row', () => {
   const first = lines(Object.fromEntries(Array.from({ length: 500 }, (_, place) => [`article ${place}`, '1'])));
   const searches = jest.spyOn(FormData.prototype, 'getAll');
-  expect(save(first, first, []).hasLostRow).toBe(false);
+  expect(save(first, first, []).lostRows).toEqual([]);
   expect(searches.mock.calls.length).toBeLessThan(10);
   searches.mockRestore();
 });

@@ -4,7 +4,7 @@
 // - the typed value, which the person sent
 // - the present value, which the field would have if the form were opened again
 // A field that the person did not change gets its present value.
-import { difference, isEqual, union } from 'es-toolkit';
+import { difference, isEqual, union, uniq } from 'es-toolkit';
 import { groupBy, orThrow } from '@jointly/kernel';
 import { firstValuesField, readFirstValues, writeFirstValues, type FirstValue } from './first-values';
 import { findRowPrefix, followRows, listRows } from './rows';
@@ -18,8 +18,8 @@ export interface Clash {
 export interface Merged {
   readonly form: FormData;
   readonly clashes: readonly Clash[];
-  /** Whether the person changed a row that somebody else has removed. */
-  readonly hasLostRow: boolean;
+  /** The prefixes of the rows that the person changed and somebody else has removed. */
+  readonly lostRows: readonly string[];
 }
 
 /** The values of one field: when the person opened the form, as they sent it, and now. */
@@ -60,7 +60,8 @@ export function mergeChanges(sentForm: FormData, present: readonly FirstValue[])
   for (const group of groupForMerging(versions, present)) clashes.push(...mergeGroup(form, group));
   form.set(firstValuesField, writeFirstValues(present));
   const fieldsOfLostRows = first.filter(({ name }) => !findPresentName(name));
-  return { form, clashes, hasLostRow: hasChangedAny(sentForm, fieldsOfLostRows) };
+  const lostRows = uniq(listChangedNames(sentForm, fieldsOfLostRows).flatMap((name) => findRowPrefix(name) ?? []));
+  return { form, clashes, lostRows };
 }
 
 /** Copies the form with the present numbers of its rows. The fields of removed rows are left out. */
@@ -85,13 +86,15 @@ function listVersions(first: readonly FirstValue[], form: FormData, present: rea
 }
 
 /**
- * Whether the person changed any of these fields. The form is grouped by name once, because a search for each field
+ * Lists which of these fields the person changed. The form is grouped by name once, because a search for each field
  * would be slow in a form with very many fields.
  */
-function hasChangedAny(sentForm: FormData, first: readonly FirstValue[]): boolean {
+function listChangedNames(sentForm: FormData, first: readonly FirstValue[]): string[] {
   const sentByName = groupBy([...sentForm], ([name]) => name);
   const listSent = (name: string) => tidy((sentByName.get(name) ?? []).map(([, value]) => value));
-  return [...groupByName(first)].some(([name, fields]) => !isEqual(listSent(name), listValues(fields)));
+  return [...groupByName(first)]
+    .filter(([name, fields]) => !isEqual(listSent(name), listValues(fields)))
+    .map(([name]) => name);
 }
 
 /**

@@ -1,7 +1,9 @@
 // What happens to a form between the browser and the API.
 import { unclear } from '../texts/typed';
 import { keepOthersChanges, type Compared, type RenderPage } from './changed-meanwhile';
+import type { FormDeclaration } from './define-form';
 import { readText } from './form-text';
+import { answerOnce } from './resent';
 import { findDeclaration, sendForm, type Outcome, type Sender } from './send-form';
 import { askAboutRepeat, identifySending, readSentBefore, writeSentCookie } from './sent-before';
 
@@ -29,7 +31,20 @@ export async function receiveForm(
   // The server keeps the attachments of a refused form for a while. `lostFiles` names a field whose files are gone.
   if (sentForm.has('lostFiles'))
     return { form: sentForm, reasons: [{ ...unclear('ATTACHMENT_LOST', {}), path: readText(sentForm, 'lostFiles') }] };
-  const comparison = await keepOthersChanges(sentForm, member, render);
+  return answerOnce(sentForm, member, () => mergeAndSend(sender, declaration, request, sentForm, render));
+}
+
+async function mergeAndSend(
+  sender: Sender,
+  declaration: FormDeclaration,
+  request: Request,
+  sentForm: FormData,
+  render: RenderPage,
+): Promise<Received> {
+  const { member } = sender;
+  const comparison = declaration.merge
+    ? await declaration.merge(sentForm, member)
+    : await keepOthersChanges(sentForm, member, render, declaration.isOfferedWhileAllowed);
   if (comparison.reasons.length > 0) return comparison;
   const { form } = comparison;
   const sending = identifySending(form, member);

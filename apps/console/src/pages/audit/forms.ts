@@ -1,3 +1,3 @@
 import { defineForm } from '../../forms/define-form';
 
-export const auditForms = [defineForm('answerFinding')];
+export const auditForms = [defineForm('answerFinding', { unguarded: 'addsEntry' })];

@@ -1,6 +1,4 @@
-// The mutations that a consortium's pages may send. Before a form is sent, its `checks` can change or refuse it, and
-// its `questions` can ask the person to confirm it. `replacesRecord` marks a form that saves a whole record, so that
-// changes that others made in the meantime are kept.
+// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
@@ -8,33 +6,33 @@ import { chooseWrittenItems } from './agenda';
 import { requirePurposes } from './spending-fields';
 
 export const consortiumForms = [
-  defineForm('addAgendaItems', { checks: [chooseWrittenItems, requirePurposes] }),
-  defineForm('agreeToShareTransfer'),
-  defineForm('callGuarantee'),
-  defineForm('callMeeting', { checks: [chooseWrittenItems, requirePurposes] }),
-  defineForm('callOffConsortium'),
-  defineForm('cancelMeeting'),
-  defineForm('castBallot'),
-  defineForm('correctAgendaItem', { checks: [requirePurposes], replacesRecord: true }),
+  defineForm('addAgendaItems', { unguarded: 'addsEntry', checks: [chooseWrittenItems, requirePurposes] }),
+  defineForm('agreeToShareTransfer', { unguarded: 'statesChoice' }),
+  defineForm('callGuarantee', { unguarded: 'takesStep' }),
+  defineForm('callMeeting', { unguarded: 'addsEntry', checks: [chooseWrittenItems, requirePurposes] }),
+  defineForm('callOffConsortium', { unguarded: 'takesStep' }),
+  defineForm('cancelMeeting', { unguarded: 'takesStep' }),
+  defineForm('castBallot', { unguarded: 'statesChoice' }),
+  defineForm('correctAgendaItem', { checks: [requirePurposes] }),
   defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
   defineForm('correctRegistration'),
   defineForm('correctFoundersPayee'),
   defineForm('correctShares', { questions: [showCorrection] }),
   defineForm('draftStatutes'),
-  defineForm('foundConsortium'),
-  defineForm('giveProxy'),
-  defineForm('leaveConsortium'),
-  defineForm('makeOfficerDecision', { checks: [requirePurposes] }),
-  defineForm('moveMeeting', { replacesRecord: true }),
+  defineForm('foundConsortium', { unguarded: 'takesStep' }),
+  defineForm('giveProxy', { unguarded: 'statesChoice' }),
+  defineForm('leaveConsortium', { unguarded: 'takesStep' }),
+  defineForm('makeOfficerDecision', { unguarded: 'addsEntry', checks: [requirePurposes] }),
+  defineForm('moveMeeting'),
   defineForm('moveRegistrationDate'),
-  defineForm('proposeConsortium', { questions: [askAboutSecondAction('Consortium')] }),
-  defineForm('recordGuaranteedDebt'),
-  defineForm('recordMinutes'),
-  defineForm('recordRelation', { replacesRecord: true }),
-  defineForm('registerConsortium'),
-  defineForm('reportVotes'),
-  defineForm('signStatutes', { questions: [showCorrection] }),
-  defineForm('withdrawAgendaItem'),
-  defineForm('withdrawGuaranteeClaim'),
-  defineForm('withdrawOfficerDecision'),
+  defineForm('proposeConsortium', { unguarded: 'addsEntry', questions: [askAboutSecondAction('Consortium')] }),
+  defineForm('recordGuaranteedDebt', { unguarded: 'addsEntry' }),
+  defineForm('recordMinutes', { unguarded: 'addsEntry' }),
+  defineForm('recordRelation'),
+  defineForm('registerConsortium', { unguarded: 'takesStep' }),
+  defineForm('reportVotes', { unguarded: 'statesChoice' }),
+  defineForm('signStatutes', { unguarded: 'addsEntry', questions: [showCorrection] }),
+  defineForm('withdrawAgendaItem', { unguarded: 'takesStep' }),
+  defineForm('withdrawGuaranteeClaim', { unguarded: 'takesStep' }),
+  defineForm('withdrawOfficerDecision', { unguarded: 'takesStep' }),
 ];

@@ -1,6 +1,4 @@
-// The mutations that a joint sale's pages may send. Before a form is sent, its `checks` can change or refuse it, and
-// its `questions` can ask the person to confirm it. `replacesRecord` marks a form that saves a whole record, so that
-// changes that others made in the meantime are kept.
+// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { showCorrection } from '../../parts/corrections/compared-figures';
@@ -12,30 +10,28 @@ import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
 import { dropEmptiedGrades } from './terms';
 
 export const jointSaleForms = [
-  defineForm('answerSaleDate'),
-  defineForm('cancelJointSale'),
-  defineForm('closeSaleDeliveries'),
-  defineForm('correctSalePromise', { questions: [askAboutPromise, showCorrection], replacesRecord: true }),
-  defineForm('correctSaleTerms', { checks: [dropEmptiedGrades], questions: [showCorrection], replacesRecord: true }),
-  defineForm('excuseSalePromise'),
+  defineForm('answerSaleDate', { unguarded: 'statesChoice' }),
+  defineForm('cancelJointSale', { unguarded: 'takesStep' }),
+  defineForm('closeSaleDeliveries', { unguarded: 'takesStep' }),
+  defineForm('correctSalePromise', { questions: [askAboutPromise, showCorrection] }),
+  defineForm('correctSaleTerms', { checks: [dropEmptiedGrades], questions: [showCorrection] }),
+  defineForm('excuseSalePromise', { unguarded: 'statesChoice' }),
   defineForm('moveSaleDate'),
-  defineForm('moveSalePromise'),
-  defineForm('noteGatePrices', {
-    checks: [citeEarlierPaper],
-    questions: [askAboutGatePrices, showCorrection],
-    replacesRecord: true,
+  defineForm('moveSalePromise', { unguarded: 'takesStep' }),
+  defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices, showCorrection] }),
+  defineForm('openJointSale', { unguarded: 'addsEntry', questions: [askAboutSecondAction('JointSale')] }),
+  defineForm('promiseToSell', { questions: [askAboutPromise, showCorrection] }),
+  defineForm('proposeSaleContract', { unguarded: 'confirmsShown' }),
+  defineForm('recordSaleCost', { questions: [askAboutSecondCost, showCorrection] }),
+  defineForm('recordSaleDelivery', {
+    unguarded: 'addsEntry',
+    questions: [askAboutDelivery, askAboutSecondDelivery, showCorrection],
   }),
-  defineForm('openJointSale', { questions: [askAboutSecondAction('JointSale')] }),
-  defineForm('promiseToSell', { questions: [askAboutPromise, showCorrection], replacesRecord: true }),
-  defineForm('proposeSaleContract'),
-  defineForm('recordSaleCost', { questions: [askAboutSecondCost, showCorrection], replacesRecord: true }),
-  defineForm('recordSaleDelivery', { questions: [askAboutDelivery, askAboutSecondDelivery, showCorrection] }),
-  defineForm('recordSaleLotResult', { checks: [citeEarlierPaper], questions: [showCorrection], replacesRecord: true }),
+  defineForm('recordSaleLotResult', { checks: [citeEarlierPaper], questions: [showCorrection] }),
   defineForm('recordSaleOffer', {
     checks: [citeEarlierPaper],
     questions: [askAboutSaleOffer, showCorrection, showCorrectedTotals],
-    replacesRecord: true,
   }),
-  defineForm('sendSaleLot', { replacesRecord: true }),
-  defineForm('shareSaleProceeds'),
+  defineForm('sendSaleLot'),
+  defineForm('shareSaleProceeds', { unguarded: 'confirmsShown' }),
 ];

@@ -1,32 +1,34 @@
-// The mutations that the pages about members, suppliers and networks may send. Before a form is sent, its `checks` can
-// change or refuse it, and its `questions` can ask the person to confirm it. `replacesRecord` marks a form that saves a
-// whole record, so that changes that others made in the meantime are kept.
+// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutOfficerName } from './officer-as-delegate';
 import { askAboutSameName } from './suppliers';
 
 export const memberForms = [
-  defineForm('admitMember'),
-  defineForm('appointDelegate'),
+  defineForm('admitMember', { unguarded: 'takesStep' }),
+  defineForm('appointDelegate', { unguarded: 'addsEntry' }),
   defineForm('correctCluster'),
-  defineForm('correctEntry', { replacesRecord: true }),
-  defineForm('deactivateSupplier'),
-  defineForm('dismissLeader'),
-  defineForm('electLeader'),
-  defineForm('endMandate'),
-  defineForm('endMembership'),
-  defineForm('eraseEntry'),
-  defineForm('formNetwork'),
-  defineForm('issuePaymentRecord'),
-  defineForm('joinEntries'),
-  defineForm('joinNetwork'),
-  defineForm('leaveNetwork'),
+  defineForm('correctEntry'),
+  defineForm('deactivateSupplier', { unguarded: 'takesStep' }),
+  defineForm('dismissLeader', { unguarded: 'takesStep' }),
+  defineForm('electLeader', { unguarded: 'takesStep' }),
+  defineForm('endMandate', { unguarded: 'takesStep' }),
+  defineForm('endMembership', { unguarded: 'takesStep' }),
+  defineForm('eraseEntry', { unguarded: 'takesStep' }),
+  defineForm('formNetwork', { unguarded: 'addsEntry' }),
+  defineForm('issuePaymentRecord', { unguarded: 'addsEntry' }),
+  defineForm('joinEntries', { unguarded: 'takesStep' }),
+  defineForm('joinNetwork', { unguarded: 'takesStep' }),
+  defineForm('leaveNetwork', { unguarded: 'takesStep' }),
   defineForm('locatePlot'),
-  defineForm('reactivateSupplier'),
-  defineForm('reclassifyEnterprise', { replacesRecord: true }),
-  defineForm('registerEnterprises', { checks: [requireShown], questions: [askAboutOfficerName] }),
-  defineForm('registerSupplier', { questions: [askAboutSameName] }),
-  defineForm('separateEntries'),
+  defineForm('reactivateSupplier', { unguarded: 'takesStep' }),
+  defineForm('reclassifyEnterprise'),
+  defineForm('registerEnterprises', {
+    unguarded: 'addsEntry',
+    checks: [requireShown],
+    questions: [askAboutOfficerName],
+  }),
+  defineForm('registerSupplier', { unguarded: 'addsEntry', questions: [askAboutSameName] }),
+  defineForm('separateEntries', { unguarded: 'takesStep' }),
   defineForm('showPaymentRecord'),
 ];

@@ -1,6 +1,4 @@
-// The mutations that the money pages' forms may send. Before a form is sent, its `checks` complete or refuse it, and
-// its `questions` ask the person to confirm what looks like a mistake. `replacesRecord` marks a form that saves a whole
-// record. The server then keeps what other people changed in that record while the form was open.
+// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
@@ -18,37 +16,47 @@ import { requireNoteOnDoubts } from './year/close';
 const keepRecorded = [keepRecordedMoment, keepRecordedPaper];
 
 export const moneyForms = [
-  defineForm('addDisputeStatement'),
-  defineForm('addPaymentEvidence'),
-  defineForm('closeYear', { checks: [requireNoteOnDoubts] }),
-  defineForm('dismissPaymentNotice'),
+  defineForm('addDisputeStatement', { unguarded: 'addsEntry' }),
+  defineForm('addPaymentEvidence', { unguarded: 'addsEntry' }),
+  defineForm('closeYear', { unguarded: 'confirmsShown', checks: [requireNoteOnDoubts] }),
+  defineForm('dismissPaymentNotice', { unguarded: 'takesStep' }),
   defineForm('enterIncomeOrExpense', {
+    unguarded: 'addsEntry',
     checks: keepRecorded,
     questions: [askAboutIncomeOrExpense, askAboutCountInBank, askAboutYear('paidAt')],
   }),
   defineForm('enterPayments', {
+    unguarded: 'addsEntry',
     checks: [requireShown, resolveTypedParties, ...keepRecorded, fitPaymentToParty],
     questions: [askAboutPayment, askAboutAmount, askAboutDate, askAboutYear('payments.0.paidAt')],
   }),
-  defineForm('enterTransfer', { checks: keepRecorded, questions: [askAboutTransfer, askAboutYear('paidAt')] }),
-  defineForm('openDispute'),
-  defineForm('proposeCharges'),
-  defineForm('proposeDisputeOutcome'),
-  defineForm('proposeDues'),
-  defineForm('proposeOpeningList', { checks: [requireShown] }),
+  defineForm('enterTransfer', {
+    unguarded: 'addsEntry',
+    checks: keepRecorded,
+    questions: [askAboutTransfer, askAboutYear('paidAt')],
+  }),
+  defineForm('openDispute', { unguarded: 'addsEntry' }),
+  defineForm('proposeCharges', { unguarded: 'addsEntry' }),
+  defineForm('proposeDisputeOutcome', { unguarded: 'addsEntry' }),
+  defineForm('proposeDues', { unguarded: 'confirmsShown' }),
+  defineForm('proposeOpeningList', { unguarded: 'confirmsShown', checks: [requireShown] }),
   defineForm('proposePaymentAccount'),
-  defineForm('reopenYear'),
-  defineForm('replaceMemberInvoice'),
-  defineForm('reportPayment', { checks: [keepRecordedPaper], questions: [askAboutYear('paidAt')] }),
-  defineForm('reverseBatch'),
+  defineForm('reopenYear', { unguarded: 'takesStep' }),
+  defineForm('replaceMemberInvoice', { unguarded: 'takesStep' }),
+  defineForm('reportPayment', {
+    unguarded: 'addsEntry',
+    checks: [keepRecordedPaper],
+    questions: [askAboutYear('paidAt')],
+  }),
+  defineForm('reverseBatch', { unguarded: 'takesStep' }),
   defineForm('correctBatch', { questions: [showCorrection] }),
   defineForm('editBatchTitle'),
-  defineForm('reverseItem', { checks: [dateMistakeLikeItsEntry] }),
-  defineForm('setAccountNumbers', { replacesRecord: true }),
-  defineForm('setBuyerDetails', { replacesRecord: true }),
-  defineForm('setCategory', { replacesRecord: true }),
-  defineForm('setSellerDetails', { replacesRecord: true }),
-  defineForm('withdrawDispute'),
-  defineForm('withdrawPaymentNotice'),
-  defineForm('writeOff', { checks: [keepRecordedMoment] }),
+  defineForm('reverseItem', { unguarded: 'takesStep', checks: [dateMistakeLikeItsEntry] }),
+  defineForm('setAccountNumbers'),
+  defineForm('setBuyerDetails'),
+  defineForm('setCategory'),
+  defineForm('setSellerDetails'),
+  defineForm('withdrawDispute', { unguarded: 'takesStep' }),
+  defineForm('withdrawPaymentNotice', { unguarded: 'takesStep' }),
+  defineForm('writeOff', { unguarded: 'addsEntry', checks: [keepRecordedMoment] }),
 ];

@@ -1,10 +1,9 @@
-// The mutations that the forms of order rounds may send. Before a form is sent, its `checks` complete or refuse it, and
-// its `questions` ask the person to confirm it. `replacesRecord` marks a form that saves a whole record. The server
-// then keeps what other people changed in that record while the form was open.
+// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';
 import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
+import { mergeSentBasket } from './basket/merge-sent.query';
 import { forgetUnsaved } from './basket/unsaved';
 import { dropRemovedPlaces } from './places/edit';
 import { dropPricesOfCrates } from './extras/form';
@@ -17,48 +16,45 @@ import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const orderRoundForms = [
   defineForm('assignRoundPlace'),
-  defineForm('acceptRoundFigures'),
-  defineForm('answerRoundTaking'),
-  defineForm('answerNewPrices'),
-  defineForm('billRound'),
-  defineForm('cancelOrderRound'),
-  defineForm('changeRoundCollection', { replacesRecord: true }),
-  defineForm('changeRoundDeadline', { replacesRecord: true }),
-  defineForm('chooseRoundPlace'),
-  defineForm('confirmRoundHandOuts'),
-  defineForm('correctBasket', { questions: [showCorrection], replacesRecord: true }),
+  defineForm('acceptRoundFigures', { unguarded: 'confirmsShown' }),
+  defineForm('answerRoundTaking', { unguarded: 'confirmsShown' }),
+  defineForm('answerNewPrices', { unguarded: 'confirmsShown' }),
+  defineForm('billRound', { unguarded: 'confirmsShown' }),
+  defineForm('cancelOrderRound', { unguarded: 'takesStep' }),
+  defineForm('changeRoundCollection'),
+  defineForm('changeRoundDeadline'),
+  defineForm('chooseRoundPlace', { unguarded: 'statesChoice' }),
+  defineForm('confirmRoundHandOuts', { unguarded: 'confirmsShown' }),
+  defineForm('correctBasket', { questions: [showCorrection] }),
   defineForm('correctPriceAlone', { questions: [showCorrection] }),
-  defineForm('endSupplierInterest'),
-  defineForm('endSupplyAgreement'),
-  defineForm('importPriceListFile', { checks: [requireShown] }),
-  defineForm('moveRoundBasket'),
-  defineForm('openOrderRound'),
-  defineForm('placeRoundOrder'),
-  defineForm('proposePriceChange', { questions: [askAboutArticlePrices], replacesRecord: true }),
-  defineForm('proposeSupplyTerms', { replacesRecord: true }),
-  defineForm('recordPhoneOrder'),
-  defineForm('recordRoundEmpties', {
-    checks: [refuseUnnoticedReplacement],
-    questions: [showCorrection],
-    replacesRecord: true,
-  }),
-  defineForm('recordRoundExtra', { questions: [showCorrection] }),
-  defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection], replacesRecord: true }),
+  defineForm('endSupplierInterest', { unguarded: 'takesStep' }),
+  defineForm('endSupplyAgreement', { unguarded: 'takesStep' }),
+  defineForm('importPriceListFile', { unguarded: 'confirmsShown', checks: [requireShown] }),
+  defineForm('moveRoundBasket', { unguarded: 'takesStep' }),
+  defineForm('openOrderRound', { unguarded: 'addsEntry' }),
+  defineForm('placeRoundOrder', { unguarded: 'confirmsShown' }),
+  defineForm('proposePriceChange', { questions: [askAboutArticlePrices] }),
+  defineForm('proposeSupplyTerms'),
+  defineForm('recordPhoneOrder', { merge: mergeSentBasket }),
+  defineForm('recordRoundEmpties', { checks: [refuseUnnoticedReplacement], questions: [showCorrection] }),
+  defineForm('recordRoundExtra', { unguarded: 'addsEntry', questions: [showCorrection] }),
+  defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection] }),
   defineForm('recordRoundInvoice', {
+    unguarded: 'addsEntry',
     checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates],
     questions: [showCorrection],
   }),
-  defineForm('recordRoundReceipt', { questions: [showCorrectedCount], replacesRecord: true }),
-  defineForm('repeatRounds', { replacesRecord: true }),
-  defineForm('restoreRoundDate'),
-  defineForm('setBasket', { checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
+  defineForm('recordRoundReceipt', { questions: [showCorrectedCount] }),
+  defineForm('repeatRounds'),
+  defineForm('restoreRoundDate', { unguarded: 'takesStep' }),
+  defineForm('setBasket', { merge: mergeSentBasket, checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),
-  defineForm('setRoundPlaces', { checks: [dropRemovedPlaces], replacesRecord: true }),
-  defineForm('skipRoundDate'),
-  defineForm('skipRoundOrder'),
-  defineForm('stateSupplierInterest'),
-  defineForm('stopRepeatingRounds'),
-  defineForm('takeNewerPrices'),
-  defineForm('voidRoundInvoice'),
-  defineForm('withdrawRoundTaking'),
+  defineForm('setRoundPlaces', { checks: [dropRemovedPlaces] }),
+  defineForm('skipRoundDate', { unguarded: 'takesStep' }),
+  defineForm('skipRoundOrder', { unguarded: 'takesStep' }),
+  defineForm('stateSupplierInterest', { unguarded: 'addsEntry' }),
+  defineForm('stopRepeatingRounds', { unguarded: 'takesStep' }),
+  defineForm('takeNewerPrices', { unguarded: 'confirmsShown' }),
+  defineForm('voidRoundInvoice', { unguarded: 'takesStep' }),
+  defineForm('withdrawRoundTaking', { unguarded: 'takesStep' }),
 ];

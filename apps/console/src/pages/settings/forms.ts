@@ -1,22 +1,21 @@
-// Declares the forms of the settings, each by its mutation. `replacesRecord` marks a form that begins with a record's
-// values and saves them as a whole, so that changes which others made meanwhile have to be merged in.
+// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
 
 export const settingsForms = [
-  defineForm('cancelLostPhone'),
-  defineForm('changeLanguage'),
+  defineForm('cancelLostPhone', { unguarded: 'takesStep' }),
+  defineForm('changeLanguage', { unguarded: 'statesChoice' }),
   defineForm('changeOwnContacts'),
-  defineForm('changeRules', { replacesRecord: true }),
-  defineForm('chooseMessages', { replacesRecord: true }),
-  defineForm('confirmLostPhone'),
-  defineForm('createCluster'),
-  defineForm('createProgramKey'),
-  defineForm('endSession'),
-  defineForm('grantRole'),
-  defineForm('prepareSignInSheet'),
-  defineForm('reportLostPhone'),
-  defineForm('resumeProgramKey'),
-  defineForm('revokeProgramKey'),
-  defineForm('revokeRole'),
-  defineForm('signOutEverywhere'),
+  defineForm('changeRules'),
+  defineForm('chooseMessages'),
+  defineForm('confirmLostPhone', { unguarded: 'takesStep' }),
+  defineForm('createCluster', { unguarded: 'addsEntry' }),
+  defineForm('createProgramKey', { unguarded: 'addsEntry' }),
+  defineForm('endSession', { unguarded: 'takesStep' }),
+  defineForm('grantRole', { unguarded: 'addsEntry' }),
+  defineForm('prepareSignInSheet', { unguarded: 'addsEntry' }),
+  defineForm('reportLostPhone', { unguarded: 'addsEntry' }),
+  defineForm('resumeProgramKey', { unguarded: 'takesStep' }),
+  defineForm('revokeProgramKey', { unguarded: 'takesStep' }),
+  defineForm('revokeRole', { unguarded: 'takesStep' }),
+  defineForm('signOutEverywhere', { unguarded: 'takesStep' }),
 ];

@@ -3,5 +3,9 @@ import { askAboutApprovedPrices } from '../prices-alone/questions';
 import { requireTickedRequest } from './decisions';
 
 export const approvalForms = [
-  defineForm('decide', { checks: [requireTickedRequest], questions: [askAboutApprovedPrices] }),
+  defineForm('decide', {
+    unguarded: 'confirmsShown',
+    checks: [requireTickedRequest],
+    questions: [askAboutApprovedPrices],
+  }),
 ];

@@ -5,12 +5,13 @@
 import { orThrow } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../../api/mutations';
-import { Button, MutationForm, Notice } from '../../../components';
+import { Button, MutationForm, Notice, Hidden, Unmerged } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { PlannedQuantity } from '../planned-quantity';
+import { SavedAnswer } from './saved-answer';
 
 export const formId = 'answer';
 
@@ -98,9 +99,9 @@ export const requireShownQuantity: Check = (form, { format }) => {
   return { code: 'CHANGED_SINCE', message: '' };
 };
 
-function buildHiddenValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
-  const { id, termsVersion, item, currency } = purchase;
-  const commonValues = { purchaseId: id, enterpriseId: firm.id, termsVersion, 'quantity.unit': item.unit };
+function buildHiddenValues({ format }: MemberVisit, { purchase, quantity, quote }: Parts) {
+  const { termsVersion, item, currency } = purchase;
+  const commonValues = { termsVersion, 'quantity.unit': item.unit };
   if (findAnswerMutation(purchase) === 'registerDemand')
     return { ...commonValues, 'flexibleMaximum.unit': item.unit, 'maximumUnitPrice.currency': currency };
   // The member agrees to pay this price at most.
@@ -121,10 +122,18 @@ export function AnswerForm(pageData: Parts) {
   const mutation = findAnswerMutation(purchase);
   if (!mutation) return null;
   const isOrder = mutation === 'makeCommitment';
-  const form = { mutation, id: formId, values: buildHiddenValues(visit, pageData) };
+  const form = { mutation, id: formId, values: { purchaseId: purchase.id, enterpriseId: pageData.firm.id } };
   const deadlineNote = describeDeadline(visit, pageData);
-  // These hidden fields make the server ask for a confirmation if the quantity is implausibly large.
-  const plannedQuantity = <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />;
+  const hiddenFields = (
+    <>
+      <Unmerged>
+        <Hidden values={buildHiddenValues(visit, pageData)} />
+        {/* With this, the server asks for a confirmation if the quantity is implausibly large. */}
+        <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />
+      </Unmerged>
+      <SavedAnswer purchase={purchase} quantity={getAnsweredQuantity(purchase)?.value} hasWishes={!isOrder} />
+    </>
+  );
   if (isAnswered(visit, pageData))
     return (
       <MutationForm {...form}>
@@ -136,7 +145,7 @@ export function AnswerForm(pageData: Parts) {
         >
           {deadlineNote}
         </Notice>
-        {plannedQuantity}
+        {hiddenFields}
         {/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
         <noscript>
           <PriceButton />
@@ -151,7 +160,7 @@ export function AnswerForm(pageData: Parts) {
         {isOrder && isTakenBack(purchase) && <b>{t('purchase.myOrder.withdrawn')} </b>}
         {deadlineNote}
       </small>
-      {plannedQuantity}
+      {hiddenFields}
       <SendButton {...pageData} />
     </MutationForm>
   );

@@ -4,7 +4,8 @@ import Decimal from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
 import { Card, Field, Icon, Row, Stack, Alert } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { findAnswerMutation, formId } from './answer';
+import { findAnswerMutation, formId, getAnsweredQuantity } from './answer';
+import { getFirstQuantity } from './saved-answer';
 import type { MyPurchase, Parts } from './member.query';
 import { listSpecialTerms } from '../terms-to-note';
 
@@ -58,16 +59,18 @@ interface StepButtonProps {
   readonly unit: string;
   /** Whether quantities are whole steps. */
   readonly isWhole: boolean;
+  /** The quantity that was saved when the page was opened. */
+  readonly first: string;
 }
 
 /**
  * The button − or +. It is a link to this page with another quantity, so that it works without a script. The `data-`
  * attributes let the page's script change the field directly.
  */
-function StepButton({ id, value, step, unit, isWhole }: StepButtonProps) {
+function StepButton({ id, value, step, unit, isWhole, first }: StepButtonProps) {
   const { t, format, firm } = useMemberVisit();
   const firmId = orThrow(firm, 'the firm of a member’s page').id;
-  const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firmId });
+  const parameters = new URLSearchParams({ quantity: format.typed(value.toFixed(6)), for: firmId, first });
   return (
     <a
       class="btn"
@@ -93,7 +96,8 @@ export function Quantity(pageData: Parts) {
   const value = Number(quantity?.value ?? 0);
   const step = chooseStep(value, purchase);
   const { lower, higher } = calculateNeighbours(value, step, purchase);
-  const stepProps = { step, unit, isWhole: purchase.packSize !== null };
+  const first = getFirstQuantity(visit, getAnsweredQuantity(purchase)?.value);
+  const stepProps = { step, unit, first, isWhole: purchase.packSize !== null };
   return (
     <>
       <Card

@@ -25,6 +25,7 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
     >
       <Form
         mutation={mutationForYes(phase)}
+        unguarded="confirmsShown"
         // `isSignedList` keeps members from opening the photos, since the list shows what the others buy.
         values={{ purchaseId: id, termsVersion, isSignedList: 'true' }}
         submit={t('purchase.onPaper.submit', { count })}

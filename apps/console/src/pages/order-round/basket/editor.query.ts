@@ -8,7 +8,8 @@ import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
 import { readDraft, readLine, applyStep, toDraft, type Draft, type SavedLine } from './draft';
-import { findChanges, findUnsaved, keepChanges, type BasketId } from './unsaved';
+import { applyChanges, findChanges, readFirstLines, type EditedBasket } from './changes';
+import { findUnsaved, keepChanges, type BasketId } from './unsaved';
 
 const articlesDocument = graphql(
   `
@@ -152,16 +153,22 @@ interface Baskets {
   readonly isAgain?: boolean;
 }
 
-/** Returns the draft that the form has sent. Without a form, it returns the draft as the person left it. */
+/** Returns the saved basket with the changes in the sent form or, without a form, with those that the person left. */
 function chooseDraft(
   visit: MemberVisit,
   basket: BasketId,
   { saved: savedLines, last: lastBasketLines = [], isAgain }: Baskets,
   form?: FormData,
-) {
-  const savedDraft = toDraft(savedLines, visit.format);
-  if (form) return readText(form, 'ask') === 'discard' ? savedDraft : readDraft(form);
-  return findUnsaved(visit, basket, savedDraft) ?? (isAgain ? toDraft(lastBasketLines, visit.format) : savedDraft);
+): EditedBasket {
+  const { format } = visit;
+  const saved = toDraft(savedLines, format);
+  if (!form) {
+    const draft = isAgain ? toDraft(lastBasketLines, format) : saved;
+    return findUnsaved(visit, basket, saved) ?? { draft, first: saved };
+  }
+  if (readText(form, 'ask') === 'discard') return { draft: saved, first: saved };
+  const changes = findChanges({ draft: readDraft(form), first: readFirstLines(form) ?? saved }, format);
+  return applyChanges(saved, changes, format);
 }
 
 /** Loads all that the form shows. If the form was sent, it also applies its button and keeps the unsaved changes. */
@@ -173,7 +180,7 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   );
   // The page has several forms. Only the basket's form has the field `searched`.
   const form = visit.form?.has('searched') ? visit.form : undefined;
-  const incomingDraft = chooseDraft(visit, basket, baskets, form);
+  const { draft: incomingDraft, first } = chooseDraft(visit, basket, baskets, form);
   const view = readView(form);
   const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(
     visit,
@@ -193,7 +200,7 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
 
   const isOnPage = (code: string) => articles.nodes.some((article) => article.code === code);
   const chosenOnOtherPages = chosen.filter(({ code }) => draft.has(code) && !isOnPage(code));
-  const changes = findChanges(draft, toDraft(savedLines, visit.format), visit.format);
+  const changes = findChanges({ draft, first }, visit.format);
   if (form) keepChanges(visit, basket, changes);
 
   // The version says which prices the person has seen. A form keeps the version with which it began, so that saving is
@@ -201,6 +208,7 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   const versionInForm = form && !visit.refused ? readText(form, 'version') : '';
   return {
     draft,
+    first,
     version: versionInForm || String(version),
     isUnsaved: changes.length > 0,
     usualQuantities,

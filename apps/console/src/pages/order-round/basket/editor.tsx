@@ -26,6 +26,7 @@ import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import type { Check } from '../../../forms/define-form';
 import { toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
+import { writeFirstLines } from './changes';
 import { readDraft } from './draft';
 import type { Editing } from './editor.query';
 import { hasProvenPrice } from '../../../parts/prices-alone/proof';
@@ -246,7 +247,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
   return (
     <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...afterSaving} data-kept>
       <Stack>
-        <Hidden values={{ version: editing.version }} />
+        <Hidden values={{ version: editing.version, firstLines: writeFirstLines(editing.first) }} />
         <Hidden values={{ searched: view.searchKey, after: view.after, isNew: editing.isNew ? 'true' : undefined }} />
         {problem && !refused && <Alert>{problem}</Alert>}
         <Search editing={editing} />

@@ -13,6 +13,7 @@ import { OwnTakings } from '../extras/takings';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { describeSums, isPositive } from '../words';
+import { writeFirstLines } from './changes';
 import { toDraft } from './draft';
 import { BasketEditor } from './editor';
 import { loadEditing } from './editor.query';
@@ -33,10 +34,11 @@ interface Props {
 /** Builds the props of a form that sets the member's basket with one button. */
 function basketForm(visit: MemberVisit, round: MemberRound, values: object) {
   const enterpriseId = orThrow(visit.firm, 'the enterprise of the visit').id;
+  const firstLines = writeFirstLines(toDraft(round.basket?.lines ?? [], visit.format));
   return {
     mutation: 'setBasket',
     then: visit.linkTo('rounds', round.id),
-    values: { roundId: round.id, enterpriseId, ...values },
+    values: { roundId: round.id, enterpriseId, firstLines, ...values },
   } as const;
 }
 

@@ -15,6 +15,7 @@ import {
   rowsPerForm,
   Table,
   type Column,
+  Unmerged,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { nameOfBook, withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -113,6 +114,7 @@ function Grid({ round: { id, version }, members, articles }: GridProps) {
           values={{
             [`baskets.${member.row}.lines.${index}.article`]: code,
             [`baskets.${member.row}.enterpriseId`]: index === 0 ? member.id : undefined,
+            [`baskets.${member.row}.about`]: index === 0 ? member.name : undefined,
           }}
         />
         <Input
@@ -132,7 +134,7 @@ function Grid({ round: { id, version }, members, articles }: GridProps) {
       {...(isLong && { hasSearch: true, title: t('round.meeting.title'), note: t('table.saveEachPage') })}
       form={{
         mutation: 'setBaskets',
-        values: { roundId: id, version: String(version), isSignedList: 'true' },
+        values: { roundId: id, isSignedList: 'true' },
         then: isLong ? address.pathname + address.search : linkTo('rounds', id),
       }}
       columns={{
@@ -141,6 +143,9 @@ function Grid({ round: { id, version }, members, articles }: GridProps) {
       }}
       buttons={
         <>
+          <Unmerged>
+            <Hidden values={{ version }} />
+          </Unmerged>
           <Input name="evidence" label={t('round.paper.signed')} required />
           <Button look="primary">{t('round.meeting.submit')}</Button>
         </>
