@@ -1,4 +1,5 @@
 import { Client, eventually, moveClock, proposals, verdict } from '../../support/harness/client';
+import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest } from '../../support/harness/story';
 import { found, type Village } from '../../support/scenes/village';
@@ -33,6 +34,8 @@ test('A sign-in code that can’t reach a telephone number goes by e-mail, or is
   await receivers.told(phoneOf(1), 'Your code');
 });
 
+const publicUrl = 'http://127.0.0.1:4310';
+
 const healthOf = async ({ url }: SpawnedServer) => (await fetch(`${url}/health/ready`)).text();
 
 async function approveOneCode(server: SpawnedServer): Promise<void> {
@@ -46,9 +49,14 @@ async function codeOn(server: SpawnedServer) {
   return (await coordinator.ask('{ signInSheets { codes { isSent hasFailed } } }')).signInSheets[0].codes[0];
 }
 
+async function readMessagesPage(server: SpawnedServer): Promise<string> {
+  const open = await signedIn(server, await Client.of(server, 'coordinator@village', 'village'), publicUrl);
+  return (await open('/village/people/messages')).text();
+}
+
 test('A wrong key for the SMS provider is reported from the start, and sign-in codes fail until it is corrected', async () => {
   const sms = await startSmsProvider();
-  const settings = { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' };
+  const settings = { ...sms.settings, JOINTLY_PUBLIC_URL: publicUrl };
   let server = await SpawnedServer.here(undefined, { ...settings, JOINTLY_SMS_SECRET: 'mistyped' });
   afterTest(() => server.discard().finally(sms.stop));
   const atStart = await eventually(
@@ -65,12 +73,16 @@ test('A wrong key for the SMS provider is reported from the start, and sign-in c
       60_000,
     ),
   ).toEqual({ isSent: false, hasFailed: true });
+  expect(await readMessagesPage(server)).toMatch(
+    /1 sign-in code could not be sent.*the sign-in code could not be sent/s,
+  );
 
   await server.stop();
   server = await SpawnedServer.here(server.directory, settings);
   const codes = async () => sms.texts.filter(({ message }) => message.includes('Your code'));
   expect(await eventually(codes, ({ length }) => length > 0, 60_000)).toMatchObject([{ to: phoneOf(0) }]);
   expect(await codeOn(server)).toEqual({ isSent: true, hasFailed: false });
+  expect(await readMessagesPage(server)).not.toContain('could not be sent');
 });
 
 test('The health report mentions an undelivered sign-in code while its delivery is being retried', async () => {

@@ -2,7 +2,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { days, instant, later } from '@jointly/kernel';
 import { openKeys, sessionTokens, type SessionGrant } from '@jointly/privacy';
-import { enter } from '../../console/driver';
+import { choose, enter } from '../../console/driver';
 import { eventually, moveClock } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { freePort } from '../../support/harness/free-port';
@@ -197,7 +197,8 @@ describe('A signed-in person', () => {
     await page.getByRole('link', { name: 'Your devices' }).click();
     const row = page.getByRole('row').filter({ hasText: '<b>Orders</b>' });
     expect(await row.textContent()).toContain('Chrome on Android');
-    await row.getByRole('button', { name: 'Sign out' }).click();
+    await choose(page, 'Sign out', row);
+    await page.getByRole('main').getByRole('button', { name: 'Sign out' }).click();
     expect(await page.locator('main').textContent()).toContain('That device is signed out.');
     expect([await row.count(), await page.getByRole('row').filter({ hasText: 'This device' }).count()]).toEqual([0, 1]);
     expect(await whoHas(server, app)).toBe('UNAUTHENTICATED');

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { statutes } from '../../support/scenes/statutes';
 import { birr, found } from '../../support/scenes/village';
-import { send, signIn, type Page } from '../driver';
+import { choose, send, signIn, type Page } from '../driver';
 
 test('A bank’s loan to a consortium is lent on to a member, repaid in instalments, and shown in the annual statement', async () => {
   let chair: Page;
@@ -42,8 +42,7 @@ test('A bank’s loan to a consortium is lent on to a member, repaid in instalme
   await step('is lent on to the member, who sees what is due each month', async () => {
     await chair.goto(company);
     await chair.locator('main').getByRole('link', { name: 'Money' }).click();
-    await chair.getByRole('main').getByText('More', { exact: true }).click();
-    await chair.getByRole('link', { name: 'Lend to a member' }).click();
+    await choose(chair, 'Lend to a member');
     await chair.getByLabel('Member').selectOption({ label: 'Presser 2' });
     const lent = { Amount: '100,000', 'Last instalment due': '2026-12-31', 'Monthly instalments': '3' };
     await send(chair, 'Record loan', { ...lent, Reference: 'Loan 1' });

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf, isOnOnePage, lookAt, withScript } from '../browser/browser';
-import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, openTask, send, signIn, type Page } from '../driver';
 
 test('A bulk purchase goes from its opening to its savings, using only the console', async () => {
   let purchase: string;
@@ -163,7 +163,7 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
     }
     const [member] = members as [Page];
     await member.goto(`${server.url}/village/money`);
-    await member.getByRole('link', { name: 'Report a problem' }).first().click();
+    await choose(member, 'Report a problem');
     await member.getByLabel('Why').selectOption({ label: 'It is not what we agreed on' });
     await member.getByLabel('What happened').fill('Two sacks were wet.');
     await member.getByRole('button', { name: 'Open dispute for Presser 0' }).click();

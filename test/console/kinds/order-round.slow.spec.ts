@@ -210,7 +210,7 @@ test('Officers and members run order rounds in the pages, from the price list to
     expect(await text(ama)).toMatch(/Pay ([\d.]+) ETB\s+MILL-1[^]*You owe\s+\1/);
     expect(await text(ama)).toContain('Not counted: an estimated saving of');
     await open(ama, 'money');
-    await link(ama, 'Report a problem').click();
+    await choose(ama, 'Report a problem');
     expect(await text(ama)).toContain('MILL-1');
   });
 

@@ -2,11 +2,10 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, opening } from '../../support/scenes/village';
-import { send, signIn, type Page } from '../driver';
+import { choose, send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
-const editIn = (page: Page, text: string) =>
-  page.getByRole('row').filter({ hasText: text }).getByRole('link', { name: 'Edit' }).first().click();
+const editIn = (page: Page, text: string) => choose(page, 'Edit', page.getByRole('row').filter({ hasText: text }));
 
 test('Officers correct the registered details of members, suppliers and officers in the console', async () => {
   const server = await SpawnedServer.here();
@@ -30,23 +29,24 @@ test('Officers correct the registered details of members, suppliers and officers
 
   await step('A member’s village and trade change at once, and its name and size after approval', async () => {
     await open(`members/${firmId}`);
-    await coordinator.getByRole('link', { name: 'Edit', exact: true }).click();
+    await choose(coordinator, 'Edit details');
     const details = coordinator.locator('form', { has: coordinator.getByLabel('Village or town') });
     await details.getByLabel('Village or town').fill('Mojo');
     await details.getByLabel('Trade').fill('Sesame');
     await details.getByRole('button', { name: 'Save' }).click();
-    expect([await open(`members/${firmId}?edit=1`), await countWaiting()]).toEqual([
+    expect([await open(`members/${firmId}`), await countWaiting()]).toEqual([
       expect.stringContaining('Sesame, Mojo'),
       0,
     ]);
+    await choose(coordinator, 'Edit details');
     await details.getByLabel('Name').fill('Ana’s Press');
     await details.getByRole('button', { name: 'Save' }).click();
     expect(await approve()).toMatch(/Presser 0.*Ana’s Press/);
     await open(`members/${firmId}`);
-    await coordinator.locator('summary').filter({ hasText: 'Edit size' }).click();
+    await choose(coordinator, 'Edit details');
     await coordinator.getByLabel('Size').selectOption('SMALL');
     await coordinator.getByLabel('Kind of member').selectOption('FAMILY');
-    await send(coordinator, 'Ask for approval');
+    await send(coordinator, 'Save');
     expect(await approve()).toMatch(/Change this member’s size, kind or cluster.*Producer family/);
     await caughtUp(server);
     const { enterprise } = await by.coordinator.ask(`{ enterprise(id: "${firmId}") { name size kind } }`);
@@ -77,10 +77,7 @@ test('Officers correct the registered details of members, suppliers and officers
   await step('A plot is edited and withdrawn', async () => {
     await by.coordinator.does('locatePlot', { enterpriseId: firmId, plot: 'A1', latitude: '8.5', longitude: '39.2' });
     await open(`members/${firmId}`);
-    await coordinator
-      .locator('summary')
-      .filter({ hasText: /^Edit$/ })
-      .click();
+    await editIn(coordinator, 'A1');
     const form = coordinator.locator('form', { has: coordinator.getByLabel('Latitude') }).first();
     await form.getByLabel('Latitude').fill('8.6');
     await form.getByRole('button', { name: 'Save' }).click();
@@ -118,7 +115,7 @@ test('Officers correct the registered details of members, suppliers and officers
     await approve();
     expect(await open('people')).toContain('Tola Bekele');
     await open('people/settings');
-    await coordinator.getByRole('link', { name: 'Edit', exact: true }).click();
+    await choose(coordinator, 'Rename the association');
     await send(coordinator, 'Save', { 'Name or title': 'Valley Union' });
     expect(await readMain(coordinator)).toContain('Valley Union');
   });

@@ -3,7 +3,7 @@ import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flawsOf, withScript } from '../browser/browser';
-import { confirmColumns, enter, newPage, paper, type Page } from '../driver';
+import { choose, confirmColumns, enter, newPage, paper, type Page } from '../driver';
 
 /** Sixty oil pressers as their secretary keeps them: a title above, two without a phone that can be read, and one twice. */
 const presser = (number: number): string => {
@@ -177,7 +177,7 @@ test('Two people import their list of members on an association’s first day, a
   await step('makes an officer the contact person of a member, without a second sign-in', async () => {
     await coordinator.goto(`${server.url}/adama/members?q=Late`);
     await coordinator.getByRole('link', { name: 'Late Press' }).click();
-    await coordinator.getByText('Add an officer as contact person').click();
+    await choose(coordinator, 'Add an officer as contact person');
     await coordinator.getByLabel('Officer').selectOption({ label: 'Almaz' });
     await coordinator.getByLabel('Signed paper').last().setInputFiles(paper);
     await coordinator.getByRole('button', { name: 'Save' }).last().click();

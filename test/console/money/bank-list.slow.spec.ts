@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf, lookAt, withScript } from '../browser/browser';
-import { confirmColumns, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, send, signIn, type Page } from '../driver';
 
 test('A treasurer uploads a bank statement, previews its rows, and enters them as payments and expenses', async () => {
   const server = await SpawnedServer.here();
@@ -151,9 +151,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
     const entry = coordinator.getByRole('row').filter({ hasText: '−300.00 in cash, +300.00 in the bank' });
     const entries = () => coordinator.goto(`${server.url}/village/money/confirm`).then(() => entry.count());
     expect(await eventually(entries, (count) => count > 0)).toBe(1);
-    await coordinator.getByText('Reject an entry').click();
-    const choice = await coordinator.locator('option', { hasText: '300.00' }).innerText();
-    await coordinator.getByLabel('Entry').selectOption({ label: choice });
+    await choose(coordinator, 'Reject', coordinator.getByRole('row').filter({ hasText: '300.00' }));
     await send(coordinator, 'Reject request', { Why: 'It is still here.' });
     const refusal = treasurer.getByRole('row').filter({ hasText: /It is still here[^]*Rejected/ });
     const refusals = () => treasurer.goto(`${server.url}/village/money/payments`).then(() => refusal.count());

@@ -3,7 +3,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
-import { paper, send, signIn, type Page } from '../driver';
+import { choose, menuEntries, paper, send, signIn, type Page } from '../driver';
 
 const text = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
 
@@ -34,7 +34,7 @@ test('A treasurer corrects each kind of entry from its own row', async () => {
   const row = (hasText: string) => treasurer.getByRole('row').filter({ hasText });
   const correct = async (path: string, hasText: string) => {
     await open(treasurer, path);
-    await row(hasText).getByRole('link', { name: 'Correct' }).click();
+    await choose(treasurer, 'Correct', row(hasText));
   };
   /** Approves the only entry that waits, and resolves to what the approver read. */
   const approve = async () => {
@@ -66,7 +66,7 @@ test('A treasurer corrects each kind of entry from its own row', async () => {
       /Bank 150\.00 ETB less Paid by Presser 0 150\.00 ETB less Cash 15\.00 ETB more/,
     );
     await send(treasurer, 'Save the correction');
-    expect(await row('Presser 0').getByRole('link', { name: 'Correct' }).count()).toBe(0);
+    expect(await menuEntries(row('Presser 0'))).toEqual([]);
     expect(await approve()).toMatch(/in cash \(before: .*bank.*\(before: 150\.00 ETB\).*\(before: Presser 0\)/);
     expect(await listOwed()).toEqual([200, 185]);
     const query = '{ accountItems(last: 1, kinds: [PAYMENT_IN]) { nodes { evidence { path } } } }';

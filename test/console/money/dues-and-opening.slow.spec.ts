@@ -2,7 +2,7 @@ import { eventually } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
-import { confirmColumns, openTask, paper, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer enters the opening balances, charges dues, and records the first expenses', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
@@ -71,7 +71,7 @@ test('A treasurer enters the opening balances, charges dues, and records the fir
 
   await step('lets the member check its opening balance, and dispute a debt that was due long ago', async () => {
     await openTask(member, 'Check your opening balance');
-    await member.getByRole('link', { name: 'Report a problem' }).first().click();
+    await choose(member, 'Report a problem');
     await member.locator('[name=statement]').fill('We paid this in March.');
     await member.locator('form:has([name=statement]) button').click();
     await shows(member, 'money', /In dispute/);
@@ -108,7 +108,7 @@ test('A treasurer enters the opening balances, charges dues, and records the fir
     };
     expect(await repeat()).toMatch(/nobody to charge.*Already charged for this period/);
     await openRun();
-    await treasurer.locator('summary', { hasText: 'Withdraw' }).click();
+    await choose(treasurer, 'Withdraw entries');
     await treasurer.getByLabel('What to withdraw').selectOption('Presser 1');
     await send(treasurer, 'Withdraw', { Reason: 'Honorary member' });
     await approve('Approve a change to dues');
@@ -215,8 +215,8 @@ test('A treasurer enters the opening balances, charges dues, and records the fir
 
   await step('renames and hides a category, whose entries stay', async () => {
     await open(treasurer, 'money/categories');
-    const category = treasurer.locator('details', { hasText: 'Insurance' });
-    await category.locator('summary').click();
+    await choose(treasurer, 'Edit', treasurer.getByRole('row').filter({ hasText: 'Insurance' }));
+    const category = treasurer.getByRole('main');
     await category.getByLabel('Name').fill('Fire cover');
     await category.getByLabel('Hide it').check();
     await category.getByRole('button').click();

@@ -7,7 +7,7 @@ import { agreed } from '../../support/scenes/mill';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
-import { openTask, paper, send, signIn, type Page } from '../driver';
+import { choose, openTask, paper, send, signIn, type Page } from '../driver';
 
 let server: SpawnedServer;
 let village: Village;
@@ -87,7 +87,7 @@ test('A member reports a payment in the console, and officers merge a member or 
     });
 
     await step('adds the receipt, and owes nothing once two officers have booked the payment', async () => {
-      await member.locator('summary').filter({ hasText: 'I have paid' }).click();
+      await member.getByRole('link', { name: 'I have paid' }).click();
       await member.getByLabel('Receipt or bank slip').setInputFiles(paper);
       await send(member, 'Tell the treasurer');
       await openTask(treasurer, 'Check a payment that Presser 0 reported');
@@ -104,7 +104,7 @@ test('A member reports a payment in the console, and officers merge a member or 
       await open(coordinator, 'money/confirm');
       await send(coordinator, 'Approve selected');
       await open(member, 'money');
-      expect(await text(member)).not.toContain('Already paid?');
+      expect(await text(member)).not.toContain('I have paid');
     });
   });
 
@@ -125,7 +125,7 @@ test('A member reports a payment in the console, and officers merge a member or 
     };
     const openJoining = async (index: number) => {
       await open(coordinator, `members/${entry(index).enterpriseId}`);
-      await coordinator.getByRole('link', { name: 'Entered twice?' }).click();
+      await choose(coordinator, 'Entered twice?');
     };
     const approve = async (): Promise<string> => {
       await open(treasurer, 'tasks');

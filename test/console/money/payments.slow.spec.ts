@@ -4,7 +4,7 @@ import { eventually, moveClock, proposals, verdict } from '../../support/harness
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
-import { openTask, paper, send, signIn, type Page } from '../driver';
+import { choose, openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer records, writes off, reverses and corrects payments of two bills and a supplier’s invoice', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
@@ -101,7 +101,7 @@ test('A treasurer records, writes off, reverses and corrects payments of two bil
   await step('reverses a write-off on an earlier day, and the bill is open again', async () => {
     await open(treasurer, 'money/payments');
     await row(treasurer, 'Moved away').getByRole('link').first().click();
-    await treasurer.locator('summary', { hasText: 'Withdraw' }).click();
+    await choose(treasurer, 'Withdraw this entry');
     await treasurer.getByLabel('Something changed').check();
     await send(treasurer, 'Withdraw this entry', { Reason: 'Came back', 'Day, if it was no mistake': '2026-06-03' });
     await approve([false]);
@@ -154,7 +154,7 @@ test('A treasurer records, writes off, reverses and corrects payments of two bil
     await moveClock(server, '2027-01-04T08:00:00Z');
     [treasurer, coordinator, member] = await signInAll();
     await open(treasurer, 'money/payments');
-    await row(treasurer, 'V-7').getByRole('link', { name: 'Correct' }).click();
+    await choose(treasurer, 'Correct', row(treasurer, 'V-7'));
     await send(treasurer, 'Save the correction', { Amount: '100' });
     await open(coordinator, 'money/confirm');
     await row(coordinator, 'Takes back: Expense, 1,000.00').getByRole('checkbox').check();
@@ -220,7 +220,7 @@ test('A treasurer records, writes off, reverses and corrects payments of two bil
     await treasurer.locator('[name="paidAt.start"]').fill('2027-01-02');
     expect(await alertAfter('Record an expense')).toMatch(/may be recorded already: .*700\.00/);
     await openBill('pay', 'Landlord');
-    await treasurer.getByRole('link', { name: 'Correct' }).click();
+    await choose(treasurer, 'Correct');
     await treasurer.locator('[name="amount.amount"]').fill('70');
     await send(treasurer, 'Save the correction');
     await approveRow('Landlord');

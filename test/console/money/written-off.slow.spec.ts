@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { cheeseDelivered } from '../../support/scenes/cheese';
 import { birr, evidence, found } from '../../support/scenes/village';
-import { confirmColumns, send, signIn } from '../driver';
+import { choose, confirmColumns, send, signIn } from '../driver';
 
 test('A raised bill is written off as a whole, and later payments leave nothing owed and nothing lost', async () => {
   const server = await SpawnedServer.here();
@@ -43,7 +43,7 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
 
   await step('writes off both parts', async () => {
     await open(`items/${bill.id}`);
-    await treasurer.getByText('Write off the rest').click();
+    await choose(treasurer, 'Write off the rest');
     await send(treasurer, 'Write off 50.00 ETB', { Reason: 'Closed down.' });
     expect(await approveAndReadLoss()).toBe('50.00');
   });

@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found, giveRole } from '../../support/scenes/village';
 import { download, flawsOf, withScript } from '../browser/browser';
-import { paper, send, signIn, type Page } from '../driver';
+import { choose, menuEntries, paper, send, signIn, type Page } from '../driver';
 import { mend } from '../kinds/mend';
 
 test('An agent writes, reports on and revises a cluster’s plan, and members read it', async () => {
@@ -249,8 +249,11 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
       await form.getByLabel('Only in this cluster').selectOption('Pressers');
       await form.getByRole('button', { name: 'Assign role' }).click();
       const given = coordinator.getByRole('row').filter({ hasText: /Pressers\s*waiting for approval/ });
-      await given.getByRole('button', { name: 'Remove role' }).click();
+      await choose(coordinator, 'Remove role', given);
+      await coordinator.getByRole('button', { name: 'Remove role' }).click();
+      await coordinator.getByRole('table').waitFor();
       await given.waitFor({ state: 'detached' });
+      await coordinator.getByText('Add an officer').click();
       expect(await form.locator('option').first().innerText()).toBe('treasurer');
     },
   );
@@ -276,7 +279,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     const [page] = await signIn(server, village, [local]);
     await page.goto(`${server.url}/village/results?cluster=${village.clusterId}`);
     await page.getByRole('link', { name: 'Presser 0' }).click();
-    expect(await page.locator('main').innerText()).toContain('Manage this member');
+    expect(await menuEntries(page)).toContain('Edit details');
     expect(await page.getByRole('link', { name: 'Was it worth it?' }).count()).toBe(0);
   });
 

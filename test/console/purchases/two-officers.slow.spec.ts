@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { download, lookAt } from '../browser/browser';
-import { openTask, paper, send, signIn, type Page } from '../driver';
+import { choose, openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A coordinator and a treasurer run a whole purchase without any other officer', async () => {
   const server = await SpawnedServer.here();
@@ -215,8 +215,8 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
   await step('get no task to refund a payment while its reversal awaits approval', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
     await treasurer.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('link', { name: 'Receipt' }).click();
-    await treasurer.getByRole('link', { name: 'Withdraw this payment' }).click();
-    await treasurer.locator('details[open]').getByLabel('Reason').fill('It was 16,000.');
+    await choose(treasurer, 'Withdraw this payment');
+    await treasurer.getByLabel('Reason').fill('It was 16,000.');
     await treasurer.getByLabel('It was a mistake').check();
     await treasurer.getByRole('button', { name: 'Withdraw this payment' }).click();
     expect(treasurer.url()).toMatch(/money/);
@@ -260,8 +260,7 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
 
   await step('take back a payment that was entered wrongly', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
-    await treasurer.getByRole('link', { name: 'Presser 0' }).click();
-    await treasurer.locator('summary', { hasText: 'Withdraw' }).click();
+    await choose(treasurer, 'Withdraw', treasurer.getByRole('row').filter({ hasText: 'Presser 0' }));
     await treasurer.getByLabel('It was a mistake').check();
     await send(treasurer, 'Withdraw this payment', { Reason: 'It was another amount.' });
     await openTask(coordinator, 'Approve 1 payment reversal');

@@ -1,4 +1,4 @@
-import { confirmColumns, newPage, paper, send, type Page } from '../../console/driver';
+import { choose, confirmColumns, newPage, paper, send, type Page } from '../../console/driver';
 import { Client, moveClock, proposals, verdict } from '../../support/harness/client';
 import { expectSoundLog, jointly as run } from '../../support/harness/command-line';
 import { freePort } from '../../support/harness/free-port';
@@ -62,10 +62,10 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
   await step('The treasurer gets the address of that entry, also after it was removed', async () => {
     await coordinator.goto(`${home}/members`);
     await coordinator.getByRole('link', { name: 'Press' }).first().click();
-    await coordinator.getByText('Edit contact').click();
+    await choose(coordinator, 'Remove contact person');
     await coordinator.locator('form:has([value=endMandate]) button').click();
     const form = coordinator.locator('form:has([value=appointDelegate])');
-    await coordinator.getByText('Add an officer as contact person').click();
+    await choose(coordinator, 'Add an officer as contact person');
     await form.locator('select').selectOption({ label: 'Chaltu Bedada' });
     await form.locator('[type=file]').setInputFiles(paper);
     await form.getByRole('button', { name: 'Save' }).click();
@@ -95,7 +95,8 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
     const newPhone = await enter(out);
     await newPhone.getByRole('link', { name: 'made a link that signs Hawi Bekele in' }).click();
     await newPhone.getByRole('main').getByRole('link', { name: 'Your devices' }).click();
-    await newPhone.getByRole('table').getByRole('button', { name: 'Sign out' }).click();
+    await choose(newPhone, 'Sign out');
+    await newPhone.getByRole('main').getByRole('button', { name: 'Sign out' }).click();
     expect([(await lostPhone.goto(home))?.status(), (await newPhone.goto(home))?.status()]).toEqual([401, 200]);
   });
 

@@ -2841,7 +2841,8 @@ export type introspection_types = {
       'refused': { name: 'refused'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Contact'; ofType: null; }; }; }; } };
       'stopped': { name: 'stopped'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Contact'; ofType: null; }; }; }; } }; }; };
     'MessageObstacle': { name: 'MessageObstacle'; enumValues: 'NOT_DELIVERED' | 'NO_ADDRESS' | 'NO_GATEWAY' | 'NO_MAIL_SERVER' | 'NO_SERVICE' | 'REFUSED' | 'STOPPED' | 'UNCONFIRMED'; };
-    'MessagesToPerson': { kind: 'OBJECT'; name: 'MessagesToPerson'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+    'MessagesToPerson': { kind: 'OBJECT'; name: 'MessagesToPerson'; fields: { 'hasFailedCode': { name: 'hasFailedCode'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isReached': { name: 'isReached'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'obstacle': { name: 'obstacle'; type: { kind: 'ENUM'; name: 'MessageObstacle'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };

@@ -24,6 +24,7 @@ thead .num { white-space: normal }
 .card > .table:last-child tfoot tr { background: none }
 .table tbody tr:is(:target, :has(.pick :checked)) { background: var(--sunk) }
 .table tbody tr:target { scroll-margin-block: 6rem }
+.bulk.pinned { position: sticky; gap: .5rem 1rem; margin: 0; box-shadow: var(--float) }
 .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }
 .card > .table:first-child thead, .card > .table:first-child thead tr { border: 0; background: none }

@@ -8,6 +8,7 @@ import type { ReadModels } from '@jointly/installation';
 import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
+import { loadSignIn } from '../../core/queries/states';
 import { contactsFor, listPeople } from './people';
 
 const obstacles = enumSchema('MessageObstacle', 'Why messages do not reach a person.', {
@@ -29,6 +30,10 @@ const sentShape = defineDocument('MessagesToPerson', 'How messages reach a perso
     'Whether messages reach them: there is a way to send one, and the newest one was delivered.',
   ),
   obstacle: nullable(obstacles, 'Why messages do not reach them. Null if they do.'),
+  hasFailedCode: described(
+    Type.Boolean(),
+    'Whether the server gave up sending their newest sign-in code. False once they have signed in with the halves from officers.',
+  ),
   writtenAt: nullable(instantSchema, 'When the newest message was first sent. Null if there was none.'),
   subjectIds: described(Type.Array(idSchema), 'What it is about.'),
 });
@@ -65,6 +70,17 @@ function parseSubjectId(topicKey: string): string {
   return endOfId < 0 ? topicKey : topicKey.slice(0, endOfId);
 }
 
+/** Lists the people whose newest sent code failed, unless they have used their newest halves from officers. */
+async function loadPeopleWithFailedCode(models: ReadModels): Promise<string[]> {
+  const { failedCodes = [], sheets } = await loadSignIn(models);
+  const halves = failedCodes.flatMap(({ personId }) => {
+    const sheet = sheets.findLast(({ isOwn, personIds }) => !isOwn && personIds.includes(personId));
+    return sheet ? [{ sheetId: sheet.sheetId, personIds: [personId] }] : [];
+  });
+  const signedInIds = new Set((await models.directory.usedCodes(halves)).map(({ personId }) => personId));
+  return failedCodes.map(({ personId }) => personId).filter((id) => !signedInIds.has(id));
+}
+
 /** @throws Fault FORBIDDEN */
 export const messages = defineField('Query', 'messages', {
   description: 'The newest message to each person. Those whom messages do not reach come first. Only for coordinators.',
@@ -75,6 +91,7 @@ export const messages = defineField('Query', 'messages', {
   async answer(viewer, _args, models): Promise<Static<typeof sentShape>[]> {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can see whom messages reach.');
     const people = (await listPeople(models)).filter(({ erasedAt }) => !erasedAt);
+    const idsWithFailedCode = await loadPeopleWithFailedCode(models);
     const rows = await mapAsync(people, async (person) => {
       const state = await loadMessages(person.id, models);
       const { last: lastMessage, choice } = state;
@@ -86,10 +103,11 @@ export const messages = defineField('Query', 'messages', {
         personId: person.id,
         isReached: obstacle === null,
         obstacle,
+        hasFailedCode: idsWithFailedCode.includes(person.id),
         writtenAt: writtenMessage?.since ?? null,
         subjectIds: uniq(writtenMessage?.about.map(parseSubjectId) ?? []),
       };
     });
-    return sortBy(rows, ['isReached']);
+    return sortBy(rows, [({ isReached, hasFailedCode }) => isReached && !hasFailedCode]);
   },
 });

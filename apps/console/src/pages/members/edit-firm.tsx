@@ -1,8 +1,9 @@
 // What a coordinator can change about a member.
-import { Card, FoldedForm, Hidden, Form, Input } from '../../components';
+import { Hidden, Input, MenuForm, MenuLink, MutationContext } from '../../components';
 import { useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
 import { currentMandates } from '../../parts/members/current-mandates';
+import { changesOnly } from '../../parts/members/send-changes';
 import type { Named } from '../../parts/pickers/parties';
 import { Erase } from './erase';
 import type { Enterprise } from './firm.query';
@@ -33,81 +34,81 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
   // The personal data of former delegates can be erased. The member's own data can be erased once it has left.
   const erasableEntries = membership === 'MEMBER' ? formerDelegates : [enterprise, ...formerDelegates];
   return (
-    <Card title={t('people.members.manage')} id="edit">
+    <>
       <Namesakes officers={otherOfficers} delegates={delegates} />
       <ContactsForOfficers enterprise={enterprise} officerIds={officers.map(({ person }) => person?.id)} />
       <Details enterprise={enterprise} clusters={clusters} />
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
-      <FoldedForm
+      <MenuForm
         title={t('people.members.addDelegate')}
+        button={membership === 'MEMBER' && delegates.length === 0 ? 'primary' : undefined}
         mutation="registerEnterprises"
         values={{ 'members.0.id': id, 'members.0.name': name ?? undefined }}
         submit={t('common.save')}
       >
         <DelegateFields />
-      </FoldedForm>
+      </MenuForm>
       <OfficerAsDelegate enterpriseId={id} officers={otherOfficers} />
       {membership === 'MEMBER' ? (
-        <FoldedForm
+        <MenuForm
           title={t('people.members.endMembership')}
           mutation="endMembership"
           values={{ enterpriseId: id }}
-          submit={t('people.members.endMembership')}
-          look="danger"
+          isDangerous
         >
           <Input name="reason" label={t('common.reason')} hint={t('people.members.endMembershipHelp')} size={32} />
-        </FoldedForm>
+        </MenuForm>
       ) : (
-        <Form mutation="admitMember" values={{ enterpriseId: id }} submit={t('people.members.readmit')} look="plain" />
+        <MenuForm title={t('people.members.readmit')} mutation="admitMember" values={{ enterpriseId: id }} />
       )}
-      <a href={`${visit.linkTo('members', 'duplicate')}?member=${id}`}>{t('people.join.title')}</a>
+      <MenuLink href={`${visit.linkTo('members', 'duplicate')}?member=${id}`} label={t('people.join.title')} />
       <Erase of={erasableEntries} />
-    </Card>
+    </>
   );
 }
 
 function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
-  const { t, address } = useMemberVisit();
-  const { id, name, village, sector, size, kind, cluster } = enterprise;
-  const hasClusters = clusters.length > 1;
+  const { t } = useMemberVisit();
+  const { id, name, village, sector } = enterprise;
+  return (
+    <MenuForm
+      title={t('common.editDetails')}
+      mutation="correctEntry"
+      values={{ id, ...changesOnly }}
+      submit={t('common.save')}
+    >
+      <Input name="name" value={name} hint={t('people.members.newNameHelp')} size={32} required />
+      <Input name="village" value={village} size={20} required={village !== null} />
+      <Input name="sector" label={t('people.clusters.sector')} value={sector} size={32} required />
+      <Input
+        name="registrationNumber"
+        label={t('people.members.registrationNumber')}
+        hint={t('people.members.newNumberHelp')}
+        size={20}
+      />
+      <Classification enterprise={enterprise} clusters={clusters} />
+    </MenuForm>
+  );
+}
+
+/** The fields of the details that `reclassifyEnterprise` saves. */
+function Classification({ enterprise: { id, size, kind, cluster }, clusters }: Omit<FirmProps, 'officers'>) {
+  const { t } = useMemberVisit();
   const sizes = t.labels('code.size', ['MICRO', 'SMALL', 'MEDIUM']);
   const kinds = t.labels('code.kind', ['FIRM', 'ARTISAN', 'FAMILY']);
+  const mayChooseCluster = clusters.length > 1 && clusters.some((option) => option.id === cluster?.id);
   return (
-    <>
-      <FoldedForm
-        title={t('common.editDetails')}
-        mutation="correctEntry"
-        values={{ id }}
-        submit={t('common.save')}
-        then={address.pathname}
-        isOpen={address.searchParams.has('edit')}
-      >
-        <Input name="name" value={name} hint={t('people.members.newNameHelp')} size={32} required />
-        <Input name="village" value={village} size={20} required={village !== null} />
-        <Input name="sector" label={t('people.clusters.sector')} value={sector} size={32} required />
-        <Input
-          name="registrationNumber"
-          label={t('people.members.registrationNumber')}
-          hint={t('people.members.newNumberHelp')}
-          size={20}
-        />
-      </FoldedForm>
-      <FoldedForm
-        title={t(hasClusters ? 'people.members.reclassify' : 'people.members.editSize')}
-        mutation="reclassifyEnterprise"
-        values={{ enterpriseId: id }}
-        submit={t('people.members.reclassifySubmit')}
-      >
-        <Input name="size" options={sizes} value={size} hint={t('people.members.reclassifyHelp')} required />
-        {kind !== 'CONSORTIUM' && (
-          <Input name="kind" label={t('people.members.kind')} options={kinds} value={kind} required />
-        )}
-        {hasClusters ? (
-          <Input name="clusterId" options={clusters} value={cluster?.id} required />
-        ) : (
-          <Hidden values={{ clusterId: cluster?.id }} />
-        )}
-      </FoldedForm>
-    </>
+    <MutationContext.Provider value="reclassifyEnterprise">
+      <Hidden values={{ enterpriseId: id }} />
+      <Input name="size" options={sizes} value={size} hint={t('people.members.reclassifyHelp')} required />
+      {kind !== 'CONSORTIUM' && (
+        <Input name="kind" label={t('people.members.kind')} options={kinds} value={kind} required />
+      )}
+      {mayChooseCluster ? (
+        <Input name="clusterId" options={clusters} value={cluster?.id} required />
+      ) : (
+        <Hidden values={{ clusterId: cluster?.id }} />
+      )}
+    </MutationContext.Provider>
   );
 }

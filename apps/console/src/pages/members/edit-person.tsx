@@ -1,8 +1,9 @@
 // What a coordinator can change about a member's contact person.
-import { Form, Stack } from '../../components';
+import { MenuForm, RowMenu } from '../../components';
+import { changesOnly } from '../../parts/members/send-changes';
 import { useVisit } from '../../visit';
 import type { Enterprise } from './firm.query';
-import { PersonForms } from './person';
+import { PersonFields } from './person';
 
 interface PersonProps {
   readonly person: Enterprise['mandates'][number]['person'];
@@ -10,19 +11,26 @@ interface PersonProps {
 }
 
 export function EditPerson({ person, mandate }: PersonProps) {
-  const { t, refused } = useVisit();
-  const removeButton = (
-    <Form mutation="endMandate" values={mandate} submit={t('people.members.removeDelegate')} look="danger" />
-  );
-  if (!person) return removeButton;
+  const { t, format } = useVisit();
   return (
-    // The forms stay unfolded if one of them was just refused.
-    <details open={refused?.form.get('id') === person.id}>
-      <summary>{t('people.members.editPerson')}</summary>
-      <Stack>
-        <PersonForms of={person} />
-        {removeButton}
-      </Stack>
-    </details>
+    <RowMenu about={format.name(person)}>
+      {person?.name && (
+        <MenuForm
+          title={t('people.members.editPerson')}
+          mutation="correctEntry"
+          values={{ id: person.id, ...changesOnly }}
+          submit={t('common.save')}
+        >
+          <PersonFields of={person} />
+        </MenuForm>
+      )}
+      <MenuForm
+        title={t('people.members.removeDelegate')}
+        note={t('people.members.removeDelegateHelp')}
+        mutation="endMandate"
+        values={mandate}
+        isDangerous
+      />
+    </RowMenu>
   );
 }

@@ -1,4 +1,4 @@
-import { FoldedForm, Input, Notice } from '../../components';
+import { Input, MenuForm, Notice } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit } from '../../visit';
 
@@ -11,16 +11,16 @@ export function Erase({ of: entries, then }: { readonly of: readonly Named[]; re
   const unerasedEntries = entries.filter(({ name }) => name);
   if (unerasedEntries.length === 0) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('people.erase.title')}
       mutation="eraseEntry"
       submit={t('people.erase.submit')}
       then={then}
-      look="danger"
+      isDangerous
     >
       <Notice tone="bad">{t('people.erase.warning')}</Notice>
       <Input name="id" label={t('common.name')} options={unerasedEntries} blank="–" required />
       <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
-    </FoldedForm>
+    </MenuForm>
   );
 }

@@ -1,4 +1,4 @@
-import { shown, visitBy } from '../../shown-pages.fixture';
+import { shown, shownWithForms, visitBy } from '../../shown-pages.fixture';
 
 it('The page of a member lets a coordinator end the mandate of somebody who no longer acts for it', async () => {
   const mandate = { id: 'mandate_1', endedAt: null, given: 'DELEGATE', person: { id: 'person_1', name: 'Sara' } };
@@ -10,7 +10,7 @@ it('The page of a member lets a coordinator end the mandate of somebody who no l
     results: null,
   };
   const answer = () => ({ enterprise: { ...enterprise, mandates: [mandate] }, association: { roles: [] } });
-  const shownTo = (...roles: string[]) => shown(visitBy(roles, answer), 'members', 'enterprise_1');
+  const shownTo = (...roles: string[]) => shownWithForms(visitBy(roles, answer), 'members', 'enterprise_1');
   expect(await shownTo('COORDINATOR')).toContain('name="mandateId" value="mandate_1"');
   expect(await shownTo('INSPECTOR')).not.toContain('mandate_1');
 });
@@ -40,5 +40,5 @@ it.each([
   const enterprise = { id: 'enterprise_1', name: 'Mill', plots: [], mandates: [] };
   const answer = () => ({ enterprise, association: { roles: [] }, jointSales: { nodes: [{ item: { unit } }] } });
   const page = await shown(visitBy(['INSPECTOR'], answer), 'members', 'enterprise_1');
-  expect(page.includes('Plots')).toBe(hasPlots);
+  expect(page.includes('Add a plot')).toBe(hasPlots);
 });

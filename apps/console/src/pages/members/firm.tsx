@@ -4,12 +4,14 @@ import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, Facts, LinkButton, Notice, Stack, Stat, Stats } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { Unproven } from '../../parts/results/calculation';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm } from './edit-firm';
 import { EditPerson } from './edit-person';
 import { firmDocument, type Enterprise } from './firm.query';
+import { openFormByParameter } from '../../parts/corrections/former-address';
+import { WaitingContacts } from './person';
 import { Plots, sellsHarvests } from './plots';
 import { loadClusters } from '../../parts/pickers/clusters';
 import { RecordCard, loadRecord } from '../../parts/members/record';
@@ -36,18 +38,12 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const mayEdit = isCoordinator(visit) && !enterprise.original;
   const sales = unlessWithheld(() => answer.jointSales)?.nodes ?? [];
   const clusters = mayEdit ? await loadClusters(visit) : [];
+  if (mayEdit) openFormByParameter(visit, 'edit', 'correctEntry');
   return withHeader(
     {
       back: [linkTo('members'), t('common.members')],
       title: format.name(enterprise),
-      badge: [
-        membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>,
-        mayEdit && (
-          <LinkButton href={`${withParameter(visit, 'edit', '1')}#edit`} look="quiet">
-            {t('mend.edit')}
-          </LinkButton>
-        ),
-      ],
+      badge: membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>,
       note: joinWithCommas(memberNumberText, sector, village),
       actions: seesAccount && (
         <LinkButton href={linkTo('print', 'statement', id)} icon="paper">
@@ -115,19 +111,23 @@ function Contact({ enterprise, mandate }: ContactProps) {
     <Card
       title={format.name(person)}
       note={t('people.members.delegate')}
-      // A coordinator entered the person, and no second person has approved it yet.
-      action={mandate.given === 'RECORDED_ON_BEHALF' && <Badge tone="wait">{t('people.awaitingApproval')}</Badge>}
+      action={
+        isCoordinator(visit) && <EditPerson person={person} mandate={{ enterpriseId: enterprise.id, mandateId: id }} />
+      }
     >
+      {/* A coordinator entered the person, and no second person has approved it yet. */}
+      {mandate.given === 'RECORDED_ON_BEHALF' && (
+        <p>
+          <Badge tone="wait">{t('people.awaitingApproval')}</Badge>
+        </p>
+      )}
       <Facts
         of={[
           ...compact(phones).map((phone) => [t('people.phone'), <Phone number={phone} />] as const),
           person?.email && [t('people.email'), <a href={`mailto:${person.email}`}>{person.email}</a>],
         ]}
       />
-      {[person?.newPhone, person?.newEmail].map(
-        (contact) => contact && <Notice tone="wait">{t('people.newContact', { contact })}</Notice>,
-      )}
-      {isCoordinator(visit) && <EditPerson person={person} mandate={{ enterpriseId: enterprise.id, mandateId: id }} />}
+      {person && <WaitingContacts of={person} />}
     </Card>
   );
 }

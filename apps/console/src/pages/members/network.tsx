@@ -2,7 +2,7 @@
 import { orThrow } from '@jointly/kernel';
 import { compact } from 'es-toolkit';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Button, Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, Table } from '../../components';
+import { Button, Checkbox, EmptyState, FieldGroup, Input, MenuForm, Row, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -60,6 +60,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
             href: (member) => linkTo('members', member.id),
           },
         }}
+        menu={isCoordinator(visit) && ((member) => <LeaveForm networkId={id} enterpriseId={member.id} />)}
         empty={<EmptyState icon="people" title={t('people.members.empty')} />}
       />
       {isCoordinator(visit) && members.length + branches.length > 0 && (
@@ -88,6 +89,15 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
   );
 }
 
+function LeaveForm(values: Readonly<Record<'networkId' | 'enterpriseId', string>>) {
+  const { t } = useMemberVisit();
+  return (
+    <MenuForm title={t('people.networks.leave')} mutation="leaveNetwork" values={values} isDangerous>
+      <Input name="evidence" label={t('people.members.paper')} required />
+    </MenuForm>
+  );
+}
+
 interface ChangesProps {
   readonly of: Network;
   readonly members: Members;
@@ -96,8 +106,8 @@ interface ChangesProps {
 }
 
 /**
- * The forms that record the election or dismissal of the leader, and that take a member out of the network. The leader
- * must be a contact person of one of the members, or lead one of the smaller networks.
+ * The forms that record the election or dismissal of the leader. The leader must be a contact person of one of
+ * the members, or lead one of the smaller networks.
  */
 function NetworkForms({ of: changedNetwork, members, branches }: ChangesProps) {
   const visit = useMemberVisit();
@@ -110,13 +120,13 @@ function NetworkForms({ of: changedNetwork, members, branches }: ChangesProps) {
   ];
   const candidates = compact(people).filter(({ name }) => name);
   return (
-    <Card>
-      <FoldedForm
+    <Row>
+      <MenuForm
         title={t('people.networks.elect')}
         mutation="electLeader"
         values={values}
         submit={t('people.networks.electSubmit')}
-        isOpen={!hasLeader(visit, changedNetwork)}
+        button={hasLeader(visit, changedNetwork) ? undefined : 'primary'}
       >
         <Input name="personId" label={t('change.field.leader_personId')} options={candidates} blank="–" required />
         <FieldGroup label={t('people.networks.scopes')}>
@@ -134,28 +144,16 @@ function NetworkForms({ of: changedNetwork, members, branches }: ChangesProps) {
         />
         <Input name="end" day="end" label={t('people.networks.termEnds')} />
         <Input name="evidence" label={t('people.networks.minutes')} />
-      </FoldedForm>
+      </MenuForm>
       {hasLeader(visit, changedNetwork) && (
-        <FoldedForm
+        <MenuForm
           title={t('people.networks.dismiss')}
           mutation="dismissLeader"
           values={values}
-          submit={t('people.networks.dismiss')}
-          look="danger"
+          note={describeLeadership(visit, changedNetwork)}
+          isDangerous
         />
       )}
-      {members.length > 0 && (
-        <FoldedForm
-          title={t('people.networks.leave')}
-          mutation="leaveNetwork"
-          values={values}
-          submit={t('people.networks.leave')}
-          look="danger"
-        >
-          <Input name="enterpriseId" options={members} />
-          <Input name="evidence" label={t('people.members.paper')} required />
-        </FoldedForm>
-      )}
-    </Card>
+    </Row>
   );
 }

@@ -1,10 +1,9 @@
 // The networks of members that act through an elected leader.
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Form, Input, Table } from '../../components';
+import { Card, EmptyState, Form, Input, MenuLink, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
-import { EditLink } from '../../parts/texts/editable';
 import { membersPage } from './header';
 
 const document = graphql(`
@@ -72,8 +71,8 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
             place: 'full',
           },
           members: { label: t('common.members'), value: 'members', place: 'key' },
-          edit: isCoordinator(visit) && { label: t('mend.edit'), cell: ({ id }) => <EditLink id={id} />, place: 'end' },
         }}
+        menu={isCoordinator(visit) && (({ id }) => <MenuLink href={linkTo('edit', id)} label={t('mend.edit')} />)}
         empty={<EmptyState icon="people" title={t('people.networks.empty')} />}
       />
       {isCoordinator(visit) && (

@@ -1,7 +1,7 @@
 // A delegate is a person with a mandate to act for a member. An officer can be a delegate too, and should then be one
 // person in the register, not two.
 import { graphql } from '../../api/graphql';
-import { FoldedForm, Input, Notice } from '../../components';
+import { Input, MenuForm, Notice } from '../../components';
 import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { question } from '../../forms/questions';
@@ -62,7 +62,7 @@ export function OfficerAsDelegate({ enterpriseId, officers }: OfficerAsDelegateP
 
   if (officers.length === 0) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('people.members.officerAsDelegate')}
       submit={t('common.save')}
       mutation="appointDelegate"
@@ -73,6 +73,6 @@ export function OfficerAsDelegate({ enterpriseId, officers }: OfficerAsDelegateP
         <input type="hidden" name="scopes" value={scope} />
       ))}
       <Input name="evidence" label={t('people.members.paper')} required />
-    </FoldedForm>
+    </MenuForm>
   );
 }

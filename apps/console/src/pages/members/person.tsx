@@ -1,7 +1,8 @@
 // What a coordinator can change about a person: an officer, or a member's contact person.
 import { graphql } from '../../api/graphql';
-import { Card, Form, Input, Notice, Row } from '../../components';
+import { Card, Form, Input, Notice } from '../../components';
 import type { PageContent } from '../../frame';
+import { changesOnly } from '../../parts/members/send-changes';
 import { withHeader } from '../../parts/page-content';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 
@@ -21,10 +22,10 @@ const document = graphql(`
   }
 `);
 
-type Details = Readonly<Record<'name' | 'phone' | 'email' | 'otherPhones' | 'sex' | 'yearOfBirth', string | null>>;
+type Detail = 'name' | 'phone' | 'email' | 'newPhone' | 'newEmail' | 'otherPhones' | 'sex' | 'yearOfBirth';
 
 interface PersonProps {
-  readonly of: Details & { readonly id: string };
+  readonly of: Readonly<Record<Detail, string | null>>;
 }
 
 export async function person(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -34,68 +35,48 @@ export async function person(visit: MemberVisit, id: string): Promise<PageConten
   return withHeader(
     { back: [linkTo('people'), t('people.officers.title')], title: details.name, isNarrow: true },
     <Card title={t('common.editDetails')}>
-      {[details.newPhone, details.newEmail].map(
-        (contact) => contact && <Notice tone="wait">{t('people.newContact', { contact })}</Notice>,
-      )}
-      <PersonForms of={details} />
+      <Form mutation="correctEntry" values={{ id, ...changesOnly }} submit={t('common.save')} cancel={linkTo('people')}>
+        <PersonFields of={details} />
+      </Form>
     </Card>,
   );
 }
 
-/**
- * The forms that correct a person's details. The name, the phone number and the e-mail address each have their own
- * form, since a second person approves each change separately.
- */
-export function PersonForms({ of: details }: PersonProps) {
+export function WaitingContacts({ of: { newPhone, newEmail } }: PersonProps) {
   const { t } = useVisit();
-  const { id, name, phone, email } = details;
-  const removableContacts = { PHONE: phone, EMAIL: email };
-  const fields = {
-    name: <Input name="name" value={name ?? ''} size={32} required />,
-    phone: <Input name="phone" type="tel" label={t('people.phone')} value={phone ?? ''} size={20} required />,
-    email: <Input name="email" label={t('people.email')} value={email ?? ''} size={24} required />,
-    others: <OtherDetails of={details} />,
-  };
-  return (
-    <>
-      <small>{t('people.members.contactHelp')}</small>
-      {/* All forms have the same mutation. After a refusal, `notice.of` shows which of them was sent. */}
-      {Object.entries(fields).map(([detail, field]) => (
-        <Form
-          mutation="correctEntry"
-          class="inline"
-          values={{ id, 'notice.of': detail }}
-          submit={t('common.save')}
-          look="plain"
-        >
-          {field}
-        </Form>
-      ))}
-      <Row>
-        {Object.entries(removableContacts).map(
-          ([contactKind, contact]) =>
-            contact && (
-              <Form
-                mutation="correctEntry"
-                values={{ id, removes: contactKind }}
-                submit={t('people.members.removeContact', { contact })}
-                look="plain"
-              />
-            ),
-        )}
-      </Row>
-    </>
+  return [newPhone, newEmail].map(
+    (contact) => contact && <Notice tone="wait">{t('people.newContact', { contact })}</Notice>,
   );
 }
 
-function OtherDetails({ of: { otherPhones, sex, yearOfBirth } }: PersonProps) {
+/** Only the phone number and the e-mail address can be removed. Any other detail is required once it is known. */
+export function PersonFields({ of: details }: PersonProps) {
   const { t } = useVisit();
+  const { name, phone, email, otherPhones, sex, yearOfBirth } = details;
   const sexes = t.labels('programme.training.sexes', ['FEMALE', 'MALE']);
+  const removalHint = t('people.members.emptyToRemove');
   return (
     <>
-      <Input name="otherPhones" label={t('people.members.furtherNumbers')} value={otherPhones} size={20} />
-      <Input name="sex" label={t('programme.training.sex')} options={sexes} value={sex} blank="–" />
-      <Input name="yearOfBirth" label={t('programme.training.yearOfBirth')} value={yearOfBirth} size={4} />
+      <WaitingContacts of={details} />
+      <Input name="name" value={name} hint={t('people.members.newNameHelp')} size={32} required />
+      <Input name="phone" type="tel" label={t('people.phone')} hint={phone && removalHint} value={phone} size={20} />
+      <Input name="email" label={t('people.email')} hint={email && removalHint} value={email} size={24} />
+      <small>{t('people.members.contactHelp')}</small>
+      <Input
+        name="otherPhones"
+        label={t('people.members.furtherNumbers')}
+        value={otherPhones}
+        size={20}
+        required={Boolean(otherPhones)}
+      />
+      <Input name="sex" label={t('programme.training.sex')} options={sexes} value={sex} blank={sex ? undefined : '–'} />
+      <Input
+        name="yearOfBirth"
+        label={t('programme.training.yearOfBirth')}
+        value={yearOfBirth}
+        size={4}
+        required={Boolean(yearOfBirth)}
+      />
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The card with a member's plots, which are the pieces of land on which its harvest grows. Its forms all send
 // `locatePlot`. After a refusal, their fixed value `notice.of` shows which of them was sent.
 import { measureOf } from '@jointly/tables';
-import { Card, Facts, FoldedForm, Form, Input, Row } from '../../components';
+import { Input, MenuForm, Table } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
 import type { Enterprise } from './firm.query';
 
@@ -19,19 +19,24 @@ export const sellsHarvests = (sales: readonly { readonly item: { readonly unit: 
 
 export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly enterprise: Enterprise }) {
   const { t, who } = useMemberVisit();
-  const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR');
-  if (!mayLocate && plots.length === 0) return null;
-  const showLocation = (plot: Plot) => (
-    <Row>
-      {plot.latitude ? `${plot.latitude}, ${plot.longitude}` : t('common.erasedName')}
-      {mayLocate && <PlotForms enterpriseId={enterpriseId} of={plot} />}
-    </Row>
-  );
+  const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR') ?? false;
+  const showLocation = ({ latitude, longitude }: Plot) =>
+    latitude ? `${latitude}, ${longitude}` : t('common.erasedName');
   return (
-    <Card title={t('people.plots.title')}>
-      {plots.length > 0 && <Facts of={plots.map((plot) => [plot.plot, showLocation(plot)])} />}
+    <>
+      <Table
+        id="plots"
+        title={t('people.plots.title')}
+        rows={plots}
+        empty={false}
+        columns={{
+          code: { label: t('people.plots.code'), value: 'plot' },
+          location: { label: t('people.plots.location'), value: showLocation },
+        }}
+        menu={mayLocate && ((plot) => <PlotForms enterpriseId={enterpriseId} of={plot} />)}
+      />
       {mayLocate && (
-        <FoldedForm
+        <MenuForm
           title={t('people.plots.add')}
           mutation="locatePlot"
           values={{ enterpriseId, 'notice.of': 'new' }}
@@ -40,9 +45,9 @@ export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly en
           <Input name="plot" label={t('people.plots.code')} size={8} />
           <Input name="latitude" size={12} required />
           <Input name="longitude" size={12} required />
-        </FoldedForm>
+        </MenuForm>
       )}
-    </Card>
+    </>
   );
 }
 
@@ -52,7 +57,7 @@ function PlotForms({ enterpriseId, of: plot }: { readonly enterpriseId: string; 
   const values = { enterpriseId, plot: plot.plot };
   return (
     <>
-      <FoldedForm
+      <MenuForm
         title={t('mend.edit')}
         mutation="locatePlot"
         values={{ ...values, 'notice.of': 'edit' }}
@@ -60,8 +65,8 @@ function PlotForms({ enterpriseId, of: plot }: { readonly enterpriseId: string; 
       >
         <Input name="latitude" value={plot.latitude} size={12} required />
         <Input name="longitude" value={plot.longitude} size={12} required />
-      </FoldedForm>
-      <Form mutation="locatePlot" values={values} submit={t('mend.withdraw')} look="plain" />
+      </MenuForm>
+      <MenuForm title={t('mend.withdraw')} mutation="locatePlot" values={values} isDangerous />
     </>
   );
 }

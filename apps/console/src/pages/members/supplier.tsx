@@ -2,6 +2,7 @@
 import { graphql, type ResultField } from '../../api/graphql';
 import { Badge, Card, Form, Input } from '../../components';
 import type { PageContent } from '../../frame';
+import { changesOnly } from '../../parts/members/send-changes';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 import { withHeader } from '../../parts/page-content';
 import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
@@ -50,7 +51,7 @@ function Details({ of: details, then }: { readonly of: Supplier; readonly then: 
   const { t } = useMemberVisit();
   const { id, name, phone, email, isBuyer, institution } = details;
   return (
-    <Form mutation="correctEntry" values={{ id }} submit={t('common.save')} then={then}>
+    <Form mutation="correctEntry" values={{ id, ...changesOnly }} submit={t('common.save')} then={then} cancel={then}>
       <Input name="name" value={name} size={32} required />
       <Input name="phone" type="tel" label={t('people.phone')} value={phone} size={20} required={phone !== null} />
       <Input name="email" label={t('people.email')} value={email} size={24} required={email !== null} />

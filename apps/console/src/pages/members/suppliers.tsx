@@ -8,9 +8,9 @@ import {
   FieldGroup,
   Form,
   Input,
-  LinkButton,
   loadPage,
-  Row,
+  MenuForm,
+  MenuLink,
   Table,
   type Column,
 } from '../../components';
@@ -92,12 +92,13 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
           onTime: percentColumn(t('tasks.record.onTime'), 'onTime'),
           accepted: percentColumn(t('people.suppliers.accepted'), 'accepted'),
           priceHeld: percentColumn(t('tasks.record.priceHeld'), 'priceHeld'),
-          remove: keepsBooks(visit) && {
-            label: t('people.suppliers.remove'),
-            cell: (supplier) => <SupplierButtons of={supplier} />,
-            place: 'full',
+          status: page.nodes.some(({ status }) => status !== 'ACTIVE') && {
+            label: t('common.status'),
+            cell: ({ status }) => status !== 'ACTIVE' && <Badge>{t('people.suppliers.inactive')}</Badge>,
+            place: 'end',
           },
         }}
+        menu={keepsBooks(visit) && ((supplier) => <SupplierMenu of={supplier} />)}
         empty={<EmptyState icon="truck" title={t(`people.${list}.empty`)} />}
       />
       {keepsBooks(visit) && <NewSupplier list={list} />}
@@ -123,23 +124,23 @@ function NewSupplier({ list }: { readonly list: 'suppliers' | 'buyers' }) {
   );
 }
 
-/** The buttons that edit a supplier, and deactivate or reactivate it. An erased supplier has no name, and gets none. */
-function SupplierButtons({ of: { id, name, status } }: { readonly of: Supplier }) {
+/** The entries that edit a supplier, and deactivate or reactivate it. An erased supplier has no name, and gets none. */
+function SupplierMenu({ of: { id, name, status } }: { readonly of: Supplier }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const isActive = status === 'ACTIVE';
+  if (name === null) return null;
   return (
-    <Row>
-      {!isActive && <Badge>{t('people.suppliers.inactive')}</Badge>}
-      {name !== null && <LinkButton href={linkTo('members', id)}>{t('mend.edit')}</LinkButton>}
-      {name !== null && isCoordinator(visit) && (
-        <Form
+    <>
+      <MenuLink href={linkTo('members', id)} label={t('mend.edit')} />
+      {isCoordinator(visit) && (
+        <MenuForm
           mutation={isActive ? 'deactivateSupplier' : 'reactivateSupplier'}
           values={{ supplierId: id }}
-          submit={t(isActive ? 'people.suppliers.remove' : 'people.suppliers.reactivate')}
-          look="plain"
+          title={t(isActive ? 'people.suppliers.remove' : 'people.suppliers.reactivate')}
+          isDangerous={isActive}
         />
       )}
-    </Row>
+    </>
   );
 }

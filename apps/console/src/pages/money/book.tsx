@@ -3,7 +3,7 @@
 import type { Key } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
-import { BookShown, LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
+import { BookShown, LinkButton, MenuLink, Notice, PageHeader, Tabs } from '../../components';
 import { hasLimitedPermit } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { speakingOfConsortium } from '../../parts/joint-actions/book';
@@ -147,7 +147,7 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const { consortium, name, currency, toApproveCount } = book;
-  // Few consortia charge dues. So a consortium has a link to its dues under "More", and the tab only while it is open.
+  // Few consortia charge dues. So a consortium has a link to its dues in the menu, and the tab only while it is open.
   const showsDuesTab = !consortium || tab === 'dues';
   const tabs = listTabs(visit)
     .filter((listedTab) => listedTab !== 'dues' || showsDuesTab)
@@ -174,25 +174,21 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   );
 }
 
-/** The buttons for the daily work, and the menu "More" with rare entries, lists and settings that no tab leads to. */
+/** The buttons for the daily work, and the menu with rare entries, lists and settings that no tab leads to. */
 function Actions({ book }: InBook) {
   const { t, linkTo } = useMemberVisit();
   const { consortium } = book;
   return (
     <>
-      <Menu label={t('common.more')}>
-        {book.link('transfer', 'money.forms.transfer.title')}
-        {consortium && book.link('dues', 'money.tabs.dues')}
-        {consortium && book.link('lend', 'money.lendTitle')}
-        <hr />
-        {book.link('payments', 'money.tabs.payments')}
-        <a href={withQuery(linkTo('invoices'), { book: consortium })}>{t('money.memberInvoices')}</a>
-        <a href={linkTo('disputes')}>{t('dispute.list.title')}</a>
-        <hr />
-        {!consortium && book.link('details', 'money.paymentAccount.details')}
-        {book.link('categories', 'money.categories.title')}
-        {book.link('opening', 'opening.page')}
-      </Menu>
+      <MenuLink href={book.linkTo('transfer')} label={t('money.forms.transfer.title')} />
+      {consortium && <MenuLink href={book.linkTo('dues')} label={t('money.tabs.dues')} />}
+      {consortium && <MenuLink href={book.linkTo('lend')} label={t('money.lendTitle')} />}
+      <MenuLink href={book.linkTo('payments')} label={t('money.tabs.payments')} />
+      <MenuLink href={withQuery(linkTo('invoices'), { book: consortium })} label={t('money.memberInvoices')} />
+      <MenuLink href={linkTo('disputes')} label={t('dispute.list.title')} />
+      {!consortium && <MenuLink href={book.linkTo('details')} label={t('money.paymentAccount.details')} />}
+      <MenuLink href={book.linkTo('categories')} label={t('money.categories.title')} />
+      <MenuLink href={book.linkTo('opening')} label={t('opening.page')} />
       <LinkButton href={book.linkTo('bank')}>{t('money.importStatement')}</LinkButton>
       {!consortium && <LinkButton href={book.linkTo('entry')}>{t('money.forms.entry.title')}</LinkButton>}
       <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look="primary" icon="add">

@@ -1,7 +1,6 @@
 // The categories of a book's own income and expenses: the choice in forms, and the page that changes them.
 import { randomBytes } from 'node:crypto';
-import { Card, Checkbox, FoldedForm, Form, Input } from '../../components';
-import { joinWithCommas } from '../../texts/join';
+import { Card, Checkbox, Form, Input, MenuForm, Table } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 import type { Book } from './book';
 import { withHeader } from '../../parts/page-content';
@@ -42,9 +41,9 @@ function CategoryForm({ book, category }: { readonly book: Book; readonly catego
   const { t } = useVisit();
   const { account, name, isHidden } = category;
   return (
-    <FoldedForm
+    <MenuForm
       mutation="setCategory"
-      title={joinWithCommas(book.nameCategory(account), isHidden && t('money.categories.hidden'))}
+      title={t('mend.edit')}
       submit={t('common.save')}
       values={{ account, book: book.consortium }}
     >
@@ -52,7 +51,26 @@ function CategoryForm({ book, category }: { readonly book: Book; readonly catego
       <Checkbox name="isHidden" checked={isHidden ?? false}>
         {t('money.categories.hide')}
       </Checkbox>
-    </FoldedForm>
+    </MenuForm>
+  );
+}
+
+function CategoryTable({ book, side }: { readonly book: Book; readonly side: 'expense' | 'revenue' }) {
+  const { t } = useVisit();
+  return (
+    <Table
+      id={side}
+      title={t(side === 'expense' ? 'year.parts.expenses' : 'year.parts.income')}
+      rows={listSelectableCategories(book).filter(({ account }) => account.startsWith(side))}
+      columns={{
+        name: {
+          label: t('common.name'),
+          value: ({ account }) => book.nameCategory(account),
+          note: ({ isHidden }) => isHidden && t('money.categories.hidden'),
+        },
+      }}
+      menu={(category) => <CategoryForm book={book} category={category} />}
+    />
   );
 }
 
@@ -64,10 +82,6 @@ export function categories(visit: MemberVisit, book: Book) {
     [`expense:${newName}`]: t('money.entryKinds.EXPENSE'),
     [`revenue:${newName}`]: t('money.entryKinds.INCOME'),
   };
-  const listForms = (prefix: string) =>
-    listSelectableCategories(book).map(
-      (category) => category.account.startsWith(prefix) && <CategoryForm book={book} category={category} />,
-    );
   return withHeader(
     { back: book.back, title: t('money.categories.title'), note: t('money.categories.help'), isNarrow: true },
     <>
@@ -81,8 +95,8 @@ export function categories(visit: MemberVisit, book: Book) {
           <Input name="account" label={t('common.type')} options={accountOptions} type="radio" required />
         </Form>
       </Card>
-      <Card title={t('year.parts.expenses')}>{listForms('expense')}</Card>
-      <Card title={t('year.parts.income')}>{listForms('revenue')}</Card>
+      <CategoryTable book={book} side="expense" />
+      <CategoryTable book={book} side="revenue" />
     </>,
   );
 }

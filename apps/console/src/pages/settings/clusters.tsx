@@ -1,10 +1,9 @@
 // The settings page that lists and adds clusters. A cluster is a group of members with the same trade and area. A joint
 // action is for the members of one cluster.
-import { Card, EmptyState, Form, Input, Table } from '../../components';
+import { Card, EmptyState, Form, Input, MenuLink, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { loadClusters } from '../../parts/pickers/clusters';
-import { EditLink } from '../../parts/texts/editable';
 import { settingsPage } from './header';
 
 export async function clusters(visit: MemberVisit): Promise<PageContent> {
@@ -20,8 +19,8 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
           name: { label: t('common.name'), value: 'name', href: (cluster) => linkTo('clusters', cluster.id) },
           sector: { label: t('people.clusters.sector'), value: 'sector' },
           territory: { label: t('people.clusters.territory'), value: 'territory' },
-          edit: isCoordinator(visit) && { label: t('mend.edit'), cell: ({ id }) => <EditLink id={id} />, place: 'end' },
         }}
+        menu={isCoordinator(visit) && (({ id }) => <MenuLink href={linkTo('edit', id)} label={t('mend.edit')} />)}
         empty={<EmptyState icon="flag" title={t('people.clusters.empty')} />}
       />
       {isCoordinator(visit) && (

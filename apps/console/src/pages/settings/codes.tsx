@@ -121,6 +121,7 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
                 t('people.codes.sentByServer')
               ) : (
                 <Send
+                  isInRow
                   to={person}
                   text={t('people.codes.message', { name, association: who.association?.name ?? '', link })}
                   subject={t('signIn.title')}

@@ -1,7 +1,7 @@
-// The page that lists the browsers and apps in which the viewer is signed in, with buttons to sign out of them.
+// The page that lists the browsers and apps in which the viewer is signed in, with forms to sign out of them.
 import { orderBy } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
-import { Badge, Card, Form, MutationForm, Table } from '../../components';
+import { Badge, Card, Form, MenuForm, Table } from '../../components';
 import type { Page } from '../../page';
 import type { Visit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
@@ -42,19 +42,17 @@ export const devices: Page = async (visit) => {
           },
           since: { label: t('devices.since'), day: 'startedAt', place: 'wide-only' },
           used: { label: t('common.lastUsed'), day: 'lastUsedAt', place: 'brief' },
-          end: {
-            label: t('frame.signOut'),
+          status: {
+            label: t('common.status'),
             place: 'end',
-            cell: ({ id, isCurrent }) =>
-              isCurrent ? (
-                <Badge tone="good">{t('devices.current')}</Badge>
-              ) : (
-                <MutationForm mutation="endSession" values={{ sessionId: id }}>
-                  <button>{t('frame.signOut')}</button>
-                </MutationForm>
-              ),
+            cell: ({ isCurrent }) => isCurrent && <Badge tone="good">{t('devices.current')}</Badge>,
           },
         }}
+        menu={({ id, isCurrent }) =>
+          !isCurrent && (
+            <MenuForm title={t('frame.signOut')} mutation="endSession" values={{ sessionId: id }} isDangerous />
+          )
+        }
       />
       <Card title={t('devices.lost.title')}>
         <Form

@@ -15,6 +15,7 @@ const document = graphql(`
     }
     messages {
       obstacle
+      hasFailedCode
       writtenAt
       person {
         name
@@ -31,17 +32,24 @@ const document = graphql(`
 
 /**
  * The page that lists the newest message to each person. An `obstacle` is the reason why messages don't reach a person.
- * People with an obstacle come first.
+ * People with an obstacle or a failed sign-in code come first.
  */
 export async function messages(visit: MemberVisit): Promise<PageContent> {
   const { t, format } = visit;
   const { messages: newestMessages, association } = await visit.query(document);
   // An installation without a message service reaches nobody. The page says so once, and not for each person.
   const hasNoMessageService = newestMessages?.some(({ obstacle }) => obstacle === 'NO_SERVICE');
+  const failedCount = newestMessages?.filter(({ hasFailedCode }) => hasFailedCode).length ?? 0;
   return settingsPage(
     { title: t('people.messages.title') },
     <>
       {hasNoMessageService && <Notice>{t('people.messages.obstacles.NO_SERVICE')}</Notice>}
+      {failedCount > 0 && (
+        <Notice tone="bad">
+          {t('people.messages.failedCodes', { count: failedCount })}{' '}
+          <a href={visit.linkTo('people', 'codes')}>{t('people.codes.title')}</a>
+        </Notice>
+      )}
       <Table
         name={t('people.messages.title')}
         rows={newestMessages ?? []}
@@ -50,7 +58,11 @@ export async function messages(visit: MemberVisit): Promise<PageContent> {
           name: {
             label: t('common.name'),
             value: ({ person }) => format.name(person),
-            note: ({ obstacle }) => !hasNoMessageService && obstacle && t(`people.messages.obstacles.${obstacle}`),
+            note: ({ obstacle, hasFailedCode }) =>
+              joinWithCommas(
+                hasFailedCode && t('people.messages.failedCode'),
+                !hasNoMessageService && obstacle && t(`people.messages.obstacles.${obstacle}`),
+              ),
           },
           last: {
             label: t('people.messages.last'),

@@ -7,11 +7,12 @@ import type { ResultOf } from 'gql.tada';
 import { findLanguage } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { languageNames } from '../../language/chosen-language';
-import { Card, Checkbox, Form, Input, Notice, Row, Stack } from '../../components';
+import { Card, Checkbox, Form, Input, MutationContext, Notice, Row, Stack } from '../../components';
 import { LanguageButtons } from '../../components/shell/shell';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { hours } from '../../messages/hours';
+import { changesOnly } from '../../parts/members/send-changes';
 import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
@@ -57,14 +58,18 @@ export async function myDetails(visit: MemberVisit): Promise<PageContent> {
   return withHeader(
     { title: t('myDetails.title'), note: t('myDetails.help'), isNarrow: true },
     <>
-      <Contact {...detailsProps} contact="PHONE" />
-      <Contact {...detailsProps} contact="EMAIL" />
+      <Card>
+        <Form mutation="changeOwnContacts" values={changesOnly} submit={t('common.save')}>
+          <Contact {...detailsProps} contact="PHONE" />
+          <Contact {...detailsProps} contact="EMAIL" />
+          <DailyMessage {...detailsProps} />
+        </Form>
+      </Card>
       <Card title={t('myDetails.language')} note={t('myDetails.languageHelp', { language })}>
         <Row>
           <LanguageButtons />
         </Row>
       </Card>
-      <DailyMessage {...detailsProps} />
     </>,
   );
 }
@@ -79,43 +84,27 @@ function Contact({ person, choice, contact }: DetailsProps & { readonly contact:
   const label = t(isPhone ? 'people.phone' : 'people.email');
   const isConfirmed = person.confirmedContacts.includes(contact);
   const isStopped = choice.stopped.includes(contact);
+  const isRefused = choice.refused.includes(contact);
+  const needsApproval = currentContact && !unconfirmedNewContact && (!isConfirmed || isRefused);
   return (
-    <Card>
-      <Stack>
-        {unconfirmedNewContact && (
-          <Notice tone="wait">{t('myDetails.waiting', { contact: unconfirmedNewContact })}</Notice>
-        )}
-        {currentContact && !unconfirmedNewContact && !isConfirmed && <Notice>{t('myDetails.unconfirmed')}</Notice>}
-        {currentContact && choice.refused.includes(contact) && <Notice tone="bad">{t('myDetails.refused')}</Notice>}
-        {currentContact && !choice.offered.includes(contact) && <Notice>{t(`myDetails.notOffered.${contact}`)}</Notice>}
-        {currentContact && isStopped && <Notice>{t('myDetails.stopped')}</Notice>}
-        {/* Both contacts use this mutation. `notice.of` lets a refusal show in the form that was sent. */}
-        <Form
-          mutation="changeOwnContacts"
-          class="inline"
-          values={{ 'notice.of': contact }}
-          submit={t('common.save')}
-          look="plain"
-        >
-          <Input
-            name={name}
-            type={isPhone ? 'tel' : undefined}
-            label={label}
-            value={currentContact ?? ''}
-            size={24}
-            required
-          />
-        </Form>
-        {currentContact && (
-          <Form
-            mutation="changeOwnContacts"
-            values={{ removes: contact }}
-            submit={t('people.members.removeContact', { contact: currentContact })}
-            look="plain"
-          />
-        )}
-      </Stack>
-    </Card>
+    <Stack isTight>
+      <Input
+        name={name}
+        type={isPhone ? 'tel' : undefined}
+        label={label}
+        hint={currentContact && t('people.members.emptyToRemove')}
+        value={currentContact}
+        size={24}
+      />
+      {needsApproval && <input type="hidden" name={`resends.${name}`} />}
+      {unconfirmedNewContact && (
+        <Notice tone="wait">{t('myDetails.waiting', { contact: unconfirmedNewContact })}</Notice>
+      )}
+      {currentContact && !unconfirmedNewContact && !isConfirmed && <Notice>{t('myDetails.unconfirmed')}</Notice>}
+      {currentContact && isRefused && <Notice tone="bad">{t('myDetails.refused')}</Notice>}
+      {currentContact && !choice.offered.includes(contact) && <Notice>{t(`myDetails.notOffered.${contact}`)}</Notice>}
+      {currentContact && isStopped && <Notice>{t('myDetails.stopped')}</Notice>}
+    </Stack>
   );
 }
 
@@ -123,20 +112,14 @@ function DailyMessage({ choice: { offered, stopped, hour } }: DetailsProps) {
   const { t } = useVisit();
   if (offered.length === 0) return null;
   return (
-    <Card title={t('message.settings.title')}>
-      <Form mutation="chooseMessages" submit={t('common.save')} look="plain">
-        {(['PHONE', 'EMAIL'] as const).map((contact) => (
-          <Checkbox name="stopped" value={contact} checked={stopped.includes(contact)}>
-            {t(`myDetails.stop.${contact}`)}
-          </Checkbox>
-        ))}
-        <Input
-          name="hour"
-          label={t('message.settings.hour')}
-          value={String(hour)}
-          options={Object.fromEntries(hours)}
-        />
-      </Form>
-    </Card>
+    <MutationContext.Provider value="chooseMessages">
+      <h2>{t('message.settings.title')}</h2>
+      {(['PHONE', 'EMAIL'] as const).map((contact) => (
+        <Checkbox name="stopped" value={contact} checked={stopped.includes(contact)}>
+          {t(`myDetails.stop.${contact}`)}
+        </Checkbox>
+      ))}
+      <Input name="hour" label={t('message.settings.hour')} value={String(hour)} options={Object.fromEntries(hours)} />
+    </MutationContext.Provider>
   );
 }

@@ -1,9 +1,9 @@
-import { shown, visitBy } from '../../shown-pages.fixture';
+import { shownWithForms, visitBy } from '../../shown-pages.fixture';
 
 const person = { id: 'person_1', name: 'Sara', phone: null };
 const role = { role: 'COORDINATOR', awaits: false, end: null, clusters: [], actions: [], person };
 const page = (...roles: object[]) =>
-  shown(
+  shownWithForms(
     visitBy(['COORDINATOR'], () => ({ association: { roles } })),
     'people',
   );

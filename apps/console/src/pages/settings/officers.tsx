@@ -1,9 +1,9 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Badge, Card, FoldedForm, Form, Input, LinkButton, Stack, Table } from '../../components';
+import { addressWithForm, Badge, Card, Form, Input, MenuForm, MenuLink, MenuStep, Table } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
-import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, isViewer, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { Phone } from '../../parts/members/phone';
@@ -100,18 +100,17 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
   const id = address.searchParams.get('former');
   const former = id ? (await visit.query(formerDocument, { id })).person : null;
   return settingsPage(
-    { title: t('people.officers.title') },
-    <>
-      <Roles {...data} />
-      {isCoordinator(visit) && <AppointmentForms data={data} former={former} />}
-    </>,
+    {
+      title: t('people.officers.title'),
+      actions: isCoordinator(visit) && <AppointmentForms data={data} former={former} />,
+    },
+    <Roles {...data} />,
   );
 }
 
 function Roles({ association }: Data) {
   const visit = useMemberVisit();
-  const { t, format, address } = visit;
-  const mayRevokeRoleOf = (personId: string) => isCoordinator(visit) || personId === visit.who.me?.person?.id;
+  const { t, format } = visit;
   return (
     <Table
       name={t('people.officers.title')}
@@ -135,31 +134,29 @@ function Roles({ association }: Data) {
           value: ({ person }) => person?.phone,
           cell: ({ person }) => <Phone number={person?.phone} />,
         },
-        edit: isCoordinator(visit) && {
-          label: t('mend.edit'),
-          cell: ({ person }) =>
-            person?.name && <LinkButton href={visit.linkTo('members', person.id)}>{t('mend.edit')}</LinkButton>,
-          place: 'end',
-        },
-        remove: {
-          label: t('people.officers.revoke'),
-          place: 'end',
-          cell: ({ person, role, awaits }) =>
-            person &&
-            mayRevokeRoleOf(person.id) && (
-              <Form
-                mutation="revokeRole"
-                // `awaits` means that this grant waits for approval. The person may already hold the role in an earlier
-                // form, so `onlyProposed` takes back only the waiting grant.
-                values={{ personId: person.id, role, ...(awaits && { onlyProposed: 'true' }) }}
-                then={isCoordinator(visit) ? `${address.pathname}?former=${person.id}` : visit.linkTo()}
-                submit={t('people.officers.revoke')}
-                look="plain"
-              />
-            ),
-        },
       }}
+      menu={(grant) => <RoleMenu {...grant} />}
     />
+  );
+}
+
+function RoleMenu({ person, role, awaits }: NonNullable<Data['association']>['roles'][number]) {
+  const visit = useMemberVisit();
+  const { t, who, address, linkTo } = visit;
+  if (!person || !(isCoordinator(visit) || isViewer(who, person))) return null;
+  return (
+    <>
+      {isCoordinator(visit) && person.name && <MenuLink href={linkTo('members', person.id)} label={t('mend.edit')} />}
+      <MenuForm
+        title={t('people.officers.revoke')}
+        mutation="revokeRole"
+        // `awaits` means that this grant waits for approval. The person may already hold the role in an earlier form, so
+        // `onlyProposed` takes back only the waiting grant.
+        values={{ personId: person.id, role, ...(awaits && { onlyProposed: 'true' }) }}
+        then={isCoordinator(visit) ? `${address.pathname}?former=${person.id}` : linkTo()}
+        isDangerous
+      />
+    </>
   );
 }
 
@@ -191,7 +188,6 @@ function nameCandidates(visit: MemberVisit, { data, former }: AppointProps): Rec
 function AppointmentForms({ data, former }: AppointProps) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
-  const isSearched = address.searchParams.has('q');
   const roles = data.association?.roles ?? [];
   const people = nameCandidates(visit, { data, former });
   // The list begins with a blank option, so that nobody gets a role by mistake. The blank is left out if there is only
@@ -211,12 +207,17 @@ function AppointmentForms({ data, former }: AppointProps) {
     </>
   );
   return (
-    <Card>
-      <details open={isSearched || former !== null || visit.refused?.form.has('role')}>
-        <summary>{t('people.officers.add')}</summary>
-        <Stack>
+    <>
+      <MenuStep name="grantRole" row="listed" title={t('people.officers.add')} button="primary">
+        <Card>
           <Search found={Object.keys(people).length} label={t('people.officers.search')} />
-          <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
+          <a href={addressWithForm(visit, { form: 'grantRole', row: 'new' })}>{t('people.officers.newPerson')}</a>
+          <Form
+            mutation="grantRole"
+            then={address.pathname}
+            cancel={address.pathname}
+            submit={t('people.officers.submit')}
+          >
             <Input name="personId" label={t('people.officers.person')} options={personOptions} required />
             {roleFields}
             {uses(visit, 'clusters') && (
@@ -225,15 +226,21 @@ function AppointmentForms({ data, former }: AppointProps) {
             <Input name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
             <small>{t('people.officers.help')}</small>
           </Form>
-        </Stack>
-      </details>
-      <FoldedForm title={t('people.officers.newPerson')} mutation="grantRole" submit={t('people.officers.submit')}>
+        </Card>
+      </MenuStep>
+      <MenuForm
+        title={t('people.officers.newPerson')}
+        row="new"
+        then={address.pathname}
+        mutation="grantRole"
+        submit={t('people.officers.submit')}
+      >
         <Input name="person.name" size={24} required />
         <Input name="person.phone" type="tel" label={t('people.phone')} size={20} />
         <Input name="person.email" label={t('people.email')} size={24} />
         {roleFields}
-      </FoldedForm>
-      <a href={visit.linkTo('audit', 'auditors', 'new')}>{t('audit.invite.title')}</a>
-    </Card>
+      </MenuForm>
+      <MenuLink href={visit.linkTo('audit', 'auditors', 'new')} label={t('audit.invite.title')} />
+    </>
   );
 }

@@ -5,11 +5,9 @@ import {
   CheckboxList,
   EmptyState,
   Field,
-  FoldedForm,
-  Form,
   Input,
+  MenuForm,
   Notice,
-  Row,
   Stack,
   Table,
   type Tone,
@@ -49,7 +47,7 @@ export async function programKeys(visit: MemberVisit): Promise<PageContent | und
   const keys = (await visit.query(document)).programKeys;
   if (!keys) return undefined;
   return settingsPage(
-    { title: t('keys.title') },
+    { title: t('keys.title'), actions: keepsBooks(visit) && <NewKey /> },
     <>
       {secret && <Secret secret={secret} />}
       {keys.some(({ status }) => status === 'SUSPENDED') && <Notice tone="bad">{t('keys.suspended')}</Notice>}
@@ -60,7 +58,6 @@ export async function programKeys(visit: MemberVisit): Promise<PageContent | und
           <EmptyState title={t('keys.none')}>{t('keys.purpose')}</EmptyState>
         </Card>
       )}
-      {keepsBooks(visit) && <NewKey isOpen={keys.length === 0} />}
     </>,
   );
 }
@@ -110,51 +107,48 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
           value: ({ lastUsedAt }) => (lastUsedAt ? { at: lastUsedAt } : t('keys.neverUsed')),
         },
         end: { label: t('keys.lastDay'), value: 'endsAt', cell: ({ endsAt }) => format.lastDay(endsAt) },
-        actions: keepsBooks(visit) && {
-          label: t('keys.revoke'),
-          place: 'end',
-          cell: (key) => (hasEnded(key) ? undefined : <Actions of={key} />),
-        },
       }}
+      menu={keepsBooks(visit) && ((key) => !hasEnded(key) && <KeyMenu of={key} />)}
     />
   );
 }
 
-/** The buttons that resume and revoke a key. Revoking can't be undone, so its form is folded and takes two clicks. */
-function Actions({ of: { id, name, status } }: { readonly of: Key }) {
+function KeyMenu({ of: { id, name, status } }: { readonly of: Key }) {
   const { t } = useVisit();
   const values = { programKeyId: id };
   return (
-    <Row>
-      {status === 'SUSPENDED' && (
-        <Form mutation="resumeProgramKey" values={values} submit={t('keys.resume')} look="plain" />
-      )}
-      <FoldedForm
+    <>
+      {status === 'SUSPENDED' && <MenuForm title={t('keys.resume')} mutation="resumeProgramKey" values={values} />}
+      <MenuForm
         title={t('keys.revoke')}
         mutation="revokeProgramKey"
         values={values}
         submit={t('keys.revokeNamed', { name })}
-        look="danger"
+        isDangerous
       />
-    </Row>
+    </>
   );
 }
 
-function NewKey({ isOpen }: { readonly isOpen: boolean }) {
+function NewKey() {
   const { t } = useVisit();
   return (
-    <Card>
-      <FoldedForm title={t('keys.new')} mutation="createProgramKey" submit={t('keys.create')} isOpen={isOpen}>
-        <Input name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} />
-        <CheckboxList
-          name="scopes"
-          label={t('keys.reads')}
-          hint={t('keys.readsHint')}
-          options={t.labels('code.scopes', scopes)}
-          ticked={['MONEY']}
-        />
-        <Input name="endsAt" day="end" label={t('keys.lastDay')} hint={t('keys.endHint')} />
-      </FoldedForm>
-    </Card>
+    <MenuForm
+      title={t('keys.new')}
+      mutation="createProgramKey"
+      submit={t('keys.create')}
+      button="primary"
+      note={t('keys.purpose')}
+    >
+      <Input name="name" label={t('keys.program')} hint={t('keys.programHint')} size={24} />
+      <CheckboxList
+        name="scopes"
+        label={t('keys.reads')}
+        hint={t('keys.readsHint')}
+        options={t.labels('code.scopes', scopes)}
+        ticked={['MONEY']}
+      />
+      <Input name="endsAt" day="end" label={t('keys.lastDay')} hint={t('keys.endHint')} />
+    </MenuForm>
   );
 }

@@ -2,13 +2,12 @@
 // The hint below each rule says which changes need a second person's approval.
 import { orThrow } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, Facts, Form, Input, Notice } from '../../components';
+import { Card, Facts, Form, Input, MenuLink, Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
 import { BackupCard, loadBackup } from '../../parts/backup';
-import { EditLink } from '../../parts/texts/editable';
 import { settingsPage } from './header';
 
 const document = graphql(`
@@ -122,7 +121,7 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
     { title: t('people.settings.title'), note: t('people.settings.help') },
     <>
       {association && isCoordinator(visit) && (
-        <Card title={association.name} note={t('people.settings.name')} action={<EditLink id={association.id} />} />
+        <MenuLink href={visit.linkTo('edit', association.id)} label={t('people.settings.rename')} />
       )}
       {waitingProposal && waitingProposal.__typename === 'Proposal' && (
         <Notice tone="wait" title={t('people.settings.waiting')}>

@@ -1,7 +1,7 @@
 import type { Encoding, ListRow } from '@jointly/tables';
 import { Card, Notice } from '../../components';
 import { useVisit } from '../../visit';
-import { ListField, UpdateButton } from './fields';
+import { ListField } from './fields';
 
 /** A decoder puts this character in place of the bytes that it can't read. */
 const replacementCharacter = '\uFFFD';
@@ -18,7 +18,7 @@ export function EncodingChoice({ chosen, guessed, options, rows }: Props) {
   ).length;
   const labels = options.map(({ name, sample }) => [name, `${sample} (${t(`list.encodings.${name}`)})`] as const);
   return (
-    <Card footer={<UpdateButton />}>
+    <Card>
       {damagedRowCount > 0 && <Notice tone="wait">{t('list.unreadableLetters', { count: damagedRowCount })}</Notice>}
       <ListField
         name="answer.ENCODING"

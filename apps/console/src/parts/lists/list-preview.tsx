@@ -100,17 +100,17 @@ export function ListPreview<Value>({
       constants={constants}
     />
   );
-  const buttons = (
+  const buttons = isReady && submit && (
     <Row>
-      {isReady && submit && <Button look="primary">{submit}</Button>}
-      {isReady && submit && followUp}
-      <UpdateButton />
-      <a href="">{t('list.chooseAnother')}</a>
+      <Button look="primary">{submit}</Button>
+      {followUp}
     </Row>
   );
   return (
     <MutationForm {...form} class="stack">
       <Hidden values={{ ...list.carried, ...keepLongValues(isAlone, values) }} />
+      {/* The Enter key presses the first button of a form. It must neither confirm the columns nor import the list. */}
+      <button class="hide" name="ask" value="{}" formNoValidate tabIndex={-1} aria-hidden="true" />
       {list.encoding && <EncodingChoice {...list.encoding} rows={rows} />}
       <Remarks of={list} />
       <Mapping of={list} />
@@ -139,6 +139,10 @@ export function ListPreview<Value>({
       {!showsAllRowsFirst && allRows}
       {asksInRows && buttons}
       <Rows group="OTHER" rows={omittedRows} said={said} />
+      <div class="bulk pinned">
+        <UpdateButton />
+        <a href="">{t('list.chooseAnother')}</a>
+      </div>
     </MutationForm>
   );
 }

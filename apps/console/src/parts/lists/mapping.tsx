@@ -143,7 +143,6 @@ function Fields({ of: list, children }: Props & { readonly children?: ComponentC
         </details>
       )}
       <Row>
-        <UpdateButton />
         <UpdateButton says={confirmation} isPrimary={!list.isConfirmed}>
           {t('list.confirm')}
         </UpdateButton>

@@ -3,7 +3,7 @@ import type { ListRow, Question } from '@jointly/tables';
 import { Card } from '../../components';
 import { useVisit } from '../../visit';
 import { isAboutSource, withoutSubject } from './answers';
-import { ListField, UpdateButton } from './fields';
+import { ListField } from './fields';
 import type { LoadedList } from './load-list';
 import { withHeadings } from './rows';
 
@@ -18,7 +18,7 @@ export function Questions({ of: { questions, said, rows } }: { readonly of: Load
   const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
   if (generalQuestions.length === 0) return null;
   return (
-    <Card title={t('list.questionsTitle')} footer={<UpdateButton />}>
+    <Card title={t('list.questionsTitle')}>
       {sortBy(generalQuestions, ['code']).map((question) => (
         <QuestionField
           {...question}

@@ -45,12 +45,10 @@ export function PagedRows<PreviewRow>(props: Props<PreviewRow>) {
   const title = t(`list.groups.${group}`);
   const total = rows.length;
   const { page, lastPage, rowsBefore, shown } = selectPage(props);
-  const hasFields = group !== 'SHAPES';
   const hasPages = lastPage > 0;
   const turnTo = (newPage: number) => ({ [`page.${group}`]: `${newPage}` });
-  const footer = (hasFields || hasPages) && (
+  const footer = (hasPages || action) && (
     <Row>
-      {hasFields && <UpdateButton />}
       {hasPages && <small>{t('table.range', { from: rowsBefore + 1, to: rowsBefore + shown.length, total })}</small>}
       {page > 0 && <UpdateButton says={turnTo(page - 1)}>{t('table.previous')}</UpdateButton>}
       {page < lastPage && <UpdateButton says={turnTo(page + 1)}>{t('table.next')}</UpdateButton>}
@@ -87,7 +85,10 @@ export function Rows<PreviewRow extends ListRow<unknown>>(
       {hasInputs(row) ? (
         <Correction row={row} said={said} constants={constants} />
       ) : (
-        <UpdateButton says={{ edit: row.place }}>{t('list.editRow', { row: row.place })}</UpdateButton>
+        <details class="edit">
+          <summary>{t('list.editRow', { row: row.place })}</summary>
+          <UpdateButton says={{ edit: row.place }}>{t('list.showCells')}</UpdateButton>
+        </details>
       )}
     </>
   );

@@ -4,20 +4,23 @@ interface SendProps {
   readonly to: { readonly phone: string | null; readonly email: string | null } | null;
   readonly text: string;
   readonly subject: string;
+  /** In the rows of a table, it shows links in place of buttons. */
+  readonly isInRow?: boolean;
 }
 
 /**
  * Buttons that open WhatsApp, SMS or e-mail on the viewer's own device with the message filled in. Without a phone
  * number, WhatsApp asks for the recipient.
  */
-export function Send({ to, text, subject }: SendProps) {
+export function Send({ to, text, subject, isInRow }: SendProps) {
+  const look = isInRow ? undefined : 'btn';
   const encodedText = encodeURIComponent(text);
   // WhatsApp takes the number without its plus sign. For an SMS, some phones expect `?body` and others `&body`. All of
   // them understand `?&body`.
   return (
     <Row>
       <a
-        class="btn"
+        class={look}
         target="_blank"
         rel="noreferrer"
         href={`https://wa.me/${to?.phone?.slice(1) ?? ''}?text=${encodedText}`}
@@ -25,12 +28,12 @@ export function Send({ to, text, subject }: SendProps) {
         WhatsApp
       </a>
       {to?.phone && (
-        <a class="btn" href={`sms:${to.phone}?&body=${encodedText}`}>
+        <a class={look} href={`sms:${to.phone}?&body=${encodedText}`}>
           SMS
         </a>
       )}
       {to?.email && (
-        <a class="btn" href={`mailto:${to.email}?subject=${encodeURIComponent(subject)}&body=${encodedText}`}>
+        <a class={look} href={`mailto:${to.email}?subject=${encodeURIComponent(subject)}&body=${encodedText}`}>
           E-mail
         </a>
       )}

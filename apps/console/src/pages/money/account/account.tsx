@@ -2,7 +2,7 @@
 // member's account.
 import { days } from '@jointly/kernel';
 import { partition } from 'es-toolkit';
-import { Card, EmptyState, Figure, LinkButton, Notice, Table, type TableColumns } from '../../../components';
+import { Card, EmptyState, Figure, LinkButton, MenuLink, Notice, Table, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
@@ -16,7 +16,7 @@ import { accountDocument, type Bill, type Entry } from './account.query';
 import { OwedParts, type Owed } from '../../../parts/money/owed';
 import { PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
-import { ReportPayments } from './report-payment';
+import { ReportForms, ReportLink, ReportStatus } from './report-payment';
 import { withHeader } from '../../../parts/page-content';
 import { isAboveZero, isZero, withoutSign } from '../../../parts/money/amounts';
 
@@ -49,15 +49,22 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
             {t('money.creditWrittenOff', { amount: visit.format.money(amount), day: visit.format.day(at) })}
           </Notice>
         ))}
+      {bills.map((bill) => (
+        <ReportStatus {...bill} name={nameBill(visit, bill)} />
+      ))}
       {bills.length === 0 && <NothingToPay balance={latest?.nodes[0]?.balance} />}
       <Bills firm={firm} bills={billsOfAssociation} owed={enterprise?.owed} />
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       <Bills firm={firm} bills={billsOfConsortia} />
-      {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: nameBill(visit, bill) }))} />}
       {await Promise.all(consortiumList.map((consortium) => loadConsortiumAccountCard(visit, firm, consortium)))}
       {await Promise.all(consortiumList.map((consortium) => ownCapital(visit, firm, consortium)))}
       {memberStatement && nodes.length > 0 && (
-        <Table title={t('money.history')} rows={{ ...memberStatement, nodes }} columns={historyColumns(visit, firm)} />
+        <Table
+          title={t('money.history')}
+          rows={{ ...memberStatement, nodes }}
+          columns={historyColumns(visit, firm)}
+          menu={(entry) => offerDispute(visit, firm, entry)}
+        />
       )}
     </>,
   );
@@ -89,10 +96,14 @@ function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed
   const note = isOwedToConsortia && t('money.payConsortium');
   const title = t(isOwedToConsortia ? 'money.youOweConsortium' : 'money.youOwe');
   const total = owed?.open ?? (sumValues(bills.map(({ open }) => open)) as Money);
-  const linkToDispute = ({ id, dispute }: Bill) => (
-    <LinkButton href={linkAs(firm.id, 'disputes', id)} look="quiet">
-      {t(dispute ? 'money.viewDispute' : 'money.reportProblem')}
-    </LinkButton>
+  const menu = (bill: Bill) => (
+    <>
+      <ReportForms {...bill} />
+      <MenuLink
+        href={linkAs(firm.id, 'disputes', bill.id)}
+        label={t(bill.dispute ? 'money.viewDispute' : 'money.reportProblem')}
+      />
+    </>
   );
   const totalWithParts = (
     <div>
@@ -119,8 +130,9 @@ function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed
             href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
           },
           open: { label: t('money.columns.open'), value: 'open', place: 'key' },
-          report: { label: t('money.reportProblem'), cell: linkToDispute, place: 'end' },
+          report: { label: t('money.notice.title'), cell: (bill) => <ReportLink {...bill} />, place: 'end' },
         }}
+        menu={menu}
       />
     </Card>
   );
@@ -161,13 +173,13 @@ function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
     },
     amount: { label: t('common.amount'), value: 'amount', place: 'key' },
     balance: { label: t('print.columns.balance'), value: 'balance', place: 'brief' },
-    report: {
-      label: t('money.reportProblem'),
-      // Only a debt can be disputed, and only a debt has a due date. A member that disagrees with a credit note
-      // disputes the bill that the credit note lowers.
-      cell: ({ item }) =>
-        item?.dueAt && !item.paidAt && <a href={linkAs(firm.id, 'disputes', item.id)}>{t('money.reportProblem')}</a>,
-      place: 'end',
-    },
   };
 }
+
+/**
+ * Only a debt can be disputed, and only a debt has a due date. A member that disagrees with a credit note disputes the
+ * bill that the credit note lowers.
+ */
+const offerDispute = ({ t, linkAs }: MemberVisit, firm: Firm, { item }: Entry) =>
+  item?.dueAt &&
+  !item.paidAt && <MenuLink href={linkAs(firm.id, 'disputes', item.id)} label={t('money.reportProblem')} />;

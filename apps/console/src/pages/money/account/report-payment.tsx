@@ -1,5 +1,5 @@
 // "I have paid": a member tells the treasurer of a payment that is not booked yet.
-import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../components';
+import { addressWithForm, Input, MenuForm, Notice } from '../../../components';
 import type { Money } from '../../../texts/formatter';
 import { useVisit } from '../../../visit';
 import type { PaymentNotice } from './notice.query';
@@ -8,45 +8,48 @@ import { TillField } from '../till';
 
 interface Bill {
   readonly id: string;
-  readonly name: string;
   readonly open: Money;
   readonly paymentNotice: PaymentNotice | null;
 }
 
-export function ReportPayments({ bills }: { readonly bills: readonly Bill[] }) {
-  const { t } = useVisit();
+/** A payment can be reported unless the officers are busy with an earlier report. */
+const mayReport = ({ paymentNotice: notice }: Bill): boolean =>
+  notice?.status !== 'OPEN' && notice?.status !== 'ENTERED';
+
+export function ReportLink(bill: Bill) {
+  const visit = useVisit();
+  if (!mayReport(bill)) return null;
   return (
-    <Card title={t('money.notice.title')} note={t('money.notice.help')}>
-      <Stack>
-        {bills.map((bill) => (
-          <ReportOfBill {...bill} />
-        ))}
-      </Stack>
-    </Card>
+    <a href={addressWithForm(visit, { form: 'reportPayment', row: bill.id })}>{visit.t('money.notice.iHavePaid')}</a>
   );
 }
 
-/** Shows the status of the member's report about one bill, with the forms that this status allows. */
-function ReportOfBill(bill: Bill) {
+/** Says what became of the member's report about one bill. */
+export function ReportStatus({ name, paymentNotice: notice }: Bill & { readonly name: string }) {
   const { t, format } = useVisit();
-  const { id: itemId, name, paymentNotice: notice } = bill;
-  if (!notice || notice.status === 'CONFIRMED' || notice.status === 'WITHDRAWN') return <ReportForm {...bill} />;
+  if (!notice || notice.status === 'CONFIRMED' || notice.status === 'WITHDRAWN') return null;
   const values = { bill: name, amount: format.exact(notice.amount), reason: notice.reason ?? '' };
   const hasFailed = notice.status === 'DISMISSED' || notice.status === 'LAPSED';
+  return <Notice tone={hasFailed ? 'bad' : 'wait'}>{t(`money.notice.status.${notice.status}`, values)}</Notice>;
+}
+
+/** The entries of a bill's menu that report a payment, or correct and withdraw the report. */
+export function ReportForms(bill: Bill) {
+  const { t } = useVisit();
+  const { id: itemId, paymentNotice: notice } = bill;
+  if (mayReport(bill)) return <ReportForm {...bill} />;
+  if (notice?.status !== 'OPEN') return null;
   return (
     <>
-      <Notice tone={hasFailed ? 'bad' : 'wait'}>{t(`money.notice.status.${notice.status}`, values)}</Notice>
-      {hasFailed && <ReportForm {...bill} />}
-      {notice.status === 'OPEN' && <CorrectForm itemId={itemId} notice={notice} />}
-      {notice.status === 'OPEN' && (
-        <Form
-          mutation="withdrawPaymentNotice"
-          values={{ itemId }}
-          submit={t('mend.withdraw')}
-          done={t('money.notice.withdrawn')}
-          look="plain"
-        />
-      )}
+      <CorrectForm itemId={itemId} notice={notice} />
+      <MenuForm
+        title={t('money.notice.withdraw')}
+        mutation="withdrawPaymentNotice"
+        values={{ itemId }}
+        submit={t('mend.withdraw')}
+        done={t('money.notice.withdrawn')}
+        isDangerous
+      />
     </>
   );
 }
@@ -58,9 +61,9 @@ function CorrectForm({ itemId, notice }: { readonly itemId: string; readonly not
   const { t } = useVisit();
   const { amount, paidAt, through, reference, evidence } = notice;
   return (
-    <FoldedForm
+    <MenuForm
       mutation="reportPayment"
-      title={t('mend.correct')}
+      title={t('money.notice.correct')}
       values={{ itemId, isCorrection: 'true', recordedPaper: writePaper(evidence) }}
       submit={t('money.correct.submit')}
       done={t('money.notice.doneAgain')}
@@ -70,16 +73,18 @@ function CorrectForm({ itemId, notice }: { readonly itemId: string; readonly not
       <TillField name="through" value={through} />
       <Input name="reference" label={t('money.referenceIfAny')} value={reference} size={24} />
       <Input name="evidence" label={t('money.evidence.receipt')} hint={evidence && t('money.correct.keepsPaper')} />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
-function ReportForm({ id: itemId, name, open: { amount, currency }, paymentNotice }: Bill) {
+function ReportForm({ id: itemId, open: { amount, currency }, paymentNotice }: Bill) {
   const { t, format } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       mutation="reportPayment"
-      title={t('money.notice.iHavePaid', { bill: name, amount: format.exact({ amount, currency }) })}
+      title={t('money.notice.iHavePaid')}
+      note={t('money.notice.help')}
+      row={itemId}
       values={{ itemId }}
       submit={t('money.notice.submit')}
       done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}
@@ -89,6 +94,6 @@ function ReportForm({ id: itemId, name, open: { amount, currency }, paymentNotic
       <TillField name="through" />
       <Input name="reference" label={t('money.referenceIfAny')} size={24} />
       <Input name="evidence" label={t('money.evidence.receipt')} />
-    </FoldedForm>
+    </MenuForm>
   );
 }

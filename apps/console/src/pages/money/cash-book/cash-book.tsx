@@ -14,6 +14,7 @@ import { PeriodForm } from '../../../parts/pickers/period';
 import { BookHeader, type Book } from '../book';
 import { cashBookCells, cashBookColumns, type Row } from './columns';
 import { loadCashBook, type Balances, type Line } from './cash-book.query';
+import { offerCorrection } from '../correct/offer';
 import { loadLatestWaiting } from '../items/items.query';
 import { withWhoApproves } from '../items/who-approves';
 import { plus, isZero } from '../../../parts/money/amounts';
@@ -44,6 +45,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
         name={t('money.tabs.cashBook')}
         rows={data.isEmpty ? [] : buildRows(visit, data)}
         columns={cashBookColumns(visit, book, accountsInUse(data))}
+        menu={book.mayRecord && (({ line }) => offerCorrection(visit, book, line?.item))}
         filters={accounts}
         sortable={[]}
         hasSearch

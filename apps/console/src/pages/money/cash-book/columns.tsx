@@ -7,7 +7,6 @@ import { type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
 import { billFor } from '../../../parts/money/bill';
-import { offerCorrection } from '../correct/offer';
 import { hasReceipt, getItemWords } from '../items/item-words';
 import { getTexts } from '../payments/payments';
 import type { TableColumns, Column, FileCells } from '../../../components';
@@ -58,11 +57,6 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
     },
     ...Object.fromEntries(balanceColumns),
     paper: { label: t('money.cashBook.paper'), cell: (row) => linkToPaper(visit, row), place: 'end' },
-    correct: book.mayRecord && {
-      label: t('mend.correct'),
-      cell: ({ line }) => offerCorrection(visit, book, line?.item),
-      place: 'end',
-    },
   };
 }
 

@@ -2,7 +2,7 @@
 import { Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import { listCategories } from '../categories';
-import { listTransferAccounts } from '../payments/transfer';
+import { getTransferSign, listTransferAccounts, nameChangedAccount } from '../payments/transfer';
 import { TillField } from '../till';
 import { ownDate, type CorrectedProps } from './correct.query';
 import { CorrectionForm, previewed } from './correction-form';
@@ -59,11 +59,9 @@ export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedPro
   const to = item.toAccount?.toUpperCase() ?? '';
   // The API also takes accounts that the form for a new transfer does not offer.
   const recordedAccounts = Object.fromEntries(
-    [from, to].map((account) => [account, t.optional(`code.${account}`) ?? account]),
+    [from, to].map((account) => [account, nameChangedAccount(visit, account)]),
   );
   const accounts: Readonly<Record<string, string>> = { ...recordedAccounts, ...listTransferAccounts(visit) };
-  // A transfer to an account normally raises it (1). These four are sources of money, which a transfer to them lowers.
-  const getSign = (account: string) => (['RESERVE', 'LOAN', 'EQUITY', 'TAX'].includes(account) ? -1 : 1);
   return (
     <CorrectionForm
       mutation="enterTransfer"
@@ -74,8 +72,8 @@ export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedPro
       paper={item.evidence}
       choices={{ from, to }}
       affects={(readField) => [
-        [accounts[readField('from')] ?? '', -getSign(readField('from'))],
-        [accounts[readField('to')] ?? '', getSign(readField('to'))],
+        [accounts[readField('from')] ?? '', getTransferSign('from', readField('from'))],
+        [accounts[readField('to')] ?? '', getTransferSign('to', readField('to'))],
       ]}
     >
       <Input name="from" label={t('money.transfer.from')} options={accounts} value={from} {...previewed} />

@@ -1,5 +1,5 @@
-// Decides which items of a book can be corrected, and renders the button "Correct" for their rows.
-import { LinkButton } from '../../../components';
+// Decides which items of a book can be corrected, and renders the entries for the menus of their rows.
+import { MenuLink } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { findFlaw } from '../items/item-words';
@@ -38,14 +38,29 @@ export const mayCorrect = (visit: MemberVisit, book: Book, item: Item): boolean 
   item.correction?.status !== 'ENTERED' &&
   findCorrectionFormName(item) !== undefined;
 
-export function CorrectButton({ itemId }: { readonly itemId: string }) {
+interface ItemLinksProps {
+  readonly itemId: string;
+  /** Whether the item is a line of dues or of an opening list. */
+  readonly isBatchLine: boolean;
+}
+
+export function CorrectionLinks({ itemId, isBatchLine }: ItemLinksProps) {
   const { t, linkTo } = useMemberVisit();
+  const itemPage = linkTo('money', 'items', itemId);
   return (
-    <LinkButton href={linkTo('money', 'items', itemId, 'correct')} look="quiet">
-      {t('mend.correct')}
-    </LinkButton>
+    <>
+      <MenuLink href={`${itemPage}/correct`} label={t('mend.correct')} />
+      <MenuLink
+        href={`${itemPage}?form=${isBatchLine ? 'reverseBatch' : 'reverseItem'}`}
+        label={t('mend.withdraw')}
+        isDangerous
+      />
+    </>
   );
 }
 
 export const offerCorrection = (visit: MemberVisit, book: Book, item: Item | null | undefined) =>
-  item && mayCorrect(visit, book, item) && <CorrectButton itemId={item.id} />;
+  item &&
+  mayCorrect(visit, book, item) && (
+    <CorrectionLinks itemId={item.id} isBatchLine={findCorrectionFormName(item) === 'batchLine'} />
+  );

@@ -34,16 +34,16 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
   const { id, amount, status } = dispute;
   // Only the member that opened the dispute can withdraw it.
   const openedByViewer = maySend(dispute, 'withdrawDispute');
-  // `steps` are shown as the next thing to do, and the steps in `also` are folded away. All steps are folded for the
+  // `steps` are shown as the next thing to do, and the steps in `also` are in the menu. It has all steps for the
   // member that opened the dispute, who waits for the others, and in a closed dispute.
-  const isFolded = openedByViewer || (status !== 'OPENED' && status !== 'MEDIATION');
+  const isNothingDue = openedByViewer || (status !== 'OPENED' && status !== 'MEDIATION');
   const offeredSteps = (['proposeDisputeOutcome', 'addDisputeStatement', 'withdrawDispute'] as const).filter((step) =>
     maySend(dispute, step),
   );
   return (
     <NextSteps
-      steps={isFolded ? [] : offeredSteps}
-      also={isFolded ? offeredSteps : []}
+      steps={isNothingDue ? [] : offeredSteps}
+      also={isNothingDue ? offeredSteps : []}
       values={{ disputeId: id }}
       fieldsOf={(step) => {
         if (step === 'withdrawDispute') return null;

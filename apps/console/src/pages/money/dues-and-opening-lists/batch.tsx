@@ -3,13 +3,13 @@
 // has the forms that correct it or take it back.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Badge, Card, FoldedForm, Hidden, Input, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
+import { Badge, Card, Form, Input, LinkButton, MenuForm, Notice, Stat, Stats, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
 import { loadBook, withBookOwnerShown, withQuery, type Book } from '../book';
-import { CorrectButton, mayChangeAccount } from '../correct/offer';
+import { CorrectionLinks, mayChangeAccount } from '../correct/offer';
 import { DueBadge } from '../items/item-words';
 import { BatchBadge, batchFields, describePeriod } from './batch.query';
 import { MendRun } from './mend-run';
@@ -95,7 +95,6 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
   const { dues, status, proposal, reason } = batch;
   const viewerDecides = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ?? false;
   const proposalsToDecide = proposal && viewerDecides ? [proposal] : [];
-  const takeBackForm = book.mayRecord && !viewerDecides && <TakeBack {...props} leaverId={leaverId} />;
   const showsTotals = status === 'APPROVED' && (!dues || isAboveZero(batch.total));
   // Whoever decides on a new batch sees its lines in the proposal.
   const showsLines = status !== 'PROPOSED' || !viewerDecides;
@@ -118,11 +117,10 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
       {reason && !batch.isWithdrawn && (
         <Notice>{t(status === 'REJECTED' ? 'batch.rejectedBecause' : 'batch.reversedBecause', { reason })}</Notice>
       )}
-      {leaverId && takeBackForm}
+      {book.mayRecord && !viewerDecides && <TakeBack {...props} leaverId={leaverId} />}
       {showsTotals && <Totals {...props} />}
       {showsLines && <Lines {...props} />}
       <MendRun {...props} />
-      {!leaverId && takeBackForm}
     </>,
   );
   return withBookOwnerShown(book, page);
@@ -148,13 +146,18 @@ function Actions({ book, batch: { id, kind, dues, status, evidence } }: Props) {
   return <LinkButton href={withQuery(book.linkTo('charge-dues'), { like: id })}>{label}</LinkButton>;
 }
 
-function Totals({ batch: { dues, total, open } }: Props) {
-  const { t } = useVisit();
+function Totals({ batch: { dues, total, open, lines } }: Props) {
+  const { t, format } = useVisit();
+  const hasDueDate = dues && lines.every(({ kind, isReversed }) => isReversed || kind !== 'PAYABLE');
   return (
     <Stats>
       <Stat label={t(dues ? 'dues.charged' : 'opening.toReserve')} value={total} />
       {dues && <Stat label={t('batch.settled')} value={subtract(total, open)} />}
-      <Stat label={t('batch.stillOwed')} value={open} />
+      <Stat
+        label={t('batch.stillOwed')}
+        value={open}
+        note={hasDueDate && `${t('dues.dueOn')} ${format.lastDay(dues.dueAt)}`}
+      />
     </Stats>
   );
 }
@@ -165,7 +168,7 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const offerCorrection = ({ item, party, isReversed }: Line) =>
-    item && !isReversed && mayChangeAccount(visit, book, party) && <CorrectButton itemId={item.id} />;
+    item && !isReversed && mayChangeAccount(visit, book, party) && <CorrectionLinks itemId={item.id} isBatchLine />;
   const showStatus = (line: Line) => {
     if (line.isReversed) return <Badge>{t('batch.status.REVERSED')}</Badge>;
     if (line.item && isOpen(line)) return <DueBadge of={line.item} />;
@@ -202,8 +205,8 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
           place: 'brief',
         },
         status: isApproved && { label: t('common.status'), cell: showStatus, place: 'brief' },
-        correct: mayCorrectLines && { label: t('mend.correct'), cell: offerCorrection, place: 'end' },
       }}
+      menu={mayCorrectLines && offerCorrection}
     />
   );
 }
@@ -214,39 +217,35 @@ function TakeBack({
   leaverId,
 }: Props & { readonly leaverId: string | undefined }) {
   const { t, format } = useVisit();
-  if (proposal)
-    return (
-      <Card>
-        <RejectForm title={t('batch.withdraw')}>
-          <Hidden values={{ 'decisions.0.proposalId': proposal.id }} />
-        </RejectForm>
-      </Card>
-    );
+  if (proposal) return <RejectForm id={proposal.id} title={t('batch.withdraw')} />;
   if (status !== 'APPROVED') return null;
   const parties = lines
     .flatMap(({ party, isReversed }) => (party && !isReversed ? party : []))
     .toSorted((a, b) => format.name(a).localeCompare(format.name(b)));
-  return (
-    <Card>
-      <FoldedForm
-        mutation="reverseBatch"
-        title={t('mend.withdraw')}
-        submit={t('mend.withdraw')}
-        look="danger"
-        isOpen={Boolean(leaverId)}
-        values={{ batchId: id }}
-        done={t('batch.takenBack')}
-      >
-        <p>{t('batch.takeBackHelp')}</p>
-        <Input
-          name="partyId"
-          label={t('batch.whose')}
-          options={parties}
-          blank={t('batch.everything')}
-          value={leaverId}
-        />
-        <Input name="reason" value={leaverId && t('batch.leftBefore')} />
-      </FoldedForm>
+  const form = {
+    mutation: 'reverseBatch',
+    values: { batchId: id },
+    submit: t('mend.withdraw'),
+    done: t('batch.takenBack'),
+  } as const;
+  const title = t('batch.withdrawEntries');
+  const fields = (
+    <>
+      {' '}
+      <p>{t('batch.takeBackHelp')}</p>
+      <Input name="partyId" label={t('batch.whose')} options={parties} blank={t('batch.everything')} value={leaverId} />
+      <Input name="reason" value={leaverId && t('batch.leftBefore')} />
+    </>
+  );
+  return leaverId ? (
+    <Card title={title}>
+      <Form {...form} look="danger">
+        {fields}
+      </Form>
     </Card>
+  ) : (
+    <MenuForm {...form} title={title} isDangerous>
+      {fields}
+    </MenuForm>
   );
 }

@@ -2,7 +2,7 @@
 // several members at once, as with dues, and has a line for each amount.
 import { orThrow } from '@jointly/kernel';
 import { groupBy, uniq } from 'es-toolkit';
-import { Card, Facts, FoldedForm, Hidden, Input } from '../../../components';
+import { Hidden, Input, MenuForm } from '../../../components';
 import { CorrectedInput } from '../../../parts/corrections/compared-figures';
 import type { Money } from '../../../texts/formatter';
 import { useMemberVisit, useVisit } from '../../../visit';
@@ -25,7 +25,7 @@ interface RunProps {
 export function MendRun({ book, batch }: RunProps) {
   const { id: batchId, dues, status, proposal } = batch;
   const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   if (!dues || status !== 'APPROVED' || !book.mayRecord) return null;
   const lines = batch.lines.filter(({ isReversed }) => !isReversed);
   const memberIds = uniq(lines.map(({ party }) => party?.id));
@@ -34,33 +34,26 @@ export function MendRun({ book, batch }: RunProps) {
   const areAllLinesBills = lines.every(({ kind }) => kind !== 'PAYABLE');
   const mayCorrect = areAllLinesBills && !proposal && mayChangeAccount(visit, book, partyId ? { id: partyId } : null);
   return (
-    <Card>
-      {areAllLinesBills && <Facts of={[[t('dues.dueOn'), format.lastDay(dues.dueAt)]]} />}
-      <FoldedForm
-        title={t('batch.editTitle')}
-        mutation="editBatchTitle"
-        values={{ batchId }}
-        submit={t('common.save')}
-        look="plain"
-      >
+    <>
+      <MenuForm title={t('batch.editTitle')} mutation="editBatchTitle" values={{ batchId }} submit={t('common.save')}>
         <Input name="title" label={t('common.title')} hint={t('dues.titleHelp')} value={dues.title} />
-      </FoldedForm>
+      </MenuForm>
       {mayCorrect && (
-        <FoldedForm
+        <MenuForm
           title={t('batch.correctRun')}
           mutation="correctBatch"
           values={{ batchId, partyId }}
           submit={t('mend.saveCorrection')}
-          look="plain"
         >
-          <small>{t('batch.correctRunHelp')}</small>
+          <small>
+            {t('batch.correctRunHelp')} {t('batch.otherMistakes')}
+          </small>
           <Input name="dueAt" day="end" label={t('dues.dueOn')} value={dues.dueAt} />
           <AmountFields lines={lines} minimumCount={partyId ? 1 : 2} />
           <Input name="reason" />
-        </FoldedForm>
+        </MenuForm>
       )}
-      <small>{t('batch.otherMistakes')}</small>
-    </Card>
+    </>
   );
 }
 

@@ -1,6 +1,6 @@
 // Members' invoices: the list, and one or many to print. See docs/domain/money.md.
 import { graphql } from '../../../api/graphql';
-import { EmptyState, FoldedForm, LinkButton, loadLongList, Table, type TableColumns } from '../../../components';
+import { EmptyState, LinkButton, loadLongList, MenuForm, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -59,18 +59,16 @@ function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invo
   const { t, linkAs } = useMemberVisit();
   const whoseDetails = book ? { book: book.id } : { member: enterprise?.id };
   return (
-    <div class="no-print">
-      <FoldedForm
-        title={t('invoices.replace.title')}
-        mutation="replaceMemberInvoice"
-        values={{ invoiceId: id }}
-        submit={t('invoices.replace.submit')}
-        then={withQuery(linkAs(noFirm, 'invoices'), { member: enterprise?.id, book: book?.id })}
-      >
-        <p>{t('invoices.replace.about')}</p>
-        <a href={withQuery(linkAs(noFirm, 'invoices', 'details'), whoseDetails)}>{t('invoices.details.title')}</a>
-      </FoldedForm>
-    </div>
+    <MenuForm
+      title={t('invoices.replace.title')}
+      mutation="replaceMemberInvoice"
+      values={{ invoiceId: id }}
+      submit={t('invoices.replace.submit')}
+      then={withQuery(linkAs(noFirm, 'invoices'), { member: enterprise?.id, book: book?.id })}
+    >
+      <p>{t('invoices.replace.about')}</p>
+      <a href={withQuery(linkAs(noFirm, 'invoices', 'details'), whoseDetails)}>{t('invoices.details.title')}</a>
+    </MenuForm>
   );
 }
 

@@ -64,11 +64,9 @@ describe('The purpose of a bill', () => {
       visitBy([], () => ({ enterprise: { bills } }), { firm, who }),
       'money',
     );
-    expect(html.match(/(100\.00, )?Seed, Invoice \d+/g)).toEqual([
-      ...['Seed, Invoice 12', 'Seed, Invoice 13'],
+    expect(html.match(/(100\.00, |Actions for )?Seed, Invoice \d+/g)).toEqual([
+      ...['Seed, Invoice 12', 'Actions for Seed, Invoice 12', 'Seed, Invoice 13', 'Actions for Seed, Invoice 13'],
       ...['100.00, Seed, Invoice 12', '100.00, Seed, Invoice 13'],
-      // Each has its form "I have paid".
-      ...['Seed, Invoice 12', 'Seed, Invoice 13'],
     ]);
   });
 });

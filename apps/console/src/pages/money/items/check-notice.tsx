@@ -1,6 +1,6 @@
 // An officer checks a payment that a member has reported, and records or dismisses it.
-import { Card, Facts, FoldedForm, Form, Input, PaperLink, Stack } from '../../../components';
-import type { ItemProps } from './item-forms';
+import { Card, Facts, Form, Input, MenuForm, PaperLink, Stack } from '../../../components';
+import { AboutItem, type ItemProps } from './item-forms';
 import type { PaymentNotice } from '../account/notice.query';
 import { noReference, toPaymentValues } from '../payments/pay';
 import { useVisit } from '../../../visit';
@@ -25,16 +25,18 @@ export function CheckNotice(props: NoticeProps) {
         {evidence?.path && <PaperLink href={evidence.path}>{t('print.receiptTitle')}</PaperLink>}
         {book.mayRecord && <RecordAsReported {...props} />}
         {book.mayRecord && (
-          <FoldedForm
+          <MenuForm
             mutation="dismissPaymentNotice"
             title={t('money.notice.check.notFound')}
+            button="plain"
+            note={<AboutItem book={book} item={item} />}
             values={{ itemId: item.id }}
             submit={t('money.notice.check.dismiss')}
             done={t('money.notice.check.dismissed')}
-            look="danger"
+            isDangerous
           >
             <Input name="reason" label={t('money.notice.check.reason')} size={40} />
-          </FoldedForm>
+          </MenuForm>
         )}
       </Stack>
     </Card>

@@ -1,9 +1,10 @@
 // The forms on the page of an item, such as a bill or a payment. Their entries count once a second person approves
 // them.
-import { Card, Field, FoldedForm, Form, Input, type WithChildren } from '../../../components';
+import { Card, Field, Form, Input, MenuForm, type WithChildren } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { isAboveZero } from '../../../parts/money/amounts';
+import { joinWithCommas } from '../../../texts/join';
 import type { Book } from '../book';
 import type { Debt } from './debt';
 import type { Item } from './items.query';
@@ -56,7 +57,14 @@ export function PayForm({ amount, ...props }: ItemProps & { readonly amount: str
   );
 }
 
-export function WriteOffForm({ item, debt, then }: ItemProps & { readonly debt: Debt }) {
+/** Says above an opened form which item it is about. */
+export function AboutItem({ book, item }: Omit<ItemProps, 'then'>) {
+  const visit = useMemberVisit();
+  const { name, details } = getItemWords(visit, book, item);
+  return <>{joinWithCommas(name, details, visit.format.day(item.datedAt), visit.format.money(item.amount))}</>;
+}
+
+export function WriteOffForm({ book, item, debt, then }: ItemProps & { readonly debt: Debt }) {
   const { t, format } = useVisit();
   const { id, dispute, inFavourOf } = item;
   if (dispute) return <small>{t('money.writeOff.afterDispute')}</small>;
@@ -64,11 +72,12 @@ export function WriteOffForm({ item, debt, then }: ItemProps & { readonly debt: 
   const isNotDueYet = dueAt !== undefined && Date.parse(dueAt) > Date.parse(format.now);
   const amount = format.money(debt.open);
   return (
-    <FoldedForm
+    <MenuForm
       mutation="writeOff"
       title={t('money.writeOff.title')}
+      note={<AboutItem book={book} item={item} />}
       submit={t('money.writeOff.submit', { amount })}
-      look="danger"
+      isDangerous
       values={{ itemId: id, beforeDue: isNotDueYet ? 'true' : undefined }}
       then={then}
       done={t('money.writeOff.done', { amount })}
@@ -79,7 +88,7 @@ export function WriteOffForm({ item, debt, then }: ItemProps & { readonly debt: 
       </p>
       <Input name="reason" />
       <AccountingDate />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -100,18 +109,17 @@ export const dateMistakeLikeItsEntry: Check = (form) => {
 const reopensDebts = ({ party, inFavourOf }: Item): boolean => party !== null && inFavourOf === 'PARTY';
 
 export function ReverseForm({ book, item }: ItemProps) {
-  const { t, format, address } = useVisit();
+  const { t, format } = useVisit();
   const amount = format.money(item.amount);
   const entryDate = item.belongsAt ?? item.datedAt;
   const values = { day: format.day(entryDate), money: item.paidAt ? 'yes' : 'no' };
   const causes = { [entryDate]: t('money.reversal.mistake', values), LATER: t('money.reversal.later', values) };
   return (
-    <FoldedForm
+    <MenuForm
       mutation="reverseItem"
-      title={t('mend.withdraw')}
-      submit={t(item.paidAt ? 'money.reversal.title' : 'money.reversal.ofEntry')}
-      look="danger"
-      isOpen={address.searchParams.has('reverse')}
+      note={<AboutItem book={book} item={item} />}
+      title={t(item.paidAt ? 'money.reversal.title' : 'money.reversal.ofEntry')}
+      isDangerous
       values={{ itemId: item.id }}
       then={book.linkTo()}
       done={t('money.reversal.done', { amount })}
@@ -127,25 +135,25 @@ export function ReverseForm({ book, item }: ItemProps) {
         <Input name="dueAt" day="end" label={t('money.reversal.dueAt')} hint={t('money.reversal.dueAtHelp')} />
       )}
       <Input name="reason" />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
 /** Withdraws one line of dues or of an opening list. */
-export function WithdrawLineForm({ item, then, partyId }: ItemProps & { readonly partyId: string | undefined }) {
+export function WithdrawLineForm({ book, item, then, partyId }: ItemProps & { readonly partyId: string | undefined }) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       mutation="reverseBatch"
-      title={t('mend.withdraw')}
-      submit={t('money.reversal.ofEntry')}
-      look="danger"
+      note={<AboutItem book={book} item={item} />}
+      title={t('money.reversal.ofEntry')}
+      isDangerous
       values={{ batchId: item.batch?.id, itemId: item.id, partyId }}
       then={then}
       done={t('batch.takenBack')}
     >
       <p>{t('batch.takeBackHelp')}</p>
       <Input name="reason" />
-    </FoldedForm>
+    </MenuForm>
   );
 }

@@ -9,6 +9,7 @@ import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, withBookOwnerShown, withQuery } from '../book';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
+import { openFormByParameter } from '../../../parts/corrections/former-address';
 import { describeDays } from '../../../parts/money/entry-name';
 import { OfferedForms } from './offered-forms';
 import type { ItemProps } from './item-forms';
@@ -103,6 +104,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const back = isOpen ? book.backTo(item.inFavourOf === 'PARTY' ? 'payables' : 'receivables') : book.back;
   const hasWaitingCorrection = item.correction?.status === 'ENTERED';
   const isChangeable = book.mayRecord && !flaw;
+  if (isChangeable) openFormByParameter(visit, 'reverse', 'reverseItem');
   const [addressOfList] = back;
   const props = { book, item, then: addressOfList };
   const page = withHeader(

@@ -1,11 +1,11 @@
 // Decides which forms the page of an item offers. It takes account of entries that wait for approval, so that nothing
 // is entered twice. If a bill of 100 has a waiting payment of 60, the form proposes to pay the "uncovered" 40. The item
 // can be corrected only if no entry waits.
-import { Card, Notice } from '../../../components';
+import { MenuLink, Notice } from '../../../components';
 import { isAboveZero, less } from '../../../parts/money/amounts';
 import type { Money } from '../../../texts/formatter';
 import { useMemberVisit } from '../../../visit';
-import { CorrectButton, mayChangeAccount, mayCorrect } from '../correct/offer';
+import { mayChangeAccount, mayCorrect } from '../correct/offer';
 import type { Debt } from './debt';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
 import { PayForm, ReverseForm, WithdrawLineForm, WriteOffForm, type ItemProps } from './item-forms';
@@ -96,15 +96,16 @@ function CorrectionForms({ line: batchLine, canBeWrittenOff, ...props }: Correct
   const visit = useMemberVisit();
   const { book, item } = props;
   const canBeReversed = isReversible(item);
-  if (!canBeWrittenOff && !canBeReversed && !batchLine) return null;
   const canBeTakenBack = canBeReversed || batchLine;
   const offersCorrection = canBeTakenBack && mayCorrect(visit, book, item);
   return (
-    <Card>
-      {offersCorrection && <CorrectButton itemId={item.id} />}
+    <>
+      {offersCorrection && (
+        <MenuLink href={visit.linkTo('money', 'items', item.id, 'correct')} label={visit.t('mend.correct')} />
+      )}
       {canBeWrittenOff && <WriteOffForm {...props} />}
       {batchLine && <WithdrawLineForm {...props} partyId={batchLine.party?.id} />}
       {canBeReversed && <ReverseForm {...props} />}
-    </Card>
+    </>
   );
 }

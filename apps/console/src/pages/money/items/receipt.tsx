@@ -1,5 +1,5 @@
 import { graphql } from '../../../api/graphql';
-import { Facts, Figure, LinkButton, PrintSheet } from '../../../components';
+import { Facts, Figure, LinkButton, MenuLink, PrintSheet } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { keepsBooks, type MemberVisit } from '../../../visit';
 import { withQuery } from '../book';
@@ -81,9 +81,13 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
           {t('print.sendByWhatsApp')}
         </LinkButton>
       )}
-      <LinkButton href={withQuery(linkTo('money', 'items', id), { reverse: '1' })}>
-        {t('money.reversal.title')}
-      </LinkButton>
+      {!who.me?.enterprises.some((firm) => firm.id === party?.id) && (
+        <MenuLink
+          href={withQuery(linkTo('money', 'items', id), { form: 'reverseItem' })}
+          label={t('money.reversal.title')}
+          isDangerous
+        />
+      )}
     </>
   );
   const title = t('print.receiptTitle');

@@ -5,11 +5,12 @@ import {
   Badge,
   EmptyState,
   LinkButton,
+  MenuLink,
   Notice,
   Stats,
   Table,
-  type TableColumns,
   type FileCells,
+  type TableColumns,
 } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
@@ -18,7 +19,7 @@ import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { DueBadge, dueInWords, isCredit, getPartyName, getItemWords } from '../items/item-words';
-import { offerCorrection } from '../correct/offer';
+import { mayChangeAccount, offerCorrection } from '../correct/offer';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { waitingFor, loadWaiting } from '../items/waiting';
 import { balanceFields, BalanceStat } from '../../../parts/money/balance';
@@ -81,6 +82,7 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
         rows={isListEmpty ? [] : { ...rows, nodes: mainRows }}
         fileCells={fileCells(visit, book)}
         columns={buildColumns(visit, book, openTotal)}
+        menu={book.mayRecord && ((row) => <OpenItemMenu book={book} row={row} />)}
         filters={{ all: t('money.show.all'), overdue: t('money.show.overdue') }}
         sortable={address.searchParams.get('q') ? [] : Object.keys(orderByColumn)}
         hasSearch
@@ -159,6 +161,26 @@ function StatusBadge({ row }: { readonly row: Row }) {
 
 const offersPayment = ({ state }: Row): boolean => state !== 'waiting' && state !== 'advance' && state !== 'reserved';
 
+function OpenItemMenu({ book, row }: { readonly book: Book; readonly row: Row }) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const isChanging = row.state === 'waiting' || row.correction?.status === 'ENTERED';
+  if (isChanging || !mayChangeAccount(visit, book, row.party)) return null;
+  const mayWriteOff = offersPayment(row) && !row.dispute && !row.undoes;
+  return (
+    <>
+      {offerCorrection(visit, book, row)}
+      {mayWriteOff && (
+        <MenuLink
+          href={`${linkTo('money', 'items', row.id)}?form=writeOff`}
+          label={t('money.writeOff.title')}
+          isDangerous
+        />
+      )}
+    </>
+  );
+}
+
 /** Builds the columns. `total` is the sum to show below the open amounts, or true to let the table add them up. */
 function buildColumns(visit: MemberVisit, book: Book, total: Money | true | undefined): TableColumns<Row> {
   const { t, linkTo } = visit;
@@ -189,17 +211,7 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
     open: { label: t('money.columns.open'), value: 'open', total, place: 'key' },
     action: book.mayRecord && {
       label: t('money.submitPayment'),
-      cell: (row) =>
-        offersPayment(row) && (
-          <LinkButton href={linkToItem(row)} look="quiet">
-            {t('money.submitPayment')}
-          </LinkButton>
-        ),
-      place: 'end',
-    },
-    correct: book.mayRecord && {
-      label: t('mend.correct'),
-      cell: (row) => offerCorrection(visit, book, row),
+      cell: (row) => offersPayment(row) && <a href={linkToItem(row)}>{t('money.submitPayment')}</a>,
       place: 'end',
     },
   };
@@ -232,6 +244,7 @@ function NotInTotal({ book, side, rows }: { book: Book; side: Side; rows: readon
       title={t(side === 'payables' ? 'money.apart.paidInAdvance' : 'money.apart.notYetDue')}
       note={t(`money.apart.${side}`)}
       rows={rows}
+      menu={book.mayRecord && ((row) => <OpenItemMenu book={book} row={row} />)}
       columns={{ name, status, open, action: side === 'receivables' && action }}
     />
   );

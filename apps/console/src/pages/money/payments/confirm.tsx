@@ -2,18 +2,19 @@
 // changes of accounts. Each entry is a proposal, whose `changes` list the fields that were entered.
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
-import { Badge, Button, Card, EmptyState, Input, Notice, Table, type TableColumns } from '../../../components';
+import { Badge, Button, EmptyState, Notice, Table, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import { useVisit, useMemberVisit, keepsBooks, type MemberVisit } from '../../../visit';
+import { useVisit, keepsBooks, type MemberVisit } from '../../../visit';
 import { getNewValue } from '../../../parts/approvals/proposal';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
-import { RejectForm } from '../../../parts/approvals/decisions';
 import { recordFields, RecordInBrief } from '../../../parts/members/record-in-brief';
 import { withHeader } from '../../../parts/page-content';
 import { doubtFields, Related } from './doubts';
+import { RejectForm } from '../../../parts/approvals/decisions';
+import { getTransferSign, nameChangedAccount } from './transfer';
 import { noReference } from './pay';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
@@ -86,16 +87,13 @@ const signedAmount = (entry: Entry): Money | null =>
   entry.amount && isPaidOut(entry) ? { ...entry.amount, amount: `-${entry.amount.amount}` } : entry.amount;
 
 /** Describes what a transfer changes in its two accounts, such as "−50.00 in the bank, +50.00 in cash". */
-function describeTransfer({ t, format }: MemberVisit, entry: Entry): string {
+function describeTransfer(visit: MemberVisit, entry: Entry): string {
   const changes = (['from', 'to'] as const).map((side) => {
     const account = getEnteredValue(entry, side);
     if (!account || !entry.amount) return undefined;
-    // A transfer normally lowers `from` and raises `to`. The reserve, loans and equity are sources of money, and change
-    // the other way: a transfer from a loan to the bank raises both the loan and the bank.
-    const isSourceOfMoney = ['RESERVE', 'LOAN', 'EQUITY'].includes(account);
-    const increases = isSourceOfMoney ? side === 'from' : side === 'to';
-    const name = t.optional(`code.${account}`);
-    return `${increases ? '+' : '−'}${format.exact(entry.amount)} ${name}`;
+    const increases = getTransferSign(side, account) > 0;
+    const name = nameChangedAccount(visit, account);
+    return `${increases ? '+' : '−'}${visit.format.exact(entry.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
 }
@@ -137,12 +135,12 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
           reference: (entry) => entry.reference,
         }}
         columns={buildColumns(visit)}
+        menu={({ id }) => <RejectForm id={id} title={t('money.confirm.reject')} />}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
         form={{ mutation: 'decide', done: t('money.confirm.done') }}
         buttons={<Button look="primary">{t('approval.approveSelected')}</Button>}
         empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
       />
-      {entries.length > 0 && <Reject entries={entries} />}
     </>,
   );
 }
@@ -255,31 +253,5 @@ function Owed({ entry }: { readonly entry: Entry }) {
         <Badge tone="bad">{t('money.cash.overpaid', { amount: format.exact(overpaid) })}</Badge>
       )}
     </div>
-  );
-}
-
-function Reject({ entries }: { readonly entries: readonly Entry[] }) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
-  const options = entries.map((entry) => {
-    const amount = entry.amount && format.exact(entry.amount);
-    const day = format.shortDay(entry.paidAt ?? entry.proposedAt);
-    return {
-      id: entry.id,
-      name: joinWithCommas(getPartyName(visit, entry), describeKind(visit, entry), amount, day, entry.reference),
-    };
-  });
-  return (
-    <Card>
-      <RejectForm title={t('money.confirm.reject')}>
-        <Input
-          name="decisions.0.proposalId"
-          label={t('money.confirm.entry')}
-          options={options}
-          blank={entries.length === 1 ? undefined : ''}
-          required
-        />
-      </RejectForm>
-    </Card>
   );
 }

@@ -1,4 +1,4 @@
-// Asks about a payment whose date looks like a mistyped year.
+// Asks about an entry whose date looks like a mistyped year.
 import { days } from '@jointly/kernel';
 import type { Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';

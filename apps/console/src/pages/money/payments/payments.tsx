@@ -49,6 +49,7 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
         rows={nodes.length > 0 || address.search ? rows : []}
         fileCells={paymentCells(visit, book)}
         columns={buildColumns(visit, book, nodes)}
+        menu={book.mayRecord && ((item) => offerCorrection(visit, book, item))}
         filters={t.labels('money.show', filterNames)}
         hasSearch
         download="payments"
@@ -133,11 +134,6 @@ function buildColumns(visit: MemberVisit, book: Book, listedItems: readonly Item
       place: 'key',
     },
     status: { label: t('common.status'), cell: (item) => showStatus(visit, item), place: 'end' },
-    correct: book.mayRecord && {
-      label: t('mend.correct'),
-      cell: (item) => offerCorrection(visit, book, item),
-      place: 'end',
-    },
   };
 }
 
@@ -159,13 +155,7 @@ function showAmount({ format }: MemberVisit, item: Item, listedItems: readonly I
 function showStatus({ t, linkTo }: MemberVisit, item: Item) {
   const flaw = findFlaw(item);
   if (flaw) return <Badge tone={flaw.tone}>{t(flaw.key)}</Badge>;
-  return (
-    hasReceipt(item) && (
-      <LinkButton href={linkTo('print', 'receipt', item.id)} look="quiet">
-        {t('print.receiptTitle')}
-      </LinkButton>
-    )
-  );
+  return hasReceipt(item) && <a href={linkTo('print', 'receipt', item.id)}>{t('print.receiptTitle')}</a>;
 }
 
 const isMoneyAccount = (account: string | null): boolean => /^(bank|cash|mobile)$/.test(account ?? '');

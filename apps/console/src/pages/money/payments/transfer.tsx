@@ -11,6 +11,21 @@ export const listTransferAccounts = ({ t }: MemberVisit) => ({
   ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const),
 });
 
+const sourcesOfMoney = ['RESERVE', 'LOAN', 'EQUITY', 'TAX'];
+
+/**
+ * Whether a transfer raises (1) or lowers (-1) an account. It normally lowers `from` and raises `to`. Sources of money
+ * change the other way: a transfer from the bank to the tax office lowers both the bank and the tax that is owed.
+ */
+export function getTransferSign(side: 'from' | 'to', account: string): 1 | -1 {
+  const raisedSide = sourcesOfMoney.includes(account) ? 'from' : 'to';
+  return side === raisedSide ? 1 : -1;
+}
+
+/** Names an account beside its change. The sign of the tax account is that of a debt, so its name says so. */
+export const nameChangedAccount = ({ t }: MemberVisit, account: string): string =>
+  account === 'TAX' ? t('money.transfer.taxOwed') : (t.optional(`code.${account}`) ?? account);
+
 export function transfer(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const { currency } = book;

@@ -2,9 +2,9 @@
 import {
   Card,
   Columns,
-  FormWithReason,
   LinkButton,
   Menu,
+  MenuFormWithReason,
   Notice,
   PaperLink,
   Row,
@@ -111,7 +111,7 @@ function Figures({ book, statement }: { readonly book: Book; readonly statement:
         <Card
           title={t('year.balanceOn', { day: format.dayAndYear(day) })}
           footer={(['receivables', 'payables'] as const).map((side) => (
-            <LinkButton href={linkToAgeing(book, side, format.field(day))}>{t(`year.lists.${side}`)}</LinkButton>
+            <a href={linkToAgeing(book, side, format.field(day))}>{t(`year.lists.${side}`)}</a>
           ))}
         >
           <PartTables of={statement} parts={['assets', 'liabilities']} />
@@ -144,7 +144,8 @@ function Closings({ book, year, statement }: InYear & { readonly statement: Stat
         </a>
       ))}
       {book.mayRecord && year.isLatestClosed && !year.proposal && (
-        <FormWithReason
+        <MenuFormWithReason
+          isDangerous
           title={t('year.reopen', { year: nameOfYear(visit, year) })}
           mutation="reopenYear"
           values={{ book: book.consortium, yearEndsAt: year.endsAt }}
