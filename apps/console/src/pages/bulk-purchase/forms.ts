@@ -1,5 +1,6 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
+import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBaseline, askAboutOffer } from '../../parts/prices-alone/questions';
 import { requireShownQuantity } from './member/answer';
@@ -28,7 +29,7 @@ export const bulkPurchaseForms = [
   defineForm('giveLeftoverGoods', { unguarded: 'confirmsShown' }),
   defineForm('inspectDelivery', { unguarded: 'addsEntry', questions: [showCorrection] }),
   defineForm('inviteEnterprises', { unguarded: 'addsEntry' }),
-  defineForm('inviteSuppliers', { unguarded: 'addsEntry' }),
+  defineForm('inviteSuppliers', { unguarded: 'addsEntry', checks: [requireTicked('supplierIds')] }),
   defineForm('leaveOutUnpaid', { unguarded: 'confirmsShown' }),
   defineForm('makeCommitment', {
     isOfferedWhileAllowed: true,

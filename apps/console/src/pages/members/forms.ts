@@ -1,5 +1,7 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
+import { sendChanges } from '../../parts/members/send-changes';
+import { requireTicked } from '../../parts/lists/require-ticked';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutOfficerName } from './officer-as-delegate';
 import { askAboutSameName } from './suppliers';
@@ -8,17 +10,19 @@ export const memberForms = [
   defineForm('admitMember', { unguarded: 'takesStep' }),
   defineForm('appointDelegate', { unguarded: 'addsEntry' }),
   defineForm('correctCluster'),
-  defineForm('correctEntry'),
+  defineForm('correctEntry', {
+    checks: [sendChanges({ mutation: 'reclassifyEnterprise', fields: ['size', 'kind', 'clusterId'] })],
+  }),
   defineForm('deactivateSupplier', { unguarded: 'takesStep' }),
   defineForm('dismissLeader', { unguarded: 'takesStep' }),
-  defineForm('electLeader', { unguarded: 'takesStep' }),
+  defineForm('electLeader', { unguarded: 'takesStep', checks: [requireTicked('scopes')] }),
   defineForm('endMandate', { unguarded: 'takesStep' }),
   defineForm('endMembership', { unguarded: 'takesStep' }),
   defineForm('eraseEntry', { unguarded: 'takesStep' }),
   defineForm('formNetwork', { unguarded: 'addsEntry' }),
   defineForm('issuePaymentRecord', { unguarded: 'addsEntry' }),
   defineForm('joinEntries', { unguarded: 'takesStep' }),
-  defineForm('joinNetwork', { unguarded: 'takesStep' }),
+  defineForm('joinNetwork', { unguarded: 'takesStep', checks: [requireTicked('each..*.')] }),
   defineForm('leaveNetwork', { unguarded: 'takesStep' }),
   defineForm('locatePlot'),
   defineForm('reactivateSupplier', { unguarded: 'takesStep' }),

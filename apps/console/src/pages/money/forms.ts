@@ -1,5 +1,6 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
+import { requireTicked } from '../../parts/lists/require-ticked';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
 import { resolveTypedParties } from './bank/payments';
@@ -33,10 +34,10 @@ export const moneyForms = [
   defineForm('enterTransfer', {
     unguarded: 'addsEntry',
     checks: keepRecorded,
-    questions: [askAboutTransfer, askAboutYear('paidAt')],
+    questions: [askAboutTransfer, askAboutYear('datedAt')],
   }),
   defineForm('openDispute', { unguarded: 'addsEntry' }),
-  defineForm('proposeCharges', { unguarded: 'addsEntry' }),
+  defineForm('proposeCharges', { unguarded: 'addsEntry', checks: [requireTicked('memberIds')] }),
   defineForm('proposeDisputeOutcome', { unguarded: 'addsEntry' }),
   defineForm('proposeDues', { unguarded: 'confirmsShown' }),
   defineForm('proposeOpeningList', { unguarded: 'confirmsShown', checks: [requireShown] }),
@@ -51,12 +52,20 @@ export const moneyForms = [
   defineForm('reverseBatch', { unguarded: 'takesStep' }),
   defineForm('correctBatch', { questions: [showCorrection] }),
   defineForm('editBatchTitle'),
-  defineForm('reverseItem', { unguarded: 'takesStep', checks: [dateMistakeLikeItsEntry] }),
+  defineForm('reverseItem', {
+    unguarded: 'takesStep',
+    checks: [dateMistakeLikeItsEntry],
+    questions: [askAboutYear('datedAt')],
+  }),
   defineForm('setAccountNumbers'),
   defineForm('setBuyerDetails'),
   defineForm('setCategory'),
   defineForm('setSellerDetails'),
   defineForm('withdrawDispute', { unguarded: 'takesStep' }),
   defineForm('withdrawPaymentNotice', { unguarded: 'takesStep' }),
-  defineForm('writeOff', { unguarded: 'addsEntry', checks: [keepRecordedMoment] }),
+  defineForm('writeOff', {
+    unguarded: 'addsEntry',
+    checks: [keepRecordedMoment],
+    questions: [askAboutYear('datedAt')],
+  }),
 ];
