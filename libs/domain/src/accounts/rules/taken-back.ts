@@ -194,11 +194,11 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
   const latestCorrectionsFirst = corrections.toReversed();
   // What a bill had got back from an earlier correction, and then lost again, is claimed only once.
   const claimedAlready = new Map<string, number>();
-  for (const correction of [...latestCorrectionsFirst, ...redatings])
-    for (const { credit, minor, by } of listUndoneMatches(draft.account, correction)) {
+  for (const correction of [...latestCorrectionsFirst, ...redatings]) {
+    const undoneMatches = listUndoneMatches(draft.account, correction);
+    for (const { credit, minor } of undoneMatches) {
       const repeatedAmount = Math.min(minor, claimedAlready.get(credit) ?? 0);
-      const regainedAmount = draft.account.items.get(by)?.continues ? minor : 0;
-      addTo(claimedAlready, credit, regainedAmount - repeatedAmount);
+      addTo(claimedAlready, credit, -repeatedAmount);
       const neededAmount = Math.min(minor - repeatedAmount, draft.item(billId).open);
       const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
       for (const match of matchesWithOtherBills) {
@@ -207,6 +207,9 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
       }
       draft.match(billId, credit, Math.min(neededAmount, spareAmount(draft.account, credit)));
     }
+    const regainedMatches = undoneMatches.filter(({ by }) => draft.account.items.get(by)?.continues);
+    for (const { credit, minor } of regainedMatches) addTo(claimedAlready, credit, minor);
+  }
 }
 
 /**

@@ -2,10 +2,11 @@
 // approved amount in `left`, and counts in the books only as far as it is matched.
 import { uniq } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
-import type { Item } from '../state/account';
+import { findOriginalItemId, type Item, type Match } from '../state/account';
 import { openItems } from '../state/balances';
 import { billsOfDebt } from '../state/debts';
 import { isSmallDifference } from '../state/item-ids';
+import { allItems } from '../state/items';
 import type { Draft } from './draft';
 import { findWriteOff } from './lines';
 import { spareAmount } from './taken-back';
@@ -14,12 +15,16 @@ import { spareAmount } from './taken-back';
 const listCounterparts = (draft: Draft, { itemId }: Item): Item[] =>
   draft.getMatches(itemId).map(({ debit, credit }) => draft.item(debit === itemId ? credit : debit));
 
-/** Matches what was written off of an item with another item instead, such as a late payment. */
-export function replaceWriteOffs(draft: Draft, id: string, otherId: string): void {
+/**
+ * Matches what was written off of an item with another item instead, such as a late payment.
+ * @param keptOpen how much of the other item must not be used
+ */
+export function replaceWriteOffs(draft: Draft, id: string, otherId: string, keptOpen = 0): void {
   const writeOffMatches = draft.getMatches(id).filter((match) => findWriteOff(draft, match));
   for (const match of writeOffMatches.toReversed()) {
-    draft.reduce(match, draft.item(otherId).open);
-    draft.matchPair(id, otherId);
+    const available = draft.item(otherId).open - keptOpen;
+    draft.reduce(match, available);
+    draft.matchPair(id, otherId, available);
   }
 }
 
@@ -44,6 +49,21 @@ export function applyWriteOffs(draft: Draft): void {
   }
 }
 
+/** How much of a payment the corrections of a debt have released, and not taken again. */
+function sumReleased(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
+  const { items } = draft.account;
+  const billIds = bills.map((bill) => bill.itemId);
+  const isCorrection = (item: Item) =>
+    Boolean(item.undoes ?? item.continues) && billIds.includes(findOriginalItemId(items, item.itemId));
+  const corrections = allItems(items).filter(isCorrection);
+  const paysDebt = ({ debit, credit }: Match) =>
+    (credit === itemId && billIds.includes(debit)) || (debit === itemId && billIds.includes(credit));
+  const isByCorrection = ({ by }: Match) => corrections.some((correction) => correction.itemId === by);
+  const changes = corrections.flatMap((item) => (item.itemId === draft.by ? draft.changes : item.changed));
+  const released = -sumMinor(changes.filter((change) => paysDebt(change) && !isByCorrection(change)));
+  return released - sumMinor(draft.getMatches(itemId).filter((match) => paysDebt(match) && isByCorrection(match)));
+}
+
 /**
  * Gives a corrected debt its own payments back, in place of its write-offs. Otherwise a lower bill could leave the
  * party a credit while the book has a loss.
@@ -53,8 +73,9 @@ export function returnPaymentsToDebt(draft: Draft, correctionId: string): void {
   if (bills.every(({ lost }) => lost === 0)) return;
   for (const payment of uniq(bills.flatMap((bill) => listCounterparts(draft, bill)))) {
     const isReservedForRefund = payment.minor < 0 && spareAmount(draft.account, payment.itemId) < payment.open;
-    if (payment.kind === 'WRITE_OFF' || isReservedForRefund) continue;
+    if (payment.kind === 'WRITE_OFF' || payment.open === 0 || isReservedForRefund) continue;
     for (const { itemId } of bills) draft.matchPair(itemId, payment.itemId);
-    for (const { itemId } of bills) replaceWriteOffs(draft, itemId, payment.itemId);
+    const otherCredit = Math.max(0, draft.item(payment.itemId).open - sumReleased(draft, payment, bills));
+    for (const { itemId } of bills) replaceWriteOffs(draft, itemId, payment.itemId, otherCredit);
   }
 }
