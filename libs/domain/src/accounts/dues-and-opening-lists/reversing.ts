@@ -1,5 +1,6 @@
 // Withdraws lines of an approved batch, or corrects the amount of one. Both take two people. A batch is a run of dues,
 // charges or credits, or an opening list. Each rule here returns a refusal, or undefined if it is met.
+import { uniq } from 'es-toolkit';
 import {
   accept,
   described,
@@ -33,7 +34,7 @@ import type { BatchLine } from './events';
 import { debtsRefusal, isOpeningList } from './opening';
 import { refusal } from './refusals';
 import { listLines, type Batch, type Batches } from './state';
-import { totalOfLines } from './totals';
+import { asDebit, totalOfLines } from './totals';
 
 interface Reversing extends OnBatch {
   readonly itemId?: string;
@@ -91,12 +92,11 @@ function findRelievedMembers(
   { partyId: onlyPartyId }: Reversing,
 ): string[] | undefined {
   const withdrawsWholeRun = onlyPartyId === undefined;
-  // A run that does not say whom it was for counts as one for some members if it has a single line.
-  const chargedOnlySome = isForSome ?? postings.lines.length === 1;
-  if (!withdrawsWholeRun || !chargedOnlySome) return undefined;
-  const charges = postings.lines.filter(({ kind }) => kind === 'RECEIVABLE');
-  const memberIds = charges.flatMap(({ party }) => party?.id ?? []);
-  return memberIds.length > 0 ? memberIds : undefined;
+  const charges = postings.lines.filter((line) => asDebit(line) > 0);
+  const memberIds = uniq(charges.flatMap(({ party }) => party?.id ?? []));
+  // One member can have several lines, such as its dues and its joining fee.
+  const chargedOnlySome = isForSome ?? memberIds.length === 1;
+  return withdrawsWholeRun && chargedOnlySome && memberIds.length > 0 ? memberIds : undefined;
 }
 
 export const ReverseBatch = batchCommand({
