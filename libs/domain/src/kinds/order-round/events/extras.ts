@@ -47,6 +47,8 @@ export const RoundExtraSet = defineEvent('RoundExtraSet', 'A round got an articl
   received: optional(quantityValueSchema),
   /** Set if a correction makes the article cost more, and the members have signed no new slips for it. */
   isRaised: optionalFlag(),
+  /** Set if members were billed for delivered goods at a wrong price. Freight and other charges are then shared again. */
+  sharesAgain: optionalFlag(),
 });
 
 const askedLines = listSchema(articleQuantitySchema, 240);

@@ -5,6 +5,7 @@ import { omit, union } from 'es-toolkit';
 import { Map, OrderedMap } from 'immutable';
 import { Decimal, ifSet, money, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { RoundData } from '../events';
+import { forgetWeights } from '../rules/freight';
 import { getReceivedQuantity, getTakenQuantity } from '../rules/quantities';
 import { listCountingBaskets, withLeftOut, type HandedOut, type Round, type RoundExtra } from '../state';
 import { findStockCode } from './articles';
@@ -63,12 +64,13 @@ const asUnsigned = (handOuts: Round['handOuts'], code: string): Round['handOuts'
 
 /** Adds or corrects an extra. If its price is raised, the slips that members signed for it don't count any more. */
 export function withExtra(round: Round, data: RoundData<'RoundExtraSet'>, recordedBy: PersonId): Round {
-  const { code, received, isRaised } = data;
-  const extra = { ...omit(data, ['roundId', 'received', 'isRaised']), recordedBy };
+  const { code, received, isRaised, sharesAgain } = data;
+  const extra = { ...omit(data, ['roundId', 'received', 'isRaised', 'sharesAgain']), recordedBy };
   const changedRound = {
     ...withReceived(round, code, received),
     extras: (round.extras ?? OrderedMap<string, RoundExtra>()).set(code, extra),
     ...(isRaised && { handOuts: asUnsigned(round.handOuts, code) }),
+    ...(sharesAgain && forgetWeights(round)),
     isUnbilled: true,
   };
   return withFigureRecorder(changedRound, [code], recordedBy);

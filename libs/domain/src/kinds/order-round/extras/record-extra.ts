@@ -49,17 +49,23 @@ function listPossibleBases(round: Round, { source, corrects = '' }: ExtraInput, 
   return listDeliverableArticles(round, known).filter(({ code }) => code !== corrects);
 }
 
+/** Only goods that came with the delivery bear freight. */
+const priceIfDelivered = ({ source, unitPrice }: Pick<ExtraSet, 'source' | 'unitPrice'>): number =>
+  source === 'DELIVERY' ? Number(unitPrice?.amount ?? 0) : 0;
+
 /** Builds the data of the event `RoundExtraSet` from the officer's input. */
 function readChange(round: Round, input: ExtraInput, known: Lookups): ExtraSet {
   const extra = readExtra(round, listPossibleBases(round, input, known), getRoundArticles(round, known), input);
   const existingExtra = round.extras?.get(extra.code);
   const hasNewSlips = input.evidence !== undefined;
   const isRaisedWithoutSlips = existingExtra && !hasNewSlips && isRaised(round, existingExtra, extra);
+  const changesDeliveredValue = existingExtra && priceIfDelivered(existingExtra) !== priceIfDelivered(extra);
   return {
     roundId: round.roundId,
     ...extra,
     ...(extra.source === 'DELIVERY' && { received: receivedAfter(round, extra.code, input) }),
     ...(isRaisedWithoutSlips && { isRaised: true }),
+    ...(round.billing && changesDeliveredValue && { sharesAgain: true }),
   };
 }
 
