@@ -27,8 +27,12 @@ const lastSpace = / (?=\S+$)/;
  * @param isCompared chooses the figures by their names. Figures that are zero are left out.
  */
 function readFigures(play: Play, isCompared: (name: string) => boolean): Promise<object> {
-  // Commitments are judged at the last event, so both plays end with one.
-  const { world } = play.fork().step('the end', (last) => last.officer(domain.RegisterSupplier, { name: 'Last' }));
+  const { world } = play.fork().step('the end', (last) => {
+    // A server passes overdue deadlines at once, such as the grace period of a bill that is issued again.
+    last.wait(0);
+    // Commitments are judged at the last event, so both plays end with one.
+    last.officer(domain.RegisterSupplier, { name: 'Last' });
+  });
   return withFigures(world, async ({ results, indicators }) => {
     const amounts = listResults(await results.lines()).map((line) => line.split(lastSpace));
     const reliabilities = await mapAsync(members, async (id) => [

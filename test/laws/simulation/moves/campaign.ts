@@ -74,6 +74,7 @@ const afterEnd: Detours = {
   'a cost is corrected after the end': correctCost,
   'a pledge is corrected after the end': correctPledge,
   'it is ended again': end,
+  'it is called off after the end': (play, campaignId) => play.officer(domain.EndCampaign, { campaignId, reason }),
 };
 
 export const campaign: Course = {

@@ -1,4 +1,5 @@
 // Corrections of the prices that savings are measured against.
+import { isEqual } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { paper, price } from '@jointly/domain/testing';
 import { saleOf } from './sale-state';
@@ -7,13 +8,22 @@ import { reason } from './course';
 import { articlesIn } from './round-prices';
 import { roundOf } from './round-settling';
 
+/** Goes back over versions that differ only in an article that nobody orders. So an aside does not shorten the range. */
+function findFirstEqualVersion(play: Play, agreementId: string, version: number): number {
+  const stream = [...play.world.streams].find((name) => name.endsWith(`.${agreementId}`))!;
+  const { priceListIds } = play.world.state<{ priceListIds: string[] }>(stream);
+  const lists = priceListIds.slice(0, version).map((id) => articlesIn(play, id).delete('YEAST').toObject());
+  const lastOtherVersion = lists.findLastIndex((list) => !isEqual(list, lists.at(-1))) + 1;
+  return lastOtherVersion + 1;
+}
+
 export function correctShopPrice(play: Play, roundId: string): void {
   const { agreementId, priceListId, version } = roundOf(play, roundId);
   const wrongPrice = articlesIn(play, priceListId).get('FLOUR')?.priceAlone;
   if (!wrongPrice) return;
   const otherAmounts = ['9.25', '12', '7'].filter((amount) => amount !== wrongPrice.amount);
   const prices = { article: 'FLOUR', wrongPrice, priceAlone: price(play.dice.pick(otherAmounts)) };
-  const range = play.dice.maybe({ fromVersion: version });
+  const range = play.dice.maybe({ fromVersion: findFirstEqualVersion(play, agreementId, version) });
   play.officer(domain.CorrectPriceAlone, { agreementId, priceListId, ...prices, ...range, reason });
 }
 
