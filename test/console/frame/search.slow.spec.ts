@@ -1,3 +1,5 @@
+import { translatorFor } from '@jointly/languages';
+import { destinations } from '../../../apps/console/src/pages/search/destinations';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { roles } from '../../security/permissions/requests';
@@ -5,6 +7,7 @@ import { paid, villageWithThingsToFind } from '../../support/scenes/things-to-fi
 import { giveRole } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { signIn, type Page } from '../driver';
+import type { HttpPage } from '../driver/http-page';
 
 const textOf = (page: Page) => page.getByRole('main').innerText();
 
@@ -22,6 +25,24 @@ async function findDeadEnds(page: Page, text: string): Promise<string[]> {
   const addresses = await Promise.all(links.map(async (link) => new URL((await link.getAttribute('href'))!, results)));
   const deadEnds: string[] = [];
   for (const { href } of addresses) if ((await page.goto(href))?.status() !== 200) deadEnds.push(href);
+  return deadEnds;
+}
+
+/** Searches for every page and step by its title, and returns the hits that open no page or not their form. */
+async function findDeadSteps(page: Page): Promise<string[]> {
+  const open = (path: string) => (page as HttpPage).fetch(new URL(path, page.url()));
+  const paths = new Set<string>();
+  for (const { name } of destinations) {
+    const text = translatorFor('en')(`search.to.${name}`);
+    const html = await (await open(`/village/search?${new URLSearchParams({ text })}`)).text();
+    for (const path of html.match(/(?<=class="title" href=")[^"]*/g) ?? []) paths.add(path.replaceAll('&amp;', '&'));
+  }
+  expect(paths).toContain('/village/devices');
+  const deadEnds: string[] = [];
+  for (const path of paths) {
+    const answer = await open(path);
+    if ((await answer.text()).includes('id="no-step"') || answer.status !== 200) deadEnds.push(path);
+  }
   return deadEnds;
 }
 
@@ -60,6 +81,11 @@ test('The search box leads each person to entries that they may open, and to no 
     expect((await treasurer.goto(`${server.url}/village/search?text=${'😀'.repeat(300)}`))?.status()).toBe(200);
   });
 
+  await step('leads a treasurer to a step with a hint, and hides that step from a member', async () => {
+    expect(await find(treasurer, 'write off')).toMatch(/Write off a bill\s*Choose the bill first/);
+    expect(await find(member, 'write off')).toContain('Nothing was found');
+  });
+
   await step('has only hits that the reader can open, in every role', async () => {
     const permit = (scope: object) => ({ end: '2027-12-01T00:00:00Z', scope: { purpose: 'Grant', ...scope } });
     const grants = [
@@ -67,12 +93,17 @@ test('The search box leads each person to entries that they may open, and to no 
       { role: 'AUDITOR', ...permit({ start: '2026-01-01T00:00:00Z', end: '2027-01-01T00:00:00Z' }) },
       { role: 'AUDITOR', ...permit({ actions: [roundId] }) },
     ];
-    expect(await findDeadEnds(member, 'e')).toEqual([]);
+    const faults = [...(await findDeadEnds(member, 'e')), ...(await findDeadSteps(member))];
     for (const [place, grant] of grants.entries()) {
       const [page] = await signIn(server, village, [await giveRole(server, village, `reader${place}`, grant)]);
-      const deadEnds = [...(await findDeadEnds(page, 'e')), ...(await findDeadEnds(page, 'mill'))];
-      expect({ grant, deadEnds }).toEqual({ grant, deadEnds: [] });
+      const deadEnds = [
+        ...(await findDeadEnds(page, 'e')),
+        ...(await findDeadEnds(page, 'mill')),
+        ...(await findDeadSteps(page)),
+      ];
+      faults.push(...deadEnds.map((path) => `${JSON.stringify(grant)} ${path}`));
     }
+    expect(faults).toEqual([]);
   });
 
   await step('is accessible on a phone and on a laptop', async () => {

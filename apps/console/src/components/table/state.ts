@@ -13,8 +13,8 @@ export const rowsPerForm = 100;
 
 const rowsPerDownloadPage = 100;
 
-/** `q` is the search, `show` the filter, and `after` the API's cursor. */
-type Parameter = 'q' | 'show' | 'sort' | 'page' | 'after' | 'download';
+/** `q` is the search, `show` the filter, and `after` the API's cursor. `select=all` ticks all rows. */
+type Parameter = 'q' | 'show' | 'sort' | 'page' | 'after' | 'download' | 'select';
 
 /**
  * Reads one table's parameters from the address, and builds links that change them. If a page has several tables, each
@@ -36,14 +36,18 @@ export class TableState {
 
   /** Whether the person has searched, filtered, ordered or paged this table. */
   get isInUse(): boolean {
-    const parameters = ['q', 'show', 'sort', 'page', 'after'] as const;
+    const parameters = ['q', 'show', 'sort', 'page', 'after', 'select'] as const;
     return parameters.some((parameter) => this.address.searchParams.has(this.nameOf(parameter)));
   }
 
-  /** Returns the address's parameters with these changes. Null removes one. The page is reset unless it is given. */
+  get isAllSelected(): boolean {
+    return this.get('select') === 'all';
+  }
+
+  /** Returns the address's parameters with these changes. Null removes one. The page and the selection are reset. */
   with(changes: Partial<Record<Parameter, string | null>>): URLSearchParams {
     const query = new URLSearchParams(this.address.search);
-    for (const [parameter, value] of Object.entries({ page: null, after: null, ...changes }))
+    for (const [parameter, value] of Object.entries({ page: null, after: null, select: null, ...changes }))
       if (value === null) query.delete(this.nameOf(parameter as Parameter));
       else query.set(this.nameOf(parameter as Parameter), value);
     return query;
@@ -80,13 +84,15 @@ function createLoader<Row>(state: TableState, load: Load<Row>) {
 }
 
 /**
- * Loads the page of a list that the address names, or all pages for a download.
+ * Loads the page of a list that the address names, or all pages for a download or after "Select all".
  * @throws Withheld if the viewer may not see the list
  */
 export async function loadPage<Row>({ address }: Visit, load: Load<Row>, id?: string): Promise<Connection<Row>> {
   const state = new TableState(address, id);
   const loadAfter = createLoader(state, load);
-  return state.get('download') ? asOnePage(await loadAll(loadAfter)) : loadAfter(state.get('after'));
+  return state.get('download') || state.isAllSelected
+    ? asOnePage(await loadAll(loadAfter))
+    : loadAfter(state.get('after'));
 }
 
 /** Like `loadPage`, for a list that grows with the years. A download loads its later pages while the file is sent. */
@@ -97,7 +103,7 @@ export function loadLongList<Row>({ address }: Visit, load: Load<Row>): Promise<
 }
 
 /** Removes accents and case. */
-const simplify = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+export const simplify = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** The rows that have every word of the search, whatever the case and the accents. */
 export function searchRows<Row>(

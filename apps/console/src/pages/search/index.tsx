@@ -1,11 +1,14 @@
 // `/search`: what the search box found, group by group.
 import { linkToNextPage } from '../../api/all';
-import { Card, EmptyState, LinkButton, Row, TaskCard } from '../../components';
+import { Card, EmptyState, LinkButton, Row, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
+import { loadBooks } from '../../parts/joint-actions/books';
 import { withHeader } from '../../parts/page-content';
-import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { isOnlyAuditor, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 import { HitRow } from './hit';
+import { findMatches } from './match';
+import { listOffers } from './offered';
 import { groupDocument, overviewDocument, type Group, type Hits } from './search.query';
 
 const groups: readonly Group[] = [
@@ -54,12 +57,31 @@ function NoHits({ title }: { readonly title: string }) {
   );
 }
 
-async function overviewPage({ t, query }: MemberVisit, text: string): Promise<PageContent> {
+/** More pages and steps would push the other hits off the screen. */
+const mostDestinations = 8;
+
+/** Returns the card with the pages and steps that the text names, if there are any. */
+async function destinationsCard(visit: MemberVisit, text: string) {
+  const books = isOnlyAuditor(visit) ? [] : await loadBooks(visit);
+  const matches = findMatches(visit.t, text, listOffers(visit, books)).slice(0, mostDestinations);
+  if (matches.length === 0) return undefined;
+  return (
+    <TaskCard title={visit.t('search.destinations')}>
+      {matches.map(({ title, note, href }) => (
+        <Task title={title} note={note} href={href} />
+      ))}
+    </TaskCard>
+  );
+}
+
+async function overviewPage(visit: MemberVisit, text: string): Promise<PageContent> {
+  const { t, query } = visit;
   const hitsByGroup = await query(overviewDocument, { text });
-  const cards = groups.flatMap((group) => {
+  const groupCards = groups.flatMap((group) => {
     const hits = hitsByGroup[group];
     return hits?.nodes.length ? [<GroupCard group={group} hits={hits} hasLinkToAll />] : [];
   });
+  const cards = [await destinationsCard(visit, text), ...groupCards].filter(Boolean);
   const header = { title: t('search.resultsFor', { text }), isNarrow: true };
   return withHeader(header, cards.length > 0 ? cards : <NoHits title={t('search.nothing')} />);
 }
