@@ -87,6 +87,16 @@ describe('A basket that is open on two screens', () => {
     expect(await readSaved('Salt', 'White flour')).toEqual(['2', '4']);
   });
 
+  it('keeps the unsaved changes of one screen while the other saves', async () => {
+    const { round, readSaved } = await openBasket();
+    await button(laptop, 'More of Salt').click();
+    await button(phone, 'More of Spice 0').click();
+    await save(phone, { 'Spice 0': '', 'White flour': '4' });
+    await laptop.goto(round);
+    await save(laptop, {});
+    expect(await readSaved('Salt', 'White flour', 'Spice 0')).toEqual(['1', '4', '']);
+  });
+
   it('is not emptied by a button on a screen that has not seen it', async () => {
     const { readSaved } = await openBasket();
     await save(phone, { Salt: '2' });

@@ -9,7 +9,7 @@ import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
 import { readDraft, readLine, applyStep, toDraft, type Draft, type SavedLine } from './draft';
 import { applyChanges, findChanges, readFirstLines, type EditedBasket } from './changes';
-import { findUnsaved, keepChanges, type BasketId } from './unsaved';
+import { findUnsaved, keepChanges, writeScreens, type BasketId } from './unsaved';
 
 const articlesDocument = graphql(
   `
@@ -181,6 +181,7 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   // The page has several forms. Only the basket's form has the field `searched`.
   const form = visit.form?.has('searched') ? visit.form : undefined;
   const { draft: incomingDraft, first } = chooseDraft(visit, basket, baskets, form);
+  const screens = form ? readText(form, 'screens') : writeScreens(visit, basket);
   const view = readView(form);
   const { articles, sections, chosen, basis, unprovenArticles, version } = await loadArticles(
     visit,
@@ -201,7 +202,7 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   const isOnPage = (code: string) => articles.nodes.some((article) => article.code === code);
   const chosenOnOtherPages = chosen.filter(({ code }) => draft.has(code) && !isOnPage(code));
   const changes = findChanges({ draft, first }, visit.format);
-  if (form) keepChanges(visit, basket, changes);
+  if (form) keepChanges(visit, basket, form, changes);
 
   // The version says which prices the person has seen. A form keeps the version with which it began, so that saving is
   // refused if the prices have changed since. After a refusal, the form gets the current version.
@@ -209,6 +210,7 @@ export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets:
   return {
     draft,
     first,
+    screens,
     version: versionInForm || String(version),
     isUnsaved: changes.length > 0,
     usualQuantities,

@@ -247,7 +247,9 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
   return (
     <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...afterSaving} data-kept>
       <Stack>
-        <Hidden values={{ version: editing.version, firstLines: writeFirstLines(editing.first) }} />
+        <Hidden
+          values={{ version: editing.version, screens: editing.screens, firstLines: writeFirstLines(editing.first) }}
+        />
         <Hidden values={{ searched: view.searchKey, after: view.after, isNew: editing.isNew ? 'true' : undefined }} />
         {problem && !refused && <Alert>{problem}</Alert>}
         <Search editing={editing} />
