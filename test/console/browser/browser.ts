@@ -32,7 +32,7 @@ export function describeInBrowser(title: string, tests: () => void): void {
 }
 
 /** Opens a phone in Chromium with the cookies of this page, so that the same person is signed in. */
-async function openPhoneLike(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
+export async function openPhoneLike(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
   const phone = await newPhone(await browser(), { serviceWorkers: 'block', ...options });
   const domain = new URL(page.url()).hostname;
   const cookies = page.cookies.getCookiesSync(page.url(), { allPaths: true });

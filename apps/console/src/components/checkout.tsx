@@ -1,6 +1,6 @@
 // The parts of an order form: a row for each product with its quantity, and the total at the foot of the screen. A
 // button with the name `ask` saves nothing: it shows the page again with the prices for what was typed. The attributes
-// `data-count`, `data-whole`, `data-figure` and `data-now` are read by browser/script.ts.
+// `data-count`, `data-whole`, `data-figure` and `data-now` are read by the scripts in browser/.
 import type { ComponentChildren } from 'preact';
 import type { Money } from '../texts/formatter';
 import { useVisit } from '../visit';

@@ -1,4 +1,4 @@
-import { splitIntoRequests } from './requests';
+import { splitIntoRequests, withAllSelected } from './requests';
 
 const listOf = (rows: readonly (readonly [reference: string, choice?: string])[]): FormData => {
   const form = new FormData();
@@ -62,4 +62,11 @@ it('An empty field is sent with its fallback value', () => {
     return splitIntoRequests(form)[0]!.get('payments.0.reference');
   };
   expect([sent(' '), sent('TT-7')]).toEqual(['–', 'TT-7']);
+});
+
+it('A box for all members keeps the tick of a former member, and sends nobody twice', () => {
+  const form = new FormData();
+  form.append('all.ids', '["a","b"]');
+  for (const id of ['b', 'former']) form.append('ids', id);
+  expect(withAllSelected(form).getAll('ids')).toEqual(['a', 'b', 'former']);
 });

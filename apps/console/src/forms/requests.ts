@@ -4,7 +4,7 @@
  *
  *   same.price.unit            names another field, whose value `price.unit` gets
  *   else.reference             is what `reference` gets if the person left it empty
- *   all.personIds              "Select all": the values of `personIds`, as JSON
+ *   all.personIds              one tick box for many: values of `personIds`, as JSON
  *   packed.members             the rows of the list `members`, as JSON
  *   each.payments.3.amount     the field `amount` of row 3. A row is sent only if it is chosen, fifty rows a request
  *   each.payments.3.           chooses row 3, and adds the fields in its value, such as `partyId=…&obligationId=…`.
@@ -17,7 +17,7 @@
  *
  * What only one form needs belongs in its check: see `defineForm`.
  */
-import { chunk } from 'es-toolkit';
+import { chunk, union } from 'es-toolkit';
 import { parsedField, readText } from './form-text';
 
 /** The most rows that are sent at once. */
@@ -85,11 +85,12 @@ function isSentAlone({ list, fields, choice }: Row): boolean {
   return isOutsideLists && (isChosen || fields.some(isQuantity));
 }
 
-/** Replaces the ticks of a list with all its values, if "Select all" was ticked. It changes the given form. */
+/** Adds the values of a ticked box `all.<name>` to the other ticks of its list. It changes the given form. */
 export function withAllSelected(form: FormData): FormData {
   for (const [name, values] of fieldsAfter('all.', form)) {
+    const ticks = union(Object.values(parsedField(values)).map(String), form.getAll(name));
     form.delete(name);
-    for (const value of Object.values(parsedField(values))) form.append(name, String(value));
+    for (const tick of ticks) form.append(name, tick);
   }
   return form;
 }

@@ -7,6 +7,11 @@ const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><path 
 
 const builtScript = (name: string): string => readFileSync(join(__dirname, '../../browser', `${name}.js`), 'utf8');
 
+/** Each part has its own scope. `background` comes last, since it follows the links that the others change or handle. */
+const pageScript = ['figures', 'menus', 'shortcuts', 'ticks', 'background']
+  .map((name) => `(()=>{${builtScript(name)}})();`)
+  .join('');
+
 const styleType = 'text/css; charset=utf-8';
 const scriptType = 'text/javascript; charset=utf-8';
 
@@ -25,7 +30,7 @@ function publish(name: string, extension: string, type: string, content: string)
 export const assets = {
   style: publish('style', 'css', styleType, style),
   icon: publish('icon', 'svg', 'image/svg+xml', icon),
-  script: publish('script', 'js', scriptType, builtScript('script')),
+  script: publish('script', 'js', scriptType, pageScript),
   download: publish('download', 'js', scriptType, builtScript('download')),
 } as const;
 

@@ -28,18 +28,17 @@ thead .num { white-space: normal }
 .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }
 .card > .table:first-child thead, .card > .table:first-child thead tr { border: 0; background: none }
-/* "Select all" is a field of its own, which holds every row that matches the filter. */
 .select { counter-reset: picked }
 .select tbody .pick :checked { counter-increment: picked }
-.select:has(.all:checked) tbody tr { background: var(--sunk) }
-.select:has(.all:checked) tbody .pick input { visibility: hidden }
-.select:has(.all:checked) tbody .pick label::before { content: "✓"; position: absolute; inline-size: 1.125rem; border-radius: 2px; background: var(--main); color: var(--on-main); line-height: 1.125rem; text-align: center }
-.table .pick label { display: flex; align-items: center; gap: .75rem; min-block-size: 1.5rem }
+/* The links "Select all" and "Select none" look like one tick box. */
+.pick a::before { content: ""; box-sizing: border-box; inline-size: 1.125rem; block-size: 1.125rem; border: 1px solid; border-radius: 2px; line-height: 1rem; text-align: center }
+.pick .select-none::before { content: "✓"; border-color: var(--main); background: var(--main); color: var(--on-main) }
+.table:has(.pick input:not(:checked)) .select-none, .table:not(:has(.pick input:not(:checked))) .select-all { display: none }
+.table .pick :is(label, a) { display: flex; align-items: center; gap: .75rem; min-block-size: 1.5rem }
 .bulk { inset-block-end: 4rem; display: flex; flex-wrap: wrap; align-items: center; gap: .5rem; margin: .5rem; padding: .5rem .75rem; border: 1px solid var(--rim); border-radius: .625rem; background: var(--card) }
 .bulk b { flex: 1 0 auto; font-size: .875rem }
 .bulk :is(button, .btn) { padding-inline: .5rem }
 .bulk .some::before { content: counter(picked) " " }
-.select:has(.all:checked) .some, .select:not(:has(.all:checked)) .every { display: none }
 :where(table:not(.table)) :where(th, td) { padding: .375rem .25rem; border-block-end: 1px solid var(--line) }
 :where(table:not(.table)) thead { color: var(--soft) }
 /* Amounts with their total, as in a statement. Its rows never stack. */

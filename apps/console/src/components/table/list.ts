@@ -98,8 +98,9 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   const matchingRows = connection
     ? loadedRows
     : selectAndSortRows(loadedRows, { ...props, sort }, columns, state, visit);
-  // A page from the API is shown whole.
-  const largestPageSize = connection ? Infinity : (props.pageSize ?? rowsPerPage);
+  // A page from the API is shown whole. So are the rows after "Select all", so that each can be unticked.
+  const isShownWhole = connection || (props.select && state.isAllSelected);
+  const largestPageSize = isShownWhole ? Infinity : (props.pageSize ?? rowsPerPage);
   const { page, pages, start, end } = findCurrentPage(state, matchingRows.length, largestPageSize);
   // An empty page from the API may be due to a search or a filter. The toolbar then has to stay.
   const isFiltered = isNarrowed(state) || Boolean(props.filters);

@@ -2,7 +2,6 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Sheet } from '../../downloads/sheet';
 import { visitBy } from '../../shown-pages.fixture';
-import { withAllSelected } from '../../forms/requests';
 import { VisitContext } from '../../visit';
 import type { TableProps } from './list';
 import { loadPage } from './state';
@@ -103,12 +102,9 @@ describe('A table', () => {
     });
   });
 
-  it('sends every matching row for "Select all", also those on other pages', () => {
-    const { html } = shown('show=much', { select: { name: 'ids', value: (row) => row.id } });
-    const form = new FormData();
-    form.append('ids', 'id60');
-    form.append('all.ids', /name="all.ids" value="([^"]*)"/.exec(html)![1]!.replaceAll('&quot;', '"'));
-    expect(withAllSelected(form).getAll('ids')).toEqual(members.slice(60).map(({ id }) => id));
+  it('shows every matching row with its own tick after "Select all", also those of other pages', () => {
+    const { html } = shown('show=much&select=all', { pageSize: 10, select: { name: 'ids', value: (row) => row.id } });
+    expect(html.match(/(?<=name="ids" value=")\w+(?=" checked)/g)).toEqual(members.slice(60).map(({ id }) => id));
   });
 
   it('shows no unticked "Select all" box when all rows start ticked', () => {

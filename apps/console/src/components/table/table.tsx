@@ -59,19 +59,14 @@ function RowsWithControls<Row>(props: Listed<Row>) {
 /** Shows the rows, inside a form if the table has tick boxes, fields or buttons. */
 function InForm<Row>(props: Listed<Row>) {
   const { t } = useVisit();
-  const { form, select, buttons, list } = props;
+  const { form, select, buttons } = props;
   if (!form && !select && !buttons) return <Rows {...props} />;
   const content = (
     <>
       <Rows {...props} />
-      {/* The style sheet shows either `some`, with the number of ticks before it, or `every`. */}
+      {/* The style sheet writes the number of ticks before `some`. */}
       <div class="bulk">
-        {select && (
-          <b>
-            <span class="some">{t('table.selected')}</span>{' '}
-            <span class="every">{t('table.allSelected', { count: list.matching.length })}</span>
-          </b>
-        )}
+        {select && <b class="some">{t('table.selected')}</b>}
         {buttons}
       </div>
     </>
@@ -107,7 +102,7 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
       <thead>
         <tr>
           {/* A table that ticks rows by itself has no "Select all". */}
-          {select && (select.isTicked ? <td /> : <SelectAll name={select.name} values={matching.map(select.value)} />)}
+          {select && (select.isTicked ? <td /> : <SelectAll list={list} />)}
           {columns.map((column) => (
             <Heading column={column} list={list} />
           ))}
@@ -122,7 +117,11 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
                 <Checkbox
                   name={select.name}
                   value={select.value(row)}
-                  checked={typeof select.isTicked === 'function' ? select.isTicked(row) : select.isTicked === true}
+                  checked={
+                    typeof select.isTicked === 'function'
+                      ? select.isTicked(row)
+                      : select.isTicked || list.state.isAllSelected
+                  }
                 >
                   <span class="hide">{t('table.select', { name: nameRow(row) })}</span>
                 </Checkbox>
@@ -155,20 +154,27 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
 }
 
 /**
- * The tick box "Select all". Its field `all.<name>` holds the values of all matching rows as JSON. The server turns it
- * into one field `<name>` for each value.
+ * "Select all" leads to all matching rows on one page, each with its own tick. While all rows are ticked, the style
+ * sheet shows "Select none" in its place.
  */
-function SelectAll({ name, values }: { readonly name: string; readonly values: readonly string[] }) {
+function SelectAll<Row>({ list: { state, shown, matching, connection } }: { readonly list: List<Row> }) {
   const { t } = useVisit();
+  const hasOtherPages = shown.length < matching.length || connection?.pageInfo.hasNextPage || state.get('after');
+  const renderLink = (ticks: 'all' | 'none', label: string) => (
+    <a
+      class={`select-${ticks}`}
+      href={state.link({ select: ticks })}
+      aria-label={label}
+      title={label}
+      data-ticks={hasOtherPages ? undefined : ticks}
+    >
+      <span class="narrow-only">{label}</span>
+    </a>
+  );
   return (
     <th scope="col" class="pick">
-      <label>
-        <input type="checkbox" class="all" name={`all.${name}`} value={JSON.stringify(values)} />
-        <span class="hide">{t('table.selectAll')}</span>
-        <span class="narrow-only" aria-hidden="true">
-          {t('table.selectAll')}
-        </span>
-      </label>
+      {renderLink('all', t('table.selectAll'))}
+      {renderLink('none', t('table.selectNone'))}
     </th>
   );
 }

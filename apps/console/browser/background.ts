@@ -39,6 +39,23 @@
       sheet.replaceWith(Object.assign(nextSheet, { media: 'all' }));
   };
 
+  const withoutHash = (address: string): string => address.replace(/#.*/, '');
+  let shownAddress = withoutHash(location.href);
+
+  /** A form that a menu opens counts as a page of its own. Another search or quantity does not. */
+  const namePage = (address: string): string => {
+    const { pathname, searchParams } = new URL(address);
+    return `${pathname} ${searchParams.get('form')}`;
+  };
+
+  /** Adds an address to the history. Another page begins at its top. */
+  const moveTo = (address: string): void => {
+    if (address === shownAddress) return;
+    history.pushState(null, '', address);
+    if (namePage(address) !== namePage(shownAddress)) scrollTo(0, 0);
+    shownAddress = address;
+  };
+
   /** Puts the page of a response in place of the one that is shown. */
   const showPage = async (response: Response, isWanted = () => true): Promise<void> => {
     const text = await response.text();
@@ -61,9 +78,9 @@
     updateStyleSheet(page);
     if (shell && nextShell) shell.replaceWith(nextShell);
     const focusedId = document.activeElement?.id;
-    if (shownMain.innerHTML !== nextMain.innerHTML) shownMain.replaceWith(nextMain);
+    if (shownMain.outerHTML !== nextMain.outerHTML) shownMain.replaceWith(nextMain);
     document.title = page.title;
-    if (response.url !== location.href) history.pushState(null, '', response.url);
+    moveTo(response.url);
     // Browsers follow this header only for pages that they load themselves.
     const seconds = response.headers.get('refresh');
     if (seconds) setTimeout(() => location.href === response.url && location.reload(), Number(seconds) * 1_000);
@@ -142,7 +159,7 @@
   document.addEventListener('submit', (event) => {
     const form = event.target as HTMLFormElement;
     // The browser itself sends forms for other pages, and those marked with `data-plain` below.
-    if (event.defaultPrevented || 'plain' in form.dataset || form.action !== location.href.replace(/#.*/, '')) return;
+    if (event.defaultPrevented || 'plain' in form.dataset || withoutHash(form.action) !== shownAddress) return;
     event.preventDefault();
     const data = new FormData(form, event.submitter);
     // In a form with a field named `method`, `form.method` is this field.
@@ -164,87 +181,15 @@
     void send(url, {}, () => location.assign(url));
   });
 
-  /** Returns the number in a field, or NaN for a text that only the server can read, such as "1,250". */
-  const readFigure = ({ value, defaultValue, dataset: { figure } }: HTMLInputElement): number => {
-    if (figure && value === defaultValue) return Number(figure);
-    // The pattern accepts any number of decimals but three, which could be thousands.
-    return /^\d*([.,](\d\d?|\d{4,}))?$/.test(value.trim()) ? Number(value.replace(',', '.')) : NaN;
-  };
-
-  /** Writes a number for a field. Three decimals would look like thousands, so a zero is added to them. */
-  const writeFigure = (figure: number): string =>
-    figure
-      .toLocaleString(document.documentElement.lang, {
-        useGrouping: false,
-        maximumFractionDigits: 6,
-        numberingSystem: 'latn',
-      })
-      .replace(/\D\d{3}$/, '$&0');
-
-  // The + and − buttons count here, so that no tap waits for the server. `data-count` is the step, and `data-whole` leads
-  // to whole steps. The server is then asked only for the price.
-  document.addEventListener('click', (event) => {
-    const button = (event.target as Element).closest?.<HTMLElement>('[data-count]');
-    const field = button?.parentElement?.querySelector('input');
-    if (!button || !field || Number.isNaN(readFigure(field))) return;
-    const step = Number(button.dataset['count']);
-    const steps = readFigure(field) / step;
-    // With `data-whole`, the result is a multiple of the step. 1e-7 makes up for rounding errors, as in 0.3 / 0.1.
-    const stepsBefore = 'whole' in button.dataset ? Math.floor(steps + 1e-7) : steps;
-    const figure = (stepsBefore + 1) * step;
-    field.value = figure > 0 ? writeFigure(figure) : '';
-    // A product can have a second field for a maximum. It is cleared if the quantity is zero or reaches that maximum.
-    const maximumField = field.closest('.product')?.querySelector<HTMLInputElement>('[data-most]');
-    if (maximumField && (figure <= 0 || readFigure(maximumField) <= figure)) maximumField.value = '';
-    if (button instanceof HTMLAnchorElement) {
-      const parameters = new URLSearchParams(button.search);
-      parameters.set('quantity', field.value);
-      return button.setAttribute('href', `?${parameters}`);
-    }
-    event.preventDefault();
-    field.dispatchEvent(new Event('change', { bubbles: true }));
-  });
-
   // The + and − links, and other links that only change the parameters of this page's address. The browser itself
   // opens links to another language, which changes the whole page, and to downloads.
   document.addEventListener('click', (event) => {
     const link = (event.target as Element).closest?.('a');
     const hasModifierKey = event.ctrlKey || event.metaKey || event.shiftKey;
-    if (!link?.matches('[href^="?"]:not([hreflang], [href*="download="])') || hasModifierKey) return;
+    if (!link?.matches('[href^="?"]:not([hreflang], [href*="download="])') || hasModifierKey || event.defaultPrevented)
+      return;
     event.preventDefault();
     void send(link.href, {}, () => location.assign(link.href));
-  });
-
-  // A button with `data-copy` copies this text, to be pasted elsewhere.
-  document.addEventListener('click', (event) => {
-    const { copy } = (event.target as HTMLElement).dataset;
-    if (copy) void navigator.clipboard.writeText(copy);
-  });
-
-  document.addEventListener('click', (event) => {
-    if ((event.target as Element).closest?.('[data-print]')) print();
-  });
-
-  // In a long form of figures, Enter goes on to the next field, as in a spreadsheet. In the last one it sends the form.
-  document.addEventListener('keydown', (event) => {
-    if (event.key !== 'Enter') return;
-    const fields = [...document.querySelectorAll<HTMLElement>('[enterkeyhint=next]')];
-    const next = fields.find((_field, index) => fields[index - 1] === event.target);
-    if (!next) return;
-    event.preventDefault();
-    next.focus();
-  });
-
-  // A figure that is filled in for one choice, such as a member, follows that choice until the person types another one.
-  document.addEventListener('change', (event) => {
-    const { form, name: changed, value: choice } = event.target as HTMLSelectElement;
-    if (!form) return;
-    for (const { value } of form.querySelectorAll<HTMLInputElement>('[name=expected]')) {
-      const { name, by, figures } = JSON.parse(value) as { name: string; by?: string; figures: Record<string, string> };
-      const field = form.elements.namedItem(name) as HTMLInputElement;
-      if (by === changed && field.defaultValue)
-        field.defaultValue = Number(figures[choice]) ? writeFigure(Number(figures[choice])) : '';
-    }
   });
 
   // A changed field presses the button that its `data-now` names. If the person presses another button first, this does
@@ -287,7 +232,7 @@
 
   // Back and Forward load the page of that address again. The skip link only adds a hash, and needs no new page.
   addEventListener('popstate', () => {
-    if (!location.hash) location.reload();
+    if (withoutHash(location.href) !== shownAddress) location.reload();
   });
   void navigator.serviceWorker?.register('/look/worker.js', { scope: '/' });
 }
