@@ -21,7 +21,8 @@ main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
 .sheet a.danger { color: var(--bad) }
 .head > .actions + .more { margin-inline-start: -.5rem }
 .actions:empty, .stack:empty, .row:empty, .card > footer:empty { display: none }
-.card > header > .more { margin-block: -.5rem }
+.card > header > .more, :is(.card > header, .facts dd) > .row > .more { margin-block: -.5rem }
+.facts dd > .row { flex-wrap: nowrap; justify-content: end }
 .table tr > td.has-menu:last-child { inline-size: 1px; padding: 0 .5rem 0 0 }
 @media screen and (max-width: 47.99rem) {
   .head > .actions { order: 1 }

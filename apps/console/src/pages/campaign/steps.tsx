@@ -1,6 +1,6 @@
-import { uniqBy, without } from 'es-toolkit';
+import { partition, uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { CheckboxList, Input, MenuForm, Row } from '../../components';
+import { CheckboxList, Input } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
 import { isCountedPledge } from '../../parts/funding/query';
 import { offered } from '../../parts/funding/steps';
@@ -34,30 +34,19 @@ export function CampaignSteps({ data }: { readonly data: CampaignData }) {
   });
   const otherSteps = fittingSteps.filter((step) => maySend(campaign, step) && !dueSteps.includes(step));
   // While the campaign runs, costs are everyday work, even if every line has one already.
-  const hasCostButton = campaign.phase === 'UNDERWAY' && otherSteps.includes('recordCampaignCost');
+  const [everydaySteps, rareSteps] = partition(
+    otherSteps,
+    (step) => step === 'recordCampaignCost' && campaign.phase === 'UNDERWAY',
+  );
   return (
-    <>
-      <NextSteps
-        steps={dueSteps}
-        also={hasCostButton ? without(otherSteps, 'recordCampaignCost') : otherSteps}
-        values={{ campaignId: campaign.id }}
-        fieldsOf={(step) => fields[step]}
-        textOf={(step, name) => (isOver(campaign) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
-      />
-      {hasCostButton && (
-        <Row>
-          <MenuForm
-            title={visit.t('step.recordCampaignCost.title')}
-            mutation="recordCampaignCost"
-            values={{ campaignId: campaign.id }}
-            submit={visit.t('step.recordCampaignCost.submit')}
-            button="plain"
-          >
-            {fields.recordCampaignCost}
-          </MenuForm>
-        </Row>
-      )}
-    </>
+    <NextSteps
+      steps={dueSteps}
+      buttons={everydaySteps}
+      also={rareSteps}
+      values={{ campaignId: campaign.id }}
+      fieldsOf={(step) => fields[step]}
+      textOf={(step, name) => (isOver(campaign) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
+    />
   );
 }
 

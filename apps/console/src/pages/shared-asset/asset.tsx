@@ -5,21 +5,23 @@ import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisio
 import { assetDocument, type Asset } from './asset.query';
 import { bookingsTab } from './bookings-tab';
 import { financesTab } from './finances';
-import { Header, isBeingSetUp, isCalledOff } from './header';
-import { runsTab } from './runs';
-import { fundingTab } from './ownership';
-import { settingsTab, setUpTab } from './set-up';
+import { Header, isBeingSetUp, isCalledOff, SettingsHeader } from './header';
+import { runsPage } from './runs';
+import { fundingAndOwnership } from './ownership';
+import { setUpTab } from './set-up';
+import { settingsPage } from './settings';
 import { usesTab } from './uses';
 import { upkeepTab } from './upkeep';
 import { AssetContext } from './asset-visit';
 
+/** `runs` and `funding` show one section of the tabs for uses and finances. The page's menu leads to `settings`. */
 const tabs = {
   uses: usesTab,
   finances: financesTab,
   upkeep: upkeepTab,
-  runs: runsTab,
-  funding: fundingTab,
-  settings: settingsTab,
+  runs: runsPage,
+  funding: fundingAndOwnership,
+  settings: settingsPage,
 };
 
 type TabName = keyof typeof tabs;
@@ -63,7 +65,7 @@ export async function asset(memberVisit: MemberVisit, id: string, tab?: string):
   const showTab = chooseTab(sharedAsset, tab);
   const body = (
     <AssetContext.Provider value={{ format, firm }}>
-      <Header asset={sharedAsset} />
+      {tab === 'settings' ? <SettingsHeader asset={sharedAsset} /> : <Header asset={sharedAsset} page={tab} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       {await showTab(visit, sharedAsset, { data, from: shownWeekStart, later: weeksAhead })}
     </AssetContext.Provider>

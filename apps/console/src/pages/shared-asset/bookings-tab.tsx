@@ -9,12 +9,13 @@ import type { AssetData, Asset } from './asset.query';
 import { Booked, loadComingBookings, Displaced } from './booked';
 import { Days } from './days';
 import { Downtime } from './downtime';
-import { HandOversAndReturns } from './exchanges';
+import { NextExchange } from './exchanges';
 import { Figures, loadStatement } from './finances';
 import { Missed } from './missed';
 import { ChooseMember, findChosenMember, loadMembersToBookFor, WaitingOnPaper } from './on-behalf';
 import { Prices } from './prices';
 import { RecurringBooking } from './recurring';
+import { comingRuns } from './runs';
 
 interface TabOptions {
   readonly data: AssetData;
@@ -39,30 +40,32 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
   const chosenMember = findChosenMember(visit, members);
   // A coordinator who books for another member needs that member's signed paper.
   const booksForOtherMember = chosenMember !== undefined && chosenMember.id !== firm?.id;
+  const toDo = data.me?.toDo ?? [];
   const main = (
     <>
-      <HandOversAndReturns asset={asset} toDo={data.me?.toDo ?? []} />
-      <Missed asset={asset} />
+      <Downtime asset={asset} />
+      <NextExchange asset={asset} toDo={toDo} />
       {/* This passes on the visit with the asset's time zone, in place of the association's. */}
       <VisitContext.Provider value={visit}>
         <RejectedPapers of={asset} />
       </VisitContext.Provider>
       {isCoordinator(visit) && <WaitingOnPaper asset={asset} toDecide={data.proposals ?? []} />}
-      <Booked asset={asset} bookings={bookings} />
+      <Booked asset={asset} bookings={bookings} toDo={toDo} />
       <Displaced bookings={bookings} />
-      {!asset.retiredAt && isCoordinator(visit) && <ChooseMember members={members} />}
-      {!asset.retiredAt && (
-        <Days asset={asset} from={from} later={later} firm={chosenMember ?? firm} isOnPaper={booksForOtherMember} />
-      )}
+      <Missed asset={asset} />
     </>
   );
   const aside = (
     <>
+      {await comingRuns(visit, asset)}
+      {!asset.retiredAt && isCoordinator(visit) && <ChooseMember members={members} />}
+      {!asset.retiredAt && (
+        <Days asset={asset} from={from} later={later} firm={chosenMember ?? firm} isOnPaper={booksForOtherMember} />
+      )}
       {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}
       {firm && <Gain of={realisedGain(asset.results)} title={t('common.youSaved')} comparison="equipment.comparison" />}
       <ChangedBills of={billChanges} />
       <Prices asset={asset} />
-      <Downtime asset={asset} />
       <RecurringBooking asset={asset} />
     </>
   );

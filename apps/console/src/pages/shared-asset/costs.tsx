@@ -4,6 +4,7 @@ import { EmptyState, Input, MenuForm, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { costColumns, WithdrawCost, withoutReplaced } from '../../parts/funding/cost-columns';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
+import { isOpen } from '../../parts/funding/steps';
 import { useVisit } from '../../visit';
 import type { AssetProps } from './asset.query';
 import { DayField } from './day-field';
@@ -43,6 +44,7 @@ export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs:
       title={t('equipment.runningCosts')}
       action={mayRecord && <RecordCost asset={asset} suppliers={suppliers} />}
       rows={rows}
+      pageSize={10}
       hasSearch={rows.length > 10}
       download="costs"
       empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
@@ -64,7 +66,7 @@ function RecordCost({ asset, suppliers }: CostProps) {
   const { t } = useVisit();
   return (
     <MenuForm
-      button="primary"
+      button={isOpen(asset) ? 'plain' : 'primary'}
       title={t('equipment.recordCost')}
       mutation="recordAssetCost"
       values={{ assetId: asset.id }}

@@ -1,10 +1,22 @@
-// Shows a week of a shared asset's calendar, with a booking form for each free time. A `Slot` is a period with a start
+// Shows a week of a shared asset's calendar, with a link to book each free time. A `Slot` is a period with a start
 // and an end. A `Choice` is a slot in which a booking can begin, with the starts and ends that its form offers.
-import { Card, Facts, Form, LinkButton, SignedPaperInput, Stack } from '../../components';
-import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
+import {
+  addressWithForm,
+  Card,
+  Facts,
+  isOpened,
+  LinkButton,
+  MenuForm,
+  SignedPaperInput,
+  Task,
+  Tasks,
+} from '../../components';
+import { joinWithDots } from '../../texts/join';
+import { withParameter, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { isOverdue } from './downtime';
 import { buildChoice, joinAdjacentSlots, type Choice, type Slot } from './hours';
+import { memberRateInWords } from './tariff';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 
@@ -73,11 +85,11 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   const { t, format } = visit;
   const shownDays = listDays(visit, asset, from);
   const hasFreeTimes = shownDays.some(({ whyFull }) => whyFull === undefined);
-  // If a booking was refused, the form with that booking's start is unfolded again.
-  const refusedStart = visit.refused?.form.get('start');
   return (
     <Card
       title={t(hasFreeTimes ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
+      note={firm && hasFreeTimes && t('equipment.booking.chooseTime')}
+      isFlush={firm !== undefined}
       action={
         <LinkButton href={withParameter(visit, 'later', `${later + 1}`)} look="quiet">
           {t('equipment.booking.laterDays')}
@@ -92,29 +104,35 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
           ])}
         />
       )}
-      {firm && (
-        <Stack isTight>
-          {shownDays.flatMap((shownDay) =>
-            shownDay.choices.map((choice) => (
-              <details name="free" open={choice.starts.some((start) => start === refusedStart)}>
-                <summary>
-                  <span>
-                    {format.weekday(shownDay.day.span.start)} <small>{describeTime(visit, shownDay, choice)}</small>
-                  </span>
-                </summary>
-                <BookingForm
-                  asset={asset}
-                  choice={choice}
-                  firm={firm}
-                  isOnPaper={isOnPaper}
-                  isFull={Boolean(shownDay.whyFull)}
-                />
-              </details>
-            )),
-          )}
-        </Stack>
-      )}
+      {firm && <TimesToBook {...{ asset, shownDays, firm, isOnPaper }} />}
     </Card>
+  );
+}
+
+interface BookingProps extends AssetProps, Pick<DaysProps, 'isOnPaper'> {
+  readonly shownDays: readonly ShownDay[];
+  readonly firm: Firm;
+}
+
+/** Each row opens the booking form. Its address has the row's start as `row`. */
+function TimesToBook(props: BookingProps) {
+  const visit = useAssetVisit();
+  return (
+    <Tasks>
+      {props.shownDays.flatMap((shownDay) =>
+        shownDay.choices.map((choice) => (
+          <Task
+            title={
+              <>
+                {visit.format.weekday(choice.start)} <small>{describeTime(visit, shownDay, choice)}</small>
+              </>
+            }
+            href={addressWithForm(visit, { form: 'requestBooking', row: choice.start })}
+          />
+        )),
+      )}
+      {isOpened(visit, 'requestBooking') && <BookingForm {...props} />}
+    </Tasks>
   );
 }
 
@@ -148,19 +166,32 @@ function listOpenTimesAfter(now: string, { open }: Day): Slot[] {
     .map(({ start, end }) => ({ start: start < nextQuarterHour ? nextQuarterHour : start, end }));
 }
 
-interface RequestProps extends AssetProps, Pick<DaysProps, 'isOnPaper'> {
-  readonly choice: Choice;
-  readonly isFull: boolean;
-  readonly firm: Firm;
+/**
+ * Finds the choice that begins at `start`, or else the first of all. Time passes and others book, so the choice may have
+ * changed since its link was shown. The nearest one of the same day is taken then.
+ */
+function findChoice(shownDays: readonly ShownDay[], start = shownDays[0]?.choices[0]?.start ?? '') {
+  const shownDay = shownDays.find(({ day: { span } }) => span.start <= start && start < span.end);
+  const choice = shownDay?.choices.find(({ end }) => end > start) ?? shownDay?.choices.at(-1);
+  return shownDay && choice && { shownDay, choice };
 }
 
-/** Books a free time, or joins the waiting list for one that is taken. */
-function BookingForm({ asset, choice, isFull, firm, isOnPaper }: RequestProps) {
-  const { t } = useVisit();
+/** Books the free time that the address names, or joins the waiting list for one that is taken. */
+function BookingForm({ asset, shownDays, firm, isOnPaper }: BookingProps) {
+  const visit = useAssetVisit();
+  const { t, format, address } = visit;
+  const row = address.searchParams.get('row') ?? undefined;
+  const found = findChoice(shownDays, row);
+  if (!found) return null;
+  const { shownDay, choice } = found;
+  const isFull = shownDay.whyFull !== undefined;
   const values = { assetId: asset.id, enterpriseId: firm.id, ...(isFull && { orWait: 'true' }) };
   const isConfirmedAtOnce = !isFull && !isOnPaper && asset.rules.approval !== 'REQUIRED';
   return (
-    <Form
+    <MenuForm
+      title={format.weekday(choice.start)}
+      note={joinWithDots(describeTime(visit, shownDay, choice), memberRateInWords(visit, asset))}
+      row={row}
       mutation="requestBooking"
       values={values}
       submit={isFull ? t('equipment.booking.joinWaitingList') : t('equipment.booking.submit', { firm: firm.name })}
@@ -168,6 +199,6 @@ function BookingForm({ asset, choice, isFull, firm, isOnPaper }: RequestProps) {
     >
       <Times of={choice} />
       {isOnPaper && <SignedPaperInput />}
-    </Form>
+    </MenuForm>
   );
 }

@@ -1,7 +1,6 @@
 // Shows and corrects the details that are entered when a shared asset is added: its kind, meter, owner and shares.
 import { maySend } from '../../api/mutations';
-import { Card, Facts, Hidden, Input, Stack, type Some } from '../../components';
-import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { Card, Facts, Hidden, Input, MenuForm, Stack } from '../../components';
 import { useVisit, type MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
 import { ownershipDocument, type Ownership } from './ownership.query';
@@ -13,32 +12,27 @@ export async function detailsCard(visit: MemberVisit, asset: Asset) {
   const details = (await visit.query(ownershipDocument, { id: asset.id })).sharedAsset;
   if (!details) return null;
   const { kind, owner, shareCapital } = details;
-  const forms: Some<RowForm> = [
-    {
-      ...mendingWords(visit, 'edit', asset.title),
-      mutation: 'correctAssetDetails',
-      values: { assetId: asset.id },
-      fields: [<KindFields kind={kind} meterUnit={asset.meterUnit} />, <OwnerFields present={details} />],
-      submit: t('common.save'),
-    },
-  ];
   return (
-    <>
-      <Card title={t('common.details')} action={<FormLinks row={asset} forms={forms} />}>
-        <Facts
-          of={[
-            [t('common.type'), t(`equipment.kinds.${kind}`)],
-            [t('equipment.meter'), asset.meterUnit],
-            [
-              t('equipment.owner'),
-              owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`),
-            ],
-            shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],
-          ]}
-        />
-      </Card>
-      <OpenedForm rows={[asset]} formsOf={() => forms} />
-    </>
+    <Card title={t('common.details')}>
+      <Facts
+        of={[
+          [t('common.type'), t(`equipment.kinds.${kind}`)],
+          [t('equipment.meter'), asset.meterUnit],
+          [t('equipment.owner'), owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`)],
+          shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],
+        ]}
+      />
+      <MenuForm
+        title={t('equipment.editDetails')}
+        mutation="correctAssetDetails"
+        row={asset.id}
+        values={{ assetId: asset.id }}
+        submit={t('common.save')}
+      >
+        <KindFields kind={kind} meterUnit={asset.meterUnit} />
+        <OwnerFields present={details} />
+      </MenuForm>
+    </Card>
   );
 }
 

@@ -63,13 +63,14 @@ export function Downtime({ asset }: AssetProps) {
     ),
     endDowntime: <WhenField asset={asset} />,
   };
-  // The form of the main step is open. The form of the secondary step is folded, and can have texts of its own.
+  // The form of the main step is open. The secondary step can have texts of its own.
   const mainStep: keyof typeof fields = isUnconfirmedReport ? 'reportDowntime' : 'endDowntime';
   const secondaryStep: keyof typeof fields = isUnconfirmedReport ? 'endDowntime' : 'reportDowntime';
+  const secondarySteps = maySend(asset, secondaryStep) ? [secondaryStep] : [];
   return (
     <NextSteps
       steps={maySend(asset, mainStep) ? [mainStep] : []}
-      also={maySend(asset, secondaryStep) ? [secondaryStep] : []}
+      {...(isUnconfirmedReport ? { buttons: secondarySteps } : { also: secondarySteps })}
       textOf={(step, name) => (step === secondaryStep ? t.optional(`stepAgain.${step}.${name}`) : undefined)}
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}

@@ -1,11 +1,13 @@
 // An exchange is the hand-over of a shared asset to a member, or the asset's return. This file has the forms that
 // record exchanges.
+import { sortBy } from 'es-toolkit';
 import { Input } from '../../components';
 import { shift } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetData, AssetProps } from './asset.query';
+import { describeSlot } from './times';
 
 const oneHour = 3_600_000;
 
@@ -67,38 +69,54 @@ export function ExchangeInputs(props: InputsProps) {
   );
 }
 
-interface ExchangesProps extends AssetProps {
+export interface ExchangesProps extends AssetProps {
   /** All tasks of the viewer. */
   readonly toDo: NonNullable<AssetData['me']>['toDo'];
 }
 
-/**
- * The forms for the hand-overs and returns that the viewer has to record. After an early hand-over, the member pays
- * from that moment on. So the form for a hand-over stays folded until an hour before the booking.
- */
-export function HandOversAndReturns({ asset, toDo }: ExchangesProps) {
-  const { format } = useAssetVisit();
-  return (
+/** Lists the hand-overs and returns of this asset that the viewer has to record, the earliest booking first. */
+function listExchanges({ asset, toDo }: ExchangesProps) {
+  const exchanges = toDo.flatMap(({ command, subject }) => {
+    if (command !== 'recordHandOver' && command !== 'recordReturn') return [];
+    if (!subject || !('asset' in subject) || subject.asset?.id !== asset.id) return [];
+    return [{ command, booking: subject } as const];
+  });
+  return sortBy(exchanges, [({ booking }) => booking.start]);
+}
+
+interface ExchangeProps extends AssetProps {
+  readonly exchange: ReturnType<typeof listExchanges>[number];
+  /** The list of `NextSteps` that gets the step: it becomes an open form, a button or a menu's entry. */
+  readonly place: 'steps' | 'buttons' | 'also';
+}
+
+function ExchangeForm({ asset, exchange: { command, booking }, place }: ExchangeProps) {
+  const visit = useAssetVisit();
+  const fields = (
     <>
-      {toDo.map(({ command, subject }) => {
-        if (command !== 'recordHandOver' && command !== 'recordReturn') return null;
-        if (!subject || !('asset' in subject) || subject.asset?.id !== asset.id) return null;
-        const isEarly = command === 'recordHandOver' && subject.start > shift(format.now, oneHour);
-        return (
-          <NextSteps
-            {...(isEarly ? { also: [command] } : { steps: [command] })}
-            values={{ bookingId: subject.id }}
-            fieldsOf={() => (
-              <>
-                <p>
-                  <b>{format.name(subject.enterprise)}</b>, {format.weekday(subject.start)}, {format.span(subject)}
-                </p>
-                <ExchangeInputs asset={asset} isHandOver={command === 'recordHandOver'} />
-              </>
-            )}
-          />
-        );
-      })}
+      <p>
+        <b>{visit.format.name(booking.enterprise)}</b>, {describeSlot(visit, booking)}
+      </p>
+      <ExchangeInputs asset={asset} isHandOver={command === 'recordHandOver'} />
     </>
   );
+  return <NextSteps {...{ [place]: [command] }} values={{ bookingId: booking.id }} fieldsOf={() => fields} />;
+}
+
+/**
+ * Shows the viewer's next hand-over or return. After an early hand-over, the member pays from that moment on. So a
+ * hand-over is only a button until an hour before the booking.
+ */
+export function NextExchange(props: ExchangesProps) {
+  const { format } = useAssetVisit();
+  const [next] = listExchanges(props);
+  if (!next) return null;
+  const isEarly = next.command === 'recordHandOver' && next.booking.start > shift(format.now, oneHour);
+  return <ExchangeForm asset={props.asset} exchange={next} place={isEarly ? 'buttons' : 'steps'} />;
+}
+
+/** The entry of a booking's menu that records its hand-over or return, also out of turn. */
+export function ExchangeEntry({ bookingId, ...props }: ExchangesProps & { readonly bookingId: string }) {
+  const exchange = listExchanges(props).find(({ booking }) => booking.id === bookingId);
+  return exchange ? <ExchangeForm asset={props.asset} exchange={exchange} place="also" /> : null;
 }

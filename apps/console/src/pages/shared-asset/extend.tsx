@@ -1,4 +1,4 @@
-import { FoldedForm, Input } from '../../components';
+import { Input, MenuForm } from '../../components';
 import { shift } from '../../texts/moments';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetProps } from './asset.query';
@@ -44,13 +44,12 @@ export function Extend({ asset, booking }: AssetProps & { readonly booking: Book
   if (ends.length === 0) return null;
   const newBookingValues = { assetId: asset.id, enterpriseId: booking.enterprise?.id, start: booking.end };
   return (
-    <FoldedForm
+    <MenuForm
       title={t('equipment.booking.extend')}
       mutation={needsApproval ? 'requestBooking' : 'extendBooking'}
       values={needsApproval ? newBookingValues : { bookingId: booking.id }}
       submit={t('equipment.booking.submitLonger')}
       done={t(needsApproval ? 'equipment.booking.requested' : 'done.extendBooking')}
-      look="plain"
     >
       <Input
         name="end"
@@ -58,6 +57,6 @@ export function Extend({ asset, booking }: AssetProps & { readonly booking: Book
         options={Object.fromEntries(ends.map((end) => [end, format.end(end, booking.start)]))}
         value={ends[0]}
       />
-    </FoldedForm>
+    </MenuForm>
   );
 }

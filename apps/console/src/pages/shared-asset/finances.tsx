@@ -10,6 +10,7 @@ import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import type { Asset } from './asset.query';
 import { costsDocument, statementDocument, type Statement } from './finances.query';
 import { Costs } from './costs';
+import { fundingAndOwnership } from './ownership';
 import { Retirement } from './retirement';
 import { loadSavings } from './savings';
 import { loadSuppliersForOfficer } from './set-up';
@@ -100,7 +101,10 @@ function describeBreakEven(visit: Visit, asset: Asset, { isSettled, uses, costRe
   return describeRate(costRecovery.breakEvenPerUnit, 'METER') ?? describeRate(costRecovery.breakEvenPerHour, 'HOUR');
 }
 
-export async function financesTab(visit: MemberVisit, asset: Asset) {
+export const financesTab = (visit: MemberVisit, asset: Asset) =>
+  Promise.all([incomeAndCosts(visit, asset), fundingAndOwnership(visit, asset)]);
+
+async function incomeAndCosts(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
   const statement = await loadStatement(visit, asset);
   if (!statement) return <Notice>{t('frame.withheld')}</Notice>;

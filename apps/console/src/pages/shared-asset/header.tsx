@@ -1,14 +1,13 @@
 // The header of a shared asset's pages. An asset is proposed, funded and acquired, and is then available until it is
 // retired. The phases before it is available are its set-up.
 import { maySend } from '../../api/mutations';
-import { Badge, Notice, PageHeader, ReasonField, Steps, Tabs, type Some } from '../../components';
-import { isStaff, isViewer, useVisit, type MemberVisit } from '../../visit';
+import { Badge, MenuFormWithReason, MenuLink, Notice, PageHeader, present, Steps, Tabs } from '../../components';
+import { isStaff, isViewer, useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
 import { isPurchaseAwaitingApproval } from './steps';
 import { memberRateInWords } from './tariff';
 import { useAssetVisit } from './asset-visit';
-import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 
 const tones = {
   PROPOSED: undefined,
@@ -56,7 +55,7 @@ function findSetUpStage(asset: Asset): (typeof setUpStages)[number] {
   return getPhase(asset) === 'FUNDED' || isPurchaseAwaitingApproval(asset) ? 'purchase' : 'funding';
 }
 
-function showsFundingTab(asset: Asset, isOfficer: boolean): boolean {
+function hasFundingToShow(asset: Asset, isOfficer: boolean): boolean {
   const hasShares = asset.shareCapital !== null;
   if (hasShares) return !isCalledOff(asset);
   const isAcquired = asset.acquisition !== null;
@@ -65,57 +64,77 @@ function showsFundingTab(asset: Asset, isOfficer: boolean): boolean {
   return isOfficer || hasFundings;
 }
 
-/** Lists the tabs that follow the first one. A tab that is not for this viewer or this asset is falsy. */
-function listFurtherTabs(visit: MemberVisit, asset: Asset) {
+interface HeaderProps extends AssetProps {
+  /** The last part of the address. It is undefined on the first tab. */
+  readonly page: string | undefined;
+}
+
+/** The tabs for this viewer. Somebody who has no tab for the finances gets their section on the funding alone. */
+function AssetTabs({ asset, page }: HeaderProps) {
+  const visit = useAssetVisit();
   const { t, linkTo, who } = visit;
-  const tab = (name: 'uses' | 'finances' | 'upkeep' | 'runs' | 'funding' | 'settings') => ({
+  const tab = (name: 'uses' | 'finances' | 'funding' | 'upkeep', section: string = name) => ({
     href: linkTo('equipment', asset.id, name),
     label: t(`equipment.tabs.${name}`),
+    isCurrent: page === name || page === section,
   });
   const isOfficer = isStaff(visit);
-  const isOfficerOrCustodian = isOfficer || asset.custodians.some((custodian) => isViewer(who, custodian));
+  const isCustodian = asset.custodians.some((custodian) => isViewer(who, custodian));
   const isSetUp = hasFinishedSetUp(asset);
-  const showsRuns = isSetUp && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun'));
-  const mayChangeSettings = maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline');
-  return [
-    isSetUp && tab('uses'),
-    isSetUp && isOfficer && tab('finances'),
-    isSetUp && isOfficerOrCustodian && tab('upkeep'),
-    showsRuns && tab('runs'),
-    showsFundingTab(asset, isOfficer) && tab('funding'),
-    mayChangeSettings && tab('settings'),
-  ];
+  const tabs = present([
+    { href: linkTo('equipment', asset.id), label: t(isSetUp ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp') },
+    isSetUp && tab('uses', 'runs'),
+    isSetUp && isOfficer ? tab('finances', 'funding') : hasFundingToShow(asset, isOfficer) && tab('funding'),
+    isSetUp && (isOfficer || isCustodian) && tab('upkeep'),
+  ]);
+  return tabs.length > 1 ? <Tabs label={asset.title} tabs={tabs} /> : null;
+}
+
+function CallOff({ asset }: AssetProps) {
+  const { t } = useVisit();
+  if (!maySend(asset, 'callOffAsset')) return null;
+  return (
+    <MenuFormWithReason
+      title={t('equipment.callOff')}
+      note={t('equipment.callOffHelp')}
+      mutation="callOffAsset"
+      row={asset.id}
+      values={{ assetId: asset.id }}
+      isDangerous
+    />
+  );
+}
+
+export function SettingsHeader({ asset }: AssetProps) {
+  const { t, linkTo } = useAssetVisit();
+  return (
+    <>
+      <PageHeader
+        back={[linkTo('equipment', asset.id), asset.title]}
+        title={t('equipment.settings')}
+        badge={<PhaseBadge of={asset} />}
+      />
+      <CallOff asset={asset} />
+    </>
+  );
 }
 
 /** The name, price and state of an asset, and the tabs of its pages. */
-export function Header({ asset }: AssetProps) {
+export function Header({ asset, page }: HeaderProps) {
   const visit = useAssetVisit();
   const { t, linkTo } = visit;
   const { id, title } = asset;
-  const callOffForms: Some<RowForm> = [
-    maySend(asset, 'callOffAsset') && {
-      ...mendingWords(visit, 'callOff', title),
-      mutation: 'callOffAsset',
-      note: t('equipment.callOffHelp'),
-      values: { assetId: id },
-      fields: <ReasonField />,
-    },
-  ];
-  const firstTab = {
-    href: linkTo('equipment', id),
-    label: t(hasFinishedSetUp(asset) ? 'equipment.tabs.bookings' : 'equipment.tabs.setUp'),
-  };
-  const furtherTabs = listFurtherTabs(visit, asset);
+  const mayChangeSettings = maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline');
   return (
     <>
       <PageHeader
         back={[linkTo('equipment'), t('equipment.title')]}
         title={title}
         badge={<PhaseBadge of={asset} />}
-        actions={<FormLinks row={asset} forms={callOffForms} />}
         note={memberRateInWords(visit, asset)}
       />
-      <OpenedForm rows={[asset]} formsOf={() => callOffForms} />
+      {mayChangeSettings && <MenuLink href={linkTo('equipment', id, 'settings')} label={t('equipment.settings')} />}
+      <CallOff asset={asset} />
       {isBeingSetUp(asset) && (
         <Steps
           steps={Object.values(t.labels('equipment.stages', setUpStages))}
@@ -124,7 +143,7 @@ export function Header({ asset }: AssetProps) {
       )}
       {!isCalledOff(asset) && <OutOfService asset={asset} />}
       {asset.maintenancePlan?.due && <Notice tone="bad" title={t('equipment.maintenanceDue')} />}
-      {furtherTabs.some(Boolean) && <Tabs label={title} tabs={[firstTab, ...furtherTabs]} />}
+      <AssetTabs asset={asset} page={page} />
     </>
   );
 }

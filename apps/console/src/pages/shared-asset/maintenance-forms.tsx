@@ -1,111 +1,147 @@
-// Describes the forms that plan, record and correct the maintenance of a shared asset. The page shows each form as a
-// link that opens it. In the lists of forms, `false` stands for a form that the viewer does not get.
+// The forms that plan, record and correct the maintenance of a shared asset.
 import { maySend } from '../../api/mutations';
-import { Input, type Some } from '../../components';
-import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
+import { Input, MenuForm, Row } from '../../components';
 import { hasRightTo } from '../../parts/funding/rights';
-import { titleForm } from '../../parts/texts/title-form';
-import { useVisit, type MemberVisit } from '../../visit';
-import type { Asset, AssetProps } from './asset.query';
+import { useVisit } from '../../visit';
+import type { AssetProps } from './asset.query';
+import { EditTitle } from './edit-title';
 import { WhenField } from './exchanges';
 import type { Upkeep, Work } from './maintenance.query';
 import { SlotFields } from './slot-fields';
 
-/** Gives a form the same text for the link that opens it and for its heading. */
-const titled = (title: string) => ({ label: title, title });
+interface UpkeepProps extends AssetProps {
+  readonly upkeep: Upkeep;
+}
 
-export const listUpkeepForms = ({ t }: MemberVisit, asset: Asset, { maintenancePlan }: Upkeep): Some<RowForm> => {
-  const sharedProps = { values: { assetId: asset.id }, submit: t('common.save') };
-  return [
-    maySend(asset, 'scheduleMaintenance') && {
-      ...sharedProps,
-      ...titled(t('equipment.upkeep.schedule')),
-      mutation: 'scheduleMaintenance',
-      note: t('equipment.upkeep.displaces'),
-      fields: [<Input name="title" label={t('equipment.upkeep.work')} />, <SlotFields asset={asset} />],
-    },
-    maySend(asset, 'completeMaintenance') && {
-      ...sharedProps,
-      ...titled(t('equipment.upkeep.record')),
-      mutation: 'completeMaintenance',
-      fields: <DoneFields asset={asset} />,
-    },
-    maySend(asset, 'reportDamage') && {
-      ...sharedProps,
-      ...titled(t('equipment.upkeep.reportDamage')),
-      mutation: 'reportDamage',
-      fields: [
-        <Input name="summary" label={t('equipment.whatIsBroken')} />,
-        <WhenField asset={asset} />,
-        <Input name="evidence" label={t('field.evidence')} />,
-      ],
-    },
-    // The API tries this command without any intervals, and so lists it as refused with `PLAN_EMPTY`. `hasRightTo`
-    // ignores that refusal.
-    hasRightTo(asset, 'setMaintenancePlan', 'PLAN_EMPTY') && {
-      ...sharedProps,
-      ...titled(t(maintenancePlan ? 'equipment.upkeep.editPlan' : 'equipment.upkeep.setPlan')),
-      mutation: 'setMaintenancePlan',
-      fields: <PlanFields asset={asset} plan={maintenancePlan} />,
-    },
-  ];
-};
+/** The buttons that record and schedule maintenance. Recording it is the next step while it is due. */
+export function MaintenanceButtons({ asset }: AssetProps) {
+  const { t } = useVisit();
+  const entry = { row: asset.id, values: { assetId: asset.id }, submit: t('common.save') };
+  return (
+    <Row>
+      {maySend(asset, 'completeMaintenance') && (
+        <MenuForm
+          {...entry}
+          title={t('equipment.upkeep.record')}
+          mutation="completeMaintenance"
+          button={asset.maintenancePlan?.due ? 'primary' : 'plain'}
+        >
+          <DoneFields asset={asset} />
+        </MenuForm>
+      )}
+      {maySend(asset, 'scheduleMaintenance') && (
+        <MenuForm
+          {...entry}
+          title={t('equipment.upkeep.schedule')}
+          note={t('equipment.upkeep.displaces')}
+          mutation="scheduleMaintenance"
+          button="plain"
+        >
+          <Input name="title" label={t('equipment.upkeep.work')} />
+          <SlotFields asset={asset} />
+        </MenuForm>
+      )}
+    </Row>
+  );
+}
 
-/** The forms for one entry of maintenance work. Of the work that is done, only the latest record can be withdrawn. */
-export function listWorkForms(
-  visit: MemberVisit,
-  asset: Asset,
-  { lastMaintenanceId }: Upkeep,
-  work: Work,
-): Some<RowForm> {
-  const { t } = visit;
-  if (!maySend(asset, 'scheduleMaintenance')) return [];
-  const { id: maintenanceId, status } = work;
-  const name = work.title ?? t('equipment.costs.MAINTENANCE');
-  const values = { assetId: asset.id, maintenanceId };
-  if (maintenanceId === lastMaintenanceId)
-    return [
-      {
-        ...mendingWords(visit, 'withdraw', name),
-        mutation: 'withdrawMaintenanceRecord',
-        note: t('equipment.upkeep.withdrawHelp'),
-        values,
-      },
-    ];
-  if (status !== 'SCHEDULED') return [];
-  return [
-    {
-      label: t('equipment.upkeep.markDone'),
-      title: name,
-      mutation: 'completeMaintenance',
-      values,
-      fields: <DoneFields asset={asset} />,
-    },
-    {
-      ...mendingWords(visit, 'moveDate', name),
-      mutation: 'moveMaintenance',
-      note: t('equipment.upkeep.displaces'),
-      values: { maintenanceId },
-      fields: <SlotFields asset={asset} slot={work} />,
-    },
-    // The people who may schedule runs may also change a title, even after the asset is retired.
-    hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED') && titleForm(visit, asset.id, maintenanceId, work.title ?? ''),
-    { ...mendingWords(visit, 'callOff', name), mutation: 'cancelMaintenance', values: { maintenanceId } },
-  ];
+/** The entries of the page's menu that report damage and set the maintenance plan. */
+export function UpkeepEntries({ asset, upkeep: { maintenancePlan } }: UpkeepProps) {
+  const { t } = useVisit();
+  const entry = { row: asset.id, values: { assetId: asset.id }, submit: t('common.save') };
+  // The API tries this command without any intervals, and so lists it as refused with `PLAN_EMPTY`.
+  const mayPlan = hasRightTo(asset, 'setMaintenancePlan', 'PLAN_EMPTY');
+  return (
+    <>
+      {maySend(asset, 'reportDamage') && (
+        <MenuForm {...entry} title={t('equipment.upkeep.reportDamage')} mutation="reportDamage">
+          <Input name="summary" label={t('equipment.whatIsBroken')} />
+          <WhenField asset={asset} />
+          <Input name="evidence" label={t('field.evidence')} />
+        </MenuForm>
+      )}
+      {mayPlan && (
+        <MenuForm
+          {...entry}
+          title={t(maintenancePlan ? 'equipment.upkeep.editPlan' : 'equipment.upkeep.setPlan')}
+          mutation="setMaintenancePlan"
+        >
+          <PlanFields asset={asset} plan={maintenancePlan} />
+        </MenuForm>
+      )}
+    </>
+  );
+}
+
+/** The menu of one piece of maintenance work. Of the work that is done, only the latest record can be withdrawn. */
+export function WorkEntries({ asset, upkeep, work }: UpkeepProps & { readonly work: Work }) {
+  const { t } = useVisit();
+  if (!maySend(asset, 'scheduleMaintenance')) return null;
+  if (work.id !== upkeep.lastMaintenanceId)
+    return work.status === 'SCHEDULED' && <ScheduledWorkEntries asset={asset} work={work} />;
+  return (
+    <MenuForm
+      title={t('mend.withdraw')}
+      note={t('equipment.upkeep.withdrawHelp')}
+      mutation="withdrawMaintenanceRecord"
+      row={work.id}
+      values={{ assetId: asset.id, maintenanceId: work.id }}
+      isDangerous
+    />
+  );
+}
+
+function ScheduledWorkEntries({ asset, work }: AssetProps & { readonly work: Work }) {
+  const { t, format } = useVisit();
+  const entry = { row: work.id, values: { maintenanceId: work.id } };
+  // The people who may schedule runs may also change a title, even after the asset is retired.
+  const mayEditTitle = hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED');
+  return (
+    <>
+      {work.start > format.now && <MarkWorkDone asset={asset} work={work} />}
+      <MenuForm {...entry} title={t('mend.moveDate')} note={t('equipment.upkeep.displaces')} mutation="moveMaintenance">
+        <SlotFields asset={asset} slot={work} />
+      </MenuForm>
+      {mayEditTitle && <EditTitle asset={asset} of={work} />}
+      <MenuForm {...entry} title={t('mend.callOff')} mutation="cancelMaintenance" isDangerous />
+    </>
+  );
+}
+
+/** Records scheduled work as done. It is a button once the work has begun, and a menu's entry before. */
+export function MarkWorkDone({ asset, work }: AssetProps & { readonly work: Work }) {
+  const { t, format } = useVisit();
+  return (
+    <MenuForm
+      title={t('equipment.upkeep.markDone')}
+      heading={work.title ?? undefined}
+      mutation="completeMaintenance"
+      row={work.id}
+      values={{ assetId: asset.id, maintenanceId: work.id }}
+      button={work.start > format.now ? undefined : 'plain'}
+    >
+      <DoneFields asset={asset} />
+    </MenuForm>
+  );
 }
 
 /**
- * Lists the form that withdraws a report of damage, whose id begins with `damage_`. A member's report of a breakdown is
- * listed as damage too, but gets no form. It is dismissed by ending the downtime.
+ * Withdraws a report of damage, whose id begins with `damage_`. A member's report of a breakdown is listed as damage
+ * too, but gets no entry. It is dismissed by ending the downtime.
  */
-export const listDamageForms = (visit: MemberVisit, asset: Asset, damageId: string, name: string): Some<RowForm> => [
-  damageId.startsWith('damage_') &&
-    maySend(asset, 'reportDamage') && {
-      ...mendingWords(visit, 'withdraw', name),
-      mutation: 'withdrawDamageReport',
-      values: { assetId: asset.id, damageId },
-    },
-];
+export function WithdrawDamage({ asset, damageId }: AssetProps & { readonly damageId: string }) {
+  const { t } = useVisit();
+  if (!damageId.startsWith('damage_') || !maySend(asset, 'reportDamage')) return null;
+  return (
+    <MenuForm
+      title={t('mend.withdraw')}
+      mutation="withdrawDamageReport"
+      row={damageId}
+      values={{ assetId: asset.id, damageId }}
+      isDangerous
+    />
+  );
+}
 
 function DoneFields({ asset }: AssetProps) {
   const { t } = useVisit();

@@ -1,17 +1,20 @@
 // Shows the maintenance plan of a shared asset, and a table of its scheduled work, finished work and reported damage.
 import { sortBy } from 'es-toolkit';
-import { Card, EmptyState, Facts, Table } from '../../components';
-import { FormLinks, linksColumn, OpenedForm } from '../../parts/corrections/row-forms';
+import { maySend } from '../../api/mutations';
+import { EmptyState, Table } from '../../components';
+import { joinWithDots } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
-import { listDamageForms, listUpkeepForms, listWorkForms } from './maintenance-forms';
-import { upkeepDocument, type Upkeep } from './maintenance.query';
+import { MaintenanceButtons, MarkWorkDone, UpkeepEntries, WithdrawDamage, WorkEntries } from './maintenance-forms';
+import { upkeepDocument, type Upkeep, type Work } from './maintenance.query';
 
 const mostDamagesShown = 30;
 
 /** Lists the maintenance work and the reports of damage as rows of one table, the latest first. */
 function listEntries(visit: MemberVisit, asset: Asset, upkeep: Upkeep) {
   const { t } = visit;
+  const mayMarkDone = ({ status, start }: Work) =>
+    status === 'SCHEDULED' && start <= visit.format.now && maySend(asset, 'scheduleMaintenance');
   const work = upkeep.maintenance.nodes.map((entry) => ({
     id: entry.id,
     at: entry.completedAt ?? entry.start,
@@ -19,12 +22,22 @@ function listEntries(visit: MemberVisit, asset: Asset, upkeep: Upkeep) {
     note: entry.status === 'SCHEDULED' ? visit.format.span(entry) : entry.note,
     status: t(`equipment.work.${entry.status}`),
     isDue: entry.status === 'SCHEDULED',
-    forms: listWorkForms(visit, asset, upkeep, entry),
+    step: mayMarkDone(entry) && <MarkWorkDone asset={asset} work={entry} />,
+    menu: <WorkEntries asset={asset} upkeep={upkeep} work={entry} />,
   }));
   const damage = (upkeep.damages ?? []).slice(-mostDamagesShown).map(({ id, at, summary }) => {
     const status = t('equipment.conditions.DAMAGED');
     const name = summary ?? status;
-    return { id, at, name, note: null, status, isDue: false, forms: listDamageForms(visit, asset, id, name) };
+    return {
+      id,
+      at,
+      name,
+      note: null,
+      status,
+      isDue: false,
+      step: false,
+      menu: <WithdrawDamage asset={asset} damageId={id} />,
+    };
   });
   return sortBy([...work, ...damage], ['at']).toReversed();
 }
@@ -35,22 +48,19 @@ export async function maintenanceSection(visit: MemberVisit, asset: Asset) {
   if (!upkeep) return null;
   const { everyDays, everyUnits } = upkeep.maintenancePlan ?? {};
   const rows = listEntries(visit, asset, upkeep);
-  const forms = listUpkeepForms(visit, asset, upkeep);
+  const plan = joinWithDots(
+    everyDays ? `${t('equipment.everyDays')}: ${format.number(everyDays)}` : undefined,
+    everyUnits && `${t('equipment.everyUnits')}: ${format.number(everyUnits)} ${asset.meterUnit ?? ''}`,
+  );
   return (
     <>
-      <Card title={t('equipment.costs.MAINTENANCE')}>
-        <Facts
-          of={[
-            [t('equipment.everyDays'), everyDays],
-            [t('equipment.everyUnits'), everyUnits && `${format.number(everyUnits)} ${asset.meterUnit ?? ''}`],
-          ]}
-        />
-        <FormLinks row={asset} forms={forms} />
-      </Card>
-      <OpenedForm rows={[{ id: asset.id, forms }, ...rows]} formsOf={(row) => row.forms} />
+      <UpkeepEntries asset={asset} upkeep={upkeep} />
       <Table
         id="maintenance"
-        name={t('equipment.costs.MAINTENANCE')}
+        title={t('equipment.costs.MAINTENANCE')}
+        note={plan}
+        action={<MaintenanceButtons asset={asset} />}
+        menu={(maySend(asset, 'scheduleMaintenance') || maySend(asset, 'reportDamage')) && (({ menu }) => menu)}
         rows={rows}
         empty={<EmptyState icon="settings" title={t('equipment.noMaintenance')} />}
         columns={{
@@ -62,7 +72,11 @@ export async function maintenanceSection(visit: MemberVisit, asset: Asset) {
             tone: ({ isDue }) => (isDue ? 'wait' : undefined),
             place: 'key',
           },
-          actions: linksColumn(visit, rows, (row) => row.forms),
+          step: rows.some(({ step }) => step) && {
+            label: t('common.nextStep'),
+            cell: ({ step }) => step,
+            place: 'end',
+          },
         }}
       />
     </>

@@ -1,12 +1,13 @@
-import type { ComponentChildren } from 'preact';
-import type { Mutation } from '../../api/mutations';
-import { Card, FoldedForm, ReasonField } from '../../components';
+import { union } from 'es-toolkit';
+import { MenuForm, MenuFormWithReason, Table } from '../../components';
+import { nameColumn } from '../../parts/members/member-column';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator, isViewer, type MemberVisit } from '../../visit';
+import { isCoordinator, isViewer, useVisit, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
+import { describeSlot } from './times';
 
 /** A keeper is a coordinator, or a custodian of the asset. Keepers hand the asset over and take it back. */
 export const isKeeper = (visit: MemberVisit, { custodians }: Asset): boolean =>
@@ -19,12 +20,8 @@ export function decidesOn(visit: MemberVisit, asset: Asset, { enterprise }: Pick
   return !actsForBookingMember;
 }
 
-/**
- * Shows keepers the bookings of the past week that count as missed, or that were cancelled late. If a keeper only
- * forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member.
- */
-export function Missed({ asset }: AssetProps) {
-  const visit = useAssetVisit();
+/** Finds the bookings of the past week for which the viewer can still record a hand-over, or excuse the member. */
+function findMissed(visit: MemberVisit, asset: Asset) {
   const { missed, released } = asset;
   // A booking was not collected if the member did not come, or if somebody else's late return displaced the booking.
   const uncollectedBookings = missed.nodes
@@ -35,49 +32,70 @@ export function Missed({ asset }: AssetProps) {
   const excusableBookings = [...noShows, ...lateReleases].filter(
     (booking) => !booking.excused && decidesOn(visit, asset, booking),
   );
+  const mayHandOver = !asset.retiredAt && canSayWhen(visit, asset);
+  return { toHandOver: mayHandOver ? uncollectedBookings : [], toExcuse: excusableBookings };
+}
+
+/** A longer list is folded, so that the coming bookings stay in view. */
+const mostUnfoldedRows = 2;
+
+/**
+ * Shows keepers the bookings of the past week that count as missed, or that were cancelled late. If a keeper only
+ * forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member.
+ */
+export function Missed({ asset }: AssetProps) {
+  const visit = useAssetVisit();
+  const { t } = visit;
+  const { toHandOver, toExcuse } = findMissed(visit, asset);
+  const rows = union(toHandOver, toExcuse);
   return (
-    <>
-      {!asset.retiredAt && canSayWhen(visit, asset) && (
-        <Bookings bookings={uncollectedBookings} textsAt="equipment.missed" mutation="recordHandOver">
-          <ExchangeInputs asset={asset} isLate />
-        </Bookings>
+    <Table
+      id="missed"
+      title={t('equipment.excuse.title')}
+      note={toHandOver.length > 0 && t('equipment.missed.help')}
+      outcome={rows.length > mostUnfoldedRows && t('equipment.missed.outcome', { count: rows.length })}
+      rows={rows}
+      empty={false}
+      columns={{
+        member: nameColumn(visit),
+        time: {
+          label: t('equipment.booking.time'),
+          value: (booking) => describeSlot(visit, booking),
+          note: ({ ending, excused }) =>
+            joinWithCommas(
+              t(ending?.late ? 'equipment.missed.cancelledLate' : 'equipment.missed.title'),
+              excused && t('equipment.excuse.done'),
+            ),
+          place: 'full',
+        },
+      }}
+      menu={(booking) => (
+        <>
+          {toHandOver.includes(booking) && <LateHandOver asset={asset} bookingId={booking.id} />}
+          {toExcuse.includes(booking) && <Excuse bookingId={booking.id} />}
+        </>
       )}
-      <Bookings bookings={excusableBookings} textsAt="equipment.excuse" mutation="excuseBooking">
-        <ReasonField />
-      </Bookings>
-    </>
+    />
   );
 }
 
-interface BookingsProps {
-  readonly bookings: Asset['missed']['nodes'];
-  /** The prefix of the keys of the list's texts. */
-  readonly textsAt: 'equipment.missed' | 'equipment.excuse';
-  readonly mutation: Mutation;
-  readonly children: ComponentChildren;
+function LateHandOver({ asset, bookingId }: AssetProps & { readonly bookingId: string }) {
+  const { t } = useVisit();
+  return (
+    <MenuForm title={t('equipment.missed.submit')} mutation="recordHandOver" values={{ bookingId }}>
+      <ExchangeInputs asset={asset} isLate />
+    </MenuForm>
+  );
 }
 
-/** A list of bookings, each with the same folded form. */
-function Bookings({ bookings, textsAt, mutation, children }: BookingsProps) {
-  const { t, format } = useAssetVisit();
-  if (bookings.length === 0) return null;
+function Excuse({ bookingId }: { readonly bookingId: string }) {
+  const { t } = useVisit();
   return (
-    <Card title={t(`${textsAt}.title`)} note={t(`${textsAt}.help`)}>
-      {bookings.map(({ id, enterprise, excused, ...slot }) => (
-        <FoldedForm
-          title={joinWithCommas(
-            format.name(enterprise),
-            format.weekday(slot.start),
-            format.span(slot),
-            excused && t('equipment.excuse.done'),
-          )}
-          mutation={mutation}
-          values={{ bookingId: id }}
-          submit={t(`${textsAt}.submit`)}
-        >
-          {children}
-        </FoldedForm>
-      ))}
-    </Card>
+    <MenuFormWithReason
+      title={t('equipment.excuse.submit')}
+      note={t('equipment.excuse.help')}
+      mutation="excuseBooking"
+      values={{ bookingId }}
+    />
   );
 }

@@ -1,4 +1,4 @@
-import { FoldedForm, SignedPaperInput } from '../../components';
+import { MenuForm, SignedPaperInput } from '../../components';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
@@ -22,17 +22,16 @@ export function MoveBooking({ asset, booking, isOnPaper }: MoveProps) {
   // booking has the same mutation, and `change` tells the two forms apart.
   const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'move' };
   return (
-    <FoldedForm
+    <MenuForm
       title={t('mend.moveDate')}
       mutation="changeBooking"
       values={values}
       submit={t('equipment.booking.submitMove')}
       done={isOnPaper ? t('equipment.booking.moveEntered') : undefined}
-      look="plain"
     >
       <SlotFields asset={asset} slot={booking} />
       {needsApproval && <small>{t('equipment.booking.moveNeedsApproval')}</small>}
       {isOnPaper && <SignedPaperInput />}
-    </FoldedForm>
+    </MenuForm>
   );
 }

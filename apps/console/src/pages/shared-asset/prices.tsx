@@ -3,10 +3,9 @@
 // correction, `wrong` is the recorded tariff or hire price.
 import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Card, Facts, Hidden, Input, type Some } from '../../components';
+import { Card, Facts, Hidden, Input, MenuForm, Row, RowMenu, type WithChildren } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
-import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
@@ -38,19 +37,25 @@ const listHirePrices = (asset: Asset): HirePrice[] =>
   asset.hireBaselines.filter((hire) => !hire.isReplaced && (mayCorrectHirePrices(asset) || !findEnd(asset, hire)));
 
 /**
- * Builds the form that corrects a tariff. The API can't tell in advance who may send `setTariff`, because it refuses a
+ * The entry that corrects a tariff. The API can't tell in advance who may send `setTariff`, because it refuses a
  * tariff without figures. So the form is offered to those who may change the rules, who are the same people.
  */
-function buildTariffCorrection(visit: Visit, asset: Asset, wrong: Tariff): RowForm | false {
-  if (!maySend(asset, 'changeAccessRules')) return false;
+function CorrectTariff({ asset, wrong }: AssetProps & { readonly wrong: Tariff }) {
+  const visit = useVisit();
+  const { t } = visit;
+  if (!maySend(asset, 'changeAccessRules')) return null;
   const isPastTariff = isTariffReplaced(visit, asset, wrong);
-  return {
-    ...mendingWords(visit, 'correct', visit.t('equipment.prices.title')),
-    mutation: 'setTariff',
-    values: { assetId: asset.id, ...(isPastTariff && { corrects: wrong.id }) },
-    note: isPastTariff ? visit.t('equipment.prices.earlierHelp') : undefined,
-    fields: <TariffFields asset={asset} wrong={wrong} />,
-  };
+  return (
+    <MenuForm
+      title={t('mend.correct')}
+      note={isPastTariff && t('equipment.prices.earlierHelp')}
+      mutation="setTariff"
+      row={wrong.id}
+      values={{ assetId: asset.id, ...(isPastTariff && { corrects: wrong.id }) }}
+    >
+      <TariffFields asset={asset} wrong={wrong} />
+    </MenuForm>
+  );
 }
 
 /**
@@ -66,40 +71,49 @@ const listEarlierTariffs = (visit: Visit, { tariffs }: Asset) =>
     return isStillCorrectable ? [{ ...tariff, end }] : [];
   });
 
-/** Lists the form that corrects a verified hire price, for the people who may declare hire prices. */
-function listHireCorrections(visit: Visit, asset: Asset, hire: HirePrice): Some<RowForm> {
-  const mayCorrect = hire.verifiedAt && hire.basis === 'HIRE_RATE' && mayCorrectHirePrices(asset);
-  return [
-    mayCorrect && {
-      ...mendingWords(visit, 'correct', visit.t('equipment.prices.hire')),
-      mutation: 'declareHireBaseline',
-      values: { assetId: asset.id, corrects: hire.id },
-      fields: <HirePriceFields asset={asset} wrong={hire} />,
-    },
-  ];
+/** The entry that corrects a verified hire price, for the people who may declare hire prices. */
+function CorrectHirePrice({ asset, wrong }: AssetProps & { readonly wrong: HirePrice }) {
+  const { t } = useVisit();
+  if (!wrong.verifiedAt || wrong.basis !== 'HIRE_RATE' || !mayCorrectHirePrices(asset)) return null;
+  return (
+    <MenuForm
+      title={t('mend.correct')}
+      mutation="declareHireBaseline"
+      row={wrong.id}
+      values={{ assetId: asset.id, corrects: wrong.id }}
+    >
+      <HirePriceFields asset={asset} wrong={wrong} />
+    </MenuForm>
+  );
 }
 
+const RateWithMenu = ({ rate, children }: WithChildren & { readonly rate: string }) => (
+  <Row>
+    {rate}
+    <RowMenu about={rate}>{children}</RowMenu>
+  </Row>
+);
+
 /** What use costs now, the price that comes next, and the price of hiring elsewhere. */
-export function Prices({ asset }: AssetProps) {
+export function Prices({ asset, children }: AssetProps & WithChildren) {
   const visit = useVisit();
   const { t, format } = visit;
   const currentTariff = findCurrentTariff(asset.tariffs, format.now);
   const hirePrices = listHirePrices(asset);
   const describeRate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
   const comingTariffs = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
-  const listHireForms = (hire: HirePrice) => listHireCorrections(visit, asset, hire);
   const earlierTariffs = maySend(asset, 'changeAccessRules') ? listEarlierTariffs(visit, asset) : [];
-  const tariffRows = compact([...earlierTariffs, currentTariff, ...comingTariffs]);
-  const listTariffForms = (tariff: Tariff): Some<RowForm> => [buildTariffCorrection(visit, asset, tariff)];
-  const describeTariff = (tariff: Tariff) => [
-    describeRate(tariff.member, tariff.basis),
-    <FormLinks row={tariff} forms={listTariffForms(tariff)} />,
-  ];
+  const describeTariff = (tariff: Tariff) => (
+    <RateWithMenu rate={describeRate(tariff.member, tariff.basis)}>
+      <CorrectTariff asset={asset} wrong={tariff} />
+    </RateWithMenu>
+  );
   const describeHire = (hire: HirePrice) => (
     <>
-      {describeRate(hire.rate, hire.per)}{' '}
+      <RateWithMenu rate={describeRate(hire.rate, hire.per)}>
+        <CorrectHirePrice asset={asset} wrong={hire} />
+      </RateWithMenu>
       {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
-      <FormLinks row={hire} forms={listHireForms(hire)} />
     </>
   );
   const memberPrice = currentTariff ? describeTariff(currentTariff) : t('equipment.prices.free');
@@ -121,22 +135,19 @@ export function Prices({ asset }: AssetProps) {
     return [earlierLabel ?? label, describeHire(hire)] as const;
   });
   return (
-    <>
-      <Card title={t('equipment.prices.title')}>
-        <Facts
-          of={[
-            [t('equipment.prices.member'), memberPrice],
-            [t('equipment.prices.nonMember'), nonMemberPrice],
-            ...feeFacts,
-            ...comingFacts,
-            ...earlierFacts,
-            ...hireFacts,
-          ]}
-        />
-      </Card>
-      <OpenedForm rows={tariffRows} formsOf={listTariffForms} />
-      <OpenedForm rows={hirePrices} formsOf={listHireForms} />
-    </>
+    <Card title={t('equipment.prices.title')}>
+      <Facts
+        of={[
+          [t('equipment.prices.member'), memberPrice],
+          [t('equipment.prices.nonMember'), nonMemberPrice],
+          ...feeFacts,
+          ...comingFacts,
+          ...earlierFacts,
+          ...hireFacts,
+        ]}
+      />
+      {children}
+    </Card>
   );
 }
 

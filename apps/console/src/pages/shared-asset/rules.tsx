@@ -1,7 +1,7 @@
 // The form fields for the rules by which members book a shared asset. The forms ask only for the main rules, and send
 // the other rules unchanged in hidden fields.
 import { uniq, omit } from 'es-toolkit';
-import { CheckboxWithFields, Input, Stack } from '../../components';
+import { CheckboxWithFields, Facts, Input, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { Asset } from './asset.query';
 
@@ -124,5 +124,29 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         />
       ))}
     </>
+  );
+}
+
+/** Shows the main rules. */
+export function RuleFacts({ rules }: { readonly rules: Rules }) {
+  const { t, format } = useVisit();
+  const openings = rules.openingHours.map(({ weekday, start, end }) => (
+    <div>
+      {format.dayOfWeek(weekdays.indexOf(weekday))}, {start} – {end}
+    </div>
+  ));
+  return (
+    <Facts
+      of={[
+        [t('equipment.openingDays'), openings.length > 0 ? openings : t('equipment.booking.allDay')],
+        [t('equipment.longestBooking'), format.hours(rules.maximumMinutes / 60)],
+        [t('equipment.horizon'), rules.horizonDays],
+        [t('equipment.cutOff'), rules.cutOffHours],
+        [t('equipment.approval'), t(`equipment.approvals.${rules.approval}`)],
+        ...yesOrNoRules.map(
+          (name) => [t(`equipment.rules.${name}.label`), t(`equipment.rules.${name}.${rules[name] ?? false}`)] as const,
+        ),
+      ]}
+    />
   );
 }

@@ -1,39 +1,43 @@
-// The forms that schedule, join, complete and mend a joint run. In a run, several members use the asset together and
-// share the cost, for example one firing of a kiln. A member's `part` is the quantity with which it joins.
+// The forms that schedule, complete and mend a joint run. In a run, several members use the asset together and
+// share the cost, for example one firing of a kiln.
 import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { CheckboxList, Input, Row, type Some } from '../../components';
+import { CheckboxList, Input, MenuForm, Row, type Look } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
-import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { hasRightTo } from '../../parts/funding/rights';
-import { titleForm } from '../../parts/texts/title-form';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
+import { EditTitle } from './edit-title';
 import { WhenField } from './exchanges';
 import type { Run } from './runs.query';
 import { SlotFields } from './slot-fields';
 
-export const findOwnPart = ({ firm }: MemberVisit, { parts }: Run) =>
-  firm && parts.find(({ enterprise }) => enterprise?.id === firm.id);
+interface RunProps extends AssetProps {
+  readonly run: Run;
+  readonly suppliers: Suppliers | undefined;
+}
 
-export const buildScheduleRunForm = ({ t }: MemberVisit, asset: Asset): RowForm | false =>
-  maySend(asset, 'scheduleRun') && {
-    mutation: 'scheduleRun',
-    label: t('equipment.runs.schedule'),
-    title: t('equipment.runs.schedule'),
-    note: t('equipment.runs.help'),
-    values: { assetId: asset.id },
-    submit: t('common.save'),
-    fields: (
-      <>
-        <Input name="title" label={t('equipment.upkeep.work')} />
-        <SlotFields asset={asset} />
-        <Input name="joiningEndsAt" />
-        <TermsFields asset={asset} />
-      </>
-    ),
-  };
+export function ScheduleRun({ asset, button }: AssetProps & { readonly button?: Look }) {
+  const { t } = useVisit();
+  if (!maySend(asset, 'scheduleRun')) return null;
+  return (
+    <MenuForm
+      title={t('equipment.runs.schedule')}
+      note={t('equipment.runs.help')}
+      mutation="scheduleRun"
+      row={asset.id}
+      values={{ assetId: asset.id }}
+      submit={t('common.save')}
+      button={button}
+    >
+      <Input name="title" label={t('equipment.upkeep.work')} />
+      <SlotFields asset={asset} />
+      <Input name="joiningEndsAt" />
+      <TermsFields asset={asset} />
+    </MenuForm>
+  );
+}
 
 /** The fields for the terms of a run. In a correction, `wrong` is the recorded run, whose terms fill the fields. */
 function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wrong?: Run }) {
@@ -68,112 +72,90 @@ function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wro
   );
 }
 
-/**
- * Lists the forms with which a member joins a run, corrects its quantity or leaves. Whoever may book the asset may
- * join.
- */
-export function listMemberRunForms(visit: MemberVisit, asset: Asset, run: Run): Some<RowForm> {
-  const { t, firm } = visit;
-  if (!firm || run.status !== 'JOINING' || !maySend(asset, 'requestBooking')) return [];
-  const { title } = run;
-  const { unit } = run.capacity;
-  const part = findOwnPart(visit, run);
-  const values = { runId: run.id, enterpriseId: firm.id };
-  const fields = (
-    <CorrectedInput
-      name="quantity"
-      label={t('equipment.runQuantity', { unit })}
-      unit={unit}
-      value={part?.quantity}
-      expected={null}
-    />
+const managesRuns = (asset: Asset): boolean => hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED');
+
+/** The button that records a run as done, once it has begun. */
+export function CompleteRun({ asset, run, suppliers }: RunProps) {
+  const { t, format } = useVisit();
+  if (run.status !== 'READY' || run.start > format.now || !managesRuns(asset)) return null;
+  return (
+    <MenuForm
+      title={t('equipment.upkeep.markDone')}
+      heading={run.title}
+      mutation="completeRun"
+      row={run.id}
+      values={{ runId: run.id }}
+      button="primary"
+    >
+      <Input name="cost" hint={t('equipment.runs.costHelp')} currency={asset.currency} value={run.estimatedCost} />
+      <PartyFields run={run} suppliers={suppliers} />
+      <WhenField asset={asset} />
+    </MenuForm>
   );
-  const words = part ? mendingWords(visit, 'correct', title) : { label: t('equipment.runs.join'), title };
-  return [
-    { ...words, mutation: 'joinRun', values, fields },
-    part && { ...mendingWords(visit, 'withdraw', title), mutation: 'leaveRun', values },
-  ];
 }
 
-/**
- * Lists the forms that an officer has for a run. In the list, `false` stands for a form that the run's status rules
- * out.
- */
-export function listOfficerRunForms(
-  visit: MemberVisit,
-  asset: Asset,
-  run: Run,
-  suppliers: Suppliers | undefined,
-): Some<RowForm> {
-  const { t, format } = visit;
-  const { title, status, start } = run;
-  const values = { runId: run.id };
-  if (status === 'COMPLETED')
-    return maySend(asset, 'recordAssetCost') ? listCorrectionForms(visit, asset, run, suppliers) : [];
-  if (status === 'CANCELLED' || !hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED')) return [];
-  return [
-    status === 'READY' &&
-      start <= format.now && {
-        label: t('equipment.upkeep.markDone'),
-        title,
-        mutation: 'completeRun',
-        values,
-        fields: <CompletionFields asset={asset} run={run} suppliers={suppliers} />,
-      },
-    status === 'JOINING' &&
-      !asset.retiredAt && {
-        ...mendingWords(visit, 'correct', title),
-        mutation: 'correctRunTerms',
-        values,
-        fields: <TermsFields asset={asset} wrong={run} />,
-      },
-    !asset.retiredAt && {
-      ...mendingWords(visit, 'moveDate', title),
-      mutation: 'moveRun',
-      note: t('equipment.runs.moveHelp'),
-      values,
-      fields: [<SlotFields asset={asset} slot={run} />, <Input name="joiningEndsAt" value={run.joiningEndsAt} />],
-    },
-    titleForm(visit, asset.id, run.id, title),
-    { ...mendingWords(visit, 'callOff', title), mutation: 'cancelRun', note: t('equipment.runs.callOffHelp'), values },
-  ];
+/** An officer's menu for a run. */
+export function MendRun(props: RunProps) {
+  const { t } = useVisit();
+  const { asset, run } = props;
+  const entry = { row: run.id, values: { runId: run.id } };
+  if (run.status === 'COMPLETED') return maySend(asset, 'recordAssetCost') && <MendCompletedRun {...props} />;
+  if (run.status === 'CANCELLED' || !managesRuns(asset)) return null;
+  return (
+    <>
+      {run.status === 'JOINING' && !asset.retiredAt && (
+        <MenuForm {...entry} title={t('mend.correct')} mutation="correctRunTerms">
+          <TermsFields asset={asset} wrong={run} />
+        </MenuForm>
+      )}
+      {!asset.retiredAt && (
+        <MenuForm {...entry} title={t('mend.moveDate')} note={t('equipment.runs.moveHelp')} mutation="moveRun">
+          <SlotFields asset={asset} slot={run} />
+          <Input name="joiningEndsAt" value={run.joiningEndsAt} />
+        </MenuForm>
+      )}
+      <EditTitle asset={asset} of={run} />
+      <MenuForm
+        {...entry}
+        title={t('mend.callOff')}
+        note={t('equipment.runs.callOffHelp')}
+        mutation="cancelRun"
+        isDangerous
+      />
+    </>
+  );
 }
 
-/** Lists the forms that correct a completed run. */
-function listCorrectionForms(
-  visit: MemberVisit,
-  asset: Asset,
-  run: Run,
-  suppliers: Suppliers | undefined,
-): Some<RowForm> {
-  const { t } = visit;
-  const { cost } = run;
-  const correction = { ...mendingWords(visit, 'correct', run.title), values: { runId: run.id } };
-  const costInput = { name: 'cost', currency: asset.currency };
-  // The API does not return a cost that waits for approval. So the form then has an empty field for the cost.
-  if (!cost)
-    return [
-      { ...correction, mutation: 'correctRunCost', fields: <Input {...costInput} expected={run.estimatedCost} /> },
-    ];
-  return [
-    {
-      ...correction,
-      mutation: 'correctRunCost',
-      fields: <CorrectedInput {...costInput} value={cost} follows={t('funding.follows.runCost')} />,
-    },
-    {
-      ...correction,
-      mutation: 'correctCompletedRun',
-      label: t('equipment.runs.correctParties'),
-      submit: t('mend.correct'),
-      note: t('equipment.runs.correctPartiesHelp'),
-      fields: <PartyFields run={run} suppliers={suppliers} />,
-    },
-  ];
+/** The API does not return a cost that waits for approval. So the form then has an empty field for the cost. */
+function MendCompletedRun({ asset: { currency }, run, suppliers }: RunProps) {
+  const { t } = useVisit();
+  const entry = { row: run.id, values: { runId: run.id } };
+  return (
+    <>
+      <MenuForm {...entry} title={t('mend.correct')} mutation="correctRunCost">
+        {run.cost ? (
+          <CorrectedInput name="cost" currency={currency} value={run.cost} follows={t('funding.follows.runCost')} />
+        ) : (
+          <Input name="cost" currency={currency} expected={run.estimatedCost} />
+        )}
+      </MenuForm>
+      {run.cost && (
+        <MenuForm
+          {...entry}
+          title={t('equipment.runs.correctParties')}
+          note={t('equipment.runs.correctPartiesHelp')}
+          mutation="correctCompletedRun"
+          submit={t('mend.correct')}
+        >
+          <PartyFields run={run} suppliers={suppliers} />
+        </MenuForm>
+      )}
+    </>
+  );
 }
 
 /** Asks who is owed the run's cost, and which members did not come. */
-function PartyFields({ run: { parts, supplier }, suppliers }: Omit<CompletionProps, 'asset'>) {
+function PartyFields({ run: { parts, supplier }, suppliers }: Omit<RunProps, 'asset'>) {
   const { t } = useVisit();
   const members = compact(parts.map(({ enterprise }) => enterprise));
   const absentParts = parts.filter(({ share }) => share?.attended === false);
@@ -182,22 +164,6 @@ function PartyFields({ run: { parts, supplier }, suppliers }: Omit<CompletionPro
     <>
       <CreditorField suppliers={suppliers} recorded={supplier} />
       <CheckboxList name="absent" label={t('field.absent')} options={members} ticked={absentMembers} />
-    </>
-  );
-}
-
-interface CompletionProps extends AssetProps {
-  readonly run: Run;
-  readonly suppliers: Suppliers | undefined;
-}
-
-function CompletionFields({ asset, run, suppliers }: CompletionProps) {
-  const { t } = useVisit();
-  return (
-    <>
-      <Input name="cost" hint={t('equipment.runs.costHelp')} currency={asset.currency} value={run.estimatedCost} />
-      <PartyFields run={run} suppliers={suppliers} />
-      <WhenField asset={asset} />
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The sale of a shared asset. It is entered with the retirement, and can be added or corrected afterwards.
 import { uniqBy } from 'es-toolkit';
-import { Card, Facts, Input, ReasonField, type Some } from '../../components';
-import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { maySend } from '../../api/mutations';
+import { Card, Facts, Input, MenuForm, ReasonField } from '../../components';
 import type { Suppliers } from '../../parts/funding/creditor';
 import { hasRightTo } from '../../parts/funding/rights';
 import { onlyActive } from '../../parts/pickers/parties';
@@ -19,7 +19,7 @@ interface SaleProps extends AssetProps {
 const canBeSold = ({ acquisition, owner }: Asset): boolean =>
   acquisition !== null && owner.kind !== 'ENTERPRISE' && owner.kind !== 'INSTITUTION';
 
-export function SaleFields({ asset, suppliers, sale }: SaleProps) {
+function SaleFields({ asset, suppliers, sale }: SaleProps) {
   const { t } = useVisit();
   if (!canBeSold(asset)) return null;
   const { currency, retiredAt } = asset;
@@ -44,36 +44,56 @@ export function SaleFields({ asset, suppliers, sale }: SaleProps) {
 
 /** Shows what a retired asset was sold for, with the form that enters or corrects it. */
 export function Sale(props: SaleProps) {
-  const visit = useAssetVisit();
-  const { t, format, firm } = visit;
+  const { t, format, firm } = useAssetVisit();
   const { asset, sale } = props;
   if (!asset.retiredAt || !canBeSold(asset)) return null;
-  const title = t('equipment.sale.title');
-  const forms: Some<RowForm> = [
-    !firm &&
-      hasRightTo(asset, 'retireAsset', 'ASSET_RETIRED') && {
-        ...(sale ? mendingWords(visit, 'correct', title) : { label: t('equipment.sale.enter'), title }),
-        mutation: 'retireAsset',
-        values: { assetId: asset.id },
-        fields: [<SaleFields {...props} />, <ReasonField />],
-        submit: t('common.sendForApproval'),
-      },
-  ];
+  const mayChange = !firm && hasRightTo(asset, 'retireAsset', 'ASSET_RETIRED');
   return (
-    <>
-      <Card title={title} action={<FormLinks row={asset} forms={forms} />}>
-        {sale ? (
-          <Facts
-            of={[
-              [t('change.field.salePrice'), format.money(sale.salePrice)],
-              sale.buyer && [t('change.field.buyerId'), format.name(sale.buyer)],
-            ]}
-          />
-        ) : (
-          <p>{t('equipment.sale.none')}</p>
-        )}
-      </Card>
-      <OpenedForm rows={[asset]} formsOf={() => forms} />
-    </>
+    <Card title={t('equipment.sale.title')}>
+      {sale ? (
+        <Facts
+          of={[
+            [t('change.field.salePrice'), format.money(sale.salePrice)],
+            sale.buyer && [t('change.field.buyerId'), format.name(sale.buyer)],
+          ]}
+        />
+      ) : (
+        <p>{t('equipment.sale.none')}</p>
+      )}
+      {mayChange && (
+        <MenuForm
+          title={t(sale ? 'equipment.sale.correct' : 'equipment.sale.enter')}
+          mutation="retireAsset"
+          row={asset.id}
+          values={{ assetId: asset.id }}
+          submit={t('common.sendForApproval')}
+        >
+          <SaleFields {...props} />
+          <ReasonField />
+        </MenuForm>
+      )}
+    </Card>
+  );
+}
+
+/** The entry of the page's menu that retires the asset, and records its sale if there is one. */
+export function Retire({ asset, suppliers }: SaleProps) {
+  const { t, format } = useVisit();
+  if (!maySend(asset, 'retireAsset')) return null;
+  return (
+    <MenuForm
+      title={t('step.retireAsset.title')}
+      note={t('step.retireAsset.help')}
+      mutation="retireAsset"
+      values={{ assetId: asset.id }}
+      submit={t('step.retireAsset.submit')}
+      isDangerous
+    >
+      {asset.remainingValue && (
+        <p>{t('equipment.retirement.writesOff', { amount: format.money(asset.remainingValue) })}</p>
+      )}
+      <ReasonField />
+      <SaleFields asset={asset} suppliers={suppliers} />
+    </MenuForm>
   );
 }

@@ -1,7 +1,7 @@
-// The forms for the steps that officers take on a shared asset, from recording its purchase to retiring it. A step is
+// The forms for the steps that officers take on a shared asset, from recording its purchase to changing its rules. A step is
 // named by its mutation. `commissionAsset` puts the asset into service.
 import { maySend } from '../../api/mutations';
-import { Hidden, Input, ReasonField } from '../../components';
+import { Hidden, Input } from '../../components';
 import type { MemberVisit } from '../../visit';
 import type { Suppliers } from '../../parts/funding/creditor';
 import { isOpen, offered } from '../../parts/funding/steps';
@@ -10,10 +10,8 @@ import type { Asset, AssetProps } from './asset.query';
 import { buildHiddenRuleValues, RulesFields } from './rules';
 import { HirePriceFields } from './prices';
 import { PurchaseFields } from './purchase';
-import { SaleFields } from './sale';
 import { TariffFields } from './tariff';
 import { useAssetVisit } from './asset-visit';
-import { isOpened } from '../../parts/corrections/row-forms';
 
 /**
  * Whether the asset has not been bought yet. The phase stays `FUNDING` until the purchase, also once the funding is
@@ -34,8 +32,8 @@ interface PurchaseProps extends AssetProps {
 interface StepsProps extends PurchaseProps {
   /** The steps that are due. */
   readonly next?: readonly Step[];
-  /** Further steps that are possible. Their forms are folded. */
-  readonly also?: readonly Step[];
+  /** Further steps that are possible. Each has a button that opens its form. */
+  readonly buttons?: readonly Step[];
 }
 
 const buildStepFields = (visit: MemberVisit, { asset, suppliers }: PurchaseProps) => ({
@@ -51,24 +49,14 @@ const buildStepFields = (visit: MemberVisit, { asset, suppliers }: PurchaseProps
   commissionAsset: asset.meterUnit && (
     <Input name="reading" label={visit.t('equipment.meterReading', { unit: asset.meterUnit })} required />
   ),
-  retireAsset: [
-    asset.remainingValue && (
-      <p>{visit.t('equipment.retirement.writesOff', { amount: visit.format.money(asset.remainingValue) })}</p>
-    ),
-    <ReasonField />,
-    <SaleFields asset={asset} suppliers={suppliers} />,
-  ],
 });
 
 /** Shows a form for each of the steps that the viewer may take. */
-export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
+export function AssetSteps({ next = [], buttons = [], ...props }: StepsProps) {
   const visit = useAssetVisit();
   const { asset } = props;
   const fields = buildStepFields(visit, props);
   const mayTake = (step: Step): boolean => {
-    // A step's form is hidden while a correction with the same mutation is open. A refusal would otherwise show in both
-    // forms.
-    if (isOpened(visit, step)) return false;
     // The API tries each step without input, and so lists `setTariff` and `commissionAsset` as refused: a higher price
     // needs a later day, and a meter needs its first reading. The people who may change the rules may also take these
     // two steps, so that right is checked instead.
@@ -78,7 +66,7 @@ export function AssetSteps({ next = [], also = [], ...props }: StepsProps) {
   return (
     <NextSteps
       steps={next.filter(mayTake)}
-      also={also.filter(mayTake)}
+      buttons={buttons.filter(mayTake)}
       values={{ assetId: asset.id }}
       fieldsOf={(step) => fields[step]}
     />

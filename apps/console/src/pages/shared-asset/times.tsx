@@ -1,6 +1,7 @@
 import { orThrow } from '@jointly/kernel';
 import { Input, Row } from '../../components';
-import type { Choice } from './hours';
+import type { Visit } from '../../visit';
+import type { Choice, Slot } from './hours';
 import { useAssetVisit } from './asset-visit';
 
 interface TimesProps {
@@ -23,3 +24,7 @@ export function Times({ of: { starts, ends }, end = ends[0] }: TimesProps) {
     </Row>
   );
 }
+
+/** Names a booked time, such as "Monday 5 January, 9:00 – 12:00". */
+export const describeSlot = ({ format }: Visit, slot: Slot): string =>
+  `${format.weekday(slot.start)}, ${format.span(slot)}`;

@@ -1,11 +1,10 @@
 // The upkeep tab of a shared asset shows its meter, its maintenance, and the list of meter readings.
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Card, Figure, Form, Input, loadPage, ReasonField, Table, type Some } from '../../components';
+import { Card, Figure, Form, Input, loadPage, MenuForm, ReasonField, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
-import { linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 import { maintenanceSection } from './maintenance';
-import { decidesOn } from './missed';
+import { decidesOn, isKeeper } from './missed';
 import { correctableSince } from './use-forms';
 import type { AssetProps, Asset } from './asset.query';
 import { WhenField } from './exchanges';
@@ -56,7 +55,12 @@ function Meter({ asset, reading, unit }: AssetProps & { readonly reading: string
     <Card title={t('equipment.meter')}>
       <Figure value={format.number(reading)} unit={unit} />
       {maySend(asset, 'recordMeterReading') && (
-        <Form mutation="recordMeterReading" values={{ assetId: asset.id }} submit={t('equipment.recordReading')}>
+        <Form
+          mutation="recordMeterReading"
+          values={{ assetId: asset.id }}
+          submit={t('equipment.recordReading')}
+          look={asset.maintenancePlan?.due ? 'plain' : 'primary'}
+        >
           <Input name="reading" label={t('equipment.meterReading', { unit })} expected={asset.meter} />
           <WhenField asset={asset} />
         </Form>
@@ -67,31 +71,29 @@ function Meter({ asset, reading, unit }: AssetProps & { readonly reading: string
 
 type Reading = NonNullable<ResultField<typeof readingsDocument, 'sharedAsset'>['readings']>['nodes'][number];
 
-/**
- * Builds the form that corrects a reading. Returns false if the reading is too old, or if the viewer may not correct
- * it.
- */
-function buildCorrectionForm(visit: MemberVisit, asset: Asset, { id, at, reading, booking }: Reading): RowForm | false {
-  const { t, format } = visit;
+/** The entry that corrects a reading. It is left out if the reading is too old, or if the viewer may not correct it. */
+function CorrectReading({ asset, of: { id, at, reading, booking } }: AssetProps & { readonly of: Reading }) {
+  const visit = useAssetVisit();
+  const { t } = visit;
   const unit = asset.meterUnit ?? '';
   // Recent readings can be corrected. The meter's present reading can be corrected however old it is, unless it belongs
   // to a booking and so to a bill.
   const isRecent = at >= correctableSince(visit);
   const isPresentReadingWithoutBill = !booking && reading === asset.meter;
-  if (!isRecent && !isPresentReadingWithoutBill) return false;
+  if (!isRecent && !isPresentReadingWithoutBill) return null;
   // Custodians and coordinators may correct a reading, unless they act for the member that booked.
   const bookedByNobody = { enterprise: null };
-  if (!decidesOn(visit, asset, booking ?? bookedByNobody)) return false;
+  if (!decidesOn(visit, asset, booking ?? bookedByNobody)) return null;
   const inputTexts = {
     label: t('equipment.meterReading', { unit }),
     follows: booking ? t('funding.follows.reading') : undefined,
   };
-  return {
-    ...mendingWords(visit, 'correct', format.dayAndTime(at)),
-    mutation: 'correctMeterReading',
-    values: { readingId: id },
-    fields: [<CorrectedInput name="reading" unit={unit} value={reading} {...inputTexts} />, <ReasonField />],
-  };
+  return (
+    <MenuForm title={t('mend.correct')} mutation="correctMeterReading" row={id} values={{ readingId: id }}>
+      <CorrectedInput name="reading" unit={unit} value={reading} {...inputTexts} />
+      <ReasonField />
+    </MenuForm>
+  );
 }
 
 async function readingsSection(visit: MemberVisit, asset: Asset, unit: string) {
@@ -101,35 +103,31 @@ async function readingsSection(visit: MemberVisit, asset: Asset, unit: string) {
     visit,
     async ({ first, after }) => (await visit.query(readingsDocument, { id, first, after })).sharedAsset?.readings,
   );
-  const listReadingForms = (reading: Reading): Some<RowForm> => [buildCorrectionForm(visit, asset, reading)];
   return (
-    <>
-      <OpenedForm rows={rows.nodes} formsOf={listReadingForms} />
-      <Table
-        title={t('equipment.readings')}
-        rows={rows}
-        download="readings"
-        fileUnit={unit}
-        columns={{
-          day: {
-            label: t('common.date'),
-            day: 'at',
-            cell: ({ at }) => format.shortDay(at),
-            note: ({ at }) => format.time(at),
-          },
-          occasion: {
-            label: t('equipment.occasion'),
-            value: ({ of }) => t(`equipment.occasions.${of}`),
-            note: ({ booking }) => booking?.enterprise?.name,
-          },
-          reading: {
-            label: t('equipment.meterReading', { unit }),
-            value: ({ reading }) => Number(reading),
-            place: 'key',
-          },
-          actions: linksColumn(visit, rows.nodes, listReadingForms),
-        }}
-      />
-    </>
+    <Table
+      title={t('equipment.readings')}
+      rows={rows}
+      download="readings"
+      fileUnit={unit}
+      columns={{
+        day: {
+          label: t('common.date'),
+          day: 'at',
+          cell: ({ at }) => format.shortDay(at),
+          note: ({ at }) => format.time(at),
+        },
+        occasion: {
+          label: t('equipment.occasion'),
+          value: ({ of }) => t(`equipment.occasions.${of}`),
+          note: ({ booking }) => booking?.enterprise?.name,
+        },
+        reading: {
+          label: t('equipment.meterReading', { unit }),
+          value: ({ reading }) => Number(reading),
+          place: 'key',
+        },
+      }}
+      menu={isKeeper(visit, asset) && ((reading) => <CorrectReading asset={asset} of={reading} />)}
+    />
   );
 }

@@ -1,13 +1,12 @@
 // The forms that enter, dispute and mend a past use of an asset. A use is either booked in advance, or entered
 // afterwards from a logbook (`enteredAt`). Keepers are the asset's custodians and the coordinators.
 import { days } from '@jointly/kernel';
-import { Input, ReasonField, Row, SignedPaperInput, type Some } from '../../components';
-import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
+import { Input, MenuForm, MenuFormWithReason, Row, SignedPaperInput } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { shift } from '../../texts/moments';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
-import type { Asset, AssetProps } from './asset.query';
+import type { AssetProps } from './asset.query';
 import { canSayWhen } from './exchanges';
 import { decidesOn, isKeeper } from './missed';
 import { ZoneNote } from './slot-fields';
@@ -19,9 +18,6 @@ import type { Use } from './uses.query';
 export const correctableSince = ({ format }: Pick<MemberVisit, 'format'>): string => shift(format.now, days(-400));
 
 export const getActualTimes = (use: Use) => ({ start: use.handOver?.at ?? use.start, end: use.return?.at ?? use.end });
-
-const describeUse = ({ format }: MemberVisit, use: Use): string =>
-  `${format.name(use.enterprise)}, ${format.day(getActualTimes(use).start)}`;
 
 interface EntryProps extends AssetProps {
   readonly members: readonly Named[];
@@ -57,92 +53,111 @@ function EntryFields({ asset, members, wrong }: EntryProps) {
   );
 }
 
-export const buildPastUseForm = (visit: MemberVisit, asset: Asset, members: readonly Named[]): RowForm | false =>
-  isKeeper(visit, asset) &&
-  !asset.retiredAt && {
-    mutation: 'recordPastUse',
-    label: visit.t('equipment.uses.enter'),
-    title: visit.t('equipment.uses.enter'),
-    note: visit.t('equipment.uses.enterHelp'),
-    values: { assetId: asset.id },
-    submit: visit.t('equipment.uses.submit'),
-    fields: <EntryFields asset={asset} members={members} />,
-  };
+export function EnterPastUse({ asset, members }: EntryProps) {
+  const visit = useAssetVisit();
+  const { t } = visit;
+  if (!isKeeper(visit, asset) || asset.retiredAt) return null;
+  return (
+    <MenuForm
+      title={t('equipment.uses.enter')}
+      note={t('equipment.uses.enterHelp')}
+      mutation="recordPastUse"
+      row={asset.id}
+      values={{ assetId: asset.id }}
+      submit={t('equipment.uses.submit')}
+      button="plain"
+    >
+      <EntryFields asset={asset} members={members} />
+    </MenuForm>
+  );
+}
 
-/** Builds the form that corrects the times of a booked use. The form needs a paper that the member signed. */
-function buildTimesForm(visit: MemberVisit, use: Use): RowForm {
-  const { t, format } = visit;
+interface OfUse {
+  readonly use: Use;
+}
+
+/** Corrects the times of a booked use. The form needs a paper that the member signed. */
+function CorrectTimes({ use }: OfUse) {
+  const { t, format } = useAssetVisit();
   const { start, end } = getActualTimes(use);
-  return {
-    ...mendingWords(visit, 'correct', describeUse(visit, use)),
-    mutation: 'correctUse',
-    note: use.bill ? t('equipment.uses.billChanges', { bill: format.money(use.bill.amount) }) : t('step.pledge.help'),
-    values: { bookingId: use.id },
-    fields: (
-      <>
-        <Input name="start" label={t('equipment.missed.when')} value={start} />
-        <Input name="end" label={t('equipment.returnedAt')} value={end} />
-        <SignedPaperInput />
-      </>
-    ),
-  };
+  const note = use.bill
+    ? t('equipment.uses.billChanges', { bill: format.money(use.bill.amount) })
+    : t('step.pledge.help');
+  return (
+    <MenuForm title={t('mend.correct')} note={note} mutation="correctUse" row={use.id} values={{ bookingId: use.id }}>
+      <Input name="start" label={t('equipment.missed.when')} value={start} />
+      <Input name="end" label={t('equipment.returnedAt')} value={end} />
+      <SignedPaperInput />
+    </MenuForm>
+  );
 }
 
-/**
- * Lists the forms with which a keeper corrects or withdraws a use, or upholds the record against a member's dispute.
- */
-function listKeeperForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
+/** The entries with which a keeper corrects or withdraws a use. */
+function MendUse({ asset, use, members }: EntryProps & OfUse) {
+  const visit = useAssetVisit();
   const { t, format } = visit;
-  const name = describeUse(visit, use);
-  const values = { bookingId: use.id };
   const bill = format.money(use.bill?.amount ?? { amount: '0', currency: asset.currency });
-  // A keeper is impartial unless they act for the member that used the asset.
-  const isImpartial = decidesOn(visit, asset, use);
   const wasBookedInAdvance = !use.enteredAt;
-  const hasTimesForm = wasBookedInAdvance && isImpartial && isCoordinator(visit) && canSayWhen(visit, asset);
-  const hasOpenDispute = use.dispute?.upheldAt === null;
-  return [
-    hasTimesForm && buildTimesForm(visit, use),
-    // This form replaces the whole use. Beside the form for the times, it is labelled as the one for another member.
-    {
-      ...mendingWords(visit, 'correct', name),
-      ...(hasTimesForm && { label: t('equipment.uses.otherMember'), submit: t('mend.correct') }),
-      mutation: 'recordPastUse',
-      note: t('equipment.uses.replaceHelp', { bill }),
-      values: { assetId: asset.id, corrects: use.id },
-      fields: <EntryFields asset={asset} members={members} wrong={use} />,
-    },
-    {
-      ...mendingWords(visit, 'withdraw', name),
-      mutation: 'withdrawUse',
-      note: t('equipment.uses.withdrawHelp', { bill }),
-      values,
-      fields: <ReasonField />,
-    },
-    hasOpenDispute &&
-      isImpartial && {
-        label: t('equipment.uses.uphold'),
-        title: name,
-        mutation: 'upholdUse',
-        values,
-        fields: <Input name="reason" label={t('equipment.uses.checked')} />,
-      },
-  ];
+  const hasTimesForm =
+    wasBookedInAdvance && decidesOn(visit, asset, use) && isCoordinator(visit) && canSayWhen(visit, asset);
+  return (
+    <>
+      {hasTimesForm && <CorrectTimes use={use} />}
+      {/* This form replaces the whole use. Beside the form for the times, it needs another title. */}
+      <MenuForm
+        title={t(hasTimesForm ? 'equipment.uses.otherMember' : 'mend.correct')}
+        note={t('equipment.uses.replaceHelp', { bill })}
+        mutation="recordPastUse"
+        row={use.id}
+        values={{ assetId: asset.id, corrects: use.id }}
+        submit={t('mend.correct')}
+      >
+        <EntryFields asset={asset} members={members} wrong={use} />
+      </MenuForm>
+      <MenuFormWithReason
+        title={t('mend.withdraw')}
+        note={t('equipment.uses.withdrawHelp', { bill })}
+        mutation="withdrawUse"
+        row={use.id}
+        values={{ bookingId: use.id }}
+        isDangerous
+      />
+    </>
+  );
 }
 
-export function listUseForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
+/** The menu of a use. Its member can dispute it, and an impartial keeper can uphold the record against the dispute. */
+export function UseEntries(props: EntryProps & OfUse) {
+  const visit = useAssetVisit();
   const { t, firm } = visit;
-  if (use.end < correctableSince(visit)) return [];
+  const { asset, use } = props;
+  if (use.end < correctableSince(visit)) return null;
+  const entry = { row: use.id, values: { bookingId: use.id } };
   const mayDispute = firm !== undefined && firm.id === use.enterprise?.id && !use.dispute;
-  return [
-    ...(isKeeper(visit, asset) ? listKeeperForms(visit, asset, use, members) : []),
-    mayDispute && {
-      label: t('equipment.uses.dispute'),
-      title: describeUse(visit, use),
-      note: t('equipment.uses.disputeHelp'),
-      mutation: 'disputeUse',
-      values: { bookingId: use.id },
-      fields: <Input name="reason" label={t('equipment.uses.whatIsWrong')} required />,
-    },
-  ];
+  const mayUphold = use.dispute?.upheldAt === null && decidesOn(visit, asset, use);
+  return (
+    <>
+      {isKeeper(visit, asset) && <MendUse {...props} />}
+      {mayUphold && (
+        <MenuForm
+          {...entry}
+          title={t('equipment.uses.uphold')}
+          note={t('equipment.uses.disputed', { words: use.dispute?.reason ?? '–' })}
+          mutation="upholdUse"
+        >
+          <Input name="reason" label={t('equipment.uses.checked')} />
+        </MenuForm>
+      )}
+      {mayDispute && (
+        <MenuForm
+          {...entry}
+          title={t('equipment.uses.dispute')}
+          note={t('equipment.uses.disputeHelp')}
+          mutation="disputeUse"
+        >
+          <Input name="reason" label={t('equipment.uses.whatIsWrong')} required />
+        </MenuForm>
+      )}
+    </>
+  );
 }

@@ -1,14 +1,14 @@
-// The tab that lists the past uses of a shared asset. A member sees only its own uses. Keepers, who are the asset's
-// custodians and the coordinators, also get a table of the disputed uses.
-import { EmptyState, loadPage, Table, type TableColumns } from '../../components';
-import { FormLinks, isOpened, linksColumn, OpenedForm, type FormsOf } from '../../parts/corrections/row-forms';
+// The tab that lists the joint runs and past uses of a shared asset. A member sees only its own uses. Keepers, who are
+// the asset's custodians and the coordinators, also get a table of the disputed uses.
+import { EmptyState, isOpened, loadPage, Table, type TableColumns } from '../../components';
 import { nameColumn } from '../../parts/members/member-column';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import type { Asset, AssetData } from './asset.query';
 import { isKeeper } from './missed';
 import { WaitingOnPaper } from './on-behalf';
-import { buildPastUseForm, listUseForms, getActualTimes } from './use-forms';
+import { runsSection } from './runs';
+import { EnterPastUse, getActualTimes, UseEntries } from './use-forms';
 import { disputedUsesDocument, usesDocument, type Use } from './uses.query';
 
 /** Loads a page of uses, the latest first. The API lists them the other way round, so its pages are read backwards. */
@@ -40,7 +40,7 @@ function describeDispute({ t }: MemberVisit, { dispute }: Use): string | undefin
   return t(dispute.upheldAt ? 'equipment.uses.upheld' : 'equipment.uses.disputed', { words });
 }
 
-function listColumns(visit: MemberVisit, rows: readonly Use[], listRowForms: FormsOf<Use>): TableColumns<Use> {
+function listColumns(visit: MemberVisit, rows: readonly Use[]): TableColumns<Use> {
   const { t, format, firm } = visit;
   return {
     time: {
@@ -61,7 +61,6 @@ function listColumns(visit: MemberVisit, rows: readonly Use[], listRowForms: For
       note: ({ bill }) => bill?.replaced && t('equipment.uses.formerBill', { bill: format.money(bill.replaced) }),
       place: 'key',
     },
-    actions: linksColumn(visit, rows, listRowForms),
   };
 }
 
@@ -73,28 +72,30 @@ export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { read
     isKeeper(visit, asset) && isOpened(visit, 'recordPastUse') ? membersByName(visit) : [],
   ]);
   const disputedUses = disputeData?.sharedAsset?.disputedUses ?? [];
-  const entryForms = [buildPastUseForm(visit, asset, members)];
-  const listRowForms = (use: Use) => listUseForms(visit, asset, use, members);
+  const hasMenus = isKeeper(visit, asset) || visit.firm !== undefined;
+  const menu = hasMenus && ((use: Use) => <UseEntries asset={asset} use={use} members={members} />);
   return (
     <>
       {isCoordinator(visit) && <WaitingOnPaper asset={asset} toDecide={data.proposals ?? []} />}
-      <OpenedForm rows={[asset]} formsOf={() => entryForms} />
-      <OpenedForm rows={[...disputedUses, ...uses.nodes]} formsOf={listRowForms} />
       {disputedUses.length > 0 && (
         <Table
           id="disputed"
           title={t('equipment.uses.disputedTitle')}
+          note={t('equipment.uses.disputedHelp')}
           rows={disputedUses}
-          columns={listColumns(visit, disputedUses, listRowForms)}
+          columns={listColumns(visit, disputedUses)}
+          menu={menu}
         />
       )}
+      {await runsSection(visit, asset)}
       <Table
         title={t('equipment.tabs.uses')}
         note={t(isKeeper(visit, asset) ? 'equipment.uses.help' : 'equipment.uses.membersHelp')}
-        action={<FormLinks row={asset} forms={entryForms} />}
+        action={<EnterPastUse asset={asset} members={members} />}
         rows={uses}
         empty={<EmptyState icon="clock" title={t('equipment.uses.none')} />}
-        columns={listColumns(visit, uses.nodes, listRowForms)}
+        columns={listColumns(visit, uses.nodes)}
+        menu={menu}
       />
     </>
   );

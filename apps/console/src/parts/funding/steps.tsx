@@ -1,6 +1,6 @@
 // The officers' forms for a funding, which raises money for a joint action from members' pledges and from grants.
 import { maySend } from '../../api/mutations';
-import { Input, MenuForm, Row } from '../../components';
+import { Input } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import type { Named } from '../pickers/parties';
 import { NextSteps } from '../tasks/next-steps';
@@ -36,6 +36,11 @@ interface FundingStepsProps {
 export function FundingSteps({ action, members, needsMoney, target, suppliers }: FundingStepsProps) {
   const { t, format } = useVisit();
   const { currency } = action;
+  const currentTarget = action.fundings.at(-1)?.target;
+  const amountFields = [
+    <Input name="amount" currency={currency} />,
+    currentTarget && <Planned name="amount" amount={currentTarget} />,
+  ];
   const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (
@@ -45,6 +50,13 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
       </>
     ),
     closeFunding: null,
+    pledge: (
+      <>
+        <Input name="enterpriseId" options={members} blank="" required />
+        {amountFields}
+        <Input name="evidence" label={t('funding.signedPledge')} required />
+      </>
+    ),
     recordGrant: <GrantFields action={action} suppliers={suppliers} />,
   };
   const maySendStep = (step: keyof typeof fields) => maySend(action, step);
@@ -58,38 +70,13 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
     openFunding: !needsMoney && maySendStep('openFunding'),
   };
   return (
-    <>
-      <NextSteps
-        steps={offered(nextSteps)}
-        also={offered(otherSteps)}
-        values={{ actionId: action.id }}
-        fieldsOf={(step) => fields[step] && [fields[step], <SinceLastChange action={action} />]}
-      />
-      {members.length > 0 && <PledgeFromPaper action={action} members={members} />}
-    </>
-  );
-}
-
-function PledgeFromPaper({ action, members }: Pick<FundingStepsProps, 'action' | 'members'>) {
-  const { t } = useVisit();
-  const target = action.fundings.at(-1)?.target;
-  return (
-    <Row>
-      <MenuForm
-        title={t('step.pledge.title')}
-        note={t('step.pledge.help')}
-        mutation="pledge"
-        values={{ actionId: action.id }}
-        submit={t('step.pledge.submit')}
-        button="plain"
-      >
-        <Input name="enterpriseId" options={members} blank="" required />
-        <Input name="amount" currency={action.currency} />
-        {target && <Planned name="amount" amount={target} />}
-        <Input name="evidence" label={t('funding.signedPledge')} required />
-        <SinceLastChange action={action} />
-      </MenuForm>
-    </Row>
+    <NextSteps
+      steps={offered(nextSteps)}
+      buttons={offered({ pledge: members.length > 0 })}
+      also={offered(otherSteps)}
+      values={{ actionId: action.id }}
+      fieldsOf={(step) => fields[step] && [fields[step], <SinceLastChange action={action} />]}
+    />
   );
 }
 

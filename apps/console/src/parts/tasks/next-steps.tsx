@@ -16,6 +16,8 @@ export type TitledStep = Titled<NameIn<'step'>>;
 interface NextStepsProps<Step> {
   /** What the viewer can do now, the next step first. */
   readonly steps?: readonly Step[];
+  /** Everyday actions that are not due. Each has a button that opens its form. */
+  readonly buttons?: readonly Step[];
   /** Other possible actions, which are never the next step. They go into the page's menu. */
   readonly also?: readonly Step[];
   /** Overrides a step's text on this page. `name` is "title", "help", "submit" or "done". */
@@ -33,13 +35,15 @@ export const NextStepCard = (props: ComponentProps<typeof Card>) => (
 /** Shows the form of the viewer's next step, and a button for each further step that is due. */
 export function NextSteps<Step extends TitledStep>({
   steps = [],
+  buttons = [],
   also = [],
   textOf,
   values,
   fieldsOf,
 }: NextStepsProps<Step>) {
   const { t } = useVisit();
-  const [nextStep, ...laterSteps] = steps;
+  const [nextStep] = steps;
+  const laterSteps = [...steps.slice(1), ...buttons];
   const text = (step: Step, name: string) => textOf?.(step, name) ?? t.optional(`step.${step}.${name}`);
   const buildFormProps = (step: Step) => ({
     mutation: step,
