@@ -250,7 +250,9 @@ export const memberPage: Page = async (visit, id = '', part) => {
   // An officer can enter a basket from a signed paper or a phone call. It then waits for approval.
   const waitsAsSignedPaper = basket?.paperWaits && phoneOrders.length === 0;
   const hasAbandonedDraft = hasUnsaved && !editing && !round.orderedAt;
-  const hasQuestion = phoneOrders.length > 0 || basket?.priceChanges.some(({ awaitsAnswer }) => awaitsAnswer);
+  const repricedRound = isCalledOff(round) ? undefined : await loadPriceChanges(visit, id, basket);
+  const hasQuestion =
+    phoneOrders.length > 0 || repricedRound?.basket?.priceChanges.some(({ awaitsAnswer }) => awaitsAnswer);
   const changeButton = mayChange && !editing && (
     <LinkButton href={linkTo('rounds', id, 'basket')} look={hasQuestion ? 'plain' : 'primary'}>
       {t('round.basket.change')}
@@ -263,7 +265,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
       <OwnTakings round={round} />
       {waitsAsSignedPaper && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       <PriceChanges
-        round={isCalledOff(round) ? undefined : await loadPriceChanges(visit, id, basket)}
+        round={repricedRound}
         enterpriseId={firm.id}
         mayAnswer={maySend(round, 'answerNewPrices')}
         isEditing={isEditing}

@@ -116,7 +116,7 @@ function findInitialValues(
 }
 
 export const extrasPage: RoundPage = async (visit, round) => {
-  const { t, address, linkTo } = visit;
+  const { t, address } = visit;
   const { orderRound } = await visit.query(extrasDocument, { id: round.id });
   if (!orderRound || !round.receivedAt) return undefined;
   if (address.searchParams.get('show') === 'slips')
