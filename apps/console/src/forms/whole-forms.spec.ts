@@ -45,7 +45,6 @@ it('The form to revise a plan sends all its targets and linked joint actions bac
   const plan = { targets: [target('Purchases', '4'), target('At best', '6')], activities, objectives: [] } as never;
   const form = h(PlanRevisionForm, {
     visit: visitBy([]),
-    title: 'Revise',
     clusterId: 'cluster_1',
     plan,
     actions: [],

@@ -1,36 +1,31 @@
 // The costs of a joint sale, such as transport, with the forms that record, correct and withdraw them.
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Input, present, Table } from '../../components';
-import { FormsInCell } from '../../parts/corrections/row-forms';
+import { Input, MenuForm, present, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit } from '../../visit';
+import { sumValues, writeValue } from '../../components/table/columns';
+import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { onlyActive } from '../../parts/pickers/parties';
 import type { StaffData, StaffSale } from './staff.query';
 
 type CostProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly cost: NonNullable<StaffSale['costs']>[number] };
 
 export function Costs({ sale, suppliers }: StaffData) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
+  const costs = sale.costs ?? [];
   return (
     <Table
       id="costs"
       title={t('sale.costs')}
-      rows={sale.costs ?? []}
+      outcome={writeValue(sumValues(costs.map(({ amount }) => amount)), format)}
+      rows={costs}
       empty={false}
       columns={{
         what: { label: t('sale.fields.costPurpose'), value: 'what', note: ({ supplier }) => supplier?.name },
         amount: { label: t('sale.cost'), value: 'amount', total: true, place: 'key' },
-        mend: maySend(sale, 'recordSaleCost') && {
-          label: t('mend.correct'),
-          cell: (cost) => (
-            <FormsInCell>
-              <MendCost sale={sale} suppliers={suppliers} cost={cost} />
-            </FormsInCell>
-          ),
-          place: 'end',
-        },
       }}
+      menu={maySend(sale, 'recordSaleCost') && ((cost) => <MendCost sale={sale} suppliers={suppliers} cost={cost} />)}
     />
   );
 }
@@ -79,22 +74,24 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
 function MendCost({ sale, suppliers, cost }: CostProps) {
   const { t, format } = useVisit();
   const { id, what, amount, borneBy, supplier } = cost;
-  const commonFormProps = { mutation: 'recordSaleCost', look: 'plain' } as const;
   // A cost is withdrawn by recording it again with an amount of zero.
   const zeroAmount = { 'amount.amount': '0', 'amount.currency': sale.currency };
   return (
     <>
-      <FoldedForm
-        {...commonFormProps}
-        title={t('mend.correct')}
-        values={{ saleId: sale.id, corrects: id }}
-        submit={t('mend.saveCorrection')}
-      >
-        <CostFields sale={sale} suppliers={suppliers} cost={cost} />
-      </FoldedForm>
-      <FoldedForm
-        {...commonFormProps}
+      <WithSupplierSearch of={suppliers}>
+        <MenuForm
+          mutation="recordSaleCost"
+          title={t('mend.correct')}
+          values={{ saleId: sale.id, corrects: id }}
+          submit={t('mend.saveCorrection')}
+        >
+          <CostFields sale={sale} suppliers={suppliers} cost={cost} />
+        </MenuForm>
+      </WithSupplierSearch>
+      <MenuForm
+        mutation="recordSaleCost"
         title={t('mend.withdraw')}
+        isDangerous
         values={{ saleId: sale.id, costId: id, what, borneBy, supplierId: supplier?.id, ...zeroAmount }}
         submit={t('sale.withdraw.cost', { amount: format.money(amount) })}
         done={t('sale.withdraw.costDone')}

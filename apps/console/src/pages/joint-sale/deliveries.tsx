@@ -3,6 +3,7 @@
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Input, MenuForm, Table } from '../../components';
+import { sumValues, writeValue } from '../../components/table/columns';
 import { nameColumn } from '../../parts/members/member-column';
 import { isAboveZero } from '../../parts/money/amounts';
 import { useMemberVisit, useVisit, type MemberVisit, type Visit } from '../../visit';
@@ -40,14 +41,16 @@ export const listGrades = ({ contract }: StaffSale) =>
 
 export function Deliveries(data: StaffData) {
   const visit = useMemberVisit();
-  const { t } = visit;
+  const { t, format } = visit;
   const rows = listDeliveries(data.sale);
+  const total = writeValue(sumValues(rows.map(({ quantity }) => quantity)), format);
   const mayCorrect = ({ enterprise }: Delivery) =>
     maySend(data.sale, 'recordSaleDelivery') && !actsFor(visit, enterprise?.id);
   return (
     <Table
       id="deliveries"
       title={t('sale.deliveries')}
+      outcome={t('sale.outcome.deliveries', { count: rows.length, quantity: total })}
       rows={rows}
       hasSearch={rows.length > 8}
       pageSize={10}
@@ -63,7 +66,10 @@ export function Deliveries(data: StaffData) {
         },
         quantity: { label: t('common.quantity'), value: 'quantity', total: true, place: 'key' },
       }}
-      menu={(delivery) => mayCorrect(delivery) && <MendDelivery data={data} delivery={delivery} />}
+      menu={
+        rows.some(mayCorrect) &&
+        ((delivery) => mayCorrect(delivery) && <MendDelivery data={data} delivery={delivery} />)
+      }
     />
   );
 }

@@ -1,8 +1,7 @@
 // What was sent to the buyer, and what the buyer accepted. A lot is one shipment, made of members' deliveries of one
 // grade. Its result is the quantity that the buyer accepted, and the amount that the buyer owes for it.
 import { maySend } from '../../api/mutations';
-import { Checkbox, FoldedForm, Hidden, Input, Table } from '../../components';
-import { FormsInCell } from '../../parts/corrections/row-forms';
+import { Checkbox, Hidden, Input, MenuForm, Table } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Rate } from '../../parts/money/exchange';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
@@ -15,13 +14,16 @@ import type { OfSale, StaffSale } from './staff.query';
 type Lot = StaffSale['lots'][number];
 type OfLot = OfSale & { readonly lot: Lot };
 
-export function Lots({ sale }: OfSale) {
+export function Lots({ sale, isFolded }: OfSale & { readonly isFolded?: boolean }) {
   const { t } = useVisit();
   const { lots, item } = sale;
+  const billed = lots.filter(({ result }) => result).length;
+  const mayMend = maySend(sale, 'sendSaleLot') || maySend(sale, 'recordSaleLotResult');
   return (
     <Table
       id="lots"
       title={t('sale.lots')}
+      outcome={isFolded && t('sale.outcome.lots', { billed, count: lots.length })}
       rows={lots}
       empty={false}
       columns={{
@@ -34,17 +36,16 @@ export function Lots({ sale }: OfSale) {
           note: ({ awaitsNewBill }) => awaitsNewBill && t('sale.correct.awaitsNewBill'),
           total: true,
         },
-        mend: {
-          label: t('mend.correct'),
-          cell: (lot) => (
-            <FormsInCell>
-              <MendResult sale={sale} lot={lot} />
-              {maySend(sale, 'sendSaleLot') && <MendLot sale={sale} lot={lot} />}
-            </FormsInCell>
-          ),
-          place: 'end',
-        },
       }}
+      menu={
+        mayMend &&
+        ((lot) => (
+          <>
+            <MendResult sale={sale} lot={lot} />
+            {maySend(sale, 'sendSaleLot') && <MendLot sale={sale} lot={lot} />}
+          </>
+        ))
+      }
     />
   );
 }
@@ -85,14 +86,13 @@ function MendLot({ sale, lot }: OfLot) {
   const { t } = useVisit();
   const { id: lotId, reference, result } = lot;
   const values = { saleId: sale.id, lotId };
-  const commonFormProps = { mutation: 'sendSaleLot', look: 'plain' } as const;
   // An inspector does not see members' deliveries, and so can't name those of a lot.
   const seesDeliveries = lot.deliveries.length > 0;
   return (
     <>
       {seesDeliveries && (
-        <FoldedForm
-          {...commonFormProps}
+        <MenuForm
+          mutation="sendSaleLot"
           title={t(result ? 'sale.correct.waybill' : 'mend.correct')}
           values={{ ...values, isOneRequest: 'true' }}
           submit={t('mend.saveCorrection')}
@@ -100,13 +100,14 @@ function MendLot({ sale, lot }: OfLot) {
         >
           <Input name="reference" label={t('sale.fields.waybill')} value={reference} />
           <LotContents sale={sale} lot={lot} />
-        </FoldedForm>
+        </MenuForm>
       )}
       {/* This form names no deliveries, and the mutation then dissolves the lot. */}
       {!result && (
-        <FoldedForm
-          {...commonFormProps}
+        <MenuForm
+          mutation="sendSaleLot"
           title={t('mend.withdraw')}
+          isDangerous
           values={{ ...values, reference }}
           submit={t('sale.withdraw.lot')}
           done={t('sale.lotUndone')}
@@ -167,13 +168,12 @@ function MendResult({ sale, lot: { id: lotId, result, sentBy } }: OfLot) {
   const { unit } = sale.item;
   if (!result || isViewer(who, sentBy) || !maySend(sale, 'recordSaleLotResult')) return null;
   const values = { saleId: sale.id, lotId };
-  const commonFormProps = { mutation: 'recordSaleLotResult', look: 'plain' } as const;
   const amount = format.money(result.amount);
   return (
     <>
-      <FoldedForm
-        {...commonFormProps}
-        title={t('mend.correct')}
+      <MenuForm
+        mutation="recordSaleLotResult"
+        title={t('sale.correct.result')}
         values={{ ...values, form: 'correct' }}
         submit={t('mend.saveCorrection')}
       >
@@ -184,18 +184,18 @@ function MendResult({ sale, lot: { id: lotId, result, sentBy } }: OfLot) {
           recorded={result.accepted ?? { value: '0', unit }}
         />
         <ResultFields sale={sale} wrong={result} />
-      </FoldedForm>
+      </MenuForm>
       {/* Without an accepted quantity, the mutation withdraws the result. */}
-      <FoldedForm
-        {...commonFormProps}
-        title={t('mend.withdraw')}
+      <MenuForm
+        mutation="recordSaleLotResult"
+        title={t('sale.withdraw.result')}
+        isDangerous
         values={{ ...values, form: 'withdraw' }}
-        submit={t('sale.withdraw.result')}
         done={t('sale.withdraw.resultDone')}
       >
         <small>{t('sale.withdraw.resultHelp', { amount })}</small>
         <EarlierPaper of={result.evidence} isHidden />
-      </FoldedForm>
+      </MenuForm>
     </>
   );
 }

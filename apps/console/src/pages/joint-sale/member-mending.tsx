@@ -1,7 +1,7 @@
 // The forms by which an officer records or corrects a member's promise, or excuses a shortfall. A promise says how much
 // the member will deliver to a joint sale. A `part` has one member's promises and deliveries.
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Input, SignedPaperInput } from '../../components';
+import { Input, MenuForm, SignedPaperInput } from '../../components';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
 import { actsFor } from './deliveries';
@@ -10,6 +10,8 @@ import { PromiseFields } from './promise';
 import type { OfSale, StaffData, StaffSale } from './staff.query';
 
 type PartProps = OfSale & { readonly part: StaffSale['parts'][number] };
+
+export const promiseMutation = ({ contract }: StaffSale) => (contract ? 'correctSalePromise' : 'promiseToSell');
 
 /** The forms on one member's row. `isShort` says that the member has delivered less than it promised. */
 export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort: boolean }) {
@@ -34,11 +36,12 @@ export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'memb
   const partsWithPromise = sale.parts.filter(({ promised }) => promised.length > 0);
   const idsWithPromise = new Set(partsWithPromise.map(({ enterprise }) => enterprise?.id));
   const options = members.filter(({ id }) => !idsWithPromise.has(id) && !actsFor(visit, id));
-  const mutation = sale.contract ? 'correctSalePromise' : 'promiseToSell';
+  const mutation = promiseMutation(sale);
   if (!isCoordinator(visit) || options.length === 0 || !maySend(sale, mutation)) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('sale.promise.onPaper')}
+      button={sale.contract ? undefined : 'plain'}
       mutation={mutation}
       values={{ saleId: sale.id, form: 'paper' }}
       submit={t('sale.promise.record')}
@@ -47,22 +50,21 @@ export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'memb
       <Input name="enterpriseId" options={options} />
       <PromiseFields sale={sale} promised={undefined} />
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
 function CorrectPromise({ sale, part }: PartProps) {
   const { t } = useVisit();
-  const mutation = sale.contract ? 'correctSalePromise' : 'promiseToSell';
+  const mutation = promiseMutation(sale);
   if (!maySend(sale, mutation)) return null;
   return (
-    <FoldedForm
-      title={t('mend.correct')}
+    <MenuForm
+      title={t('sale.correct.promise')}
       mutation={mutation}
       values={{ saleId: sale.id, enterpriseId: part.enterprise?.id }}
       submit={t('mend.saveCorrection')}
       done={t('sale.correct.promiseDone')}
-      look="plain"
     >
       <small>{t('sale.correct.promiseHelp')}</small>
       <PromiseFields sale={sale} promised={part.promised} />
@@ -74,7 +76,7 @@ function CorrectPromise({ sale, part }: PartProps) {
         />
       ))}
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -83,12 +85,12 @@ function Excuse({ sale, part: { enterprise, isExcused } }: PartProps) {
   const { t } = useVisit();
   const title = t(isExcused ? 'sale.excuse.withdraw' : 'sale.excuse.title');
   return (
-    <FoldedForm
+    <MenuForm
       title={title}
+      isDangerous={isExcused}
       mutation="excuseSalePromise"
       values={{ saleId: sale.id, enterpriseId: enterprise?.id, isExcused: String(!isExcused) }}
       submit={isExcused ? title : t('sale.excuse.submit')}
-      look="plain"
     >
       {!isExcused && <small>{t('sale.excuse.help')}</small>}
       <Input
@@ -98,6 +100,6 @@ function Excuse({ sale, part: { enterprise, isExcused } }: PartProps) {
         required
       />
       <Input name="evidence" required />
-    </FoldedForm>
+    </MenuForm>
   );
 }

@@ -62,9 +62,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       )}
       <Grades sale={sale} />
       <Deliveries sale={sale} />
-      <Card title={t('sale.terms.title')}>
-        <TermFacts terms={terms} />
-      </Card>
+      <TermFacts terms={terms} isOpen={phase === 'OPEN'} />
     </>,
   );
 }

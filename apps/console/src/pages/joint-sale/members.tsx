@@ -3,16 +3,16 @@
 // and deliveries.
 import Decimal from 'decimal.js';
 import { partition } from 'es-toolkit';
+import { maySend } from '../../api/mutations';
 import { Table } from '../../components';
-import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Quantity } from '../../texts/formatter';
 import { isZero, isAboveZero } from '../../parts/money/amounts';
 import type { OfSale, StaffSale } from './staff.query';
-import type { TableColumns } from '../../components/table/columns';
-import { useMemberVisit, type Visit } from '../../visit';
+import { sumValues, writeValue, type TableColumns } from '../../components/table/columns';
+import { keepsBooks, useMemberVisit, type Visit } from '../../visit';
 import { memberColumn, nameColumn } from '../../parts/members/member-column';
 import { findForGrade } from './grades';
-import { MendPart } from './member-mending';
+import { MendPart, promiseMutation } from './member-mending';
 import { MovePromise } from './move';
 
 export const sumQuantities = (entries: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
@@ -31,6 +31,7 @@ const tones = {
   noPromise: undefined,
 } as const;
 
+type TableProps = OfSale & { readonly isFolded?: boolean };
 type Status = keyof typeof tones;
 type Part = StaffSale['parts'][number];
 
@@ -80,18 +81,23 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
 }
 
 /** What each member promised and delivered. */
-export function Members({ sale }: OfSale) {
+export function Members({ sale, isFolded }: TableProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const rows = listMembers(sale, format.now);
   const hasContract = sale.contract !== null;
   const missingCount = rows.filter(({ status }) => status === 'missing').length;
   const missingNote = hasContract && missingCount > 0 && t('sale.notDeliveredCount', { count: missingCount });
+  const sellers = rows.filter(({ status }) => status !== 'noPromise' && status !== 'notBound');
+  const complete = sellers.filter(({ status }) => status === 'complete').length;
+  const outcome = missingNote || t('sale.outcome.members', { complete, count: sellers.length });
+  const mayMend = keepsBooks(visit) || maySend(sale, 'excuseSalePromise') || maySend(sale, promiseMutation(sale));
   return (
     <Table
       id="members"
       title={t('common.members')}
       note={missingNote}
+      outcome={isFolded && outcome}
       rows={rows}
       hasSearch={rows.length > 8}
       download={hasContract ? 'sellers.contracted' : 'sellers'}
@@ -113,17 +119,16 @@ export function Members({ sale }: OfSale) {
           total: true,
           place: 'brief',
         },
-        mend: {
-          label: t('mend.correct'),
-          cell: ({ part, status }) => (
-            <FormsInCell>
-              <MendPart sale={sale} part={part} isShort={status === 'missing' || status === 'short'} />
-              <MovePromise sale={sale} part={part} />
-            </FormsInCell>
-          ),
-          place: 'end',
-        },
       }}
+      menu={
+        mayMend &&
+        (({ part, status }) => (
+          <>
+            <MendPart sale={sale} part={part} isShort={status === 'missing' || status === 'short'} />
+            <MovePromise sale={sale} part={part} />
+          </>
+        ))
+      }
     />
   );
 }
@@ -168,15 +173,18 @@ const isOvercredited = ({ proceeds, costs, due }: Share): boolean =>
   Decimal.sub(proceeds.amount, costs.amount).lt(due.amount);
 
 /** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
-export function Shares({ sale: { shares, phase } }: OfSale) {
+export function Shares({ sale: { shares, phase }, isFolded }: TableProps) {
   const visit = useMemberVisit();
   const rows = sharesToShow(shares);
   const warnsOfOvercredit = ['COLLECTING', 'DELIVERED'].includes(phase) && rows.some(isOvercredited);
+  const warning = warnsOfOvercredit && visit.t('sale.shares.overcredited');
+  const amount = writeValue(sumValues(rows.map(({ due }) => due)), visit.format);
   return (
     <Table<Share>
       id="shares"
       title={visit.t('sale.shares.title')}
-      note={warnsOfOvercredit && visit.t('sale.shares.overcredited')}
+      note={!isFolded && warning}
+      outcome={isFolded && (warning || visit.t('sale.outcome.shares', { amount }))}
       rows={rows}
       download="saleShares"
       empty={false}

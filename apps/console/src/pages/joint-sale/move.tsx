@@ -1,5 +1,5 @@
 // Moves a promise that was entered for the wrong member.
-import { Form, Input, SignedPaperInput } from '../../components';
+import { Form, Input, MenuLink, SignedPaperInput } from '../../components';
 import { formPage } from '../../parts/page-content';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { loadStaffData, type OfSale, type StaffSale } from './staff.query';
@@ -7,18 +7,13 @@ import { loadStaffData, type OfSale, type StaffSale } from './staff.query';
 const mayMovePromises = (visit: MemberVisit, { phase }: StaffSale): boolean =>
   keepsBooks(visit) && phase !== 'CANCELLED';
 
-/** The link on a member's row that leads to `movePromisePage`. */
+/** The entry in a member's menu that leads to `movePromisePage`. */
 export function MovePromise({ sale, part }: OfSale & { readonly part: StaffSale['parts'][number] }) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const { enterprise, promised } = part;
   if (!enterprise || promised.length === 0 || !mayMovePromises(visit, sale)) return null;
-  const label = `${t('purchase.move.link')} ${format.name(enterprise)}`;
-  return (
-    <a href={linkTo('sales', sale.id, 'move', enterprise.id)} aria-label={label}>
-      {t('purchase.move.link')}
-    </a>
-  );
+  return <MenuLink href={linkTo('sales', sale.id, 'move', enterprise.id)} label={t('purchase.move.link')} />;
 }
 
 /** The page on which an officer chooses the right member. Only a member without a promise can be chosen. */

@@ -1,8 +1,9 @@
 // The forms in a joint sale's table of offers. They move the contract's deadline for deliveries, correct or withdraw a
 // buyer's offer, and correct the prices that traders pay.
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Input, Notice } from '../../components';
+import { Input, MenuForm, Notice } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
 import { GatePriceFields, OfferFields, type GatePrices, type Offer } from './price-fields';
 import type { GradePrice, OfSale, StaffData } from './staff.query';
@@ -11,12 +12,12 @@ export function MoveDate({ sale }: OfSale) {
   const { t } = useVisit();
   if (!maySend(sale, 'moveSaleDate')) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('mend.moveDate')}
+      heading={t('sale.move.title')}
       mutation="moveSaleDate"
       values={{ saleId: sale.id }}
       submit={t('sale.move.submit')}
-      look="plain"
     >
       <small>{t('sale.move.help')}</small>
       <Input
@@ -25,7 +26,7 @@ export function MoveDate({ sale }: OfSale) {
         label={t('sale.fields.deliverUntil')}
         value={sale.contract?.deliveryDueAt}
       />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -47,33 +48,35 @@ export function MendOffer({
   if (affectsContract && !isCoordinator(visit)) return null;
   // A lot is a shipment to the buyer. It has a `result` once the buyer was billed for it.
   const hasBilledLots = isContracted && sale.lots.some(({ result }) => result);
-  const commonFormProps = { mutation: 'recordSaleOffer', look: 'plain' } as const;
   // Offers have no ids, so `corrects` names an offer by its buyer.
   const values = { saleId: sale.id, corrects: buyer.id };
   return (
     <>
-      <FoldedForm
-        {...commonFormProps}
-        title={t('mend.correct')}
-        values={values}
-        submit={t('mend.saveCorrection')}
-        done={t('sale.correct.offerDone')}
-      >
-        {affectsContract && <small>{t('sale.correct.offerHelp')}</small>}
-        {hasBilledLots && <small>{t('sale.correct.billedLots')}</small>}
-        <OfferFields sale={sale} suppliers={suppliers} wrong={offer} />
-      </FoldedForm>
+      <WithSupplierSearch of={suppliers}>
+        <MenuForm
+          mutation="recordSaleOffer"
+          title={t('mend.correct')}
+          values={values}
+          submit={t('mend.saveCorrection')}
+          done={t('sale.correct.offerDone')}
+        >
+          {affectsContract && <small>{t('sale.correct.offerHelp')}</small>}
+          {hasBilledLots && <small>{t('sale.correct.billedLots')}</small>}
+          <OfferFields sale={sale} suppliers={suppliers} wrong={offer} />
+        </MenuForm>
+      </WithSupplierSearch>
       {/* Without prices, the mutation withdraws the offer. */}
       {!isContracted && (
-        <FoldedForm
-          {...commonFormProps}
+        <MenuForm
+          mutation="recordSaleOffer"
           title={t('mend.withdraw')}
+          isDangerous
           values={{ ...values, buyerId: buyer.id, deliveryDueAt, expiresAt }}
           submit={t('sale.withdraw.offer')}
           done={t('sale.withdraw.offerDone')}
         >
           <EarlierPaper of={evidence} isHidden />
-        </FoldedForm>
+        </MenuForm>
       )}
     </>
   );
@@ -84,16 +87,16 @@ export function CorrectGatePrices({ sale, noted }: OfSale & { readonly noted: Ga
   const { t } = useVisit();
   if (!maySend(sale, 'noteGatePrices')) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('mend.correct')}
+      heading={t('sale.correct.gatePrices')}
       mutation="noteGatePrices"
       values={{ saleId: sale.id, wrongNotedAt: noted.notedAt }}
       submit={t('mend.saveCorrection')}
-      look="plain"
     >
       {(sale.offers.length > 0 || sale.contract) && <small>{t('sale.correct.gateHelp')}</small>}
       <GatePriceFields sale={sale} wrong={noted} />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 

@@ -2,8 +2,8 @@
 // pay a member that sells alone.
 import { orderBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
+import { maySend } from '../../api/mutations';
 import { Badge, present, Table, type Column } from '../../components';
-import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Money } from '../../texts/formatter';
 import { describeRate } from '../../parts/money/exchange';
 import { joinWithDots } from '../../texts/join';
@@ -66,23 +66,26 @@ export function Offers(data: StaffData) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const rows = buildRows(visit, data);
+  const mayMend = (['moveSaleDate', 'recordSaleOffer', 'noteGatePrices'] as const).some((step) => maySend(sale, step));
   const gradeColumns = sale.terms.grades.map((grade, index): [string, Column<Row>] => {
-    const cell = ({ prices }: Row) => {
+    const value = ({ prices }: Row) => {
       const price = findForGrade(prices, grade)?.unitPrice;
       return price && `${format.quoted(price)} ${price.currency}`;
     };
-    return [`grade${index}`, { label: grade, cell }];
+    return [`grade${index}`, { label: grade, value }];
   });
   return (
     <Table
       title={t('purchase.offers.title')}
       note={t('sale.pricePerUnit', { unit: sale.item.unit })}
+      outcome={sale.contract !== null && t('sale.outcome.offers', { buyer: format.name(sale.contract.buyer) })}
       rows={rows}
       empty={false}
       pageSize={Infinity}
       columns={{
         buyer: {
           label: t('sale.fields.buyer'),
+          value: 'name',
           cell: ({ name, badge }) => (
             <>
               {name} {badge}
@@ -96,12 +99,8 @@ export function Offers(data: StaffData) {
           value: 'value',
           place: 'full',
         },
-        mend: {
-          label: t('mend.correct'),
-          cell: ({ forms }) => forms && <FormsInCell>{forms}</FormsInCell>,
-          place: 'end',
-        },
       }}
+      menu={mayMend && (({ forms }) => forms)}
     />
   );
 }

@@ -89,8 +89,8 @@ export function OfferFields(props: OfferProps) {
   const expected = currency === sale.currency ? sale.gatePrices.at(-1)?.prices : undefined;
   return (
     <>
-      <Buyer {...props} />
       <Exchange of={sale.currency} named={currency} stated={wrong?.exchange} />
+      <Buyer {...props} />
       <Prices sale={sale} currency={currency} recorded={wrong?.prices} expected={expected} />
       <Input name="deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} value={wrong?.deliveryDueAt} />
       <Input name="expiresAt" day="end" label={t('purchase.fields.validUntil')} value={wrong?.expiresAt} />

@@ -1,7 +1,7 @@
 // A member's forms in a joint sale. With the first, the member promises to deliver goods. With the second, it answers
 // when the last day for deliveries was moved.
 import { maySend } from '../../api/mutations';
-import { Card, FieldGroup, FoldedForm, Form, Hidden, Input, Notice } from '../../components';
+import { Card, FieldGroup, Form, Hidden, Input, MenuForm, Notice, Row } from '../../components';
 import type { GivenFigure } from '../../components/expected';
 import { useVisit, type Firm } from '../../visit';
 import type { Sale } from './query';
@@ -66,13 +66,13 @@ export function MyPromise({ firm, sale }: PromiseProps) {
         <PromiseFields sale={sale} promised={sale.part?.promised} />
       </Form>
       {hasPromised && (
-        <FoldedForm
-          title={t('mend.withdraw')}
+        <MenuForm
+          title={t('sale.withdraw.promise')}
+          isDangerous
           mutation="promiseToSell"
           values={{ ...values, form: 'withdraw' }}
-          submit={t('sale.withdraw.promise')}
+
           done={t('sale.withdraw.promiseDone')}
-          look="plain"
         />
       )}
     </Card>
@@ -91,18 +91,21 @@ export function MovedDate({ firm, sale }: PromiseProps) {
   const buildValues = (keepsPromise: string) => ({ saleId: sale.id, enterpriseId: firm.id, keepsPromise });
   return (
     <Card title={t('sale.moved.title')} note={text}>
-      {standing !== 'MAY_WITHDRAW' && (
-        <Form mutation="answerSaleDate" values={buildValues('true')} submit={t('sale.moved.agree')} />
-      )}
-      {standing !== 'WITHDRAWN' && (
-        <FoldedForm
-          title={t('mend.withdraw')}
-          mutation="answerSaleDate"
-          values={buildValues('false')}
-          submit={t('sale.moved.withdraw')}
-          look="plain"
-        />
-      )}
+      <Row>
+        {standing !== 'MAY_WITHDRAW' && (
+          <Form mutation="answerSaleDate" values={buildValues('true')} submit={t('sale.moved.agree')} />
+        )}
+        {standing !== 'WITHDRAWN' && (
+          <MenuForm
+            title={t('sale.moved.withdraw')}
+            note={text}
+            button="plain"
+            isDangerous
+            mutation="answerSaleDate"
+            values={buildValues('false')}
+          />
+        )}
+      </Row>
     </Card>
   );
 }

@@ -1,25 +1,25 @@
-import { Meter, Stat, Stats } from '../../components';
+import { Fragment } from 'preact';
+import { Columns, Meter, Stack, Stat, Stats } from '../../components';
 import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { ActionSavings } from '../../parts/results/action-savings';
-import { FindSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
 import { Costs } from './costs';
 import { Deliveries } from './deliveries';
 import { Lots } from './lots';
-import { PromiseOnPaper } from './member-mending';
+import { chooseMainTable } from './main-table';
 import { Members, Shares } from './members';
 import { WaitingGatePrices } from './offer-mending';
 import { Offers } from './offers';
 import { PartPayments } from './part-payments';
-import { loadStaffData, type OfSale } from './staff.query';
+import { loadStaffData, type OfSale, type StaffData } from './staff.query';
 import { SaleStages } from './stage';
-import { Steps } from './steps';
-import { SaleTerms } from './terms';
+import { listDueSteps, Steps } from './steps';
+import { CorrectTerms, TermFacts } from './terms';
 import { withHeader } from '../../parts/page-content';
 
 /** A sale for officers: where it stands, the next step, the buyers' offers, and who still has to deliver. */
@@ -28,6 +28,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   const data = await loadStaffData(visit, id);
   if (!data) return undefined;
   const { sale } = data;
+  const mainTable = chooseMainTable(sale);
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],
@@ -38,22 +39,41 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <SaleStages of={sale} />
       <Figures sale={sale} />
       {!sale.contract && <Offers {...data} />}
-      <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
-      <RejectedPapers of={sale} />
-      <FindSupplier of={data.suppliers} />
-      <Shares sale={sale} />
-      <PartPayments sale={sale} />
-      <WaitingGatePrices sale={sale} />
-      <Waiting of={sale} />
-      <Steps {...data} />
-      <PromiseOnPaper {...data} />
-      <Lots sale={sale} />
-      <Deliveries {...data} />
+      <PresentStage {...data} />
+      {mainTable !== 'shares' && <Shares sale={sale} isFolded />}
+      {mainTable !== 'lots' && <Lots sale={sale} isFolded />}
       <Costs {...data} />
-      <Members sale={sale} />
+      <Deliveries {...data} />
+      {mainTable !== 'members' && <Members sale={sale} isFolded />}
       {sale.contract && <Offers {...data} />}
-      <SaleTerms sale={sale} />
+      <TermFacts terms={sale.terms} />
+      <CorrectTerms sale={sale} />
     </>,
+  );
+}
+
+/** What has to be done now, with the table of the present stage. The narrow table of members stands beside a form. */
+function PresentStage(data: StaffData) {
+  const { sale } = data;
+  const visit = useMemberVisit();
+  const mainTable = chooseMainTable(sale);
+  const proposals = proposalsAbout(sale.id, data.proposals);
+  const hasWork = proposals.length > 0 || listDueSteps(visit, sale).length > 0;
+  const Layout = hasWork && mainTable === 'members' && sale.parts.length > 0 ? Columns : Fragment;
+  return (
+    <Layout>
+      <Stack>
+        <ProposalsToDecide all={proposals} />
+        <RejectedPapers of={sale} />
+        <PartPayments sale={sale} />
+        <WaitingGatePrices sale={sale} />
+        <Waiting of={sale} />
+        <Steps {...data} approvesFirst={proposals.length > 0} />
+      </Stack>
+      {mainTable === 'members' && <Members sale={sale} />}
+      {mainTable === 'lots' && <Lots sale={sale} />}
+      {mainTable === 'shares' && <Shares sale={sale} />}
+    </Layout>
   );
 }
 

@@ -1,142 +1,15 @@
-// The forms with which officers move a joint sale on. They record traders' prices and buyers' offers, propose a
-// contract, record members' deliveries, send these to the buyer in shipments (lots), and share out the proceeds.
-import { orThrow } from '@jointly/kernel';
-import Decimal from 'decimal.js';
+// Chooses the steps that an officer is offered in a joint sale, and where each of them stands on the page.
+import { union } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Checkbox, Input, ReasonField } from '../../components';
-import { isViewer, keepsBooks, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { Form, MenuForm, Row } from '../../components';
 import { bookValue } from '../../parts/joint-actions/book';
+import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { ownSteps } from '../../parts/tasks/due';
-import { NextSteps } from '../../parts/tasks/next-steps';
-import { CostFields } from './costs';
-import { actsFor, describeDelivery, listDeliverers, listDeliveries, listGrades, type Delivery } from './deliveries';
-import { NewBillFields, ResultFields } from './lots';
-import { listMembers, sumQuantities } from './members';
-import { rankOffers } from './offers';
-import { GatePriceFields, OfferFields } from './price-fields';
+import { NextStepCard } from '../../parts/tasks/next-steps';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { PromiseOnPaper } from './member-mending';
 import type { StaffData, StaffSale } from './staff.query';
-
-/** The unsent deliveries that have the same grade as the first one, since a lot contains only one grade. */
-function listNextLot(sale: StaffSale): Delivery[] {
-  const unsentDeliveries = listDeliveries(sale).filter(({ lot }) => !lot);
-  return unsentDeliveries.filter(({ grade }) => grade === unsentDeliveries[0]?.grade);
-}
-
-function ContractFields({ sale: { offers } }: StaffData) {
-  return (
-    <>
-      <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
-      <ReasonField />
-    </>
-  );
-}
-
-/** The fields of a delivery. They begin with the first member that still has to deliver, and the quantity it owes. */
-function DeliveryFields(data: StaffData) {
-  const { sale } = data;
-  const { unit } = sale.item;
-  const visit = useMemberVisit();
-  const { t, format } = visit;
-  const rows = listMembers(sale, format.now);
-  // A delivery that waits for approval is not asked for again.
-  const awaitsApproval = (memberId?: string) => sale.proposals.some(({ enterprise }) => enterprise?.id === memberId);
-  const rowsStillToDeliver = rows.filter(({ status }) => status === 'missing');
-  // Nobody records the deliveries of an enterprise that they act for.
-  const mayRecordFor = (memberId?: string) => !actsFor(visit, memberId) && !awaitsApproval(memberId);
-  const nextMember = rowsStillToDeliver.find(({ enterprise }) => mayRecordFor(enterprise?.id))?.enterprise;
-  // The form asks for confirmation if the typed quantity is far from the one expected of the chosen member.
-  const expectedByMember = Object.fromEntries(
-    rows.map(({ enterprise, owed, delivered, status }) => {
-      const expected = status === 'missing' ? Decimal.sub(owed.value, delivered.value).toFixed() : owed;
-      return [enterprise?.id ?? '', expected] as const;
-    }),
-  );
-  return (
-    <>
-      <Input name="enterpriseId" options={listDeliverers(visit, data)} value={nextMember?.id} />
-      <Input name="grade" options={listGrades(sale)} />
-      <Input
-        name="quantity"
-        label={t('sale.fields.weight', { unit })}
-        unit={unit}
-        value={nextMember && expectedByMember[nextMember.id]}
-        expected={{ by: 'enterpriseId', of: expectedByMember }}
-      />
-      <Input name="weighedAt" day="start" value={format.now} />
-      <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
-    </>
-  );
-}
-
-function LotFields({ sale }: StaffData) {
-  const visit = useVisit();
-  const deliveries = listNextLot(sale);
-  const { grade } = orThrow(deliveries[0], 'the first delivery of the next lot');
-  return (
-    <>
-      <fieldset>
-        <legend>{grade}</legend>
-        {deliveries.map((delivery, index) => (
-          <Checkbox name={`deliveries.${index}.deliveryId`} value={delivery.id} checked>
-            {describeDelivery(visit, delivery)}
-          </Checkbox>
-        ))}
-      </fieldset>
-      <Input name="reference" label={visit.t('sale.fields.waybill')} />
-    </>
-  );
-}
-
-/** The fields for what the buyer accepted of a lot. Nobody records this for a lot that they sent themselves. */
-function LotResultFields({ sale }: StaffData) {
-  const { t, who } = useMemberVisit();
-  const { lots, item } = sale;
-  const lotsSentByOthers = lots.filter(({ sentBy }) => !isViewer(who, sentBy));
-  const lotsWithoutResult = lotsSentByOthers.filter(({ result }) => !result);
-  const lotToBillAgain = lotsSentByOthers.find(({ awaitsNewBill }) => awaitsNewBill);
-  if (lotToBillAgain && lotsWithoutResult.length === 0) return <NewBillFields sale={sale} lot={lotToBillAgain} />;
-  const sentQuantityByLot = Object.fromEntries(
-    lotsWithoutResult.map(({ id, deliveries }) => [id, sumQuantities(deliveries, item.unit)]),
-  );
-  // The quantity is filled in only if there is a single lot. Otherwise it might not belong to the lot that is chosen.
-  const onlyLot = lotsWithoutResult.length === 1 ? lotsWithoutResult[0] : undefined;
-  const initialQuantity = onlyLot && onlyLot.deliveries.length > 0 ? sentQuantityByLot[onlyLot.id] : undefined;
-  return (
-    <>
-      <Input
-        name="lotId"
-        label={t('sale.fields.lot')}
-        options={lotsWithoutResult.map(({ id, reference, grade }) => ({ id, name: `${reference}, ${grade}` }))}
-      />
-      <Input
-        name="accepted"
-        label={t('purchase.fields.accepted', { unit: item.unit })}
-        unit={item.unit}
-        value={initialQuantity}
-        expected={{ by: 'lotId', of: sentQuantityByLot }}
-        required
-      />
-      <ResultFields sale={sale} />
-    </>
-  );
-}
-
-/** The fields of each step. A step without fields is only a button. */
-const fields = {
-  noteGatePrices: GatePriceFields,
-  recordSaleOffer: OfferFields,
-  proposeSaleContract: ContractFields,
-  recordSaleDelivery: DeliveryFields,
-  sendSaleLot: LotFields,
-  recordSaleLotResult: LotResultFields,
-  recordSaleCost: CostFields,
-  registerSupplier: () => <Input name="name" />,
-  cancelJointSale: ReasonField,
-  closeSaleDeliveries: () => null,
-  shareSaleProceeds: () => null,
-} as const;
-
-type Step = keyof typeof fields;
+import { fields, listNextLot, type Step } from './step-fields';
 
 const stepsAfterDelivery: readonly Step[] = ['sendSaleLot', 'recordSaleLotResult', 'recordSaleCost'];
 const stepsWhileSelling: readonly Step[] = [
@@ -159,34 +32,66 @@ function mayTakeStep(visit: MemberVisit, sale: StaffSale, step: Step): boolean {
   return true;
 }
 
-/** Shows the steps that are due for the viewer, and below them the other steps that are possible in this phase. */
-export function Steps(data: StaffData) {
+export function listDueSteps(visit: MemberVisit, sale: StaffSale): Step[] {
+  const mayTake = (step: Step) => mayTakeStep(visit, sale, step);
+  // An offer needs a buyer. If an offer is due but can't be recorded yet, the step that adds a buyer takes its place.
+  const replaceImpossibleOffer = (step: Step): Step =>
+    step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step;
+  return ownSteps(visit, sale, fields).map(replaceImpossibleOffer).filter(mayTake);
+}
+
+/** Whether officers repeat this step often in the present stage, even when it is not due. */
+const isFrequent = ({ contract }: StaffSale, step: Step): boolean =>
+  contract ? step === 'recordSaleDelivery' || step === 'sendSaleLot' : step === 'recordSaleOffer';
+
+/** Builds the texts and the form of a step. A step that is not due can have other texts. */
+function describeStep(visit: MemberVisit, data: StaffData, step: Step, isDue: boolean) {
+  const { t } = visit;
+  // Buyers are registered as suppliers with `isBuyer`.
+  const addsBuyer = step === 'registerSupplier';
+  const text = (name: string) =>
+    t.optional(isDue || addsBuyer ? `sale.step.${step}.${name}` : `stepAgain.${step}.${name}`) ??
+    t.optional(`step.${step}.${name}`);
+  const values = addsBuyer ? { isBuyer: 'true', ...bookValue(visit) } : { saleId: data.sale.id };
+  const Fields = fields[step];
+  return {
+    heading: { title: text('title') ?? t(`step.${step}.title`), note: text('help') },
+    form: { mutation: step, values, submit: text('submit') ?? t('common.save'), children: <Fields {...data} /> },
+  };
+}
+
+/**
+ * Shows the form of the next step, unless the viewer has to approve something first. Other due steps and frequent steps
+ * are buttons, and the rest go into the page's menu.
+ */
+export function Steps({ approvesFirst, ...data }: StaffData & { readonly approvesFirst: boolean }) {
   const { sale } = data;
   const visit = useMemberVisit();
   const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
-  const mayTake = (step: Step) => mayTakeStep(visit, sale, step);
-  // An offer needs a buyer. If an offer is due but can't be recorded yet, the step that adds a buyer takes its place.
-  // Buyers are registered as suppliers with `isBuyer`.
-  const replaceImpossibleOffer = (step: Step): Step =>
-    step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step;
-  const stepsDueForViewer = ownSteps(visit, sale, fields);
-  const dueSteps = stepsDueForViewer.map(replaceImpossibleOffer).filter(mayTake);
   const stepsOfPhase = isSelling ? stepsWhileSelling : stepsAfterDelivery;
+  const dueSteps = listDueSteps(visit, sale);
+  const nextStep = approvesFirst ? undefined : dueSteps[0];
+  const next = nextStep && describeStep(visit, data, nextStep, true);
+  const otherSteps = union(dueSteps, stepsOfPhase).filter(
+    (step) => step !== nextStep && mayTakeStep(visit, sale, step),
+  );
+  const renderEntry = (step: Step) => {
+    const isDue = dueSteps.includes(step);
+    const { heading, form } = describeStep(visit, data, step, isDue);
+    const button = isDue || isFrequent(sale, step) ? 'plain' : undefined;
+    return <MenuForm {...heading} {...form} button={button} isDangerous={step === 'cancelJointSale'} />;
+  };
   return (
-    <NextSteps
-      steps={dueSteps}
-      also={stepsOfPhase.filter((step) => mayTake(step) && !dueSteps.includes(step))}
-      // After a refusal, the page finds the refused form by these values. The empty `costId` tells the form for a new
-      // cost from the forms on the rows of recorded costs.
-      values={{ saleId: sale.id, costId: '', isBuyer: 'true', ...bookValue(visit) }}
-      fieldsOf={(step) => {
-        const Fields = fields[step];
-        return <Fields {...data} />;
-      }}
-      textOf={(step, name) => {
-        const isRepeated = !dueSteps.includes(step) && step !== 'registerSupplier';
-        return visit.t.optional(isRepeated ? `stepAgain.${step}.${name}` : `sale.step.${step}.${name}`);
-      }}
-    />
+    <WithSupplierSearch of={data.suppliers} forms={['recordSaleOffer', 'recordSaleCost']}>
+      {next && (
+        <NextStepCard {...next.heading}>
+          <Form {...next.form} />
+        </NextStepCard>
+      )}
+      <Row>
+        {otherSteps.map(renderEntry)}
+        <PromiseOnPaper {...data} />
+      </Row>
+    </WithSupplierSearch>
   );
 }

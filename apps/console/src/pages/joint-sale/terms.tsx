@@ -2,7 +2,7 @@
 // together. A grade is a class of quality. The `advance` is the fraction of the price that a member gets on delivery.
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
-import { Card, Checkbox, Facts, Field, FieldGroup, FoldedForm, Hidden, Input } from '../../components';
+import { Checkbox, Facts, Field, FieldGroup, FinishedStage, Hidden, Input, MenuForm } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { quantitySteps } from '../../parts/joint-actions/item-fields';
@@ -19,59 +19,58 @@ type Terms = Sale['terms'];
  */
 const usualTerms = { advancesFrom: 'BUYER', overpaid: 'OWED', rejectsBorneBy: 'DELIVERERS', countedWeight: 'FIRST' };
 
-export function TermFacts({ terms }: { readonly terms: Terms }) {
+/** The terms are folded into a line, unless the reader still has to decide whether to accept them. */
+export function TermFacts({ terms, isOpen = false }: { readonly terms: Terms; readonly isOpen?: boolean }) {
   const { t, format } = useVisit();
   const { target, grades, advance, priceAlone } = terms;
   const unusualTerms = (Object.keys(usualTerms) as (keyof typeof usualTerms)[])
     .filter((term) => terms[term] !== usualTerms[term])
     .map((term) => [t(`change.field.${term}`), t.optional(`code.${term}.${terms[term]}`)] as const);
   const advancePercent = advance && format.number(advance, { style: 'percent' });
+  const outcome = `${t('sale.terms.advance')}: ${advancePercent ?? t('sale.terms.noAdvance')}`;
   return (
-    <Facts
-      of={[
-        [t('sale.open.target'), format.quantity(target)],
-        [t('sale.open.grades'), grades.join(', ')],
-        [t('sale.terms.advance'), advancePercent ?? t('sale.terms.noAdvance')],
-        [t('sale.open.priceAlone'), priceAlone],
-        ...unusualTerms,
-      ]}
-    />
+    <FinishedStage title={t('sale.terms.title')} outcome={outcome} isOpen={isOpen}>
+      <Facts
+        of={[
+          [t('sale.open.target'), format.quantity(target)],
+          [t('sale.open.grades'), grades.join(', ')],
+          [t('sale.terms.advance'), advancePercent ?? t('sale.terms.noAdvance')],
+          [t('sale.open.priceAlone'), priceAlone],
+          ...unusualTerms,
+        ]}
+      />
+    </FinishedStage>
   );
 }
 
-export function SaleTerms({ sale }: OfSale) {
+export function CorrectTerms({ sale }: OfSale) {
   const { t } = useVisit();
   const { id: saleId, terms, contract } = sale;
+  if (!maySend(sale, 'correctSaleTerms')) return null;
   return (
-    <Card title={t('sale.terms.title')}>
-      <TermFacts terms={terms} />
-      {maySend(sale, 'correctSaleTerms') && (
-        <FoldedForm
-          title={t('mend.correct')}
-          mutation="correctSaleTerms"
-          values={{ saleId }}
-          submit={t('mend.saveCorrection')}
-          look="plain"
-        >
-          <small>{t(contract ? 'sale.terms.helpUnderContract' : 'sale.terms.help')}</small>
-          <MeasureFields sale={sale} />
-          <GradeFields grades={terms.grades} mayAdd={!contract} />
-          <Input
-            name="advance"
-            label={t('sale.open.advance')}
-            hint={t('sale.open.advanceHint')}
-            value={terms.advance}
-            expected={null}
-          />
-          {sale.parts.some(({ deliveries }) => deliveries.length > 0) && (
-            <Checkbox name="correctsAdvances" value="true">
-              {t('change.field.correctsAdvances')}
-            </Checkbox>
-          )}
-          <Input name="priceAlone" label={t('sale.open.priceAlone')} value={terms.priceAlone} />
-        </FoldedForm>
+    <MenuForm
+      title={t('sale.terms.correct')}
+      mutation="correctSaleTerms"
+      values={{ saleId }}
+      submit={t('mend.saveCorrection')}
+    >
+      <small>{t(contract ? 'sale.terms.helpUnderContract' : 'sale.terms.help')}</small>
+      <MeasureFields sale={sale} />
+      <GradeFields grades={terms.grades} mayAdd={!contract} />
+      <Input
+        name="advance"
+        label={t('sale.open.advance')}
+        hint={t('sale.open.advanceHint')}
+        value={terms.advance}
+        expected={null}
+      />
+      {sale.parts.some(({ deliveries }) => deliveries.length > 0) && (
+        <Checkbox name="correctsAdvances" value="true">
+          {t('change.field.correctsAdvances')}
+        </Checkbox>
       )}
-    </Card>
+      <Input name="priceAlone" label={t('sale.open.priceAlone')} value={terms.priceAlone} />
+    </MenuForm>
   );
 }
 

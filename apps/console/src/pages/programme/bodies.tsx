@@ -1,6 +1,6 @@
 // A cluster has two governing bodies: its commission and its steering committee. A planner is a person who may change
 // the cluster's plan, and also records the seats and the meetings of these bodies.
-import { Card, Facts, FoldedForm, FormWithReason, Input } from '../../components';
+import { Card, Facts, Input, MenuForm, MenuFormWithReason, Row, RowMenu } from '../../components';
 import { useVisit } from '../../visit';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { PaperLink } from './paper-link';
@@ -23,16 +23,23 @@ function BodyCard({ cluster, isPlanner, body, name }: ClusterProps & { readonly 
   const meetings = cluster.minutes.filter((minutes) => minutes.body === body);
   if (!isPlanner && seats.length === 0 && meetings.length === 0) return null;
   const values = { clusterId: cluster.id, body };
+  const steps = isPlanner && (
+    <Row>
+      <RowMenu about={name}>
+        <MinutesForm values={values} seats={seats} />
+        <SeatsForm seats={seats} values={values} />
+      </RowMenu>
+    </Row>
+  );
+  const seatFacts = seats.map(
+    (seat) => [format.name(seat), t(`programme.bodies.stakeholders.${seat.stakeholder}`)] as const,
+  );
   return (
-    <Card title={name}>
-      {seats.length > 0 && (
-        <Facts of={seats.map((seat) => [format.name(seat), t(`programme.bodies.stakeholders.${seat.stakeholder}`)])} />
-      )}
+    <Card title={name} action={steps}>
+      {seats.length > 0 ? <Facts of={seatFacts} /> : <small>{t('programme.bodies.noSeats')}</small>}
       {meetings.map((minutes) => (
         <MeetingMinutes minutes={minutes} values={values} seats={seats} isPlanner={isPlanner} />
       ))}
-      {isPlanner && <SeatsForm seats={seats} values={values} />}
-      {isPlanner && <MinutesForm values={values} seats={seats} />}
     </Card>
   );
 }
@@ -47,24 +54,27 @@ interface MeetingMinutesProps extends FormProps {
 /** Shows what one meeting decided. A planner can correct or withdraw the minutes. */
 function MeetingMinutes({ minutes, values, seats, isPlanner }: MeetingMinutesProps) {
   const { t, format } = useVisit();
+  const title = t('programme.bodies.meetingOf', { day: format.day(minutes.heldAt) });
+  const decisions = minutes.decided?.split('\n').map((line) => <p>{line}</p>);
   return (
     <div>
-      <h3>
-        <PaperLink evidence={minutes.evidence}>
-          {t('programme.bodies.meetingOf', { day: format.day(minutes.heldAt) })}
-        </PaperLink>
-      </h3>
-      {minutes.decided?.split('\n').map((line) => (
-        <p>{line}</p>
-      ))}
-      {isPlanner && <MinutesForm values={values} seats={seats} wrong={minutes} />}
-      {isPlanner && (
-        <FormWithReason
-          title={t('mend.withdraw')}
-          mutation="voidClusterMinutes"
-          values={{ clusterId: values.clusterId, minutesId: minutes.id }}
-        />
-      )}
+      <Row>
+        <h3>
+          <PaperLink evidence={minutes.evidence}>{title}</PaperLink>
+        </h3>
+        {isPlanner && (
+          <RowMenu about={title} facts={decisions}>
+            <MinutesForm values={values} seats={seats} wrong={minutes} />
+            <MenuFormWithReason
+              title={t('mend.withdraw')}
+              isDangerous
+              mutation="voidClusterMinutes"
+              values={{ clusterId: values.clusterId, minutesId: minutes.id }}
+            />
+          </RowMenu>
+        )}
+      </Row>
+      {decisions}
     </div>
   );
 }
@@ -78,7 +88,7 @@ interface FormProps {
 function SeatsForm({ seats, values }: FormProps) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={t('programme.bodies.fillSeats')}
       mutation="seatClusterBody"
       values={values}
@@ -93,7 +103,7 @@ function SeatsForm({ seats, values }: FormProps) {
           stakeholder: { label: t('programme.bodies.stakeholder'), options: getStakeholderOptions(t) },
         }}
       />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -103,8 +113,9 @@ function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Mi
   // For a new meeting, the form suggests that everybody with a seat was invited.
   const suggestedInvited = seats.length > 0 ? seats.length : undefined;
   return (
-    <FoldedForm
+    <MenuForm
       title={t(wrong ? 'mend.correct' : 'programme.bodies.recordMeeting')}
+      button={wrong ? undefined : 'plain'}
       mutation="recordClusterMinutes"
       values={{ ...values, corrects: wrong?.id ?? '' }}
       submit={t(wrong ? 'mend.saveCorrection' : 'programme.bodies.saveMinutes')}
@@ -116,6 +127,6 @@ function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Mi
       </div>
       <Input name="decided" type="textarea" label={t('programme.bodies.decisions')} value={wrong?.decided} />
       <EarlierPaper of={wrong?.evidence} />
-    </FoldedForm>
+    </MenuForm>
   );
 }

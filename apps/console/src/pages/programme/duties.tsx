@@ -1,6 +1,6 @@
 // A duty is a task that a partner of a cluster, such as a bank or a university, has agreed to do by a certain day.
 // Partners are stored as suppliers.
-import { Badge, FoldedForm, Input, Task, TaskCard } from '../../components';
+import { Badge, Input, isOpened, MenuForm, RowMenu, Task, TaskCard } from '../../components';
 import { PaperLink } from './paper-link';
 import type { ClusterProps, Programme } from './query';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -31,32 +31,34 @@ export function Duties({
   suppliers,
   isPlanner,
 }: ClusterProps & Pick<Programme, 'suppliers'>) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   // Only suppliers that support clusters, such as banks and universities, have an `institution`.
   const partners = (suppliers?.nodes ?? []).filter(({ status, institution }) => institution && status === 'ACTIVE');
-  if (duties.length + partners.length === 0) return null;
-  const addForm = isPlanner && partners.length > 0 && (
-    <FoldedForm
+  // A search can find partners that are not among the loaded suppliers.
+  const mayHavePartners = partners.length > 0 || suppliers?.pageInfo.hasNextPage || isOpened(visit, 'agreeOnDuty');
+  const addForm = isPlanner && mayHavePartners && (
+    <MenuForm
       title={t('programme.duties.add')}
       mutation="agreeOnDuty"
       values={{ clusterId, dutyId: '' }}
       submit={t('programme.duties.submit')}
     >
       <DutyFields partners={partners} />
-    </FoldedForm>
+    </MenuForm>
   );
   const renderEditForm = (duty: Duty) => (
-    <FoldedForm
+    <MenuForm
       title={t('mend.edit')}
       mutation="agreeOnDuty"
       values={{ clusterId, dutyId: duty.id }}
       submit={t('mend.saveCorrection')}
     >
       <DutyFields partners={partners} duty={duty} />
-    </FoldedForm>
+    </MenuForm>
   );
   const renderOutcomeForm = (dutyId: string, outcome: string) => (
-    <FoldedForm
+    <MenuForm
       title={t('programme.duties.update')}
       mutation="settleDuty"
       values={{ clusterId, dutyId }}
@@ -69,20 +71,27 @@ export function Duties({
         value={outcome}
       />
       <Input name="evidence" />
-    </FoldedForm>
+    </MenuForm>
   );
   return (
-    <TaskCard title={t('programme.duties.title')} footer={addForm}>
-      {duties.map((duty) => (
-        <Task
-          title={<PaperLink evidence={duty.evidence}>{duty.task}</PaperLink>}
-          note={`${format.name(duty.supplier)} · ${t('programme.deadline', { day: format.lastDay(duty.dueAt) })}`}
-        >
-          <Badge tone={tones[duty.outcome]}>{t(`programme.duties.outcomes.${duty.outcome}`)}</Badge>
-          {isPlanner && renderOutcomeForm(duty.id, duty.outcome)}
-          {isPlanner && renderEditForm(duty)}
-        </Task>
-      ))}
-    </TaskCard>
+    <>
+      {addForm}
+      <TaskCard title={t('programme.duties.title')} empty={false}>
+        {duties.map((duty) => (
+          <Task
+            title={<PaperLink evidence={duty.evidence}>{duty.task}</PaperLink>}
+            note={`${format.name(duty.supplier)} · ${t('programme.deadline', { day: format.lastDay(duty.dueAt) })}`}
+          >
+            <Badge tone={tones[duty.outcome]}>{t(`programme.duties.outcomes.${duty.outcome}`)}</Badge>
+            {isPlanner && (
+              <RowMenu about={duty.task}>
+                {renderOutcomeForm(duty.id, duty.outcome)}
+                {renderEditForm(duty)}
+              </RowMenu>
+            )}
+          </Task>
+        ))}
+      </TaskCard>
+    </>
   );
 }

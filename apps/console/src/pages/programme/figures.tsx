@@ -1,4 +1,4 @@
-import { Card, FoldedForm, FormWithReason, Input } from '../../components';
+import { Facts, Input, MenuForm, MenuFormWithReason, RowMenu, Task, TaskCard } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { PaperLink } from './paper-link';
 import type { Cluster, Plan } from './query';
@@ -17,7 +17,7 @@ interface FiguresProps {
  * lists the reported figures, and has the form that reports another one.
  */
 export function Figures({ clusterId, plan, figures }: FiguresProps) {
-  const { t, format, who } = useMemberVisit();
+  const { t, who } = useMemberVisit();
   const isPlanner = Boolean(figures);
   const reportableTargets = (plan?.targets ?? []).filter(({ indicator, reporter }) => {
     const isComputed = Boolean(indicator);
@@ -26,37 +26,61 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
     return isPlanner || isViewerReporter;
   });
   if (!isPlanner && reportableTargets.length === 0) return null;
+  const addForm = (
+    <MenuForm
+      title={t('programme.figures.add')}
+      button={isPlanner ? 'plain' : 'primary'}
+      mutation="reportClusterFigure"
+      values={{ clusterId, corrects: '' }}
+      submit={t('programme.figures.submit')}
+    >
+      <FigureFields targets={reportableTargets} />
+    </MenuForm>
+  );
   return (
-    <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>
+    <TaskCard title={t('programme.figures.title')} note={t('programme.figures.about')} action={addForm}>
       {figures?.map((figure) => (
-        <div>
-          <p class="row ends">
-            {figure.name} <b>{format.number(figure.value)}</b>
-          </p>
-          <small>
-            {format.day(figure.countedAt)} · <PaperLink evidence={figure.evidence}>{figure.method}</PaperLink>
-          </small>
-          <FoldedForm
-            title={t('mend.correct')}
-            mutation="reportClusterFigure"
-            values={{ clusterId, corrects: figure.id }}
-            submit={t('mend.saveCorrection')}
-          >
-            <FigureFields targets={reportableTargets} wrong={figure} />
-          </FoldedForm>
-          <FormWithReason title={t('mend.withdraw')} mutation="voidClusterFigure" values={{ figureId: figure.id }} />
-        </div>
+        <FigureRow clusterId={clusterId} figure={figure} targets={reportableTargets} />
       ))}
-      <FoldedForm
-        title={t('programme.figures.add')}
-        isOpen={!isPlanner}
-        mutation="reportClusterFigure"
-        values={{ clusterId, corrects: '' }}
-        submit={t('programme.figures.submit')}
-      >
-        <FigureFields targets={reportableTargets} />
-      </FoldedForm>
-    </Card>
+    </TaskCard>
+  );
+}
+
+interface FigureRowProps {
+  readonly clusterId: string;
+  readonly figure: NonNullable<Cluster['figures']>[number];
+  readonly targets: Plan['targets'];
+}
+
+function FigureRow({ clusterId, figure, targets }: FigureRowProps) {
+  const { t, format } = useVisit();
+  const day = format.day(figure.countedAt);
+  const value = format.number(figure.value);
+  const note = (
+    <>
+      {day} · <PaperLink evidence={figure.evidence}>{figure.method}</PaperLink>
+    </>
+  );
+  return (
+    <Task title={figure.name} note={note}>
+      <b>{value}</b>
+      <RowMenu about={figure.name} facts={<Facts of={[[day, value]]} />}>
+        <MenuForm
+          title={t('mend.correct')}
+          mutation="reportClusterFigure"
+          values={{ clusterId, corrects: figure.id }}
+          submit={t('mend.saveCorrection')}
+        >
+          <FigureFields targets={targets} wrong={figure} />
+        </MenuForm>
+        <MenuFormWithReason
+          title={t('mend.withdraw')}
+          isDangerous
+          mutation="voidClusterFigure"
+          values={{ figureId: figure.id }}
+        />
+      </RowMenu>
+    </Task>
   );
 }
 

@@ -1,7 +1,7 @@
 // Each member firm reports its jobs, sales and good practices once a year. This page has the form for a report, the
 // reports so far, and the cluster's totals. Once the totals of a year are published, its reports can't be changed.
 import { orThrow } from '@jointly/kernel';
-import { Card, CheckboxList, Columns, Facts, FoldedForm, Form, Input, Notice, Table, Tabs } from '../../components';
+import { Card, CheckboxList, Columns, Facts, Form, Input, MenuForm, Notice, Row, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import type { Named } from '../../parts/pickers/parties';
@@ -89,13 +89,20 @@ function OwnReport({ values: clusterAndYear, reports, enterpriseId }: YearProps 
   const { t } = useVisit();
   const values = { ...clusterAndYear, enterpriseId };
   const report = reports.find(({ enterprise }) => enterprise?.id === enterpriseId);
+  const title = t('programme.firms.yours', { year: String(values.year) });
   return (
-    <Card title={t('programme.firms.yours', { year: String(values.year) })} note={t('programme.firms.whoSees')}>
+    <Card title={title} note={t('programme.firms.whoSees')}>
       <Form mutation="reportFirmFigures" values={values} submit={t('programme.firms.send')}>
         <ReportFields report={report} />
       </Form>
       {report && (
-        <Form mutation="withdrawFirmReport" values={values} submit={t('programme.firms.withdraw')} look="plain" />
+        <MenuForm
+          mutation="withdrawFirmReport"
+          values={values}
+          isDangerous
+          note={title}
+          title={t('programme.firms.withdraw')}
+        />
       )}
     </Card>
   );
@@ -107,12 +114,12 @@ function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { read
   const reportValues = { ...values, enterpriseId: report.enterprise?.id, form: 'correct' };
   return (
     <>
-      <FoldedForm
+      <MenuForm
         title={t('mend.correct')}
         mutation="reportFirmFigures"
+        note={String(values.year)}
         values={reportValues}
         submit={t('mend.saveCorrection')}
-        look="plain"
       >
         <ReportFields report={report} />
         {headcounts.map((name) => report[name] !== null && <RecordedFigure of={`${report[name]}`} path={name} />)}
@@ -123,16 +130,17 @@ function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { read
             ),
         )}
         <Input name="evidence" required />
-      </FoldedForm>
-      <FoldedForm
+      </MenuForm>
+      <MenuForm
         title={t('mend.withdraw')}
+        isDangerous
         mutation="withdrawFirmReport"
+        note={String(values.year)}
         values={reportValues}
         submit={t('programme.firms.withdraw')}
-        look="plain"
       >
         <Input name="evidence" required />
-      </FoldedForm>
+      </MenuForm>
     </>
   );
 }
@@ -157,12 +165,8 @@ function Reports({ values, reports, mayCorrect }: YearProps & { readonly mayCorr
       columns={{
         member,
         ...Object.fromEntries(columns),
-        mend: mayCorrect && {
-          label: t('mend.correct'),
-          cell: (report: FirmReport) => <CorrectFromPaper values={values} report={report} />,
-          place: 'end',
-        },
       }}
+      menu={mayCorrect && ((report) => <CorrectFromPaper values={values} report={report} />)}
     />
   );
 }
@@ -177,24 +181,32 @@ function PublishTotals({ values, members }: PublishTotalsProps) {
   return (
     <Card title={t('programme.firms.totalsOf', { year: String(values.year) })}>
       <Notice>{t('programme.firms.once')}</Notice>
-      <FoldedForm
-        title={t('programme.firms.publish')}
-        mutation="publishFirmTotals"
-        values={values}
-        submit={t('programme.firms.publishForGood')}
-      />
-      {members && (
-        <FoldedForm
-          title={t('programme.firms.fromPaper')}
-          mutation="reportFirmFigures"
-          values={{ ...values, form: 'new' }}
-          submit={t('programme.firms.save')}
+      <Row>
+        <MenuForm
+          title={t('programme.firms.publish')}
+          note={String(values.year)}
+          button="plain"
+          mutation="publishFirmTotals"
+          values={values}
+          submit={t('programme.firms.publishForGood')}
         >
-          <Input name="enterpriseId" options={members} />
-          <ReportFields />
-          <Input name="evidence" required />
-        </FoldedForm>
-      )}
+          <Notice>{t('programme.firms.once')}</Notice>
+        </MenuForm>
+        {members && (
+          <MenuForm
+            title={t('programme.firms.fromPaper')}
+            note={String(values.year)}
+            button="plain"
+            mutation="reportFirmFigures"
+            values={{ ...values, form: 'new' }}
+            submit={t('programme.firms.save')}
+          >
+            <Input name="enterpriseId" options={members} />
+            <ReportFields />
+            <Input name="evidence" required />
+          </MenuForm>
+        )}
+      </Row>
     </Card>
   );
 }

@@ -1,9 +1,9 @@
 // The pages of the cluster development programme. A cluster is a group of members with a plan of its own.
 import { orThrow } from '@jointly/kernel';
-import { Badge, Columns, LinkButton, Stack } from '../../components';
+import { Badge, Columns, isOpened, isRefused, LinkButton, MenuLink, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
-import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
+import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { loadPeople } from '../../parts/pickers/parties';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { overviewPage } from './all/overview';
@@ -42,6 +42,12 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
   return clusterPage(visit, chosenCluster, part === 'organisation' ? 'organisation' : 'plan');
 };
 
+/** `?revise` is an older address of the plan's form. */
+const asksForPlanForm = (visit: MemberVisit): boolean =>
+  isOpened(visit, 'adoptClusterPlan') ||
+  isRefused(visit, { mutation: 'adoptClusterPlan' }) ||
+  visit.address.searchParams.has('revise');
+
 async function clusterPage(
   visit: MemberVisit,
   chosenCluster: ChosenCluster,
@@ -59,7 +65,7 @@ async function clusterPage(
   const headerLinks = (
     <>
       {(isCoordinator(visit) || hasNetworks) && (
-        <LinkButton href={linkTo('people', 'networks')}>{t('people.networks.title')}</LinkButton>
+        <MenuLink href={linkTo('people', 'networks')} label={t('people.networks.title')} />
       )}
       {isPlanner && (
         <LinkButton href={linkTo('clusters', id, 'training')} icon="add">
@@ -69,9 +75,8 @@ async function clusterPage(
     </>
   );
   // The plan's form lists everybody who acts for a member, which can be thousands of people. So these people are loaded
-  // only if the address asks for the form, or if there is no plan yet.
-  const wantsForm = address.searchParams.has('revise') || cluster.plans.length === 0;
-  const showsPlanForm = isPlanner && tab === 'plan' && wantsForm;
+  // only if the request is meant for that form.
+  const showsPlanForm = isPlanner && tab === 'plan' && asksForPlanForm(visit);
   const people = showsPlanForm ? await loadPeople(visit) : undefined;
   const jointActions = data.jointActions?.nodes ?? [];
   const badge = <Badge>{t(`code.${cluster.stage}`)}</Badge>;
@@ -96,8 +101,9 @@ const OrganisationTab = ({ suppliers, ...props }: ClusterProps & Pick<Programme,
     </Stack>
     <Stack>
       <Bodies {...props} />
-      {props.isPlanner && <FindSupplier of={suppliers} />}
-      <Duties {...props} suppliers={suppliers} />
+      <WithSupplierSearch of={suppliers} forms={['agreeOnDuty']}>
+        <Duties {...props} suppliers={suppliers} />
+      </WithSupplierSearch>
       <Twins {...props} />
     </Stack>
   </Columns>

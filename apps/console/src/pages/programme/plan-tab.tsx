@@ -1,7 +1,7 @@
 // The first tab of a cluster's page: its plan, with the activities, the targets and the plan's other versions.
-import { Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, TaskCard } from '../../components';
+import { Card, Columns, EmptyState, MenuStep, Notice, Stack, Task, TaskCard } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
-import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Activities } from './activities';
 import { Figures } from './figures';
 import type { Action, ClusterProps, Plan } from './query';
@@ -13,7 +13,7 @@ interface PlanTabProps extends ClusterProps {
   readonly actions: readonly Action[];
   /** The version of the plan that the address names. It is null for the current plan. */
   readonly version: number | null;
-  /** The people who can be named to report a target. If they are not loaded, a link replaces the plan's form. */
+  /** The people who can be named to report a target. They are loaded only if the plan's form is asked for. */
   readonly people: readonly Named[] | undefined;
 }
 
@@ -27,25 +27,29 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
   const otherPlans = plans.filter((candidate) => candidate !== plan);
   // `declined` is null for viewers who may not see totals of all members. They get rounded figures.
   const isRounded = cluster.declined === null;
+  const planStep = isPlanner && (
+    <MenuStep name="adoptClusterPlan" title={formTitle} button={plan ? 'plain' : 'primary'} fit={people && Infinity}>
+      <Card>
+        <PlanRevisionForm clusterId={id} plan={plan} actions={actions} people={people ?? []} />
+      </Card>
+    </MenuStep>
+  );
   return (
     <>
       {!showsCurrentPlan && plan && <Notice>{t('programme.earlierPlan', { day: format.day(plan.adoptedAt) })}</Notice>}
-      <Card
-        title={plan?.vision}
-        note={plan && t('programme.period', { start: format.day(plan.startsAt), end: format.lastDay(plan.endsAt) })}
-      >
-        {!plan && (
-          <EmptyState icon="flag" title={t('programme.noPlan')}>
+      {plan ? (
+        <Card
+          title={plan.vision}
+          note={t('programme.period', { start: format.day(plan.startsAt), end: format.lastDay(plan.endsAt) })}
+          action={planStep}
+        />
+      ) : (
+        <Card>
+          <EmptyState icon="flag" title={t('programme.noPlan')} action={planStep}>
             {t('programme.about')}
           </EmptyState>
-        )}
-        {people && <PlanRevisionForm title={formTitle} clusterId={id} plan={plan} actions={actions} people={people} />}
-        {isPlanner && !people && (
-          <Row>
-            <LinkButton href={withParameter(visit, 'revise', 'true')}>{formTitle}</LinkButton>
-          </Row>
-        )}
-      </Card>
+        </Card>
+      )}
       <Columns>
         <Stack>
           <Activities clusterId={id} cluster={cluster} plan={plan} actions={actions} trainings={trainings} />

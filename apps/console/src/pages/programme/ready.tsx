@@ -1,6 +1,9 @@
-import { Badge, MutationForm } from '../../components';
+import { Badge, Form, MenuForm, Row, RowMenu } from '../../components';
 import type { Cluster } from './query';
 import { useMemberVisit } from '../../visit';
+
+/** In a plan with more activities, the step is in each activity's menu. */
+const mostButtons = 3;
 
 interface ReadyProps {
   readonly cluster: Cluster;
@@ -8,10 +11,10 @@ interface ReadyProps {
 }
 
 /**
- * Shows how many members would take part in an activity. A viewer who acts for a member (`firm`) gets a button instead,
- * to say that the member would take part, or to take this back.
+ * Shows how many members would take part in an activity. A viewer who acts for a member (`firm`) can instead say that
+ * the member would take part, or take this back.
  */
-export function Ready({ cluster: { id: clusterId, readiness }, activity }: ReadyProps) {
+export function Ready({ cluster: { id: clusterId, readiness, plans }, activity }: ReadyProps) {
   const { t, firm } = useMemberVisit();
   const readyMembers = readiness.find((entry) => entry.activity === activity);
   if (!firm)
@@ -19,12 +22,21 @@ export function Ready({ cluster: { id: clusterId, readiness }, activity }: Ready
       <Badge tone="good">{t('programme.readiness.count', { count: readyMembers.members })}</Badge>
     ) : null;
   const isReady = readyMembers?.enterprises.some((enterprise) => enterprise?.id === firm.id);
+  const values = { clusterId, activity, enterpriseId: firm.id };
+  const hasButtons = (plans.at(-1)?.activities.length ?? 0) <= mostButtons;
+  if (!isReady && hasButtons)
+    return <Form mutation="stateReadiness" values={values} submit={t('programme.readiness.submit')} look="plain" />;
   return (
-    <MutationForm
-      mutation={isReady ? 'withdrawReadiness' : 'stateReadiness'}
-      values={{ clusterId, activity, enterpriseId: firm.id }}
-    >
-      <button>{t(isReady ? 'programme.readiness.withdraw' : 'programme.readiness.submit')}</button>
-    </MutationForm>
+    <Row>
+      {isReady && <Badge tone="good">{t('programme.readiness.stated')}</Badge>}
+      <RowMenu about={activity}>
+        <MenuForm
+          title={t(isReady ? 'programme.readiness.withdraw' : 'programme.readiness.submit')}
+          mutation={isReady ? 'withdrawReadiness' : 'stateReadiness'}
+          values={values}
+          isDangerous={isReady}
+        />
+      </RowMenu>
+    </Row>
   );
 }

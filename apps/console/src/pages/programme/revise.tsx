@@ -1,4 +1,4 @@
-import { FieldGroup, FoldedForm, Input, showsNextRow } from '../../components';
+import { FieldGroup, Form, Input, showsNextRow } from '../../components';
 import { useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import type { Action, Plan } from './query';
@@ -6,7 +6,6 @@ import { TargetFields } from './target-fields';
 import { TextRows, withEmptyRows } from './text-rows';
 
 interface ReviseProps {
-  readonly title: string;
   readonly clusterId: string;
   readonly plan: Plan | undefined;
   readonly actions: readonly Action[];
@@ -15,16 +14,15 @@ interface ReviseProps {
 }
 
 /** The form for the next version of a plan. It is filled in with the plan that is shown. */
-export function PlanRevisionForm({ title, clusterId, plan, actions, people }: ReviseProps) {
+export function PlanRevisionForm({ clusterId, plan, actions, people }: ReviseProps) {
   const { t, format, linkTo } = useMemberVisit();
   return (
-    <FoldedForm
-      title={title}
-      isOpen
+    <Form
       submit={t('programme.plan.submit')}
       mutation="adoptClusterPlan"
       values={{ clusterId }}
       then={linkTo('clusters', clusterId)}
+      cancel={linkTo('clusters', clusterId)}
     >
       <Input name="vision" type="textarea" label={t('programme.plan.vision')} value={plan?.vision} />
       <div class="inline">
@@ -40,7 +38,7 @@ export function PlanRevisionForm({ title, clusterId, plan, actions, people }: Re
       <TextRows name="objectives" title={t('programme.plan.objectives')} texts={plan?.objectives} />
       <ActivityFields plan={plan} actions={actions} />
       <TargetFields present={plan?.targets ?? []} people={people} />
-    </FoldedForm>
+    </Form>
   );
 }
 

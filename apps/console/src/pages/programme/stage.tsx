@@ -1,4 +1,4 @@
-import { Card, FoldedForm, Input, Notice } from '../../components';
+import { Card, Input, MenuForm, Notice } from '../../components';
 import { PaperLink } from './paper-link';
 import type { Cluster } from './query';
 import { isCoordinator, useMemberVisit } from '../../visit';
@@ -20,15 +20,16 @@ export function Stage({ id: clusterId, stage, stageEvidence, proposedStage }: Cl
         <Notice tone="wait">{t('programme.stage.waiting', { stage: t(`code.${proposedStage}`) })}</Notice>
       )}
       {isCoordinator(visit) && (
-        <FoldedForm
+        <MenuForm
           title={t('programme.changeStage')}
+          note={t(`code.${stage}`)}
           mutation="changeClusterStage"
           values={{ clusterId }}
           submit={t('programme.stage.submit')}
         >
           <Input name="stage" label={t('programme.stage.new')} options={options} />
           <Input name="evidence" required />
-        </FoldedForm>
+        </MenuForm>
       )}
     </Card>
   );

@@ -1,6 +1,6 @@
 // A diagnostic study says where a cluster stands. This is its section on the cluster's page, and the form for a new
 // one.
-import { Card, CheckboxList, FoldedForm, Input } from '../../components';
+import { Card, CheckboxList, Input, MenuForm, Row } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { getDeclineReasons } from '../../parts/joint-actions/decline-reasons';
 import { AssessmentFields, Assessments } from './assessments';
@@ -59,7 +59,11 @@ export function Study({ cluster, isPlanner }: ClusterProps) {
         <Findings title={t(`programme.study.${list}`)} findings={study?.[list] ?? []} />
       ))}
       <Assessments study={study} />
-      {isPlanner && <StudyForm {...cluster} />}
+      {isPlanner && (
+        <Row>
+          <StudyForm {...cluster} />
+        </Row>
+      )}
     </Card>
   );
 }
@@ -68,8 +72,10 @@ export function Study({ cluster, isPlanner }: ClusterProps) {
 function StudyForm({ id: clusterId, study }: Cluster) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={t('programme.study.record')}
+      button={study ? undefined : 'primary'}
+      isWide
       mutation="recordClusterStudy"
       values={{ clusterId }}
       submit={t('programme.study.submit')}
@@ -85,6 +91,6 @@ function StudyForm({ id: clusterId, study }: Cluster) {
       ))}
       <AssessmentFields study={study} />
       <Input name="evidence" />
-    </FoldedForm>
+    </MenuForm>
   );
 }

@@ -1,7 +1,7 @@
 // Trainings and visits: their rows in the plan, and the page that records one.
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, CheckboxList, Form, FormWithReason, Input, PageHeader, present, Task } from '../../components';
+import { Card, CheckboxList, Form, Input, MenuFormWithReason, PageHeader, present, Task } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Named } from '../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -107,8 +107,10 @@ export async function trainingPage(
           </TrainingForm>
         </Card>
         {training && (
-          <FormWithReason
+          <MenuFormWithReason
             title={t('programme.training.remove')}
+            note={training.topic}
+            isDangerous
             mutation="removeTraining"
             values={{ clusterId, trainingId: id }}
             then={clusterLink}

@@ -1,6 +1,6 @@
 // A cluster's twins are its partner clusters elsewhere. This shows them, with the results of each partnership. A result
 // is something that the two clusters did together, such as a visit or a joint venture.
-import { Card, FoldedForm, FormWithReason, Input } from '../../components';
+import { Card, Input, MenuForm, MenuFormWithReason, Row, RowMenu } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -19,7 +19,7 @@ interface ResultFormProps {
 function ResultForm({ clusterId, twinId, wrong }: ResultFormProps) {
   const { t, format } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={t(wrong ? 'mend.correct' : 'programme.twins.record')}
       mutation="recordTwinningResult"
       values={{ clusterId, twinId, corrects: wrong?.id ?? '' }}
@@ -40,14 +40,14 @@ function ResultForm({ clusterId, twinId, wrong }: ResultFormProps) {
       />
       <Input name="participants" label={t('programme.twins.participants')} value={wrong?.participants} />
       <EarlierPaper of={wrong?.evidence} />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
 function TwinForm({ clusterId, twin }: { readonly clusterId: string; readonly twin?: Cluster['twins'][number] }) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={t(twin ? 'mend.edit' : 'programme.twins.add')}
       mutation="twinCluster"
       values={{ clusterId, twinId: twin?.id ?? '' }}
@@ -55,7 +55,7 @@ function TwinForm({ clusterId, twin }: { readonly clusterId: string; readonly tw
     >
       <Input name="name" size={32} value={twin?.name} />
       <Input name="territory" label={t('programme.twins.territory')} value={twin?.territory} />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -66,30 +66,43 @@ function Twin({
 }: ClusterProps & { readonly twin: Cluster['twins'][number] }) {
   const { t, format } = useVisit();
   const { id, name, territory, results } = twin;
-  const renderRemovalForm = (twinningId: string, title: string) =>
-    isPlanner && <FormWithReason title={title} mutation="removeTwinningRecord" values={{ clusterId, twinningId }} />;
+  const renderRemovalForm = (twinningId: string, title: string) => (
+    <MenuFormWithReason title={title} isDangerous mutation="removeTwinningRecord" values={{ clusterId, twinningId }} />
+  );
   return (
     <div class="stack tight">
-      <h3>{joinWithDots(name, territory)}</h3>
-      {isPlanner && <TwinForm clusterId={clusterId} twin={twin} />}
+      <Row>
+        <h3>{joinWithDots(name, territory)}</h3>
+        {isPlanner && (
+          <RowMenu about={name}>
+            <ResultForm clusterId={clusterId} twinId={id} />
+            <TwinForm clusterId={clusterId} twin={twin} />
+            {renderRemovalForm(id, t('programme.twins.remove'))}
+          </RowMenu>
+        )}
+      </Row>
       {results.map((result) => (
-        <div>
-          <p>
-            <PaperLink evidence={result.evidence}>{result.title}</PaperLink>
-          </p>
-          <small>
-            {joinWithDots(
-              t(`programme.twins.kinds.${result.kind}`),
-              format.dayAndYear(result.happenedAt),
-              result.participants !== null && t('programme.twins.count', { count: result.participants }),
-            )}
-          </small>
-          {isPlanner && <ResultForm clusterId={clusterId} twinId={id} wrong={result} />}
-          {renderRemovalForm(result.id, t('mend.withdraw'))}
-        </div>
+        <Row>
+          <div>
+            <p>
+              <PaperLink evidence={result.evidence}>{result.title}</PaperLink>
+            </p>
+            <small>
+              {joinWithDots(
+                t(`programme.twins.kinds.${result.kind}`),
+                format.dayAndYear(result.happenedAt),
+                result.participants !== null && t('programme.twins.count', { count: result.participants }),
+              )}
+            </small>
+          </div>
+          {isPlanner && (
+            <RowMenu about={result.title}>
+              <ResultForm clusterId={clusterId} twinId={id} wrong={result} />
+              {renderRemovalForm(result.id, t('mend.withdraw'))}
+            </RowMenu>
+          )}
+        </Row>
       ))}
-      {isPlanner && <ResultForm clusterId={clusterId} twinId={id} />}
-      {renderRemovalForm(id, t('programme.twins.remove'))}
     </div>
   );
 }
@@ -98,13 +111,16 @@ export function Twins(props: ClusterProps) {
   const { t } = useVisit();
   const { cluster, isPlanner } = props;
   const { id: clusterId, twins } = cluster;
-  if (!isPlanner && twins.length === 0) return null;
   return (
-    <Card title={t('programme.twins.title')}>
-      {twins.map((twin) => (
-        <Twin twin={twin} {...props} />
-      ))}
+    <>
       {isPlanner && <TwinForm clusterId={clusterId} />}
-    </Card>
+      {twins.length > 0 && (
+        <Card title={t('programme.twins.title')}>
+          {twins.map((twin) => (
+            <Twin twin={twin} {...props} />
+          ))}
+        </Card>
+      )}
+    </>
   );
 }

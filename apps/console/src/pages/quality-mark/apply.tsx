@@ -1,7 +1,7 @@
 // The forms with which a member applies for a quality mark. A member whose application is approved gets a licence to
 // use the mark on its products. The hidden field `form` tells apart the forms that share a mutation.
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, Notice, showsNextRow, SignedPaperInput } from '../../components';
+import { Card, Form, Input, MenuForm, Notice, Row, showsNextRow, SignedPaperInput } from '../../components';
 import type { Holder, Mark } from './query';
 import { useMemberVisit, useVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
@@ -43,6 +43,7 @@ export function Apply({ mark }: OfMark) {
   const holdsLicence = holder?.standing === 'VALID' || holder?.standing === 'SUSPENDED';
   const notice = holder && findOpenNotice(holder, format.now);
   const newApplicationTitle = holdsLicence ? 'qualityMark.apply.renew' : 'qualityMark.apply.title';
+  const look = holdsLicence ? 'plain' : 'primary';
   const withdrawalTitle = t(application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
   return (
     <>
@@ -63,27 +64,29 @@ export function Apply({ mark }: OfMark) {
           </Form>
         </Card>
       )}
-      <FoldedForm
-        title={t(application ? 'qualityMark.apply.edit' : newApplicationTitle)}
-        isOpen={!holder}
-        mutation="applyForMark"
-        values={values}
-        submit={t('qualityMark.apply.submit')}
-        done={application ? t('qualityMark.apply.edited') : undefined}
-      >
-        <small>{t('qualityMark.apply.help')}</small>
-        {holdsLicence && <small>{t('qualityMark.editLicence.askOfficer')}</small>}
-        <ProductFields products={(application ?? holder?.licences.at(-1))?.products} />
-      </FoldedForm>
-      {/* Without products, the mutation withdraws the application or gives the licence up. */}
-      {(holdsLicence || application) && (
-        <FoldedForm
-          title={withdrawalTitle}
+      <Row>
+        <MenuForm
+          title={t(application ? 'qualityMark.apply.edit' : newApplicationTitle)}
+          button={application ? undefined : look}
           mutation="applyForMark"
           values={values}
-          submit={withdrawalTitle}
+          submit={t('qualityMark.apply.submit')}
+          done={application ? t('qualityMark.apply.edited') : undefined}
+        >
+          <p>{mark.criteria.at(-1)?.requirements}</p>
+          <small>{t('qualityMark.apply.help')}</small>
+          {holdsLicence && <small>{t('qualityMark.editLicence.askOfficer')}</small>}
+          <ProductFields products={(application ?? holder?.licences.at(-1))?.products} />
+        </MenuForm>
+      </Row>
+      {/* Without products, the mutation withdraws the application or gives the licence up. */}
+      {(holdsLicence || application) && (
+        <MenuForm
+          title={withdrawalTitle}
+          mutation="applyForMark"
+          values={{ ...values, form: 'giveUp' }}
           done={t(application ? 'qualityMark.apply.withdrawn' : 'qualityMark.apply.givenUp')}
-          look="danger"
+          isDangerous
         />
       )}
     </>
@@ -95,17 +98,19 @@ export function ApplyOnPaper({ mark, members }: OfMark & { readonly members: rea
   const { t } = useVisit();
   if (members.length === 0) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('qualityMark.apply.onPaper')}
+      button="plain"
       mutation="applyForMark"
       values={{ ...buildMarkValues(mark), form: 'paper' }}
       submit={t('qualityMark.apply.submit')}
     >
+      <p>{mark.criteria.at(-1)?.requirements}</p>
       <small>{t('qualityMark.apply.help')}</small>
       <Input name="enterpriseId" options={members} />
       <ProductFields />
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -118,17 +123,16 @@ interface EditProps extends OfMark {
 export function EditOnPaper({ mark, enterpriseId, products }: EditProps) {
   const { t } = useVisit();
   return (
-    <FoldedForm
-      title={t('mend.edit')}
+    <MenuForm
+      title={t('qualityMark.apply.edit')}
       mutation="applyForMark"
       values={{ ...buildMarkValues(mark), enterpriseId, form: 'edit' }}
       submit={t('mend.saveCorrection')}
       done={t('qualityMark.apply.edited')}
-      look="plain"
     >
       <ProductFields products={products} />
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 

@@ -2,9 +2,10 @@
 // audit, and the list of audits, in which an auditor can correct their own.
 import { orderBy, uniq } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Checkbox, FoldedForm, Input, Table } from '../../components';
+import { Checkbox, Form, Input, MenuForm, Row, Table } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { nameColumn } from '../../parts/members/member-column';
+import { NextStepCard } from '../../parts/tasks/next-steps';
 import { isViewer, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import type { Holder, Mark } from './query';
 
@@ -72,22 +73,26 @@ function AuditFields({ mark, wrong }: OfMark & { readonly wrong?: RecordedAudit 
 }
 
 /** Records whether a member's products meet the criteria. Another person then gives, renews or withdraws the mark. */
-export function Audit({ mark }: OfMark) {
+export function Audit({ mark, approvesFirst }: OfMark & { readonly approvesFirst: boolean }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { hasApplicants, members } = findCandidates(visit, mark);
   if (members.length === 0 || !mayAudit(mark)) return null;
-  return (
-    <FoldedForm
-      title={t('step.recordMarkAudit.title')}
-      isOpen={hasApplicants}
-      mutation="recordMarkAudit"
-      values={{ markId: mark.id, corrects: '' }}
-      submit={t('qualityMark.audit.submit')}
-    >
-      <small>{t('qualityMark.audit.help')}</small>
-      <AuditFields mark={mark} />
-    </FoldedForm>
+  const heading = { title: t('step.recordMarkAudit.title'), note: t('qualityMark.audit.help') };
+  const form = {
+    mutation: 'recordMarkAudit',
+    values: { markId: mark.id },
+    submit: t('qualityMark.audit.submit'),
+    children: <AuditFields mark={mark} />,
+  } as const;
+  return hasApplicants && !approvesFirst ? (
+    <NextStepCard {...heading}>
+      <Form {...form} />
+    </NextStepCard>
+  ) : (
+    <Row>
+      <MenuForm {...heading} {...form} button="plain" />
+    </Row>
   );
 }
 
@@ -99,12 +104,14 @@ export function Audits({ mark }: OfMark) {
     ({ enterprise, audits }) => audits?.map((audit) => ({ ...audit, enterprise })) ?? [],
   );
   const mayCorrect = ({ isOpen, auditedBy }: RecordedAudit) => isOpen && isViewer(who, auditedBy) && mayAudit(mark);
+  const passedCount = audits.filter(({ passed }) => passed).length;
   return (
     <Table
       id="audits"
       title={t('qualityMark.audit.listTitle')}
       note={mayAudit(mark) && t('qualityMark.audit.final')}
       rows={orderBy(audits, ['auditedAt'], ['desc'])}
+      outcome={t('qualityMark.audit.outcome', { passed: passedCount, count: audits.length })}
       pageSize={10}
       empty={false}
       columns={{
@@ -115,12 +122,8 @@ export function Audits({ mark }: OfMark) {
           value: ({ passed }) => t(`qualityMark.audit.results.${passed ? 'passed' : 'failed'}`),
           place: 'key',
         },
-        mend: audits.some(mayCorrect) && {
-          label: t('mend.correct'),
-          cell: (audit) => mayCorrect(audit) && <CorrectAudit mark={mark} wrong={audit} />,
-          place: 'end',
-        },
       }}
+      menu={audits.some(mayCorrect) && ((audit) => mayCorrect(audit) && <CorrectAudit mark={mark} wrong={audit} />)}
     />
   );
 }
@@ -128,15 +131,14 @@ export function Audits({ mark }: OfMark) {
 function CorrectAudit({ mark, wrong }: OfMark & { readonly wrong: RecordedAudit }) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={t('mend.correct')}
       mutation="recordMarkAudit"
       values={{ markId: mark.id, corrects: wrong.id }}
       submit={t('mend.saveCorrection')}
-      look="plain"
     >
       <small>{t('qualityMark.audit.correctHelp')}</small>
       <AuditFields mark={mark} wrong={wrong} />
-    </FoldedForm>
+    </MenuForm>
   );
 }

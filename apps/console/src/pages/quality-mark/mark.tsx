@@ -8,7 +8,6 @@ import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { membersOnPaper } from '../../parts/pickers/members-on-paper';
 import type { Named } from '../../parts/pickers/parties';
-import { FormsInCell } from '../../parts/corrections/row-forms';
 import { Apply, ApplyOnPaper, EditOnPaper } from './apply';
 import { Audit, Audits } from './audit';
 import { CallOff, Criteria, EditLicence, mayEditLicence, MoveLicenceEnd, WithdrawOnPaper } from './mending';
@@ -34,22 +33,27 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
     return laterPage.qualityMark?.holders;
   });
   const loadedMark = { ...qualityMark, holders };
-  const { requirements, evidence } = orThrow(loadedMark.criteria.at(-1), 'the latest criteria of the mark');
+  const { requirements, years, evidence } = orThrow(loadedMark.criteria.at(-1), 'the latest criteria of the mark');
   // Coordinators can apply for any member that signed a paper.
   const members = loadedMark.calledOffAt ? [] : await membersOnPaper(visit);
+  const ownProposals = proposalsAbout(id, proposals);
+  const note = (
+    <>
+      {requirements} <small>{t('qualityMark.criteria.lasts', { years })}</small>
+    </>
+  );
   const actions = evidence.path && (
     <LinkButton href={evidence.path} icon="paper">
       {t('qualityMark.create.paper')}
     </LinkButton>
   );
   return withHeader(
-    { back: [linkTo('marks'), t('qualityMark.listTitle')], title: loadedMark.title, note: requirements, actions },
+    { back: [linkTo('marks'), t('qualityMark.listTitle')], title: loadedMark.title, note, actions },
     <>
       {loadedMark.calledOffAt && <Notice title={t('qualityMark.calledOff')} />}
-      <ProposalsToDecide all={proposalsAbout(id, proposals)} />
-      <Audit mark={loadedMark} />
+      <ProposalsToDecide all={ownProposals} />
+      <Audit mark={loadedMark} approvesFirst={ownProposals.length > 0} />
       <Apply mark={loadedMark} />
-      <ApplyOnPaper mark={loadedMark} members={members} />
       <Holders mark={loadedMark} members={members} />
       <Audits mark={loadedMark} />
       <Criteria mark={loadedMark} waiting={waiting ?? []} />
@@ -130,30 +134,28 @@ function Holders({ mark, members }: { readonly mark: Mark; readonly members: rea
     <Table<Holder>
       name={title}
       title={t('qualityMark.holders')}
+      action={<ApplyOnPaper mark={mark} members={members} />}
       rows={holders}
       hasSearch={holders.length > 10}
       download="holders"
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
-      columns={{
-        ...holderColumns(visit),
-        mend: holders.some(hasForms) && {
-          label: t('equipment.booking.actions'),
-          cell: (holder) => (
-            <FormsInCell>
-              <EditLicence mark={mark} holder={holder} />
-              <MoveLicenceEnd mark={mark} holder={holder} />
-              <WithdrawLicence mark={mark} holder={holder} />
-              {holder.application && holder.enterprise && mayEditApplication(holder) && (
-                <>
-                  <EditOnPaper mark={mark} enterpriseId={holder.enterprise.id} products={holder.application.products} />
-                  <WithdrawOnPaper mark={mark} enterpriseId={holder.enterprise.id} />
-                </>
-              )}
-            </FormsInCell>
-          ),
-          place: 'end',
-        },
-      }}
+      columns={holderColumns(visit)}
+      menu={
+        holders.some(hasForms) &&
+        ((holder) => (
+          <>
+            <EditLicence mark={mark} holder={holder} />
+            <MoveLicenceEnd mark={mark} holder={holder} />
+            <WithdrawLicence mark={mark} holder={holder} />
+            {holder.application && holder.enterprise && mayEditApplication(holder) && (
+              <>
+                <EditOnPaper mark={mark} enterpriseId={holder.enterprise.id} products={holder.application.products} />
+                <WithdrawOnPaper mark={mark} enterpriseId={holder.enterprise.id} />
+              </>
+            )}
+          </>
+        ))
+      }
     />
   );
 }

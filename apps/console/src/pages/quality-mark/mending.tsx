@@ -1,7 +1,7 @@
 // The forms by which a coordinator changes a mark or a licence, calls the mark off, or withdraws an application that
 // was made on paper.
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Input, Notice, ReasonField, SignedPaperInput } from '../../components';
+import { Input, MenuForm, Notice, ReasonField, SignedPaperInput } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import type { Holder, Mark, WaitingChanges } from './query';
@@ -23,30 +23,29 @@ function findWaitingWording(waiting: WaitingChanges, version: number): string | 
   return undefined;
 }
 
-/** The card with the forms that set a new version of the mark's criteria, or correct the wording of a version. */
+/** The menu's entries that set a new version of the mark's criteria, or correct the wording of a version. */
 export function Criteria({ mark, waiting }: OfMark & { readonly waiting: WaitingChanges }) {
   const { t } = useVisit();
   const latestCriteria = mark.criteria.at(-1);
   if (!latestCriteria || !maySend(mark, 'changeMarkCriteria')) return null;
   const proposedWording = findWaitingWording(waiting, latestCriteria.version);
   return (
-    <Card title={t('field.requirements')} note={t('qualityMark.criteria.lasts', { years: latestCriteria.years })}>
-      <FoldedForm
-        title={t('mend.edit')}
+    <>
+      <MenuForm
+        title={t('qualityMark.criteria.change')}
         mutation="changeMarkCriteria"
         values={{ markId: mark.id }}
         submit={t('qualityMark.criteria.submit')}
-        look="plain"
       >
         <small>{t('qualityMark.criteria.help')}</small>
         {proposedWording && <Notice tone="wait">{t('qualityMark.criteria.hasCorrection')}</Notice>}
         <Input name="requirements" type="textarea" value={proposedWording ?? latestCriteria.requirements} />
         <Input name="years" label={t('qualityMark.create.years')} inputMode="numeric" value={latestCriteria.years} />
         <EarlierPaper of={latestCriteria.evidence} label={t('qualityMark.create.paper')} />
-      </FoldedForm>
+      </MenuForm>
       {maySend(mark, 'editMarkRequirements') &&
         mark.criteria.map((criterion) => <EditWording mark={mark} criteria={criterion} />)}
-    </Card>
+    </>
   );
 }
 
@@ -55,16 +54,15 @@ function EditWording({ mark, criteria }: OfMark & { readonly criteria: Mark['cri
   const { t } = useVisit();
   const { version, requirements } = criteria;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('qualityMark.wording.title', { version, versions: mark.criteria.length })}
       mutation="editMarkRequirements"
       values={{ markId: mark.id, criteriaVersion: version }}
       submit={t('qualityMark.wording.submit')}
-      look="plain"
     >
       <small>{t('qualityMark.wording.help')}</small>
       <Input name="requirements" label={t('qualityMark.wording.label')} type="textarea" value={requirements} />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -72,17 +70,17 @@ export function CallOff({ mark }: OfMark) {
   const { t, linkTo } = useMemberVisit();
   if (!maySend(mark, 'callOffQualityMark')) return null;
   return (
-    <FoldedForm
-      title={t('mend.callOff')}
+    <MenuForm
+      title={t('qualityMark.callOff.submit')}
       mutation="callOffQualityMark"
       values={{ markId: mark.id }}
       then={linkTo('marks')}
-      submit={t('qualityMark.callOff.submit')}
-      look="danger"
+
+      isDangerous
     >
       <small>{t('qualityMark.callOff.help')}</small>
       <ReasonField />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -103,12 +101,11 @@ export function EditLicence({ mark, holder }: OfMark & { readonly holder: Holder
   const { t } = visit;
   if (!holder.enterprise || !mayEditLicence(visit, mark, holder)) return null;
   return (
-    <FoldedForm
-      title={t(holder.application ? 'qualityMark.editLicence.title' : 'mend.edit')}
+    <MenuForm
+      title={t('qualityMark.editLicence.title')}
       mutation="editMarkProducts"
       values={{ markId: mark.id, enterpriseId: holder.enterprise.id }}
       submit={t('common.sendForApproval')}
-      look="plain"
     >
       <small>{t('qualityMark.editLicence.help')}</small>
       {holder.licences.at(-1)?.products.map((product, index) => (
@@ -119,7 +116,7 @@ export function EditLicence({ mark, holder }: OfMark & { readonly holder: Holder
           required={false}
         />
       ))}
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -131,16 +128,15 @@ export function MoveLicenceEnd({ mark, holder }: OfMark & { readonly holder: Hol
   if (!holder.enterprise || !licence || !mayEditLicence(visit, mark, holder)) return null;
   const products = Object.fromEntries(licence.products.map((product, index) => [`products.${index}`, product]));
   return (
-    <FoldedForm
+    <MenuForm
       title={t('mend.moveDate')}
       mutation="editMarkProducts"
       values={{ markId: mark.id, enterpriseId: holder.enterprise.id, form: 'end', ...products }}
       submit={t('common.sendForApproval')}
-      look="plain"
     >
       <small>{t('qualityMark.editLicence.endHelp')}</small>
       <Input name="endsAt" day="end" label={t('common.validUntil')} value={licence.endsAt} required />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -152,15 +148,15 @@ export function WithdrawOnPaper({ mark, enterpriseId }: OfMark & { readonly ente
   const { t } = useVisit();
   const values = { markId: mark.id, enterpriseId, criteriaVersion: mark.criteria.length, form: 'withdraw' };
   return (
-    <FoldedForm
-      title={t('mend.withdraw')}
+    <MenuForm
+      title={t('qualityMark.apply.withdraw')}
+      isDangerous
       mutation="applyForMark"
       values={values}
-      submit={t('qualityMark.apply.withdraw')}
+
       done={t('qualityMark.apply.withdrawn')}
-      look="plain"
     >
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }

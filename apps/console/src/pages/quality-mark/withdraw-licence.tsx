@@ -1,6 +1,6 @@
 // The form by which officers take back a licence that was given by mistake.
 import { maySend } from '../../api/mutations';
-import { FoldedForm, ReasonField, SignedPaperInput } from '../../components';
+import { MenuForm, ReasonField, SignedPaperInput } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Holder, Mark } from './query';
 
@@ -18,16 +18,16 @@ export function WithdrawLicence({ mark, holder }: { readonly mark: Mark; readonl
   const { t } = visit;
   if (!holder.enterprise || !mayWithdrawLicence(visit, mark, holder)) return null;
   return (
-    <FoldedForm
-      title={t(holder.application ? 'qualityMark.withdrawLicence.title' : 'mend.withdraw')}
+    <MenuForm
+      title={t('qualityMark.withdrawLicence.title')}
+      isDangerous
       mutation="withdrawMarkLicence"
       values={{ markId: mark.id, enterpriseId: holder.enterprise.id }}
       submit={t('common.sendForApproval')}
-      look="plain"
     >
       <small>{t('qualityMark.withdrawLicence.help')}</small>
       <ReasonField />
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }

@@ -3,7 +3,7 @@
 // and `reached` is the figure so far.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Card, CheckboxList, Facts, FoldedForm, Input, Table } from '../../../components';
+import { Card, CheckboxList, Facts, Input, MenuForm, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join';
@@ -86,8 +86,9 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
   const summableIndicators = [...computed.filter((indicator) => indicator !== 'KEPT'), 'DIAGNOSTICS', 'PLANS'] as const;
   const indicators = { '': t('programme.all.reported'), ...t.labels('programme.indicators', summableIndicators) };
   return (
-    <FoldedForm
+    <MenuForm
       title={t(strategy ? 'programme.all.revise' : 'programme.all.write')}
+      button={strategy ? undefined : 'primary'}
       mutation="adoptProgrammeStrategy"
       submit={t('programme.all.save')}
     >
@@ -109,7 +110,7 @@ function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; rea
           value: { label: t('programme.figures.value') },
         }}
       />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -137,9 +138,9 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
         <Card
           title={strategy?.title ?? t('programme.all.strategy')}
           note={strategy ? t('programme.deadline', { day: format.lastDay(strategy.endsAt) }) : t('programme.all.about')}
+          action={mayPlan(visit) && <StrategyForm strategy={strategy} clusters={allClusters} />}
         >
           {strategy && <Facts of={strategy.targets.map((target) => [target.name, describeProgress(visit, target)])} />}
-          {mayPlan(visit) && <StrategyForm strategy={strategy} clusters={allClusters} />}
         </Card>
       )}
       <Table

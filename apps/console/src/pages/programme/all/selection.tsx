@@ -1,7 +1,5 @@
 // The page on which the steering committee chooses clusters for the programme. Each candidate gets a mark for each
 // weighted criterion, and the candidates are ranked by their scores.
-import { orThrow } from '@jointly/kernel';
-import { graphql, type ResultField } from '../../../api/graphql';
 import {
   Badge,
   Card,
@@ -9,73 +7,30 @@ import {
   Download,
   EmptyState,
   Facts,
-  FieldGroup,
-  FoldedForm,
-  Form,
-  Hidden,
   Input,
+  MenuForm,
+  Row,
   Table,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { mayPlan, type Named } from '../header';
 import { PaperLink } from '../paper-link';
-import { FieldRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
 import { listHeadings } from '../../../downloads/columns';
-
-const document = graphql(`
-  query ClusterSelection {
-    clusterSelection {
-      criteria {
-        name
-        weight
-      }
-      candidates {
-        cluster {
-          id
-          name
-        }
-        marks {
-          criterion
-          mark
-          source
-        }
-        score
-        rank
-      }
-      decision {
-        clusters {
-          id
-        }
-        decidedAt
-        ranking {
-          cluster {
-            id
-            name
-          }
-          score
-        }
-        reason
-        evidence {
-          path
-        }
-      }
-    }
-  }
-`);
-type Selection = ResultField<typeof document, 'clusterSelection'>;
-type Candidate = Selection['candidates'][number];
-
-const requireCluster = ({ cluster }: Pick<Candidate, 'cluster'>) => orThrow(cluster, 'the cluster of a candidate');
-
-const findMark = (candidate: Candidate | undefined, name: string) =>
-  candidate?.marks.find(({ criterion }) => criterion === name);
-const isChosen = ({ decision }: Selection, { cluster }: Pick<Candidate, 'cluster'>): boolean =>
-  decision?.clusters.some(({ id }) => id === cluster?.id) ?? false;
+import { Criteria, Marks, Unmarked } from './marks';
+import {
+  findMark,
+  isChosen,
+  requireCluster,
+  selectionDocument,
+  type Candidate,
+  type Selection,
+} from './selection.query';
 
 function Ranking(selection: Selection) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
   const criterionColumns = selection.criteria.map(({ name, weight }) => ({
     label: `${name} (× ${weight})`,
     value: (candidate: Candidate) => findMark(candidate, name)?.mark,
@@ -119,73 +74,13 @@ function Ranking(selection: Selection) {
             isChosen(selection, candidate) && <Badge tone="good">{t('programme.selection.chosen')}</Badge>,
         },
       }}
+      menu={mayPlan(visit) && ((candidate) => <Marks {...selection} cluster={requireCluster(candidate)} />)}
       empty={
         <EmptyState icon="flag" title={t('programme.selection.empty')}>
           {t('programme.selection.about')}
         </EmptyState>
       }
     />
-  );
-}
-
-function Criteria({ criteria }: Selection) {
-  const { t } = useVisit();
-  return (
-    <FoldedForm
-      title={t('programme.selection.setCriteria')}
-      isOpen={criteria.length === 0}
-      mutation="setSelectionCriteria"
-      submit={t('programme.selection.saveCriteria')}
-    >
-      <FieldRows
-        name="criteria"
-        rows={criteria}
-        more={6}
-        fields={{
-          name: { label: t('programme.selection.criterion') },
-          weight: { label: t('programme.selection.weight') },
-        }}
-      />
-    </FoldedForm>
-  );
-}
-
-/**
- * The form for a cluster's marks. The same mutation withdraws the cluster as a candidate if it is sent without marks.
- */
-function Marks({ cluster: { id: clusterId, name }, criteria, candidates }: Selection & { readonly cluster: Named }) {
-  const { t } = useVisit();
-  const candidate = candidates.find(({ cluster }) => cluster?.id === clusterId);
-  return (
-    <div>
-      <FoldedForm
-        title={t('programme.selection.mark', { name })}
-        mutation="markCandidate"
-        values={{ clusterId, isMarking: 1 }}
-        submit={t('programme.selection.saveMarks')}
-      >
-        {criteria.map(({ name: criterion }, row) => (
-          <FieldGroup label={criterion}>
-            <Hidden values={{ [`marks.${row}.criterion`]: criterion }} />
-            <Input
-              name={`marks.${row}.mark`}
-              label={t('programme.selection.markFrom')}
-              value={findMark(candidate, criterion)?.mark}
-              required
-            />
-            <Input name={`marks.${row}.source`} value={findMark(candidate, criterion)?.source} required />
-          </FieldGroup>
-        ))}
-      </FoldedForm>
-      {candidate && (
-        <Form
-          mutation="markCandidate"
-          values={{ clusterId, isMarking: 0 }}
-          submit={t('programme.selection.withdraw', { name })}
-          look="plain"
-        />
-      )}
-    </div>
   );
 }
 
@@ -227,27 +122,33 @@ function Decision(selection: Selection) {
       {decision && <DecidedRanking selection={selection} ranking={decision.ranking} />}
       {decision?.reason && <p>{decision.reason}</p>}
       {isPlanner && (
-        <FoldedForm
-          title={t('programme.selection.decide')}
-          mutation="selectClusters"
-          submit={t('programme.selection.saveDecision')}
-        >
-          <CheckboxList
-            name="clusterIds"
-            label={t('programme.selection.chosen')}
-            options={candidates.map(requireCluster)}
-            ticked={decision?.clusters}
-          />
-          <Input name="reason" size={32} label={t('common.reason')} hint={t('programme.selection.reasonHint')} />
-          <Input name="evidence" />
-        </FoldedForm>
+        <Row>
+          <MenuForm
+            title={t('programme.selection.decide')}
+            button={decision ? undefined : 'primary'}
+            mutation="selectClusters"
+            submit={t('programme.selection.saveDecision')}
+          >
+            <Facts
+              of={candidates.map((candidate) => [requireCluster(candidate).name, format.number(candidate.score)])}
+            />
+            <CheckboxList
+              name="clusterIds"
+              label={t('programme.selection.chosen')}
+              options={candidates.map(requireCluster)}
+              ticked={decision?.clusters}
+            />
+            <Input name="reason" size={32} label={t('common.reason')} hint={t('programme.selection.reasonHint')} />
+            <Input name="evidence" />
+          </MenuForm>
+        </Row>
       )}
     </Card>
   );
 }
 
 export async function selectionPage(visit: MemberVisit, clusters: readonly Named[]): Promise<PageContent | undefined> {
-  const { clusterSelection: selection } = await visit.query(document);
+  const { clusterSelection: selection } = await visit.query(selectionDocument);
   if (!selection) return undefined;
   const body = (
     <>
@@ -255,11 +156,11 @@ export async function selectionPage(visit: MemberVisit, clusters: readonly Named
       <Decision {...selection} />
       <Ranking {...selection} />
       {mayPlan(visit) && (
-        <Card title={visit.t('programme.selection.marks')}>
+        <Row>
           <Criteria {...selection} />
-          {selection.criteria.length > 0 && clusters.map((cluster) => <Marks {...selection} cluster={cluster} />)}
-        </Card>
+        </Row>
       )}
+      {mayPlan(visit) && selection.criteria.length > 0 && <Unmarked {...selection} clusters={clusters} />}
     </>
   );
   return { title: visit.t('programme.selection.title'), body };
