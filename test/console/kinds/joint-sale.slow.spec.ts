@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
-import { mend } from './mend';
+import { mend, rowOf } from './mend';
 
 test('A joint sale goes from its opening to the members’ payout, using only the console', async () => {
   let sale: string;
@@ -74,12 +74,9 @@ test('A joint sale goes from its opening to the members’ payout, using only th
     await send(coordinator, 'Mark lot as sent', { 'Waybill number': '17' });
     await at(treasurer);
     await send(treasurer, 'Save result', { 'Accepted (kg)': '800', ...rate('110') });
-    const lot = treasurer
-      .getByRole('table', { name: 'Lots' })
-      .getByRole('row')
-      .filter({ hasText: /fermented[^]*800 kg[^]*800 kg/ });
+    const lot = rowOf(treasurer, 'Lots', /fermented[^]*800 kg[^]*800 kg/);
     expect(await lot.innerText()).toContain('2,640.00');
-    await send(treasurer, 'Save correction', rate('100'));
+    expect(await mend(treasurer, lot, 'Correct the result', rate('100'))).toEqual([]);
     expect(await lot.innerText()).toContain('2,400.00');
   });
 
@@ -87,7 +84,7 @@ test('A joint sale goes from its opening to the members’ payout, using only th
     const { treasurer } = staff;
     await at(treasurer);
     await send(treasurer, 'Add cost', { 'What for': 'Transport', ETB: '500' });
-    const cost = treasurer.getByRole('row').filter({ hasText: 'Transport' });
+    const cost = rowOf(treasurer, 'Selling costs', 'Transport');
     expect(await cost.innerText()).toContain('500.00');
     await mend(treasurer, cost, 'Correct', { ETB: '50' });
     expect(await cost.innerText()).toMatch(/\D50\.00/);

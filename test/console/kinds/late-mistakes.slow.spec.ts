@@ -28,9 +28,20 @@ test('Officers can correct a sale’s terms, a consortium’s statutes and share
     const item = { name: 'Beans', unit: 'kg', unitDecimals: 0 };
     const { saleId } = await by.coordinator.does('openJointSale', { clusterId, title: 'Cocoa', item, terms }, 'saleId');
     path = `sales/${saleId}`;
-    await mends(coordinator, 'Correct', { 'Target quantity': '120', Unit: 'sack', 'Grade 2': '' });
+    expect(
+      await mend(await at(coordinator), coordinator.getByRole('main'), 'Correct the terms', {
+        'Target quantity': '120',
+        Unit: 'sack',
+        'Grade 2': '',
+      }),
+    ).toEqual([]);
     await send(await at(first), 'Promise this for Presser 0', { 'Quantity (sack)': '40' });
-    await mends(coordinator, 'Correct', { 'Grade 1': 'Standard', Advance: '60' });
+    expect(
+      await mend(await at(coordinator), coordinator.getByRole('main'), 'Correct the terms', {
+        'Grade 1': 'Standard',
+        Advance: '60',
+      }),
+    ).toEqual([]);
     expect(await text(first)).toMatch(/120 sack[^]*Quality grades\s+Standard\s+Advance on delivery\s+60%/);
     expect(await first.getByLabel('Quantity (sack)').inputValue()).toBe('40');
   });

@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { paper, send, signIn } from '../driver';
+import { choose, menuEntries, paper, send, signIn } from '../driver';
 
 test('A coordinator moves a promise to deliver to a joint sale from the wrong member to the right one, and a treasurer approves', async () => {
   const server = await SpawnedServer.here();
@@ -18,7 +18,8 @@ test('A coordinator moves a promise to deliver to a joint sale from the wrong me
   await send(member, 'Promise this for Presser 0', { 'Quantity (chair)': '70' });
 
   await coordinator.goto(sale);
-  await coordinator.getByRole('link', { name: 'Wrong member? Presser 0' }).click();
+  const wrongRow = coordinator.getByRole('row', { name: 'Presser 0' });
+  await choose(coordinator, 'Wrong member?', wrongRow);
   await coordinator.getByLabel('Right member').selectOption({ label: 'Presser 2' });
   await coordinator.locator('[name=evidence]').setInputFiles(paper);
   await send(coordinator, 'Move to this member');
@@ -28,5 +29,5 @@ test('A coordinator moves a promise to deliver to a joint sale from the wrong me
 
   await coordinator.goto(sale);
   expect(await coordinator.getByRole('row', { name: 'Presser 2' }).innerText()).toContain('70');
-  expect(await coordinator.getByRole('link', { name: 'Wrong member? Presser 0' }).count()).toBe(0);
+  expect(await menuEntries(wrongRow)).not.toContain('Wrong member?');
 }, 120_000);

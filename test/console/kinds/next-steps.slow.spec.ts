@@ -3,7 +3,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found, type Village } from '../../support/scenes/village';
-import { send, signIn } from '../driver';
+import { menuEntries, send, signIn } from '../driver';
 import { walk, type Answers } from './walk';
 
 interface OpenItem {
@@ -82,7 +82,9 @@ test('People can finish a sale, a fair and a machine using only the forms that t
     await coordinator.goto(address);
     const page = await coordinator.getByRole('main').innerText();
     expect(page).toMatch(/Who gets how much[^]*Presser 0\s+10 stools\s+120.00/);
-    expect(page).not.toMatch(/Next step|Choose a buyer|Change the buyer|Still to/);
+    expect([page, ...(await menuEntries(coordinator))].join()).not.toMatch(
+      /Next step|Choose a buyer|Change the buyer|Still to/,
+    );
     await coordinator.goto(`${server.url}/village/members/buyers`);
     expect(await coordinator.getByRole('table').innerText()).toMatch(/^(?![^]*Seed Union)[^]*Any/);
   });

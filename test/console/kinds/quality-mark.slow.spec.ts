@@ -2,7 +2,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { openTask, send, signIn } from '../driver';
+import { choose, menuEntries, openTask, send, signIn } from '../driver';
 import { mend, rowOf } from './mend';
 
 test('Two officers and a member create a quality mark in the pages, and give, correct, renew and suspend its licence', async () => {
@@ -45,7 +45,7 @@ test('Two officers and a member create a quality mark in the pages, and give, co
   await step('has a typo in a product, which two officers edit', async () => {
     await coordinator.goto(mark);
     const holder = rowOf(coordinator, 'Pure oil', 'Presser 0');
-    expect(await mend(coordinator, holder, 'Edit', { 'Product 1': 'Noug oil' })).toEqual([]);
+    expect(await mend(coordinator, holder, 'Edit the licence', { 'Product 1': 'Noug oil' })).toEqual([]);
     expect(await standing()).toContain('Niger seed oil');
     await treasurer.goto(mark);
     expect(await treasurer.getByRole('main').innerText()).toMatch(/Niger seed oil[^]*Noug oil/);
@@ -61,6 +61,7 @@ test('Two officers and a member create a quality mark in the pages, and give, co
     await send(coordinator, 'Save the correction', { 'Corrected words': 'No additives at all.' });
     expect(await versions()).toEqual([{ requirements: 'No additives.' }]);
     await coordinator.goto(mark);
+    await choose(coordinator, 'Change the requirements');
     const newVersion = coordinator.locator('form', { has: coordinator.locator('[name="years"]') });
     expect(await newVersion.locator('[name="requirements"]').inputValue()).toBe('No additives at all.');
     await treasurer.goto(mark);
@@ -83,7 +84,7 @@ test('Two officers and a member create a quality mark in the pages, and give, co
     await member.goto(mark);
     await send(member, 'Apply for these products', { 'Product 2': 'Soap' });
     expect(await standing()).toMatch(/valid\s*Applied/);
-    expect(await member.getByRole('main').innerText()).toContain('Edit the application');
+    expect(await menuEntries(member)).toContain('Edit the application');
     await send(member, 'Withdraw the application');
     expect(await standing()).not.toContain('Applied');
   });
@@ -144,7 +145,7 @@ test('A licence that was given to the wrong member is withdrawn by two officers'
   await coordinator.goto(mark);
   const holder = rowOf(coordinator, 'Pure oil', 'Presser 0');
   const publicPage = await holder.getByRole('link', { name: 'Presser 0' }).getAttribute('href');
-  expect(await mend(coordinator, holder, 'Withdraw', { Why: 'Meant for Presser 1.' })).toEqual([]);
+  expect(await mend(coordinator, holder, 'Withdraw the licence', { Why: 'Meant for Presser 1.' })).toEqual([]);
   await treasurer.goto(mark);
   const card = await treasurer.getByRole('main').innerText();
   expect(card).toMatch(/Withdraw a licence that was given by mistake[^]*Meant for Presser 1\./);
@@ -175,5 +176,7 @@ test('An inspector who acts for a member checks the products of other members', 
   await openTask(inspector, 'Record a check of products');
   await send(inspector, 'Record check', { Findings: 'No additives.' });
 
-  expect(await rowOf(inspector, 'Checks', 'Presser 1').innerText()).toMatch(/Criteria met[^]*Correct/);
+  const check = rowOf(inspector, 'Checks', 'Presser 1');
+  expect(await check.innerText()).toContain('Criteria met');
+  expect(await menuEntries(check)).toEqual(['Correct']);
 });

@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { openTask, paper, send, signIn, type Page } from '../driver';
+import { choose, openTask, paper, send, signIn, type Page } from '../driver';
 import { mend, rowOf } from './mend';
 
 test('Officers correct and withdraw a joint sale’s promises, prices and deliveries in the console', async () => {
@@ -42,8 +42,7 @@ test('Officers correct and withdraw a joint sale’s promises, prices and delive
   /** Returns what the page asks. */
   async function deliversAgain(member: string, quantity: string): Promise<string> {
     const form = (await at(coordinator)).locator('form', { hasText: 'Record delivery' });
-    const folded = coordinator.locator('details', { has: form }).locator('summary');
-    if ((await folded.count()) > 0) await folded.first().click();
+    if ((await form.count()) === 0) await coordinator.getByRole('link', { name: 'Record a member’s delivery' }).click();
     await form.getByLabel('Member').selectOption({ label: member });
     await form.getByLabel('Quantity (chair)').fill(quantity);
     await form.locator('input[type=file]').first().setInputFiles(paper);
@@ -75,7 +74,7 @@ test('Officers correct and withdraw a joint sale’s promises, prices and delive
     await send(await at(coordinator), 'Record promise', { 'Quantity (chair)': '5' });
     await approve();
     expect(await shown('Members', 'Presser 2')).toMatch(/\b5 chair/);
-    await corrects(coordinator, 'Members', 'Presser 2', { 'Quantity (chair)': '' });
+    await corrects(coordinator, 'Members', 'Presser 2', { 'Quantity (chair)': '' }, 'Correct the promise');
     await approve();
   });
 
@@ -96,12 +95,12 @@ test('Officers correct and withdraw a joint sale’s promises, prices and delive
     await send(await at(coordinator), 'Record promise', { 'Quantity (chair)': '5' });
     await approve();
     expect(await shown('Members', 'Presser 2')).toMatch(/\b5 chair/);
-    await corrects(coordinator, 'Members', 'Presser 2', { 'Quantity (chair)': '' });
+    await corrects(coordinator, 'Members', 'Presser 2', { 'Quantity (chair)': '' }, 'Correct the promise');
     await approve();
   });
 
   await step('a binding promise is corrected, and the last day moves', async () => {
-    await corrects(coordinator, 'Members', 'Presser 1', { 'Quantity (chair)': '7' });
+    await corrects(coordinator, 'Members', 'Presser 1', { 'Quantity (chair)': '7' }, 'Correct the promise');
     await approve();
     expect(await shown('Members', 'Presser 1')).toMatch(/\b7 chair/);
     await corrects(coordinator, 'Offers', 'Contract', { 'Last day': '2026-02-20' }, 'Move date');
@@ -131,15 +130,13 @@ test('Officers correct and withdraw a joint sale’s promises, prices and delive
 
   await step('a corrected price shows the new totals, and an officer who did not send the lot bills it', async () => {
     await send(await at(treasurer), 'Save result');
-    const folded = rowOf(await at(coordinator), 'Offers', 'valid until')
-      .locator('details')
-      .first();
-    await folded.locator('summary').click();
-    await folded.getByLabel('plain (ETB').fill('105');
-    await folded.getByRole('button').last().click();
+    await choose(await at(coordinator), 'Correct', rowOf(coordinator, 'Offers', 'valid until'));
+    const form = coordinator.locator('main form');
+    await form.getByLabel('plain (ETB').fill('105');
+    await form.getByRole('button').last().click();
     expect(await coordinator.getByRole('main').innerText()).toMatch(/billed 420\.00.ETB in place of 400\.00.*210\.00/);
-    for (const box of await folded.locator('input[name=agreed]').all()) await box.check();
-    await folded.getByRole('button').last().click();
+    for (const box of await form.locator('input[name=agreed]').all()) await box.check();
+    await form.getByRole('button').last().click();
     expect(await (await at(approver)).getByRole('main').innerText()).toMatch(/Billed for the lots[^]*420\.00/);
     await approve();
     expect(await shown('Deliveries', 'Presser 2')).toContain('210.00');
@@ -149,20 +146,20 @@ test('Officers correct and withdraw a joint sale’s promises, prices and delive
   });
 
   await step('a result and a waybill are corrected, and the result is withdrawn', async () => {
-    await corrects(treasurer, 'Lots', '17', { Accepted: '3' });
+    await corrects(treasurer, 'Lots', '17', { Accepted: '3' }, 'Correct the result');
     await corrects(coordinator, 'Lots', '17', { 'Waybill number': '18' }, 'Edit waybill number');
     expect(await shown('Lots', '18')).toContain('315.00');
-    await corrects(treasurer, 'Lots', '18', {}, 'Withdraw');
+    await corrects(treasurer, 'Lots', '18', {}, 'Withdraw the result');
     expect(await shown('Lots', '18')).not.toContain('315.00');
   });
 
   await step('a delivery is withdrawn, and its member is excused', async () => {
     await corrects(coordinator, 'Deliveries', 'Presser 2', {}, 'Withdraw');
     await approve();
-    expect(await (await at(coordinator)).getByRole('table', { name: 'Lots' }).count()).toBe(0);
+    expect(await (await at(coordinator)).getByRole('table', { name: 'Lots', includeHidden: true }).count()).toBe(0);
     const row = rowOf(coordinator, 'Members', 'Presser 0');
-    await row.locator('summary', { hasText: 'Excuse' }).click();
-    await row.getByLabel('Theft, fire or war').check();
+    await choose(coordinator, 'Excuse', row);
+    await coordinator.getByLabel('Theft, fire or war').check();
     await send(coordinator, 'Excuse this member');
     await approve();
     expect(await shown('Members', 'Presser 0')).toMatch(/excused/i);

@@ -1,7 +1,7 @@
 import { caughtUp } from '../../support/harness/caught-up';
 import { step } from '../../support/harness/story';
 import { buyerPays, cocoaBilled } from '../../support/scenes/cocoa';
-import { openTask, send, signIn } from '../driver';
+import { choose, menuEntries, openTask, send, signIn } from '../driver';
 import { begin } from '../results/own-bills';
 import { approve, shows } from './mending';
 
@@ -21,7 +21,8 @@ test('Officers share what a buyer has paid of a lot, take that back, and give up
   }
 
   await step('what came is shared once another person approves', async () => {
-    await shows(treasurer, address, /295.00\sETB of 300.00[^]*Share what came[^]*Give up 5.00/);
+    await shows(treasurer, address, /295.00\sETB of 300.00[^]*Share what came/);
+    expect((await menuEntries(treasurer)).join()).toContain('Give up 5.00');
     await send(treasurer, 'Send for approval');
     expect(await readSale()).toEqual(['DELIVERED', 150]);
     await shows(cashier, address, /W-1[^]*295.00[^]*Credited now[^]*Presser 0[^]*145.00/);
@@ -32,7 +33,8 @@ test('Officers share what a buyer has paid of a lot, take that back, and give up
   });
 
   await step('the sharing is taken back, and the advance stays', async () => {
-    await shows(treasurer, address, 'Correct or take back what was shared');
+    await treasurer.goto(address);
+    await choose(treasurer, 'Correct or take back what was shared');
     await send(treasurer, 'Send for approval', { 'Total to share': '0' });
     await approve(cashier, address);
     expect(await readSale()).toEqual(['DELIVERED', 150]);
@@ -42,7 +44,8 @@ test('Officers share what a buyer has paid of a lot, take that back, and give up
     await treasurer.goto(address);
     await send(treasurer, 'Write off 5.00 ETB', { Reason: 'The bank kept it.' });
     expect(await readSale()).toEqual(['DELIVERED', 150]);
-    expect(await shows(treasurer, address, 'Waiting for approval: Write-off, 5.00')).not.toContain('Give up 5.00');
+    await shows(treasurer, address, 'Waiting for approval: Write-off, 5.00');
+    expect((await menuEntries(treasurer)).join()).not.toContain('Give up 5.00');
     await openTask(cashier, 'Approve 1 payment');
     await cashier.getByRole('row').filter({ hasText: 'Write-off' }).getByRole('checkbox').check();
     await send(cashier, 'Approve selected');

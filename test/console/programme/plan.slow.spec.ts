@@ -26,6 +26,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await agent.getByRole('link', { name: 'Plan', exact: true }).click();
     const page = await withScript(agent);
     await page.getByRole('heading', { name: 'There is no plan yet' }).waitFor();
+    await page.getByRole('link', { name: 'Write the plan' }).click();
     await page.getByLabel('Vision').fill(vision);
     await page.getByLabel('Members taking part').fill('12');
     await page.getByLabel('By', { exact: true }).first().fill('2026-12-31');
@@ -57,7 +58,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
     await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByText('950 of 1,200').waitFor();
-    const corrected = agent.locator('section', { has: agent.locator('[name=recordedFigure]') }).last();
+    const corrected = agent.getByRole('listitem').filter({ hasText: 'Survey' });
     expect(await mend(agent, corrected, 'Correct', { Figure: '95' })).toEqual([]);
     await agent.getByText('95 of 1,200').waitFor();
     await send(agent, 'Withdraw', { Why: 'Counted twice' });
@@ -128,7 +129,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
   });
 
   await step('no longer lists a training after the agent removes it', async () => {
-    await agent.getByText('Remove this training').first().click();
+    await choose(agent, 'Remove this training');
     await agent.getByLabel('Why').fill('It rained.');
     await agent.getByRole('button', { name: 'Remove this training' }).click();
     await agent.getByRole('heading', { name: vision }).waitFor();
@@ -138,15 +139,15 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
   await step('is guided by a commission, which has seats and minutes', async () => {
     const commission = agent.locator('section', { has: agent.getByRole('heading', { name: 'Commission' }) });
     await agent.getByRole('link', { name: 'Organisation' }).click();
-    await commission.getByText('Edit the seats').click();
-    await commission.getByLabel('Who has the seat').first().fill('Awash Bank');
-    await commission.getByLabel('Represents').first().selectOption('banks and funds');
-    await commission.getByRole('button', { name: 'Save' }).first().click();
+    await choose(agent, 'Edit the seats', commission);
+    await agent.getByLabel('Who has the seat').first().fill('Awash Bank');
+    await agent.getByLabel('Represents').first().selectOption('banks and funds');
+    await agent.getByRole('button', { name: 'Save' }).first().click();
     await commission.getByText('Awash Bank').waitFor();
     await commission.getByText('Record a meeting').click();
-    await commission.getByLabel('What was decided').fill('Buy seed in May.\nMeet again in June.');
-    await commission.getByLabel('Photos or a PDF').setInputFiles(paper);
-    await commission.getByRole('button', { name: 'Save' }).last().click();
+    await agent.getByLabel('What was decided').fill('Buy seed in May.\nMeet again in June.');
+    await agent.getByLabel('Photos or a PDF').setInputFiles(paper);
+    await agent.getByRole('button', { name: 'Save' }).last().click();
     expect(await commission.innerText()).toMatch(/May\.\n+Meet/);
     await send(agent, 'Save correction', { 'What was decided': 'Buy seed in April.' });
     expect(await commission.innerText()).toMatch(/^(?![^]*May\.)[^]*April\./);
@@ -157,7 +158,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
   await step('belongs to a cluster that reaches another stage, as two people confirm by the evidence', async () => {
     await coordinator.goto(`${server.url}/village/clusters`);
     await coordinator.getByRole('link', { name: 'Organisation' }).click();
-    await coordinator.getByText('Change the stage').first().click();
+    await choose(coordinator, 'Change the stage');
     await coordinator.getByLabel('New stage').selectOption('Performing cluster');
     const form = coordinator.locator('form', { has: coordinator.getByLabel('New stage') });
     await form.getByLabel('Photos or a PDF').setInputFiles(paper);
@@ -181,7 +182,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await coordinator.getByText('public authorities', { exact: true }).last().waitFor();
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Organisation' }).click();
-    await agent.getByText('Add a partner’s commitment').click();
+    await choose(agent, 'Add a partner’s commitment');
     const form = agent.locator('form', { has: agent.locator('[name=task]') });
     await form.locator('[name=task]').fill('Pave the road');
     await form.getByLabel('By').fill('2026-06-30');
@@ -189,9 +190,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await form.getByRole('button', { name: 'Save' }).click();
     const duty = agent.getByRole('listitem').filter({ hasText: 'Municipality of Adama' });
     await duty.getByText('To do', { exact: true }).first().waitFor();
-    await duty.getByText('Update').first().click();
-    await duty.getByRole('combobox').selectOption('Missed');
-    await duty.getByRole('button', { name: 'Save' }).click();
+    expect(await mend(agent, duty, 'Update the status', { Status: { label: 'Missed' } })).toEqual([]);
     await duty.locator('.badge', { hasText: 'Missed' }).waitFor();
     expect(await mend(agent, duty, 'Edit', { By: '2026-07-31' })).toEqual([]);
     expect(await duty.innerText()).toMatch(/Pave the road[^]*(31 Jul|Jul 31|July 31)[^]*Missed/);
@@ -204,15 +203,15 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     };
     await member.goto(`${server.url}/village/clusters`);
     await member.getByRole('button', { name: 'We would take part' }).click();
-    await member.getByRole('button', { name: 'Withdraw our interest' }).waitFor();
+    await member.getByText('You would take part').waitFor();
     expect(await counted()).toBe(1);
-    await member.getByRole('button', { name: 'Withdraw our interest' }).click();
+    await send(member, 'Withdraw our interest');
     await member.getByRole('button', { name: 'We would take part' }).waitFor();
     expect(await counted()).toBe(0);
   });
 
   await step('is revised, and can still be read as it was', async () => {
-    await agent.getByText('Revise the plan').click();
+    await agent.goto(`${server.url}/village/clusters?revise=true`);
     await agent.getByLabel('Vision').fill('We press for export.');
     await agent.getByRole('button', { name: 'Adopt this plan' }).click();
     await agent.getByRole('heading', { name: 'We press for export.' }).waitFor();
@@ -233,7 +232,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
   });
 
   await step('leads to the networks of members, with who belongs to them', async () => {
-    await member.getByRole('link', { name: 'Networks' }).click();
+    await choose(member, 'Networks');
     await member.getByRole('main').getByRole('link', { name: 'Adama' }).click();
     expect(await member.getByRole('main').innerText()).toMatch(/Adama\s+It has no leader[^]*1 member[^]*Presser 0/);
   });

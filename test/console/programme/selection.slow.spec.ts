@@ -31,21 +31,15 @@ test('A programme ranks several clusters in the pages, and collects their figure
     await coordinator.getByRole('link', { name: 'Selection' }).click();
     await send(coordinator, 'Save criteria', { Criterion: 'Jobs', Weight: '3' });
     for (const [name, mark] of Object.entries({ Pressers: '9', Weavers: '4' })) {
-      await coordinator.getByText(`Mark ${name}`).click();
-      const form = coordinator.locator('details').filter({ hasText: `Mark ${name}` });
-      await form.getByLabel('Mark from 0 to 10').fill(mark);
-      await form.getByLabel('Source').fill('The census');
-      await form.getByRole('button', { name: 'Save marks' }).click();
+      await coordinator.getByRole('link', { name, exact: true }).click();
+      await send(coordinator, 'Save marks', { 'Mark from 0 to 10': mark, Source: 'The census' });
     }
     expect(await main(coordinator)).toMatch(/1\. Pressers[^]*2\. Weavers/);
     await coordinator.getByText('Record the committee’s decision').click();
     await coordinator.getByLabel('Pressers', { exact: true }).check();
     await send(coordinator, 'Save decision');
     await openTask(coordinator, 'Record the cluster’s diagnostic');
-    await coordinator
-      .locator('details', { has: coordinator.locator('[name="demand.0.buyer"]') })
-      .locator('summary')
-      .click();
+    await coordinator.getByRole('link', { name: 'Record a study' }).click();
     await fill(coordinator, { 'demand.0.buyer': 'Hotels', 'demand.0.product': 'Oil in cans' });
     const study = coordinator.locator('form', { has: coordinator.locator('[name="demand.0.buyer"]') });
     await study.locator('input[type=file]').setInputFiles(paper);
@@ -96,6 +90,7 @@ test('A programme ranks several clusters in the pages, and collects their figure
 
   await step('has a practice as a target, which members follow and the report lists', async () => {
     await coordinator.goto(`${clusters}/${village.clusterId}`);
+    await coordinator.getByRole('link', { name: 'Write the plan' }).click();
     await coordinator.getByLabel('Vision').fill('Clean oil.');
     await coordinator.getByLabel('By', { exact: true }).first().fill('2026-12-31');
     await coordinator.getByLabel('Firms that recycle their waste').fill('10');

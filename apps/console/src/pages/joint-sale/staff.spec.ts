@@ -1,4 +1,4 @@
-import { noMore, shown, visitBy, type Asked } from '../../shown-pages.fixture';
+import { noMore, shown, shownWithForms, visitBy, type Asked } from '../../shown-pages.fixture';
 
 const kg = (value: string) => ({ value, unit: 'kg' });
 const advance = { amount: '0.00', currency: 'ETB' };
@@ -17,9 +17,9 @@ const sale = {
     unsettledLots: [],
   },
 };
-const pageOf = (more: object, visit: object = {}) => {
+const pageOf = (more: object, visit: object = {}, show = shown) => {
   const answer = () => ({ jointSale: { ...sale, ...more }, enterprises: { nodes: [], pageInfo: noMore } });
-  return shown(visitBy(['COORDINATOR'], answer, visit), 'sales', 'sale_1');
+  return show(visitBy(['COORDINATOR'], answer, visit), 'sales', 'sale_1');
 };
 
 it('The delivery form prefills the quantity that a member has yet to deliver', async () => {
@@ -35,6 +35,7 @@ it('The delivery form prefills the quantity that a member has yet to deliver', a
       viewerActions: [{ command: 'recordSaleDelivery', refusal: null }],
     },
     { who: { me: { roles: ['COORDINATOR'], enterprises: [] } } },
+    shownWithForms,
   );
   expect(page).toMatch(/<option [^>]*selected[^>]*>next<[^]*value="250"/);
 });
@@ -52,8 +53,12 @@ describe('The form to correct a cost of a joint sale', () => {
   const costs = [{ id: 'cost_1', what: 'Transport', borneBy: 'SHORT', amount, supplier: { id: 'supplier_1' } }];
 
   it('is prefilled with the recorded cost, including who is owed it and who bears it', async () => {
-    const page = await pageOf({ costs, viewerActions: [{ command: 'recordSaleCost', refusal: null }] });
-    const [, form = ''] = /<summary>Correct<\/summary><form([^]*?)<\/form>/.exec(page) ?? [];
+    const page = await pageOf(
+      { costs, viewerActions: [{ command: 'recordSaleCost', refusal: null }] },
+      {},
+      shownWithForms,
+    );
+    const [, form = ''] = /<h1>Correct: Transport<[^]*?<form([^]*?)<\/form>/.exec(page) ?? [];
     const values = [...form.matchAll(/name="([\w.]+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]);
     expect(Object.fromEntries(values)).toMatchObject({
       ...{ do: 'recordSaleCost', saleId: 'sale_1', corrects: 'cost_1' },
@@ -72,12 +77,27 @@ describe('The form to correct a cost of a joint sale', () => {
       form.set(name, value);
     const viewerActions = [{ command: 'recordSaleCost', refusal: null }];
     const page = await pageOf({ costs, viewerActions }, { refused: { form, reasons: [] } });
-    expect(page.match(/<details open[^>]*><summary>[^<]*/g)).toEqual(['<details open><summary>Correct']);
+    expect(page.match(/<h1>[^<]*/g)).toEqual(['<h1>Correct: Transport']);
     expect(page.match(/value="Two trucks"/g)).toHaveLength(1);
   });
 
+  it('has a search that keeps the form open, if there are more suppliers than it lists', async () => {
+    const jointSale = { ...sale, costs, viewerActions: [{ command: 'recordSaleCost', refusal: null }] };
+    const suppliers = { nodes: [], pageInfo: { hasNextPage: true } };
+    const visit = visitBy(['COORDINATOR'], () => ({
+      jointSale,
+      suppliers,
+      enterprises: { nodes: [], pageInfo: noMore },
+    }));
+    const pages = (await shownWithForms(visit, 'sales', 'sale_1')).split('<h1>');
+    const withSearch = pages.filter((page) =>
+      /name="form" value="recordSaleCost".*name="row".*name="supplier"/.test(page),
+    );
+    expect(withSearch.map((page) => page.split('<')[0])).toEqual(['Add a selling cost', 'Correct: Transport']);
+  });
+
   it('is hidden from people who can’t record costs', async () => {
-    expect(await pageOf({ costs })).not.toContain('<summary>Correct');
+    expect(await pageOf({ costs })).not.toContain('form=recordSaleCost');
   });
 });
 
@@ -90,7 +110,7 @@ it('A contract at 11 USD and a later offer of its buyer at 10 EUR are shown apar
   });
   const offers = [{ ...priced('10', 'EUR'), expiresAt: '2026-04-01T00:00:00Z' }];
   const page = await pageOf({ contract: priced('11', 'USD'), offers });
-  expect(page.match(/Exporter|Contract|\d+\.00 [A-Z]{3}/g)).toEqual([
+  expect(page.split('<table')[1]?.match(/Exporter|Contract|\d+\.00 [A-Z]{3}/g)).toEqual([
     'Exporter',
     'Contract',
     '11.00 USD',

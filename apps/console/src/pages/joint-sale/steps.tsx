@@ -42,7 +42,7 @@ export function listDueSteps(visit: MemberVisit, sale: StaffSale): Step[] {
 
 /** Whether officers repeat this step often in the present stage, even when it is not due. */
 const isFrequent = ({ contract }: StaffSale, step: Step): boolean =>
-  contract ? step === 'recordSaleDelivery' || step === 'sendSaleLot' : step === 'recordSaleOffer';
+  (contract ? ['recordSaleDelivery', 'sendSaleLot'] : ['recordSaleOffer', 'registerSupplier']).includes(step);
 
 /** Builds the texts and the form of a step. A step that is not due can have other texts. */
 function describeStep(visit: MemberVisit, data: StaffData, step: Step, isDue: boolean) {
