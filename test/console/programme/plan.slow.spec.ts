@@ -286,7 +286,7 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await agent.goto(`${server.url}/village/clusters`);
     expect(await flawsOf(agent)).toEqual([]);
     for (const name of ['Organisation', 'Progress', 'Report', 'Record a training or a visit']) {
-      await agent.getByRole('link', { name }).click();
+      await agent.getByRole('link', { name, exact: true }).click();
       expect(await flawsOf(agent)).toEqual([]);
       await agent.goBack();
     }

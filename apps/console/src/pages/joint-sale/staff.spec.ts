@@ -40,6 +40,21 @@ it('The delivery form prefills the quantity that a member has yet to deliver', a
   expect(page).toMatch(/<option [^>]*selected[^>]*>next<[^]*value="250"/);
 });
 
+it('A delivery that is entered again fills the form for a new one, even if a recorded one is alike', async () => {
+  const goods = { grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg('40') };
+  const part = {
+    enterprise: { id: 'mill', name: 'Mill' },
+    promised: [],
+    deliveries: [{ id: 'first', ...goods, advance }],
+  };
+  const values = new Map(Object.entries({ ...goods, saleId: 'sale_1', enterpriseId: 'mill', quantity: kg('48') }));
+  const page = await pageOf(
+    { parts: { nodes: [part], pageInfo: noMore }, viewerActions: [{ command: 'recordSaleDelivery', refusal: null }] },
+    { draft: { mutation: 'recordSaleDelivery', values } },
+  );
+  expect(page).toMatch(/<h1>Record a member’s delivery<.*value="48"/);
+});
+
 it('The page of a sale lists a delivery that was entered from a paper slip and rejected, with the reason', async () => {
   const terms = [{ field: 'command', value: 'RecordSaleDelivery' }];
   const paper = { proposedAt: '2026-02-02T08:00:00Z', enterprise: { name: 'Mill' }, supplier: null, terms };

@@ -2,15 +2,16 @@
 // contract, record members' deliveries, send these to the buyer in shipments (lots), and share out the proceeds.
 import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
-import { Checkbox, Input, ReasonField } from '../../components';
+import { Checkbox, Facts, Input, ReasonField } from '../../components';
 import { isViewer, useMemberVisit, useVisit } from '../../visit';
 import { CostFields } from './costs';
 import { actsFor, describeDelivery, listDeliverers, listDeliveries, listGrades, type Delivery } from './deliveries';
 import { NewBillFields, ResultFields } from './lots';
 import { listMembers, sumQuantities } from './members';
+import { WaitingGatePrices } from './offer-mending';
 import { rankOffers } from './offers';
 import { GatePriceFields, OfferFields } from './price-fields';
-import type { StaffData, StaffSale } from './staff.query';
+import type { OfSale, StaffData, StaffSale } from './staff.query';
 
 /** The unsent deliveries that have the same grade as the first one, since a lot contains only one grade. */
 export function listNextLot(sale: StaffSale): Delivery[] {
@@ -133,3 +134,28 @@ export const fields = {
 } as const;
 
 export type Step = keyof typeof fields;
+
+/** Repeats the figures on which a step rests, for a form that is opened without the page's tables. */
+export function StepFigures({ sale, step }: OfSale & { readonly step: Step }) {
+  const { t, format } = useVisit();
+  if (step === 'proposeSaleContract')
+    return (
+      <>
+        <small>{t('sale.offerValue')}</small>
+        <Facts
+          of={rankOffers(sale.offers).map(({ buyer, value }) => [
+            format.name(buyer),
+            value ? format.money(value) : '–',
+          ])}
+        />
+      </>
+    );
+  if (step !== 'shareSaleProceeds') return null;
+  return (
+    <>
+      <WaitingGatePrices sale={sale} />
+      <small>{t('sale.shares.amount')}</small>
+      <Facts of={sale.shares.map(({ enterprise, amount }) => [format.name(enterprise), format.money(amount)])} />
+    </>
+  );
+}

@@ -9,7 +9,7 @@ import { NextStepCard } from '../../parts/tasks/next-steps';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { PromiseOnPaper } from './member-mending';
 import type { StaffData, StaffSale } from './staff.query';
-import { fields, listNextLot, type Step } from './step-fields';
+import { fields, listNextLot, StepFigures, type Step } from './step-fields';
 
 const stepsAfterDelivery: readonly Step[] = ['sendSaleLot', 'recordSaleLotResult', 'recordSaleCost'];
 const stepsWhileSelling: readonly Step[] = [
@@ -79,7 +79,12 @@ export function Steps({ approvesFirst, ...data }: StaffData & { readonly approve
     const isDue = dueSteps.includes(step);
     const { heading, form } = describeStep(visit, data, step, isDue);
     const button = isDue || isFrequent(sale, step) ? 'plain' : undefined;
-    return <MenuForm {...heading} {...form} button={button} isDangerous={step === 'cancelJointSale'} />;
+    return (
+      <MenuForm {...heading} {...form} button={button} isDangerous={step === 'cancelJointSale'}>
+        <StepFigures sale={sale} step={step} />
+        {form.children}
+      </MenuForm>
+    );
   };
   return (
     <WithSupplierSearch of={data.suppliers} forms={['recordSaleOffer', 'recordSaleCost']}>
