@@ -112,6 +112,7 @@ test('A consortium’s chair and treasurer run a bulk purchase that is paid from
 test('A consortium’s chair and treasurer ask suppliers for sealed bids in the consortium’s name', async () => {
   const { home, consortiumId, chair, treasurer, third, fourth } = await openOffice();
   await chair.goto(`${home}/consortia/${consortiumId}`);
+  await chair.getByText('Start a joint action').click();
   await chair.getByRole('link', { name: 'New purchase' }).click();
   await send(chair, 'Create purchase', { ...goods, 'Total quantity': '200', 'Number of members': '2' });
   const purchase = chair.url();

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { decide, foundCompany, registerCompany } from '../../support/scenes/company';
 import { statutes } from '../../support/scenes/statutes';
 import { birr, found } from '../../support/scenes/village';
-import { send, signIn, type Page } from '../driver';
+import { choose, send, signIn, type Page } from '../driver';
 
 const shows = (page: Page, text: string) => page.getByText(text).first().waitFor();
 
@@ -47,7 +47,7 @@ test('A coordinator corrects a consortium’s signatures, a meeting’s agenda a
   await step('adds a forgotten signature from paper', async () => {
     await page.goto(home);
     expect(await page.getByText('Nobody has signed yet').count()).toBe(0);
-    await page.getByText('Record another member’s signature from paper').click();
+    await choose(page, 'Record another member’s signature from paper');
     await page.locator('select[name=enterpriseId]').selectOption({ label: 'Presser 3' });
     await send(page, 'Record signature');
     await approver.goto(home);
@@ -63,8 +63,8 @@ test('A coordinator corrects a consortium’s signatures, a meeting’s agenda a
     await page.getByLabel('Admit Presser 3').check();
     await send(page, 'Add to the agenda', { 'Question 1': 'Open on Sundays?' });
     const added = page.locator('section', { hasText: 'Open on Sundays?' });
-    await added.getByText('Withdraw', { exact: true }).click();
-    await added.getByRole('button', { name: 'Take off the agenda' }).click();
+    await choose(page, 'Withdraw', added);
+    await page.getByRole('button', { name: 'Take off the agenda' }).click();
     await shows(page, 'Item 9 of 9');
     await page.goto(home);
     await shows(page, 'On the agenda of “Assembly”');
@@ -73,11 +73,12 @@ test('A coordinator corrects a consortium’s signatures, a meeting’s agenda a
   await step('changes nothing by saving a motion of any kind as its form shows it', async () => {
     await moveClock(server, '2026-01-30T08:00:00Z');
     await page.goto(meeting);
-    expect(await page.getByText('The notice period of 7 days has begun').count()).toBe(10);
+    expect(await page.getByText('The notice period of 7 days has begun').count()).toBe(1);
     for (let place = 1; place <= 9; place++) {
       const item = page.locator('section', { hasText: `Item ${place} of 9` });
-      await item.getByText('Correct', { exact: true }).click();
-      await item.getByRole('button', { name: 'Save correction' }).click();
+      await choose(page, 'Correct', item);
+      await shows(page, 'The notice period of 7 days has begun');
+      await page.getByRole('button', { name: 'Save correction' }).click();
       expect([place, await page.getByRole('alert').allTextContents()]).toEqual([place, []]);
     }
   });
@@ -100,7 +101,7 @@ test('A coordinator corrects a consortium’s signatures, a meeting’s agenda a
     await shows(chair, 'An approved count is final');
     await send(chair, 'Approve');
     await page.goto(meeting);
-    await page.getByRole('link', { name: 'Put to a new vote' }).click();
+    await choose(page, 'Put to a new vote');
     await send(page, 'Call meeting');
     await shows(page, 'Item 1 of 1');
     await page.getByText(/a budget of 500\.00/).waitFor();

@@ -3,6 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
 import { openTask, send, signIn, type Page } from '../driver';
+import { voteForAll } from './vote';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
 
@@ -41,7 +42,7 @@ test('People take a consortium from its founding to a dividend by following only
   }
   async function vote(page: Page): Promise<void> {
     await openTask(page, 'Vote');
-    for (const place of [0, 1]) await page.getByRole('button', { name: 'Yes' }).nth(place).click();
+    await voteForAll(page);
   }
 
   await step('is signed, founded and registered, and each founder’s capital is recorded once', async () => {
@@ -78,7 +79,7 @@ test('People take a consortium from its founding to a dividend by following only
     await secretary.goto(member.url());
     expect(await textOf(secretary)).toContain('Not voted yet (1)');
     await moveClock(server, '2026-01-14T08:00:00Z');
-    await shows(secretary, 'Officers');
+    await shows(secretary, 'Delegate of Presser 0 (chair)');
     await openTask(secretary, 'File the signed minutes');
   });
 

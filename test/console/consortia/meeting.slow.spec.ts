@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { statutes } from '../../support/scenes/statutes';
 import { found } from '../../support/scenes/village';
 import { flawsOf, isOnOnePage, withScript } from '../browser/browser';
-import { paper, send, signIn, type Page } from '../driver';
+import { choose, paper, send, signIn, type Page } from '../driver';
 
 test('A consortium’s meeting takes votes from phones and from tellers, and has printed minutes', async () => {
   const server = await SpawnedServer.here();
@@ -57,19 +57,26 @@ test('A consortium’s meeting takes votes from phones and from tellers, and has
     await vote.click();
     const first = await withScript(voter);
     await first.getByText('Your vote also counts for Presser 2').first().waitFor();
-    await first.getByRole('button', { name: 'Yes Shall Presser 3 be excluded?' }).waitFor();
-    await first.getByRole('button', { name: 'Yes' }).first().click();
-    await first.getByRole('button', { name: '✓ Yes' }).waitFor();
+    await first.getByRole('group', { name: 'Shall Presser 3 be excluded?' }).waitFor();
+    await first.getByRole('radio', { name: 'Yes' }).first().check();
+    await first.getByRole('button', { name: 'Send votes' }).click();
+    await first.getByRole('radio', { name: '✓ Yes' }).waitFor();
     expect(await flawsOf(first)).toEqual([]);
     await second.goto(first.url());
-    await second.getByRole('button', { name: 'No' }).first().click();
+    await expect(send(second, 'Send votes')).rejects.toThrow('no new answer');
+    for (const name of ['Abstain', 'No']) {
+      await second.getByRole('radio', { name }).first().check();
+      await send(second, 'Send votes');
+      await second.getByRole('radio', { name: `✓ ${name}` }).waitFor();
+    }
+    await second.getByText('Votes sent: 1 of 2').waitFor();
 
-    // Whoever is to leave has no vote on that, and no button for it.
+    // Whoever is to leave has no vote on that, and no field for it.
     await members[3]!.goto(first.url());
-    expect(await members[3]!.getByRole('button', { name: 'Yes' }).count()).toBe(1);
+    expect(await members[3]!.getByRole('radio', { name: 'Yes' }).count()).toBe(1);
 
     await coordinator.goto(first.url());
-    await coordinator.getByRole('link', { name: 'Show on a big screen' }).click();
+    await choose(coordinator, 'Show on a big screen');
     expect(await coordinator.locator('.figure').allInnerTexts()).toEqual(['Voting is open', '3 of 4 present']);
     expect(await flawsOf(coordinator, { width: 1_280 })).toEqual([]);
 
@@ -142,7 +149,7 @@ test('A consortium’s meeting takes votes from phones and from tellers, and has
         await chair.getByRole('button', { name: 'Approve', exact: true }).first().click();
       const outcomes = await chair
         .locator('section', { hasText: /Item \d of 4/ })
-        .locator('header > .badge')
+        .locator('header .badge')
         .allInnerTexts();
       expect(outcomes).toEqual(['Not passed', 'Passed', 'Not elected', 'Passed']);
       expect(await chair.getByRole('link', { name: 'Signed attendance list' }).count()).toBe(4);
@@ -160,10 +167,16 @@ test('A consortium’s meeting takes votes from phones and from tellers, and has
     },
   );
 
+  await step('has shareholders that can be downloaded at the consortium’s own address', async () => {
+    const answer = await coordinator.goto(`${server.url}/village/consortia/${consortiumId}?download=csv`);
+    expect(await answer?.text()).toMatch(/Presser 0[,;]1/);
+  });
+
   await step('is not needed for spending that the statutes leave to the chair', async () => {
     const [chair] = members as [Page];
     await chair.goto(`${server.url}/village/consortia/${consortiumId}`);
     await chair.getByRole('link', { name: 'Decide as an officer' }).click();
+    await chair.getByRole('link', { name: 'Approve other spending' }).click();
     const bill = { 'What it is for': 'A stand', 'not on the list': 'The fair' };
     await expect(send(chair, 'Record decision', { ...bill, Amount: '5,001' })).rejects.toThrow('art. 11');
     await send(chair, 'Record decision', { Amount: '5,000' });

@@ -5,6 +5,7 @@ import { statutes } from '../../support/scenes/statutes';
 import { birr, found } from '../../support/scenes/village';
 import { moveClock } from '../../support/harness/client';
 import { send, signIn, type Page } from '../driver';
+import { voteForAll } from './vote';
 import { mend, rowOf } from '../kinds/mend';
 
 test('People correct a consortium’s signatures, registration, meeting date and guarantees on the pages that show them', async () => {
@@ -30,7 +31,10 @@ test('People correct a consortium’s signatures, registration, meeting date and
     return (await by.coordinator.does('proposeConsortium', proposal, 'consortiumId')).consortiumId;
   };
   let consortiumId = await propose('Twice plc');
-  const at = async (page: Page) => (await page.goto(`${server.url}/village/consortia/${consortiumId}`), page);
+  const at = async (page: Page, tab = '') => (
+    await page.goto(`${server.url}/village/consortia/${consortiumId}${tab}`),
+    page
+  );
   const text = (page: Page) => page.getByRole('main').innerText();
 
   await step('a signature is corrected, the deadline moves, and the proposal is called off', async () => {
@@ -51,12 +55,10 @@ test('People correct a consortium’s signatures, registration, meeting date and
     await foundCompany(village, consortiumId);
     await paysShares(village, birr(20_000));
     await registerCompany(village, consortiumId);
-    const card = (await at(coordinator))
-      .locator('section', { has: coordinator.getByLabel('Registration number') })
-      .last();
-    expect(await mend(coordinator, card, 'Correct', { 'Registration number': 'MT-71' })).toEqual([]);
+    const main = (await at(coordinator, '/statutes')).getByRole('main');
+    expect(await mend(coordinator, main, 'Correct the registration', { 'Registration number': 'MT-71' })).toEqual([]);
     expect(await text(coordinator)).toContain('Number MT-71');
-    const row = rowOf(coordinator, 'Shareholders', /^\s*Presser 0/);
+    const row = rowOf(await at(coordinator, '/shareholders'), 'Shareholders', /^\s*Presser 0/);
     expect(await mend(coordinator, row, 'Related to another firm?', { 'Related to': { label: 'Presser 1' } })).toEqual(
       [],
     );
@@ -79,34 +81,36 @@ test('People correct a consortium’s signatures, registration, meeting date and
     await moveClock(server, '2026-02-09T08:00:00Z');
     for (const page of [first, second]) {
       await page.goto(meeting);
-      for (const place of [0, 1]) await page.getByRole('button', { name: 'Yes' }).nth(place).click();
+      await voteForAll(page);
     }
     expect(await text(first)).toContain('In the town hall');
     await moveClock(server, '2026-02-10T08:00:00Z');
   });
 
   await step('a guaranteed debt that was recorded as repaid is corrected by two people', async () => {
-    await send(await at(coordinator), 'Save the debt', { 'Outstanding debt': '0' });
+    await send(await at(coordinator, '/shareholders'), 'Save the debt', { 'Outstanding debt': '0' });
     const row = rowOf(coordinator, 'Guaranteed debts', 'Presser 2');
     expect(await mend(coordinator, row, 'Correct', { 'Outstanding debt': '800' })).toEqual([]);
     await send(await at(first), 'Approve');
-    await at(coordinator);
+    await at(coordinator, '/shareholders');
     expect(await row.innerText()).toContain('800.00');
   });
 
   await step('a creditor’s claim is withdrawn by two people, and the member has its share again', async () => {
-    await send(await at(coordinator), 'Record the claim');
+    await send(await at(coordinator, '/shareholders'), 'Record the claim');
     expect(await rowOf(coordinator, 'Shareholders', /^\s*Presser 2/).count()).toBe(0);
     await send(coordinator, 'Withdraw the claim');
     await send(await at(first), 'Approve');
-    expect(await text(await at(coordinator))).not.toContain('Claimed.');
+    expect(await text(await at(coordinator, '/shareholders'))).not.toContain('Claimed.');
     expect(await rowOf(coordinator, 'Shareholders', /^\s*Presser 2/).count()).toBe(1);
   });
 
   await step('an officer withdraws a decision to spend', async () => {
     const motion = { subject: 'SPEND', supplierId: village.supplierId, amount: birr(70) };
     await members[0]?.by.does('makeOfficerDecision', { consortiumId, motion });
-    expect(await rowOf(await at(first), 'Decisions of officers', 'spending').innerText()).toContain('70.00');
+    expect(await rowOf(await at(first, '/activity'), 'Decisions of officers', 'spending').innerText()).toContain(
+      '70.00',
+    );
     await send(first, 'Withdraw the decision');
     expect(await text(first)).not.toContain('Decisions of officers');
   });
@@ -122,7 +126,7 @@ test('People correct a consortium’s signatures, registration, meeting date and
       statutesVersion: 1,
     });
     await send(await at(third), 'Agree to transfer the shares');
-    await send(third, 'Withdraw');
+    await send(third, 'Withdraw your agreement');
     expect(await text(third)).toContain('Agree to transfer the shares');
   });
 });

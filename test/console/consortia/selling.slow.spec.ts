@@ -12,6 +12,7 @@ test('A consortium’s chair and treasurer start a joint sale, a fair campaign a
 
   const start = async (link: string, button: string, fields: Record<string, string>) => {
     await chair.goto(company);
+    await chair.getByText('Start a joint action').click();
     await chair.getByRole('link', { name: link }).click();
     await send(chair, button, fields);
     const address = chair.url();
@@ -62,7 +63,9 @@ test('A consortium’s chair and treasurer start a joint sale, a fair campaign a
     for (const page of [treasurer, third, association.coordinator, chair]) {
       await page.goto(company);
       expect(await textOf(page)).toMatch(/Planer[^]*Spring fair[^]*Stools/);
-      expect(await page.getByRole('link', { name: 'New sale' }).count()).toBe(Number(page === chair));
+      expect(await page.getByRole('link', { name: 'New sale', includeHidden: true }).count()).toBe(
+        Number(page === chair),
+      );
     }
     expect(await flawsOf(chair)).toEqual([]);
     await chair.goto(`${home}/equipment`);

@@ -3,6 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { eightWorkshops } from '../../support/scenes/eight-workshops';
 import { openTask, paper, send, signIn, type Page } from '../driver';
+import { voteForAll } from './vote';
 
 const textOf = (page: Page): Promise<string> => page.getByRole('main').innerText();
 
@@ -56,8 +57,7 @@ test('An export company whose two officers are members goes through a year, from
     await moveClock(server, `${day}T12:00:00Z`);
     for (const page of pages.slice(0, 5)) {
       await openTask(page, 'Vote');
-      const count = await page.getByRole('button', { name: 'Yes' }).count();
-      for (let place = 0; place < count; place++) await page.getByRole('button', { name: 'Yes' }).nth(place).click();
+      await voteForAll(page);
     }
     await moveClock(server, `${day}T20:00:00Z`);
     await shows(joiner, joiner.url(), /Passed/);
@@ -117,7 +117,7 @@ test('An export company whose two officers are members goes through a year, from
     );
     await recordEntry('expense:interest', '1200');
     await recordEntry('revenue:services', '9105');
-    await shows(joiner, address, /Profit\s+2,400.00 EUR[^]*Entry of 1200[^]*200.00[^]*For the next meeting/);
+    await shows(joiner, address, /Entry of 1200[^]*200.00[^]*For the next meeting[^]*Profit\s+2,400.00 EUR/);
   });
 
   await step('closes its year', async () => {
@@ -148,7 +148,7 @@ test('An export company whose two officers are members goes through a year, from
     await addToAgenda('Approve the accounts');
     await addToAgenda('Pay a dividend', { Amount: '2400' });
     await holdMeeting('2027-01-20');
-    await shows(joiner, address, /You will receive 300.00 EUR[^]*Entry of 1200[^]*Approved/);
+    await shows(joiner, address, /You will receive 300.00 EUR[^]*Spending above the limit\s+Approved/);
   });
 
   await step('shows a member what it is owed, and an officer the way to the books', async () => {

@@ -9,10 +9,10 @@ import { agreed } from '../../support/scenes/mill';
 import { statutes } from '../../support/scenes/statutes';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { pressInService, testingRun } from '../../support/scenes/workshop';
-import { send, signIn, type Page } from '../driver';
+import { choose, menuEntries, send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
-const editLink = (page: Page) => page.locator('header.head').getByRole('link', { name: 'Edit', exact: true });
+const editTexts = 'Edit title and texts';
 
 async function start() {
   const server = await SpawnedServer.here();
@@ -25,7 +25,7 @@ async function start() {
   };
   const edit = async (page: Page, path: string, fields: Record<string, string>) => {
     await open(page, path);
-    await editLink(page).click();
+    await choose(page, editTexts);
     await send(page, 'Save', fields);
   };
   return { server, village, signInBoth, open, edit };
@@ -69,12 +69,12 @@ test('A coordinator edits the title of each kind of joint action on its page', a
       title,
     ]);
     await open(member, path);
-    expect([path, await editLink(member).count()]).toEqual([path, 0]);
+    expect([path, ...(await menuEntries(member))]).not.toContain(editTexts);
   }
   const assetId = paths[2]!.split('/')[1]!;
   await village.by.coordinator.does('scheduleRun', testingRun(assetId));
   await open(coordinator, `equipment/${assetId}/runs`);
-  await coordinator.getByRole('link', { name: 'Edit', exact: true }).last().click();
+  await choose(coordinator, 'Edit');
   await send(coordinator, 'Save', { 'Name or title': 'Testing sesame' });
   expect(await readMain(coordinator)).toContain('Testing sesame');
   await edit(coordinator, paths[3]!, { Goal: 'To find hotels.' });
@@ -92,17 +92,16 @@ test('An edit to a meeting’s question applies at once, but needs a second pers
   const { server, village, signInBoth, open } = await start();
   const path = (await openEachKind(village)).find((actionPath) => actionPath.startsWith('meetings/')) ?? '';
   const [coordinator, member] = await signInBoth();
-  const editOf = (page: Page) => page.locator('summary').getByText('Edit', { exact: true });
   const editQuestion = async (page: Page, words: string) => {
     await open(page, path);
-    await editOf(page).click();
+    await choose(page, 'Edit');
     await send(page, 'Save', { Question: words });
   };
   await editQuestion(coordinator, 'Paint the hal?');
   await open(member, path);
   await member.locator('summary').filter({ hasText: 'Edited on' }).click();
   expect(await readMain(member)).toContain('Question: from “Paint?” to “Paint the hal?”');
-  expect(await editOf(member).count()).toBe(0);
+  expect(await menuEntries(member)).not.toContain('Edit');
 
   await moveClock(server, '2026-02-01T08:00:00Z');
   const [late, treasurer] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);

@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, opening } from '../../support/scenes/village';
 import { hireRate, pressInService, slot } from '../../support/scenes/workshop';
 import { flawsOf } from '../browser/browser';
-import { send, signIn, type Page } from '../driver';
+import { menuEntries, send, signIn, type Page } from '../driver';
 
 const text = (page: Page) => page.locator('main').innerText();
 const withdrawal = (proposalId: string) => ({ decisions: [{ proposalId, verdict: 'WITHDRAW' }] });
@@ -76,7 +76,7 @@ test('An entry that awaits a second person’s approval can be corrected, replac
     const correction = { ...hireRate, rate: birr(310), corrects: sharedAsset.hireBaselines[0].id };
     await by.coordinator.does('declareHireBaseline', { assetId, ...correction });
     await coordinator.goto(at('tasks'));
-    expect(await coordinator.getByRole('button', { name: 'Enter it again', includeHidden: true }).count()).toBe(0);
+    expect(await menuEntries(coordinator)).toEqual(['Withdraw']);
     await send(coordinator, 'Withdraw');
   });
 

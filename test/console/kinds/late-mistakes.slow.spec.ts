@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { registerCompany } from '../../support/scenes/company';
 import { statutes } from '../../support/scenes/statutes';
 import { birr, found, kg } from '../../support/scenes/village';
-import { send, signIn, type Page } from '../driver';
+import { choose, send, signIn, type Page } from '../driver';
 import { mend, rowOf } from './mend';
 
 test('Officers can correct a sale’s terms, a consortium’s statutes and shares, and dues after others have relied on them', async () => {
@@ -51,9 +51,9 @@ test('Officers can correct a sale’s terms, a consortium’s statutes and share
     const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
     path = `consortia/${consortiumId}`;
     await send(await at(first), 'Sign the statutes for Presser 0', { Shares: '50' });
-    await mends(coordinator, 'Edit', { 'Price of a share': '20' });
+    await send(await at(coordinator), 'Save the statutes', { 'Price of a share': '20' });
     expect(await text(first)).not.toContain('A new signature is needed');
-    await mends(coordinator, 'Edit', { 'Price of a share': '200' });
+    await send(await at(coordinator), 'Save the statutes', { 'Price of a share': '200' });
     expect(await text(first)).toContain('A new signature is needed');
     await send(first, 'Sign the statutes for Presser 0');
     for (const { by: member, enterpriseId } of members.slice(1))
@@ -62,9 +62,9 @@ test('Officers can correct a sale’s terms, a consortium’s statutes and share
   });
 
   await step('corrects whom the founders pay', async () => {
-    await (await at(coordinator)).locator('summary', { hasText: 'Correct whom the founders pay' }).click();
+    await choose(await at(coordinator), 'Correct whom the founders pay');
     await coordinator.getByLabel('The consortium itself').check();
-    await coordinator.locator('details[open]').getByRole('button', { name: 'Save correction' }).click();
+    await send(coordinator, 'Save correction');
     expect(await text(treasurer)).toContain('Founders pay the consortium itself');
     await send(treasurer, 'Approve');
     const consortiumId = path.split('/').at(-1);
@@ -72,7 +72,8 @@ test('Officers can correct a sale’s terms, a consortium’s statutes and share
   });
 
   await step('corrects a founder’s shares', async () => {
-    const row = rowOf(await at(coordinator), 'Shareholders', /^\s*Presser 0/);
+    await (await at(coordinator)).getByRole('link', { name: 'Shareholders' }).click();
+    const row = rowOf(coordinator, 'Shareholders', /^\s*Presser 0/);
     expect(await mend(coordinator, row, 'Correct shares', { Shares: '5' })).toEqual([]);
     expect(await text(treasurer)).toMatch(/50[^]*5[^]*9,000\.00/);
     await send(treasurer, 'Approve');

@@ -42,7 +42,7 @@ test('Two officers whose firms are members can correct each other’s consortium
       [coordinator, 'Tola Mill'],
       [treasurer, 'Almaz Oil'],
     ] as const) {
-      await page.goto(address);
+      await page.goto(`${address}/shareholders`);
       const row = rowOf(page, 'Shareholders', new RegExp(`^\\s*${firm}`));
       expect(await mend(page, row, 'Correct shares', { Shares: '3' })).toEqual([]);
       await member.goto(`${home}/tasks`);

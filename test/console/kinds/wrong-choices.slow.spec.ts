@@ -2,9 +2,9 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { statutes } from '../../support/scenes/statutes';
 import { found } from '../../support/scenes/village';
-import { signIn } from '../driver';
+import { choose, signIn } from '../driver';
 import { mend } from './mend';
-import { approve, follow, shows } from './mending';
+import { approve, shows } from './mending';
 
 test('The console helps officers fix a wrong choice of a consortium’s legal form, its cluster or an expense’s date', async () => {
   const server = await SpawnedServer.here();
@@ -18,16 +18,17 @@ test('The console helps officers fix a wrong choice of a consortium’s legal fo
 
   await step('a proposed consortium gets another law', async () => {
     await coordinator.goto(address);
-    const card = coordinator.locator('section', { has: coordinator.getByLabel('Which law') }).last();
     const law = { label: 'Private limited company, Ethiopia' };
-    expect(await mend(coordinator, card, 'Edit', { 'Which law': law })).toEqual([]);
+    expect(await mend(coordinator, coordinator.getByRole('main'), 'Edit the statutes', { 'Which law': law })).toEqual(
+      [],
+    );
     await shows(coordinator, address, 'art. 510(2)');
   });
 
   await step('it moves to another cluster, whose list has it after the approval', async () => {
     const cluster = { name: 'Weavers', sector: 'Textiles', territory: 'Adama', stage: 'PRE_CLUSTER' };
     const { clusterId: id } = await by.coordinator.does('createCluster', cluster, 'clusterId');
-    await follow(coordinator, 'Edit');
+    await choose(coordinator, 'Edit title and texts');
     expect(await mend(coordinator, coordinator.getByRole('main'), 'Correct the cluster')).toEqual([]);
     await shows(treasurer, `${server.url}/village/tasks`, /Move it to another cluster[^]*REOP plc/);
     await shows(treasurer, address, /Cluster[^]*Weavers/);

@@ -67,6 +67,7 @@ export const parts = `
 .steps .icon { inline-size: .875rem; block-size: .875rem; margin-inline-start: .25rem; color: var(--plot); stroke-width: 2.5; vertical-align: -.125rem }
 
 /* Task row. The link in its title covers the whole row. */
+.card > header > :is(.menu, :has(> .menu)) { margin-inline-start: auto }
 .task { position: relative; display: flex; align-items: center; gap: .75rem; padding: .75rem var(--pad); border-block-start: 1px solid var(--line) }
 .card > ul:first-child > .task:first-child { border: 0 }
 .task > div { flex: 1; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: .25rem .75rem; min-inline-size: 0 }

@@ -1,7 +1,7 @@
 // On these pages, officers invite an auditor, end a permit, and see what auditors looked at. A permit lets an auditor
 // read the log. The log records each reading under a permit, in entries with the topic `LOOKS`.
 import { graphql, type ResultRow } from '../../api/graphql';
-import { Badge, Card, EmptyState, Form, LinkButton, Table } from '../../components';
+import { Badge, Card, EmptyState, LinkButton, MenuForm, Table } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { keepsBooks, isCoordinator, useMemberVisit, type Visit } from '../../visit';
 import { EntryList } from './entry-list';
@@ -81,15 +81,15 @@ function renderStatus({ t, format }: Visit, { awaitsConfirmation, expiresAt }: P
 function Permits({ permits }: { readonly permits: readonly Permit[] }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const revokeButton = ({ person, awaitsConfirmation, expiresAt }: Permit) =>
+  const revokeForm = ({ person, awaitsConfirmation, expiresAt }: Permit) =>
     person &&
     expiresAt > format.now && (
-      <Form
+      <MenuForm
         mutation="revokeRole"
         values={{ personId: person.id, role: 'AUDITOR', ...(awaitsConfirmation && { onlyProposed: 'true' }) }}
-        submit={t('audit.auditors.revoke')}
+        title={t('audit.auditors.revoke')}
         done={t('audit.auditors.revoked')}
-        look="plain"
+        isDangerous
       />
     );
   return (
@@ -111,8 +111,8 @@ function Permits({ permits }: { readonly permits: readonly Permit[] }) {
         status: { label: t('common.status'), cell: (permit) => renderStatus(visit, permit), place: 'key' },
         scope: { label: t('audit.auditors.scope'), value: (permit) => describeScope(visit, permit), place: 'full' },
         until: { label: t('audit.invite.until'), value: ({ expiresAt }) => format.lastDay(expiresAt), place: 'brief' },
-        revoke: isCoordinator(visit) && { label: t('audit.auditors.revoke'), cell: revokeButton, place: 'end' },
       }}
+      menu={isCoordinator(visit) && revokeForm}
     />
   );
 }

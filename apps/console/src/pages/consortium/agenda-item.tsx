@@ -1,7 +1,6 @@
 // One item on the page of a meeting: its question, the state of its vote, and what the viewer can do about it.
 import { orThrow } from '@jointly/kernel';
-import { Badge, Card, Notice } from '../../components';
-import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { Badge, Card, Notice, Row, RowMenu } from '../../components';
 import { isAboveZero, subtract } from '../../parts/money/amounts';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Books } from './books';
@@ -9,12 +8,10 @@ import type { MeetingCallData } from './call.query';
 import { MendItem } from './change-agenda';
 import { EditQuestion, hasOpenQuestion } from './edit-question';
 import { describeMotion } from './motion';
-import { AfterCount } from './new-vote';
+import { AfterCount, NewVoteLink } from './new-vote';
 import { SignedList, CountAndClause } from './outcome';
 import { waitsForOthers, type Item, type MeetingWithConsortium } from './query';
-import { Ballot } from './vote';
-
-type Proposals = Parameters<typeof proposalsAbout>[1];
+import { Ballot } from './ballot';
 
 interface ItemProps {
   readonly meeting: MeetingWithConsortium;
@@ -28,10 +25,10 @@ interface AgendaItemProps extends ItemProps {
   readonly mayEdit: boolean;
   /** The members, suppliers and joint actions to choose from. They are set only if the viewer can change the agenda. */
   readonly choices: MeetingCallData | undefined;
-  readonly proposals: Proposals;
 }
 
-export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }: AgendaItemProps) {
+export function AgendaItem(props: AgendaItemProps) {
+  const { meeting, item, place } = props;
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
   // `standing` has the attendance and the quorum while voting is open, and is null at other times. `reportId` is set
@@ -43,7 +40,12 @@ export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }
     <Card
       title={<span id={item.id}>{describeMotion(visit, item)}</span>}
       note={t('meeting.itemNumber', { place, all: meeting.items.length })}
-      action={renderStatusBadge(visit, item)}
+      action={
+        <Row>
+          {renderStatusBadge(visit, item)}
+          <ItemMenu {...props} />
+        </Row>
+      }
     >
       {isUpcoming && (
         <small>
@@ -54,7 +56,7 @@ export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }
         <>
           <CountAndClause result={result} />
           <SignedList of={item} />
-          <AfterCount meeting={meeting} item={item} place={place} />
+          <AfterCount meeting={meeting} item={item} />
         </>
       )}
       {standing && standing.present > 0 && (
@@ -70,14 +72,20 @@ export function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }
       {!result && <Accounts meeting={meeting} item={item} />}
       {waitsForOthers(item) && <p>{t('meeting.countAwaitingOthers')}</p>}
       {firm && <Ballot meeting={meeting} item={item} firm={firm} />}
-      {mayEdit && hasOpenQuestion(meeting, item) && <EditQuestion meeting={meeting} item={item} />}
-      {choices && <MendItem meeting={meeting} item={item} choices={choices} />}
-      {reportId && <CountToConfirm consortiumId={meeting.consortium.id} reportId={reportId} proposals={proposals} />}
+      {reportId && <Notice tone="wait">{t('meeting.countAwaitingApproval')}</Notice>}
       {/* If tellers count the votes in the room, nobody votes here. */}
       {standing && !meeting.byTellers && <MissingVotes ballots={ballots} />}
     </Card>
   );
 }
+
+const ItemMenu = ({ meeting, item, place, mayEdit, choices }: AgendaItemProps) => (
+  <RowMenu about={describeMotion(useMemberVisit(), item)}>
+    {mayEdit && hasOpenQuestion(meeting, item) && <EditQuestion meeting={meeting} item={item} />}
+    {choices && <MendItem meeting={meeting} item={item} choices={choices} />}
+    <NewVoteLink meeting={meeting} item={item} place={place} />
+  </RowMenu>
+);
 
 function renderStatusBadge({ t }: MemberVisit, { result, standing }: Item) {
   if (result) {
@@ -110,24 +118,6 @@ function Accounts({ meeting, item: { motion } }: ItemProps) {
       <b>{t('consortium.books.title')}</b>
       <Books of={books} />
       {exceedsBooks && <Notice tone="bad">{t('meeting.aboveBooks')}</Notice>}
-    </>
-  );
-}
-
-interface CountToConfirmProps {
-  readonly consortiumId: string;
-  readonly reportId: string;
-  readonly proposals: Proposals;
-}
-
-/** Says that the tellers' count waits for a second person. A viewer who may confirm it gets the form. */
-function CountToConfirm({ consortiumId, reportId, proposals }: CountToConfirmProps) {
-  const { t } = useMemberVisit();
-  const proposalsOfCount = proposalsAbout(consortiumId, proposals).filter(({ id }) => id === `proposal_${reportId}`);
-  return (
-    <>
-      <Notice tone="wait">{t('meeting.countAwaitingApproval')}</Notice>
-      <ProposalsToDecide all={proposalsOfCount} />
     </>
   );
 }

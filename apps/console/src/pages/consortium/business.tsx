@@ -1,7 +1,7 @@
 // A consortium's business: the joint actions that are recorded in its own book and not in the association's, and the
 // links with which its officers start one.
 import { graphql } from '../../api/graphql';
-import { Badge, EmptyState, LinkButton, Row, Task, TaskCard } from '../../components';
+import { Badge, EmptyState, Menu, Task, TaskCard } from '../../components';
 import { mayStartIn, starts } from '../../parts/joint-actions/books';
 import { folders } from '../../parts/joint-actions/folders';
 import type { MemberVisit } from '../../visit';
@@ -28,36 +28,34 @@ const document = graphql(`
 `);
 
 /** Renders this section of a consortium's page. Returns null if there is nothing to list and nothing to start. */
-export async function loadBusinessSection(visit: MemberVisit, consortiumId: string) {
+export async function loadBusinessSection(visit: MemberVisit, consortiumId: string, mostRows = Infinity) {
   const { t, linkTo, linkAs } = visit;
   const { consortium, jointActions } = await visit.query(document, { id: consortiumId });
   const actions = jointActions?.nodes.filter(({ id }) => id !== consortiumId) ?? [];
   // The first argument of `linkAs` is the enterprise to act for. Officers start a joint action for none.
   const noFirm = undefined;
-  const startButtons = consortium && mayStartIn(consortium) && (
-    <Row>
+  const startMenu = consortium && mayStartIn(consortium) && (
+    <Menu label={t('book.start')}>
       {Object.entries(starts).map(([kind, { page, text }]) => (
-        <LinkButton href={linkAs(noFirm, kind, consortiumId, page)} icon="add">
-          {t(text)}
-        </LinkButton>
+        <a href={linkAs(noFirm, kind, consortiumId, page)}>{t(text)}</a>
       ))}
-    </Row>
+    </Menu>
   );
-  if (!startButtons && actions.length === 0) return null;
+  if (!startMenu && actions.length === 0) return null;
+  const hasMore = actions.length > mostRows;
   return (
-    <>
-      <TaskCard
-        title={t('book.business')}
-        note={jointActions?.pageInfo.hasNextPage && t('book.onlyNewest')}
-        empty={<EmptyState icon="building" title={t('book.noBusiness')} />}
-      >
-        {actions.map(({ __typename: kind, id, title, stage }) => (
-          <Task title={title} href={linkTo(folders[kind], id)} note={t(`navigation.to.${folders[kind]}`)}>
-            <Badge>{t.optional(`home.stages.${stage}`) ?? t(`purchase.ended.${stage as 'CLOSED'}`)}</Badge>
-          </Task>
-        ))}
-      </TaskCard>
-      {startButtons}
-    </>
+    <TaskCard
+      title={t('book.business')}
+      note={!hasMore && jointActions?.pageInfo.hasNextPage && t('book.onlyNewest')}
+      action={startMenu}
+      footer={hasMore && <a href={linkTo('consortia', consortiumId, 'activity')}>{t('book.allBusiness')}</a>}
+      empty={<EmptyState icon="building" title={t('book.noBusiness')} />}
+    >
+      {actions.slice(0, mostRows).map(({ __typename: kind, id, title, stage }) => (
+        <Task title={title} href={linkTo(folders[kind], id)} note={t(`navigation.to.${folders[kind]}`)}>
+          <Badge>{t.optional(`home.stages.${stage}`) ?? t(`purchase.ended.${stage as 'CLOSED'}`)}</Badge>
+        </Task>
+      ))}
+    </TaskCard>
   );
 }

@@ -1,12 +1,10 @@
-import { mapKeys } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, Row, Stack } from '../../components';
+import { Card, Form, Input, Row } from '../../components';
 import type { PageContent } from '../../frame';
-import { isViewer, useVisit, type MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Agenda } from './agenda';
 import { callDocument } from './call.query';
-import { MotionField, listMotions } from './motion-fields';
 import { withHeader } from '../../parts/page-content';
 
 /** Calls a meeting: its time, the way of voting, and its agenda. */
@@ -78,53 +76,5 @@ export function MeetingTimes({ of: consortium, byTellers }: { readonly of: Statu
         options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}
       />
     </>
-  );
-}
-
-/** The subjects of motions that the statutes can leave to officers. */
-const delegableSubjects = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST', 'AWARD', 'BORROW', 'GUARANTEE'];
-
-/** The page on which an officer decides alone what the statutes leave to officers. */
-export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
-  const { t, linkTo, who } = visit;
-  const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
-  const isOfficer = data.consortium?.officers.some(({ person }) => isViewer(who, person));
-  if (!data.consortium || !isOfficer) return undefined;
-  // The rule `OFFICERS_UP_TO` names the amount up to which officers decide on a subject without a meeting.
-  const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
-  // A limit without a subject applies to every subject that has no limit of its own.
-  const findLimit = (subject: string) =>
-    limits.find((limit) => limit.subject === subject) ?? limits.find((limit) => !limit.subject);
-  const hasBudget = Boolean(data.consortium.spending?.budget);
-  const mayDecide = (subject: string): boolean => {
-    if (subject === 'SPEND' && hasBudget) return true;
-    return delegableSubjects.includes(subject) && Number(findLimit(subject)?.value) > 0;
-  };
-  const motions = listMotions(visit, data).filter(({ values }) => mayDecide(values.subject));
-  const title = t('consortium.decide.title');
-  const back = linkTo('consortia', id);
-  return withHeader(
-    { back: [back, data.consortium.title], title, note: t('consortium.decide.help'), isNarrow: true },
-    <>
-      <FindSupplier of={data.suppliers} />
-      <Stack isTight>
-        {motions.map(({ label, values, fields }) => (
-          <FoldedForm
-            title={label}
-            mutation="makeOfficerDecision"
-            then={back}
-            submit={t('consortium.decide.submit')}
-            values={{
-              consortiumId: id,
-              ...mapKeys(values, (_, name) => `motion.${name}`),
-            }}
-          >
-            {fields.map((field) => (
-              <MotionField field={field} row="motion." of={data} />
-            ))}
-          </FoldedForm>
-        ))}
-      </Stack>
-    </>,
   );
 }

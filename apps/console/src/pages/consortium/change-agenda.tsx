@@ -1,9 +1,9 @@
 // The forms that add, correct and withdraw items on the agenda of a meeting that has not begun.
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Form, Notice } from '../../components';
+import { Form, MenuForm, Notice } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
-import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
+import { FindSupplier, searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { useVisit, type MemberVisit } from '../../visit';
 import { Agenda } from './agenda';
 import { findNoticeDays } from './call';
@@ -58,31 +58,30 @@ export function MendItem({ meeting, item: { id: itemId, motion }, choices }: Men
   // This item was added automatically, because officers spent more than their limit.
   if (motion.subject === 'APPROVE_EXCESS') return null;
   return (
-    <>
+    <WithSupplierSearch of={motion.supplier && choices.suppliers} forms={['correctAgendaItem']}>
       {motion.subject !== 'RESOLUTION' && motion.subject !== 'DISSOLVE' && (
-        <FoldedForm
+        <MenuForm
           title={t('mend.correct')}
           mutation="correctAgendaItem"
           values={{ itemId }}
           submit={t('mend.saveCorrection')}
-          look="plain"
         >
           <FilledMotion motion={motion} row="motion." of={choices} />
           <AgendaRules meeting={meeting} />
-        </FoldedForm>
+        </MenuForm>
       )}
       {meeting.items.length > 1 && (
-        <FoldedForm
+        <MenuForm
           title={t('mend.withdraw')}
           mutation="withdrawAgendaItem"
           values={{ itemId }}
           submit={t('meeting.change.withdraw')}
-          look="danger"
+          isDangerous
         >
           <small>{t('meeting.change.withdrawHelp')}</small>
-        </FoldedForm>
+        </MenuForm>
       )}
-    </>
+    </WithSupplierSearch>
   );
 }
 

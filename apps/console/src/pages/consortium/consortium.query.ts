@@ -117,3 +117,7 @@ export const consortiumDocument = graphql(
 );
 
 export type Consortium = ResultField<typeof consortiumDocument, 'consortium'>;
+
+export interface SectionProps {
+  readonly of: Consortium;
+}

@@ -1,4 +1,4 @@
-import { FoldedForm, Input } from '../../components';
+import { Input, MenuForm } from '../../components';
 import { useVisit } from '../../visit';
 import type { Item, Meeting } from './query';
 
@@ -13,15 +13,14 @@ export function hasOpenQuestion({ byTellers }: Meeting, { motion, result, ballot
 export function EditQuestion({ meeting, item }: { readonly meeting: Meeting; readonly item: Item }) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={t('mend.edit')}
       mutation="correctEntry"
       values={{ id: meeting.consortium?.id, partId: meeting.id, itemId: item.id }}
       submit={t('common.save')}
-      look="plain"
     >
       <small>{t('meeting.editQuestionHelp')}</small>
       <Input name="question" label={t('edit.labels.QUESTION')} value={item.motion.text ?? ''} required />
-    </FoldedForm>
+    </MenuForm>
   );
 }

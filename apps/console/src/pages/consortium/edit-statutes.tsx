@@ -1,5 +1,5 @@
 // The form that edits the statutes of a proposed consortium.
-import { FoldedForm, Hidden, Input } from '../../components';
+import { Hidden, Input, MenuForm } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit, type Visit } from '../../visit';
 import type { Founding } from './founding.query';
@@ -75,12 +75,12 @@ export function EditStatutes({ of: consortium, laws }: StatutesProps) {
   const { t } = useVisit();
   const { id: consortiumId, statutesVersion, rules, exchange, currency, signatures } = consortium;
   return (
-    <FoldedForm
-      title={t('mend.edit')}
+    <MenuForm
+      title={t('consortium.statutes.edit')}
       mutation="draftStatutes"
+      row="rules"
       values={{ consortiumId }}
       submit={t('consortium.statutes.save')}
-      look="plain"
     >
       {signatures.length > 0 && <small>{t('consortium.statutes.editHelp')}</small>}
       <Hidden values={{ statutesVersion }} />
@@ -94,6 +94,6 @@ export function EditStatutes({ of: consortium, laws }: StatutesProps) {
       {rules.map((rule, place) => (
         <RuleField rule={rule} place={place} currency={exchange?.currency ?? currency} />
       ))}
-    </FoldedForm>
+    </MenuForm>
   );
 }

@@ -3,6 +3,7 @@ import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { chooseWrittenItems } from './agenda';
+import { requireNewVote } from './ballot';
 import { requirePurposes } from './spending-fields';
 
 export const consortiumForms = [
@@ -12,7 +13,7 @@ export const consortiumForms = [
   defineForm('callMeeting', { unguarded: 'addsEntry', checks: [chooseWrittenItems, requirePurposes] }),
   defineForm('callOffConsortium', { unguarded: 'takesStep' }),
   defineForm('cancelMeeting', { unguarded: 'takesStep' }),
-  defineForm('castBallot', { unguarded: 'statesChoice' }),
+  defineForm('castBallot', { unguarded: 'statesChoice', checks: [requireNewVote] }),
   defineForm('correctAgendaItem', { checks: [requirePurposes] }),
   defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
   defineForm('correctRegistration'),

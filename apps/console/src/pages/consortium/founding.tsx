@@ -1,7 +1,7 @@
 // The founding of a consortium. The founders sign the statutes, the consortium is founded and registered, and a first
 // meeting elects its officers. Enterprises that join later sign the statutes too.
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Input, LinkButton, Notice, Steps } from '../../components';
+import { Input, LinkButton, MenuForm, Notice, Row, Steps } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { ownSteps, Waiting } from '../../parts/tasks/due';
 import { NextStepCard, NextSteps } from '../../parts/tasks/next-steps';
@@ -46,18 +46,15 @@ function CorrectPayee({ of: consortium }: Pick<FoundingProps, 'of'>) {
   const { t } = useVisit();
   const options = { true: t('consortium.found.toConsortium'), false: t('consortium.found.toAssociation') };
   return (
-    <Card>
-      <FoldedForm
-        title={t('consortium.found.correctPayee')}
-        mutation="correctFoundersPayee"
-        values={{ consortiumId: consortium.id }}
-        submit={t('mend.saveCorrection')}
-        look="plain"
-      >
-        <p>{t('consortium.found.correctPayeeHelp')}</p>
-        <Input name="isPaidDirectly" type="radio" label={t('consortium.found.payee')} options={options} required />
-      </FoldedForm>
-    </Card>
+    <MenuForm
+      title={t('consortium.found.correctPayee')}
+      mutation="correctFoundersPayee"
+      values={{ consortiumId: consortium.id }}
+      submit={t('mend.saveCorrection')}
+    >
+      <p>{t('consortium.found.correctPayeeHelp')}</p>
+      <Input name="isPaidDirectly" type="radio" label={t('consortium.found.payee')} options={options} required />
+    </MenuForm>
   );
 }
 
@@ -110,7 +107,11 @@ export function FoundingSteps({
       {maySend(consortium, 'correctFoundersPayee') && <CorrectPayee of={consortium} />}
       {mustCallMeeting && (
         <NextStepCard title={t('step.callMeeting.title')} note={t('consortium.callHelp', { phase: consortium.phase })}>
-          <LinkButton href={linkTo('consortia', consortium.id, 'call')}>{t('meeting.call.writeAgenda')}</LinkButton>
+          <Row>
+            <LinkButton href={linkTo('consortia', consortium.id, 'call')} look="primary">
+              {t('meeting.call.writeAgenda')}
+            </LinkButton>
+          </Row>
         </NextStepCard>
       )}
       {showsSignatures && (

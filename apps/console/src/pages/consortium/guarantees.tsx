@@ -2,8 +2,7 @@
 // listed as a `supplier`, and `part` is the fraction of the debt that the guarantee covers.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { FoldedForm, Input, Table } from '../../components';
-import { FormsInCell } from '../../parts/corrections/row-forms';
+import { Input, MenuForm, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { nameColumn } from '../../parts/members/member-column';
 import { isAboveZero } from '../../parts/money/amounts';
@@ -47,10 +46,12 @@ interface GuaranteesProps {
 export function Guarantees({ consortiumId, guarantees, mayRecord }: GuaranteesProps) {
   const visit = useVisit();
   const { t, format } = visit;
+  const hasFinalClaim = guarantees.some(({ claimed, isClaimWithdrawable }) => claimed && !isClaimWithdrawable);
   return (
     <Table
       id="guarantees"
       title={t('consortium.guarantees.title')}
+      note={mayRecord && hasFinalClaim && t('consortium.guarantees.claimStands')}
       rows={guarantees}
       pageSize={10}
       empty={false}
@@ -63,19 +64,16 @@ export function Guarantees({ consortiumId, guarantees, mayRecord }: GuaranteesPr
           note: ({ claimed }) => claimed && t('consortium.guarantees.claimed', { amount: format.money(claimed) }),
           place: 'key',
         },
-        mend: mayRecord && {
-          label: t('mend.correct'),
-          cell: (guarantee) =>
-            guarantee.claimed ? (
-              <WithdrawClaim consortiumId={consortiumId} guarantee={guarantee} />
-            ) : (
-              <FormsInCell>
-                <DebtForms consortiumId={consortiumId} guarantee={guarantee} />
-              </FormsInCell>
-            ),
-          place: 'end',
-        },
       }}
+      menu={
+        mayRecord &&
+        ((guarantee) =>
+          guarantee.claimed ? (
+            <WithdrawClaim consortiumId={consortiumId} guarantee={guarantee} />
+          ) : (
+            <DebtForms consortiumId={consortiumId} guarantee={guarantee} />
+          ))
+      }
     />
   );
 }
@@ -88,17 +86,16 @@ interface RowProps {
 /** The form that withdraws a claim. A guarantee is claimed when the consortium has to pay the lender for the member. */
 function WithdrawClaim({ consortiumId, guarantee: { id: guaranteeId, enterprise, isClaimWithdrawable } }: RowProps) {
   const { t, format } = useVisit();
-  if (!isClaimWithdrawable) return <small>{t('consortium.guarantees.claimStands')}</small>;
+  if (!isClaimWithdrawable) return null;
   return (
-    <FoldedForm
-      title={t('mend.withdraw')}
+    <MenuForm
+      title={t('consortium.guarantees.withdraw')}
       mutation="withdrawGuaranteeClaim"
       values={{ consortiumId, guaranteeId, enterpriseId: enterprise?.id }}
-      submit={t('consortium.guarantees.withdraw')}
-      look="danger"
+      isDangerous
     >
       <small>{t('consortium.guarantees.withdrawHelp', { member: format.name(enterprise) })}</small>
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -115,40 +112,38 @@ function DebtForms({ consortiumId, guarantee }: RowProps) {
   return (
     <>
       {earlierDebt && (
-        <FoldedForm
+        <MenuForm
           title={t('mend.correct')}
           mutation="correctGuaranteedDebt"
           values={{ ...values, enterpriseId: enterprise?.id }}
           submit={t('mend.saveCorrection')}
-          look="plain"
         >
           <small>{t('consortium.guarantees.correctHelp', { amount: format.money(earlierDebt) })}</small>
           <CorrectedInput {...debtInput} value={debt} />
-        </FoldedForm>
+        </MenuForm>
       )}
       {isAboveZero(debt) && (
         <>
-          <FoldedForm
+          <MenuForm
             title={t('consortium.guarantees.update')}
             mutation="recordGuaranteedDebt"
             values={values}
             submit={t('consortium.guarantees.saveDebt')}
-            look="plain"
           >
             <Input {...debtInput} expected={debt} />
             <Input name="evidence" label={t('consortium.guarantees.list')} />
-          </FoldedForm>
-          <FoldedForm
+          </MenuForm>
+          <MenuForm
             title={t('consortium.guarantees.claim')}
             mutation="callGuarantee"
             values={values}
             submit={t('consortium.guarantees.saveClaim')}
-            look="danger"
+            isDangerous
           >
             <small>{t('consortium.guarantees.claimHelp', { part, member: format.name(enterprise) })}</small>
             <Input {...debtInput} value={debt} />
             <Input name="evidence" label={t('consortium.guarantees.claimPaper')} />
-          </FoldedForm>
+          </MenuForm>
         </>
       )}
     </>

@@ -1,16 +1,18 @@
 // The page of a consortium's meeting. The page of the consortium itself is in `consortium.tsx`.
-import { Badge, LinkButton, Row } from '../../components';
+import { Badge, LinkButton, MenuLink, Row } from '../../components';
 import type { Page } from '../../page';
+import { ProposalsToDecide } from '../../parts/approvals/decisions';
 import { withHeader } from '../../parts/page-content';
 import { mayEditTexts } from '../../parts/texts/editable';
 import type { MemberVisit } from '../../visit';
 import { AgendaItem } from './agenda-item';
+import { BallotPaper } from './ballot';
 import { addItems, AgendaRules, loadChoices, mayCallMeetings, mayChangeAgenda } from './change-agenda';
 import { hasOpenQuestion } from './edit-question';
 import { newVote } from './new-vote';
 import { meetingDocument, type Meeting, type MeetingWithConsortium } from './query';
 import { FreeSeats, Steps } from './steps';
-import { Proxies } from './vote';
+import { Proxies } from './proxies';
 import { showItemOnWall } from './wall';
 
 /** `/meetings/<id>`: the items of a meeting, and the member's own votes. */
@@ -28,29 +30,28 @@ export const meeting: Page = async (visit, id, subpage, action) => {
   const choices = canChangeAgenda ? await loadChoices(visit, shownMeeting) : undefined;
   const mayEdit = items.some((item) => hasOpenQuestion(shownMeeting, item)) && (await mayEditTexts(visit, id));
   const isAgendaFinal = !canChangeAgenda && mayCallMeetings(shownMeeting) && !isCancelled;
+  const countsToConfirm = items.flatMap(
+    ({ reportId }) => proposals?.find((proposal) => proposal.id === `proposal_${reportId}`) ?? [],
+  );
   return withHeader(
     buildHeader(visit, id, shownMeeting),
     <>
+      <ProposalsToDecide all={countsToConfirm} />
       <Steps meeting={shownMeeting} />
       <FreeSeats meeting={shownMeeting} />
-      {items.map((item, index) => (
-        <AgendaItem
-          meeting={shownMeeting}
-          item={item}
-          place={index + 1}
-          proposals={proposals}
-          mayEdit={mayEdit}
-          choices={choices}
-        />
-      ))}
+      {firm && <Proxies meeting={shownMeeting} firm={firm} />}
+      {isAgendaFinal && <small>{t('meeting.final')}</small>}
+      <BallotPaper meeting={shownMeeting}>
+        {items.map((item, index) => (
+          <AgendaItem meeting={shownMeeting} item={item} place={index + 1} mayEdit={mayEdit} choices={choices} />
+        ))}
+      </BallotPaper>
       {canChangeAgenda && !isSecondCall && (
         <Row>
           <LinkButton href={linkTo('meetings', id, 'add')}>{t('meeting.change.add')}</LinkButton>
         </Row>
       )}
       {canChangeAgenda && <AgendaRules meeting={shownMeeting} />}
-      {isAgendaFinal && <small>{t('meeting.final')}</small>}
-      {firm && <Proxies meeting={shownMeeting} firm={firm} />}
     </>,
   );
 };
@@ -87,7 +88,7 @@ function buildHeader(
     ),
     actions: (
       <>
-        <LinkButton href={linkTo('meetings', id, `${firstItemNumber}`)}>{t('meeting.showOnWall')}</LinkButton>
+        <MenuLink href={linkTo('meetings', id, `${firstItemNumber}`)} label={t('meeting.showOnWall')} />
         <LinkButton href={linkTo('print', 'minutes', id)} icon="print">
           {t('meeting.minutes')}
         </LinkButton>

@@ -1,5 +1,5 @@
 // A counted vote is final, so a wrong count is mended by a new vote on the same motion.
-import { Card, Form, LinkButton, Row } from '../../components';
+import { Card, Form, MenuLink } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -19,23 +19,24 @@ function canBeVotedAgain({ motion: { subject }, result }: Item): boolean {
   return ['REJECTED', 'OUTVOTED', 'TIED'].includes(result.outcome);
 }
 
-interface AfterCountProps {
+interface NewVoteLinkProps {
   readonly meeting: Meeting;
   readonly item: Item;
   /** The number of the item on the agenda, counted from 1. */
   readonly place: number;
 }
 
-/** Shows people who may call meetings how to mend a counted vote: by a new vote, or by another motion. */
-export function AfterCount({ meeting, item, place }: AfterCountProps) {
+/** The entry of an item's menu that puts its motion to a new vote. */
+export function NewVoteLink({ meeting, item, place }: NewVoteLinkProps) {
   const { t, linkTo } = useMemberVisit();
-  if (!mayCallMeetings(meeting) || !meeting.consortium) return null;
-  if (canBeVotedAgain(item))
-    return (
-      <Row>
-        <LinkButton href={linkTo('meetings', meeting.id, `${place}`, 'again')}>{t('meeting.newVote.title')}</LinkButton>
-      </Row>
-    );
+  if (!mayCallMeetings(meeting) || !canBeVotedAgain(item)) return null;
+  return <MenuLink href={linkTo('meetings', meeting.id, `${place}`, 'again')} label={t('meeting.newVote.title')} />;
+}
+
+/** Tells people who may call meetings how to mend a count that has taken effect. */
+export function AfterCount({ meeting, item }: Omit<NewVoteLinkProps, 'place'>) {
+  const { t, linkTo } = useMemberVisit();
+  if (!mayCallMeetings(meeting) || !meeting.consortium || canBeVotedAgain(item)) return null;
   // Only a count by tellers in the room can be wrong. If it let the motion pass, another motion has to undo that.
   const hasPassedByTellersCount = item.result?.outcome === 'PASSED' && meeting.byTellers;
   if (!hasPassedByTellersCount) return null;

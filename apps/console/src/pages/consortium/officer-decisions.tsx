@@ -1,5 +1,5 @@
 // The decisions of officers to spend or to borrow that an officer can still withdraw.
-import { FoldedForm, Table } from '../../components';
+import { MenuForm, Table } from '../../components';
 import { isViewer, useMemberVisit } from '../../visit';
 import type { Consortium } from './consortium.query';
 
@@ -17,27 +17,23 @@ export function OfficerDecisions({ of }: { readonly of: Consortium }) {
       columns={{
         decision: {
           label: t('consortium.decisions.decision'),
-          cell: ({ subject, purpose }) =>
+          value: ({ subject, purpose }) =>
             purpose ?? t(subject === 'BORROW' ? 'meeting.subjects.BORROW' : 'meeting.subjects.SPEND'),
           note: ({ supplier, payee }) => supplier?.name ?? payee,
         },
         amount: { label: t('common.amount'), value: 'amount', place: 'key' },
-        mend: {
-          label: t('mend.withdraw'),
-          cell: ({ id: decisionId }) => (
-            <FoldedForm
-              title={t('mend.withdraw')}
-              mutation="withdrawOfficerDecision"
-              values={{ consortiumId: of.id, decisionId }}
-              submit={t('consortium.decisions.withdraw')}
-              look="danger"
-            >
-              <small>{t('consortium.decisions.withdrawHelp')}</small>
-            </FoldedForm>
-          ),
-          place: 'end',
-        },
       }}
+      menu={({ id: decisionId }) => (
+        <MenuForm
+          title={t('mend.withdraw')}
+          mutation="withdrawOfficerDecision"
+          values={{ consortiumId: of.id, decisionId }}
+          submit={t('consortium.decisions.withdraw')}
+          isDangerous
+        >
+          <small>{t('consortium.decisions.withdrawHelp')}</small>
+        </MenuForm>
+      )}
     />
   );
 }

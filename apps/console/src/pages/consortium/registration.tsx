@@ -1,7 +1,7 @@
 // The card with a consortium's registration number, or with the deadline for its registration. The file also has the
 // form that calls off the founding of the consortium.
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Input, ReasonField } from '../../components';
+import { Card, Input, MenuForm, ReasonField } from '../../components';
 import { useVisit } from '../../visit';
 import type { Consortium } from './consortium.query';
 
@@ -11,11 +11,10 @@ interface RegistrationProps {
 
 export function Registration({ of: consortium }: RegistrationProps) {
   const { t, format } = useVisit();
-  const { id: consortiumId, phase, registrationNumber, registrationDueAt } = consortium;
+  const { phase, registrationNumber, registrationDueAt } = consortium;
   if (phase === 'ABANDONED') return null;
   const awaitsRegistration = ['PROPOSED', 'SIGNING', 'FOUNDED'].includes(phase);
   const numberNote = registrationNumber && t('consortium.registration.number', { number: registrationNumber });
-  const commonFormProps = { values: { consortiumId }, look: 'plain' } as const;
   return (
     <Card
       title={t('consortium.registration.title')}
@@ -24,10 +23,19 @@ export function Registration({ of: consortium }: RegistrationProps) {
       }
     >
       {phase === 'FOUNDED' && <small>{t('consortium.registration.dayStays')}</small>}
+    </Card>
+  );
+}
+
+export function RegistrationForms({ of: consortium }: RegistrationProps) {
+  const { t } = useVisit();
+  const { id: consortiumId, registrationNumber, registrationDueAt } = consortium;
+  return (
+    <>
       {maySend(consortium, 'moveRegistrationDate') && (
-        <FoldedForm
-          {...commonFormProps}
-          title={t('mend.moveDate')}
+        <MenuForm
+          values={{ consortiumId }}
+          title={t('consortium.registration.moveTitle')}
           mutation="moveRegistrationDate"
           submit={t('consortium.registration.move')}
         >
@@ -37,20 +45,20 @@ export function Registration({ of: consortium }: RegistrationProps) {
             label={t('consortium.registration.lastDay')}
             value={registrationDueAt}
           />
-        </FoldedForm>
+        </MenuForm>
       )}
       {maySend(consortium, 'correctRegistration') && (
-        <FoldedForm
-          {...commonFormProps}
-          title={t('mend.correct')}
+        <MenuForm
+          values={{ consortiumId }}
+          title={t('consortium.registration.correct')}
           mutation="correctRegistration"
           submit={t('mend.saveCorrection')}
         >
           <Input name="registrationNumber" label={t('consortium.register.number')} value={registrationNumber} />
           <Input name="evidence" label={t('consortium.register.extract')} hint={t('mend.paperStays')} />
-        </FoldedForm>
+        </MenuForm>
       )}
-    </Card>
+    </>
   );
 }
 
@@ -58,15 +66,14 @@ export function CallOff({ of: consortium }: RegistrationProps) {
   const { t } = useVisit();
   if (!maySend(consortium, 'callOffConsortium')) return null;
   return (
-    <FoldedForm
-      title={t('mend.callOff')}
+    <MenuForm
+      title={t('consortium.callOff.submit')}
       mutation="callOffConsortium"
       values={{ consortiumId: consortium.id }}
-      submit={t('consortium.callOff.submit')}
-      look="danger"
+      isDangerous
     >
       <small>{t('consortium.callOff.help')}</small>
       <ReasonField />
-    </FoldedForm>
+    </MenuForm>
   );
 }

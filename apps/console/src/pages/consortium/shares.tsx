@@ -3,9 +3,8 @@
 // member.
 import { compact } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
+import { Card, Form, Input, MenuForm, SignedPaperInput, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
-import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, useMemberVisit, useVisit } from '../../visit';
@@ -52,20 +51,19 @@ export function Shares({ of: consortium }: SharesProps) {
       columns={{
         member: { ...nameColumn(visit), note: ({ enterprise }) => describeRelation(enterprise?.id) },
         shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
-        relation: hasForms && {
-          label: t(mayRecordRelations ? 'consortium.relation.title' : 'mend.correct'),
-          cell: ({ enterprise, shares }) =>
-            enterprise && (
-              <FormsInCell>
-                {mayCorrect(enterprise.id) && (
-                  <CorrectShares of={consortium} enterpriseId={enterprise.id} shares={shares} />
-                )}
-                {mayRecordRelations && <Relation of={consortium} enterpriseId={enterprise.id} />}
-              </FormsInCell>
-            ),
-          place: 'end',
-        },
       }}
+      menu={
+        hasForms &&
+        (({ enterprise, shares }) =>
+          enterprise && (
+            <>
+              {mayCorrect(enterprise.id) && (
+                <CorrectShares of={consortium} enterpriseId={enterprise.id} shares={shares} />
+              )}
+              {mayRecordRelations && <Relation of={consortium} enterpriseId={enterprise.id} />}
+            </>
+          ))
+      }
     />
   );
 }
@@ -77,16 +75,15 @@ function CorrectShares({
 }: SharesProps & { readonly enterpriseId: string; readonly shares: number }) {
   const { t } = useVisit();
   return (
-    <FoldedForm
+    <MenuForm
       title={t('consortium.shares.correct')}
       mutation="correctShares"
       values={{ consortiumId: consortium.id, enterpriseId }}
       submit={t('mend.saveCorrection')}
-      look="plain"
     >
       <CorrectedInput name="shares" inputMode="numeric" value={`${shares}`} follows={t('consortium.shares.follows')} />
       <SignedPaperInput />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -97,12 +94,11 @@ function Relation({ of: consortium, enterpriseId }: SharesProps & { readonly ent
   const shareholders = compact(consortium.capTable.map(({ enterprise }) => enterprise));
   const otherShareholders = shareholders.filter(({ id }) => id !== enterpriseId);
   return (
-    <FoldedForm
+    <MenuForm
       title={t(relation ? 'consortium.relation.correct' : 'consortium.relation.title')}
       mutation="recordRelation"
       values={{ consortiumId: consortium.id, enterpriseId }}
       submit={t('consortium.relation.submit')}
-      look="plain"
     >
       <small>{t('consortium.relation.help')}</small>
       <Input
@@ -118,7 +114,7 @@ function Relation({ of: consortium, enterpriseId }: SharesProps & { readonly ent
         value={relation?.outsiders ?? ''}
       />
       <Input name="evidence" />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -146,8 +142,8 @@ export function ShareTransfers({ of: consortium }: SharesProps) {
             buyerId: enterprise?.id,
             withdraws: isAgreed ? 'true' : undefined,
           }}
-          submit={t(isAgreed ? 'mend.withdraw' : 'consortium.transfer.submit')}
-          look="plain"
+          submit={t(isAgreed ? 'consortium.transfer.withdraw' : 'consortium.transfer.submit')}
+          look={isAgreed ? 'plain' : 'primary'}
         />
       </Card>
     ));

@@ -3,9 +3,8 @@
 // A coordinator can also record another member's signature from a signed paper.
 import { Decimal } from 'decimal.js';
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
+import { Card, Form, Input, MenuForm, Row, SignedPaperInput, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
-import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import type { Named } from '../../parts/pickers/parties';
 import { keepsBooks, useMemberVisit } from '../../visit';
@@ -44,10 +43,6 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
   const foundersTitle = keepsBooks(visit)
     ? t('consortium.sign.signedCount', { count: validSignatures.length })
     : t('step.signStatutes.title');
-  const hasOtherMainAction =
-    maySend(consortium, 'foundConsortium') || (!isSigning && maySend(consortium, 'callMeeting'));
-  const look = hasOtherMainAction ? 'plain' : 'primary';
-  const commonFormProps = { mutation: 'signStatutes', look } as const;
   // After a refusal, the page finds the refused form by its fixed values. The empty `corrects` tells these forms from
   // those that correct a signature, and `form: 'paper'` marks the form for a signed paper.
   const values = { consortiumId, statutesVersion, corrects: '' };
@@ -61,20 +56,25 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
     />
   );
   const paperFormProps = {
-    ...commonFormProps,
+    mutation: 'signStatutes' as const,
     values: { ...values, form: 'paper' },
     submit: t('consortium.sign.record'),
     children: [<Input name="enterpriseId" options={unsignedMembers} />, sharesField(), <SignedPaperInput />],
   };
-  const isPaperMainForm = isSigning && !firm;
-  const paperForm = isPaperMainForm ? (
-    <Form {...paperFormProps} />
-  ) : (
-    <FoldedForm {...paperFormProps} title={t('consortium.sign.onPaper')} look="plain" />
+  // While founders sign, recording their papers is an everyday step. Later it is rare.
+  const paperLook = firm ? 'plain' : 'primary';
+  const paperForm = unsignedMembers.length > 0 && (
+    <MenuForm
+      {...paperFormProps}
+      title={t('consortium.sign.onPaper')}
+      row="paper"
+      button={isSigning ? paperLook : undefined}
+    />
   );
   const mayFirmSign = firm && !holdsShares && !signerIds.has(firm.id) && maySend(consortium, 'signStatutes');
   // A firm whose signature is outdated signs again, and the form begins with its earlier number of shares.
   const earlierSignature = firm && signatures.find(({ enterprise }) => enterprise?.id === firm.id);
+  if (!isSigning && !mayFirmSign && signatures.length === 0) return paperForm;
   return (
     <Card
       title={isSigning ? foundersTitle : t('consortium.join.title')}
@@ -83,14 +83,14 @@ export function Sign({ of: consortium, members, isSigning, holdsShares }: SignPr
       <Signatures of={consortium} members={members} isSigning={isSigning} />
       {mayFirmSign && (
         <Form
-          {...commonFormProps}
+          mutation="signStatutes"
           values={{ ...values, enterpriseId: firm.id }}
           submit={t('consortium.sign.submit', { firm: firm.name })}
         >
           {sharesField(earlierSignature?.shares)}
         </Form>
       )}
-      {unsignedMembers.length > 0 && paperForm}
+      <Row>{paperForm}</Row>
     </Card>
   );
 }
@@ -122,17 +122,10 @@ function Signatures({ of: consortium, members, isSigning }: Omit<SignProps, 'hol
           label: t('consortium.join.next'),
           cell: (signature) => <Admission of={consortium} signature={signature} />,
         },
-        mend: {
-          label: t('mend.correct'),
-          cell: (signature) =>
-            mayCorrectOrWithdraw(signature.enterprise?.id) && (
-              <FormsInCell>
-                <MendSignature of={consortium} signature={signature} />
-              </FormsInCell>
-            ),
-          place: 'end',
-        },
       }}
+      menu={(signature) =>
+        mayCorrectOrWithdraw(signature.enterprise?.id) && <MendSignature of={consortium} signature={signature} />
+      }
     />
   );
 }
@@ -156,26 +149,26 @@ function MendSignature({
   };
   return (
     <>
-      <FoldedForm
+      <MenuForm
         title={t('mend.correct')}
         mutation="signStatutes"
         values={correction}
+        row={signature.enterprise?.id}
         submit={t('mend.saveCorrection')}
-        look="plain"
       >
         <CorrectedInput name="shares" inputMode="numeric" value={`${signature.shares}`} />
         {paperInput}
-      </FoldedForm>
-      <FoldedForm
+      </MenuForm>
+      <MenuForm
         title={t('mend.withdraw')}
         mutation="leaveConsortium"
         values={values}
         submit={t('consortium.sign.withdraw')}
         done={t('consortium.sign.withdrawn')}
-        look="danger"
+        isDangerous
       >
         {paperInput}
-      </FoldedForm>
+      </MenuForm>
     </>
   );
 }

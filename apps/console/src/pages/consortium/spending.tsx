@@ -1,7 +1,7 @@
 // What a consortium's officers may still spend, and where they spent more.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Badge, Card, Facts, Meter, Table } from '../../components';
+import { Badge, Card, Facts, Meter, Table, type CardProps } from '../../components';
 import { isAboveZero } from '../../parts/money/amounts';
 import { lastMomentBefore } from '../../texts/moments';
 import { useVisit } from '../../visit';
@@ -43,11 +43,11 @@ interface SpendingProps {
   readonly of: ResultOf<typeof spendingFields>;
 }
 
-export function Spending({ of: { budget, officersLimit } }: SpendingProps) {
+export function Spending({ of: { budget, officersLimit }, action }: SpendingProps & Pick<CardProps, 'action'>) {
   const { t, format } = useVisit();
   const limitTextValues = { hasLimit: String(isAboveZero(officersLimit)), amount: format.money(officersLimit) };
   return (
-    <Card title={t('consortium.spending.title')}>
+    <Card title={t('consortium.spending.title')} action={action}>
       {budget && (
         <>
           <Facts
@@ -78,6 +78,9 @@ export function Excesses({ of: spending }: SpendingProps) {
       id="excesses"
       title={t('consortium.excess.title')}
       note={t('consortium.excess.help')}
+      outcome={
+        spending.excesses.every(({ status }) => status === 'APPROVED') && t('consortium.excess.statuses.APPROVED')
+      }
       rows={spending.excesses}
       pageSize={10}
       empty={false}

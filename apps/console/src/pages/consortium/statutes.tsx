@@ -1,6 +1,6 @@
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Card, Facts, FoldedForm } from '../../components';
+import { Card, Facts, MenuForm } from '../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { Rate, describeRate } from '../../parts/money/exchange';
 import { amountRules, EditStatutes, type StatutesProps, nameOfRule } from './edit-statutes';
@@ -61,14 +61,16 @@ export function Statutes({ of: consortium, laws }: StatutesProps) {
         <small>{t('consortium.statutes.byMeeting')}</small>
       )}
       {exchange && maySend(consortium, 'draftStatutes') && (
-        <FoldedForm
+        <MenuForm
           title={t('purchase.exchange.correct')}
           mutation="draftStatutes"
+          row="rate"
+          note={describeRate(visit, exchange, { of: currency, named: exchange.currency })}
           values={{ consortiumId, statutesVersion, 'exchange.currency': exchange.currency }}
           submit={t('common.save')}
         >
           <Rate of={currency} named={exchange.currency} required />
-        </FoldedForm>
+        </MenuForm>
       )}
     </Card>
   );

@@ -1,5 +1,5 @@
 // The one form for the title and the other texts of a joint action, a meeting, a cluster, a network or the association.
-import { FoldedForm, Form, Input, Stack } from '../../components';
+import { Form, Input, MenuForm } from '../../components';
 import type { PageContent } from '../../frame';
 import { formPage } from '../../parts/page-content';
 import { loadClusters, type Clusters } from '../../parts/pickers/clusters';
@@ -79,13 +79,12 @@ function CorrectCluster({ of: { entry, cluster }, clusters, then }: ClusterProps
   const currentCluster = clusters.find(({ id }) => id === cluster?.id);
   if (!currentCluster || clusters.length < 2) return null;
   return (
-    <FoldedForm
+    <MenuForm
       title={t('edit.cluster.title')}
       mutation="correctCluster"
       values={{ actionId: entry }}
       submit={t('common.sendForApproval')}
       then={then}
-      look="plain"
     >
       <small>{t('edit.cluster.help', { name: currentCluster.name ?? '' })}</small>
       <Input
@@ -94,7 +93,7 @@ function CorrectCluster({ of: { entry, cluster }, clusters, then }: ClusterProps
         options={clusters.filter((option) => option !== currentCluster)}
         required
       />
-    </FoldedForm>
+    </MenuForm>
   );
 }
 
@@ -111,7 +110,7 @@ export async function edit(visit: MemberVisit, id: string): Promise<PageContent 
       note: t('edit.help'),
       children: <Edits of={texts} />,
     },
-    <Stack>
+    <>
       <Form
         mutation="correctEntry"
         values={{ id: texts.entry, partId: texts.part ?? undefined }}
@@ -122,6 +121,6 @@ export async function edit(visit: MemberVisit, id: string): Promise<PageContent 
         <TextFields of={texts} />
       </Form>
       <CorrectCluster of={texts} clusters={texts.cluster ? await loadClusters(visit) : []} then={editedPage} />
-    </Stack>,
+    </>,
   );
 }

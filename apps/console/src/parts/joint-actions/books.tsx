@@ -3,7 +3,7 @@
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { LinkButton } from '../../components';
+import { LinkButton, MenuLink } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { isStaff, type MemberVisit, type Visit } from '../../visit';
 import { findConsortiumId } from './book';
@@ -83,9 +83,15 @@ export function startButtons(
   }));
   const links = [...associationLinks, ...consortiumLinks];
   if (links.length === 0) return false;
-  return links.map(({ href, label }, index) => (
-    <LinkButton href={href} look={index === 0 ? 'primary' : undefined} icon="add">
-      {label}
-    </LinkButton>
-  ));
+  // With many consortia, the later links go into the page's menu.
+  const mostButtons = 3;
+  return links.map(({ href, label }, index) =>
+    index < mostButtons ? (
+      <LinkButton href={href} look="primary" icon="add">
+        {label}
+      </LinkButton>
+    ) : (
+      <MenuLink href={href} label={label} />
+    ),
+  );
 }

@@ -28,6 +28,9 @@ interface NextStepsProps<Step> {
   readonly fieldsOf: (step: Step) => ComponentChildren;
 }
 
+/** Matches the mutations that end or take back something. */
+const endingStep = /^(abandon|callOff|cancel|retire|revoke|void|withdraw)/;
+
 export const NextStepCard = (props: ComponentProps<typeof Card>) => (
   <Card {...props} action={<Badge tone="wait">{useVisit().t('common.nextStep')}</Badge>} />
 );
@@ -72,7 +75,7 @@ export function NextSteps<Step extends TitledStep>({
         </Row>
       )}
       {also.map((step) => (
-        <MenuForm {...buildEntryProps(step)} />
+        <MenuForm {...buildEntryProps(step)} isDangerous={endingStep.test(step)} />
       ))}
     </>
   );
