@@ -1,5 +1,6 @@
 import { eventually, moveClock } from '../../support/harness/client';
 import { foundCompany, registerCompany } from '../../support/scenes/company';
+import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { statutes } from '../../support/scenes/statutes';
@@ -168,8 +169,9 @@ test('A consortium’s meeting takes votes from phones and from tellers, and has
   );
 
   await step('has shareholders that can be downloaded at the consortium’s own address', async () => {
-    const answer = await coordinator.goto(`${server.url}/village/consortia/${consortiumId}?download=csv`);
-    expect(await answer?.text()).toMatch(/Presser 0[,;]1/);
+    const open = await signedIn(server, village.by.coordinator);
+    const answer = await open(`/village/consortia/${consortiumId}?download=csv`);
+    expect(await answer.text()).toMatch(/Presser 0[,;]1/);
   });
 
   await step('is not needed for spending that the statutes leave to the chair', async () => {

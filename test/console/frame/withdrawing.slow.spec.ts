@@ -4,7 +4,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, opening } from '../../support/scenes/village';
 import { hireRate, pressInService, slot } from '../../support/scenes/workshop';
 import { flawsOf } from '../browser/browser';
-import { menuEntries, send, signIn, type Page } from '../driver';
+import { choose, menuEntries, send, signIn, type Page } from '../driver';
 
 const text = (page: Page) => page.locator('main').innerText();
 const withdrawal = (proposalId: string) => ({ decisions: [{ proposalId, verdict: 'WITHDRAW' }] });
@@ -108,4 +108,21 @@ test('An entry that awaits a second person’s approval can be corrected, replac
     await send(verifier, 'Reject request', { Why: 'The press is gone.' });
     expect(await waitingFor(by.verifier)).toEqual([]);
   });
+});
+
+test('One request of a list is rejected from its row’s menu, and the others are approved together', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
+  const [page] = await signIn(server, village, [village.by.treasurer]);
+  for (const { personId } of village.members)
+    await village.by.coordinator.does('grantRole', { personId, role: 'VERIFIER' });
+  await page.goto(`${server.url}/village/tasks`);
+  await choose(page, 'Reject request', page.getByRole('row').filter({ hasText: 'Presser 1' }));
+  await send(page, 'Reject request', { Why: 'Not elected.' });
+  await send(page, 'Approve selected');
+  const rolesOfEach = await Promise.all(
+    village.members.map(async ({ by }) => (await by.ask('{ me { roles } }')).me.roles),
+  );
+  expect(rolesOfEach).toEqual([['VERIFIER'], [], ['VERIFIER']]);
 });
