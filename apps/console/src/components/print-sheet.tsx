@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
 import { Icon } from './icon';
 import type { WithChildren } from './layout';
+import { usePageState } from './page-state';
 
 interface PrintSheetProps extends WithChildren {
   /** Who issues it, such as the association. */
@@ -16,15 +17,17 @@ interface PrintSheetProps extends WithChildren {
   readonly isWholePage?: boolean;
 }
 
-/**
- * A button that prints the whole page. The style sheet shows it only on the first sheet, and only where scripts run.
- */
-export const PrintButton = () => (
-  <button type="button" class="no-print" data-print>
-    <Icon name="print" />
-    {useVisit().t('print.button')}
-  </button>
-);
+/** A button that prints the whole page. It is shown once on a page, and only where scripts run. */
+export function PrintButton() {
+  const { t } = useVisit();
+  if (usePageState().count('print button') > 1) return null;
+  return (
+    <button type="button" class="no-print" data-print>
+      <Icon name="print" />
+      {t('print.button')}
+    </button>
+  );
+}
 
 /** A paper, black on white. Each sheet begins a new printed page. Give what is only for the screen `class="no-print"`. */
 export const PrintSheet = ({ from, title, details, signatures, footer, isWholePage, children }: PrintSheetProps) => (

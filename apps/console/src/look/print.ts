@@ -5,7 +5,6 @@ export const print = `
 .print > header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: end; gap: .5rem 1rem; padding-block-end: .75rem; border-block-end: 2px solid }
 .print > header :is(h1, h2) { font-size: 1.25rem }
 .print > header > :first-child { margin-inline-end: auto }
-.print ~ .print [data-print] { display: none }
 @media (scripting: none) { [data-print] { display: none } }
 .print table, .print small { font-size: .8125rem }
 .print .table thead { background: none }

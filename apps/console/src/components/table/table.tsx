@@ -106,7 +106,7 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
           {columns.map((column) => (
             <Heading column={column} list={list} />
           ))}
-          {menu && <td class="has-menu" />}{' '}
+          {menu && <td class="has-menu" />}
         </tr>
       </thead>
       <tbody>
@@ -132,7 +132,7 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
                 <Content column={column} row={row} />
               </Cell>
             ))}
-            {menu && <MenuCell {...{ menu, list, row }} />}{' '}
+            {menu && <MenuCell {...{ menu, list, row }} />}
           </tr>
         ))}
       </tbody>
@@ -145,7 +145,7 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
                 {writeTotal(column) || (index === 0 && t('table.total'))}
               </Cell>
             ))}
-            {menu && <td class="has-menu" />}{' '}
+            {menu && <td class="has-menu" />}
           </tr>
         </tfoot>
       )}
