@@ -110,7 +110,7 @@ test('An entry that awaits a second person’s approval can be corrected, replac
   });
 });
 
-test('One request of a list is rejected from its row’s menu, and the others are approved together', async () => {
+test('One request of a list is rejected from its row’s menu, and those that need a login get cards', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
@@ -120,9 +120,14 @@ test('One request of a list is rejected from its row’s menu, and the others ar
   await page.goto(`${server.url}/village/tasks`);
   await choose(page, 'Reject request', page.getByRole('row').filter({ hasText: 'Presser 1' }));
   await send(page, 'Reject request', { Why: 'Not elected.' });
-  await send(page, 'Approve selected');
-  const rolesOfEach = await Promise.all(
-    village.members.map(async ({ by }) => (await by.ask('{ me { roles } }')).me.roles),
-  );
-  expect(rolesOfEach).toEqual([['VERIFIER'], [], ['VERIFIER']]);
+  await expect(send(page, 'Approve selected')).rejects.toThrow('signs in with a login');
+  const questions = await page.locator('.approval h2').allInnerTexts();
+  expect(
+    questions
+      .join()
+      .match(/Presser \d/g)
+      ?.toSorted(),
+  ).toEqual(['Presser 0', 'Presser 2']);
+  await expect(send(page, 'Approve')).rejects.toThrow('signs in with a login');
+  expect(await page.getByLabel('Their login').count()).toBe(1);
 });

@@ -1,7 +1,6 @@
 import { maySend } from '../../api/mutations';
 import { Badge, LinkButton, MenuLink, PageHeader } from '../../components';
 import { isViewer, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
-import { callMeeting } from './call';
 import { type Consortium, type SectionProps } from './consortium.query';
 import { joinWithDots } from '../../texts/join';
 

@@ -29,7 +29,10 @@ interface PeopleProps {
 
 /** New delegates, roles, logins, names and contacts. Those that were entered together are approved together. */
 export function listRequestsAboutPeople(visit: MemberVisit, { proposals, sheets }: PeopleProps): ApprovalRequest[] {
-  return groupEnteredTogether(proposals).map((group) => {
+  // Only a card can ask the approver for a person's login, so a list that needs one is split into cards.
+  const needsLogin = visit.refused?.reasons.some(({ code }) => code === 'SIGNS_IN_OTHERWISE');
+  const groups = needsLogin ? proposals.map((proposal) => [proposal]) : groupEnteredTogether(proposals);
+  return groups.map((group) => {
     const first = orThrow(group[0], 'the first proposal of a group');
     const kind = first.kind as (typeof kindsAboutPeople)[number];
     const codesForm = kind === 'ROLE' && keepsBooks(visit) && <CodesFirst proposals={group} sheets={sheets} />;
