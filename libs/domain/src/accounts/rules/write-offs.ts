@@ -49,12 +49,12 @@ export function applyWriteOffs(draft: Draft): void {
   }
 }
 
-/** How much of a payment the corrections of a debt have released, and not taken again. */
+/** How much of a payment the corrections of a debt have released, and not taken again. What they took themselves does not count. */
 function sumReleased(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
   const { items } = draft.account;
   const billIds = bills.map((bill) => bill.itemId);
   const isCorrection = (item: Item) =>
-    Boolean(item.undoes ?? item.continues) && billIds.includes(findOriginalItemId(items, item.itemId));
+    item.itemId !== billIds[0] && billIds.includes(findOriginalItemId(items, item.itemId));
   const corrections = allItems(items).filter(isCorrection);
   const paysDebt = ({ debit, credit }: Match) =>
     (credit === itemId && billIds.includes(debit)) || (debit === itemId && billIds.includes(credit));

@@ -118,6 +118,9 @@ function classifyCredit(posting: Posting, givenUp: number, items: Items): Leavin
   // Settling a loan gives up nothing, because the member owes instalments in place of the loan.
   const settlesLoan = posting.matches.some(({ debit }) => loanSettlementId(debit) === posting.itemId);
   if (settlesLoan) return undefined;
+  // A bill that returns is covered by its write-off again. The write-off's own line has that amount.
+  const restoresBill = posting.kind === 'OBLIGATION' && posting.party.kind === 'MEMBER' && posting.amount.minor > 0;
+  if (restoresBill) return listWithoutAmounts(groupsOfCredits[kind] ?? 'OTHER');
   if (!supplierBills.includes(kind)) return { group: groupsOfCredits[kind] ?? 'OTHER', moneyOut: 0, givenUp };
   // An unpaid bill from a supplier is an outflow only as far as it is set off against a claim on that supplier.
   const setOffAmount = sumMatchedWith(posting, ['CHARGE', 'OPENING'], items);
