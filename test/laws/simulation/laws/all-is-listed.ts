@@ -38,11 +38,14 @@ function sumInstalments(settlementId: string, items: Items): number {
   return sumMinor([...items.values()].filter(({ itemId }) => instalmentId.test(itemId)));
 }
 
+const billsMember = ({ kind, party, amount }: Posting): boolean =>
+  kind === 'OBLIGATION' && party.kind === 'MEMBER' && amount.minor > 0;
+
 /** Calculates by how much a party's debt falls without a payment. For a transfer, it calculates what the book loses. */
 function calculateValueGivenUp(posting: Posting, items: Items): number {
   const { kind, party, undoes, itemId, action } = posting;
   const isDebt = kind === 'OBLIGATION' && !undoes && (party.kind !== 'MEMBER' || action?.kind === 'openingList');
-  if (isDebt || sumMoneyPaidOut(posting) > 0) return 0;
+  if (isDebt || billsMember(posting) || sumMoneyPaidOut(posting) > 0) return 0;
   if (itemId.endsWith(loanSuffix)) return sumCredited(posting, partyAccounts) - sumInstalments(itemId, items);
   if (kind !== 'TRANSFER') return Math.max(0, sumCredited(posting, partyAccounts) + sumMoneyPaidOut(posting));
   // A transfer by hand between the reserve and the losses, and the rest of an opening list, lose nothing.
@@ -116,6 +119,8 @@ export const allIsListed: Law = {
     const losses = postings.filter((posting) => sumCredited(posting, /^loss$/) < 0);
     const outflowIds = new Set([...outflows, ...losses].map(({ itemId }) => itemId));
     for (const posting of outflows) checkOutflow(posting, linesByEventNumber.get(posting.since), items, outflowIds);
+    for (const { since, itemId } of postings.filter(billsMember))
+      requireThat(!linesByEventNumber.get(since)?.givenUp, `The bill ${itemId} counts as given up.`);
     for (const { lines, cashBooks } of reviews)
       for (const { book, moneyOut } of cashBooks) {
         const listed = sumBy(lines, (line) => (line.book === book ? line.moneyOut : 0));

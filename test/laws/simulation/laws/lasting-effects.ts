@@ -82,7 +82,7 @@ function listSetOffs({ world }: Play) {
 }
 
 /** Exception: credit pays a member's other bills on the day on which it is given, even if it comes late or by mistake. */
-const exemptSetOffs = (mended: Play, plain: Play): RegExp[] =>
+export const exemptSetOffs = (mended: Play, plain: Play): RegExp[] =>
   xorBy(listSetOffs(mended), listSetOffs(plain), ({ key }) => key).flatMap(({ bill, creditFrom }) => [
     ...matchCommitments(bill),
     matchUnpaid(bill.whose.party.id, bill.action?.id),

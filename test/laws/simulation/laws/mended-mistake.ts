@@ -1,10 +1,11 @@
 // Law 4. A mended mistake leaves no trace in the figures. After the history, an episode such as a new purchase is
 // played twice: `mended` has the mistake and its mending, and `plain` has neither. The figures of both must be equal,
 // apart from those in `lasting-effects.ts`.
+import { sum, sumBy } from 'es-toolkit';
 import { RegisterSupplier } from '@jointly/domain';
 import { etb } from '@jointly/domain/testing';
 import { addTo } from '@jointly/kernel';
-import { listItems } from '../books';
+import { listDebts, listItems } from '../books';
 import { Dice } from '../dice';
 import { payDebts } from '../endings/ending';
 import { mistakes } from '../mistakes';
@@ -12,10 +13,11 @@ import { Erring, listVariants, pauseAt, type Variant } from '../mistakes/erring'
 import type { Episode, Mistakes } from '../mistakes/mistake';
 import { deductPayments, readAllFigures } from '../mistakes/traces';
 import { resolve } from '../moves/consortium-meetings';
-import { listBooks } from '../moves/course';
-import { payBack } from '../moves/payments';
+import { listActions, listBooks } from '../moves/course';
+import { pay, payBack } from '../moves/payments';
+import { purchaseOf } from '../moves/purchase-settling';
 import type { Play } from '../play';
-import { listLastingEffects } from './lasting-effects';
+import { exemptSetOffs, listLastingEffects } from './lasting-effects';
 import { allExcept, requireSame, type Law } from './law';
 
 export const mendedMistake: Law = {
@@ -35,9 +37,10 @@ export async function requireNoTrace(play: Play, name: string, variant: Variant,
     .fork()
     .step('consortia get a budget', approveBudget)
     .step('before the episode', (fork) => mistake.episode.prepare?.(fork), seed);
-  const { mended, plain, erring } = playBoth(prepared, mistake, variant, seed);
+  const { mended, plain, erring, wasHeldLonger } = playBoth(prepared, mistake, variant, seed);
   if (!erring.isMade) return false;
-  const isCompared = allExcept(listLastingEffects(erring, mended, plain));
+  const laterSetOffs = wasHeldLonger ? exemptSetOffs(mended, plain) : [];
+  const isCompared = allExcept([...listLastingEffects(erring, mended, plain), ...laterSetOffs]);
   const read = async (fork: Play) => {
     const allFigures = await readAllFigures(fork);
     const figures = erring.wasPaidOn ? deductPayments(allFigures, fork) : allFigures;
@@ -86,8 +89,19 @@ function playBoth(start: Play, mistake: Mistakes[string], variant: Variant, seed
   const hasDecidedFunding = beforeMending && countReachedTargets(beforeMending) !== countReachedTargets(plain);
   if (hasDecidedFunding && !start.isWellFunded)
     return playBoth(Object.assign(start.fork(), { isWellFunded: true }), mistake, variant, seed);
+  const wasHeldLonger = sumHeldPrepayments(mended) !== sumHeldPrepayments(plain);
+  if (wasHeldLonger) [mended, plain].forEach(releasePrepayments);
   for (const play of [mended, plain]) finish(play, seed, erring.wasPaidOn);
-  return { mended, plain, erring };
+  return { mended, plain, erring, wasHeldLonger };
+}
+
+const sumHeldPrepayments = (play: Play): number =>
+  sumBy(listActions(play, 'bulkPurchase'), (id) => sum([...purchaseOf(play, id).prepayments.values()]));
+
+/** The rest of a prepayment is held for further bills until the purchase closes. A corrected bill has used it already. */
+function releasePrepayments(play: Play): void {
+  const debts = listDebts(play.world).filter(({ action }) => action?.kind === 'bulkPurchase');
+  play.step('the purchases are paid', () => debts.forEach((debt) => pay(play, debt))).wait(15);
 }
 
 function playEpisode(play: Play, { act, catchUp }: Episode, seed: number, erring?: Erring): void {

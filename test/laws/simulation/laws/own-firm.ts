@@ -40,8 +40,18 @@ const listMemberPostings = (events: readonly RecordedEvent[]) =>
     .flatMap((event) => (event.type === 'ItemPosted' ? [event.data] : []))
     .filter(({ party, itemId, undoes }) => party.kind === 'MEMBER' && !(itemId.endsWith('_owner') && !undoes));
 
-const sumAddedDebt = (events: readonly RecordedEvent[], firm: string): number =>
-  sumBy(listMemberPostings(events), ({ party, amount }) => (party.id === firm ? amount.minor : 0));
+/** A firm that bridges a grant lends money until the grant is settled. Lending and getting it back change no wealth. */
+function listBridgeIds(events: readonly RecordedEvent[]): string[] {
+  const bridging = events.filter(({ type }) => type === 'GrantBridged' || type === 'GrantSettlementRecorded');
+  return bridging.flatMap(({ data }) => (data['bridge'] as { itemId: string } | undefined)?.itemId ?? []);
+}
+
+function sumAddedDebt(events: readonly RecordedEvent[], firm: string): number {
+  const bridgeIds = listBridgeIds(events);
+  return sumAmounts(
+    listMemberPostings(events).filter(({ party, itemId }) => party.id === firm && !bridgeIds.includes(itemId)),
+  );
+}
 
 /** Finds the events that take a missed delivery or booking off the firm's record. */
 function findClearingEvents(world: World, firm: EnterpriseId): Set<RecordedEvent> {
