@@ -4,12 +4,12 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
 import { hourly, local, personOf, press, slot } from '../../support/scenes/workshop';
 import { lookAt } from '../browser/browser';
-import { paper, send, signIn, type Page } from '../driver';
-import { approve, correct, openInRow, shows } from './mending';
+import { choose, paper, send, signIn, type Page } from '../driver';
+import { approve, correct, openedForm, openInRow, shows } from './mending';
 
 async function openMove(page: Page, day: string) {
-  const form = page.locator('details', { has: page.locator('summary', { hasText: 'Move date' }) }).last();
-  await form.locator('summary').click();
+  await choose(page, 'Move date');
+  const form = openedForm(page);
   expect(await form.getByLabel('From').inputValue()).toMatch(/T09:00$/);
   await form.getByLabel('From').fill(`${day}T09:00`);
   await form.getByLabel('Until').fill(`${day}T12:00`);
@@ -38,7 +38,7 @@ test('People correct a shared machine’s bookings, uses and purchase date on th
   await step('a member moves its booking, and is told the fee first', async () => {
     await delegate.does('requestBooking', { assetId, enterpriseId, ...slot(6, '09:00', '12:00') });
     await moveClock(server, local(5, '16:00'));
-    await shows(member, address, 'Move date');
+    await shows(member, address, 'Confirmed');
     await (await openMove(member, '2026-01-09')).getByRole('button').click();
     expect(await member.getByRole('alert').innerText()).toContain('costs 10.00 ETB');
     await member.getByLabel('Yes, give the time back').check();
@@ -47,16 +47,15 @@ test('People correct a shared machine’s bookings, uses and purchase date on th
   });
 
   await step('an officer moves it from a paper, and another confirms that', async () => {
+    const form = await openMove(coordinator, '2026-01-08');
     await lookAt(coordinator, async (shown) => {
-      await shown.locator('summary', { hasText: 'Move date' }).last().click();
       for (const width of [360, 1280]) {
         await shown.setViewportSize({ width, height: 800 });
-        const field = await shown.locator('.table details[open]').getByLabel('From').boundingBox();
+        const field = await shown.locator('main form').getByLabel('From').boundingBox();
         expect(field?.width).toBeGreaterThan(200);
         expect(await shown.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(width);
       }
     });
-    const form = await openMove(coordinator, '2026-01-08');
     await form.locator('input[type=file]').setInputFiles(paper);
     await send(coordinator, 'Move booking');
     expect(await shows(treasurer, tasks, 'moves its booking')).toMatch(/From\s+9 January[^]*8 January[^]*Until/);
@@ -92,12 +91,12 @@ test('People correct a shared machine’s bookings, uses and purchase date on th
   await step('two people sell the machine, and correct its price', async () => {
     await approve(treasurer, tasks);
     await coordinator.goto(`${address}/settings`);
-    await coordinator.locator('summary', { hasText: 'Retire it for good' }).click();
+    await choose(coordinator, 'Retire it for good');
     await send(coordinator, 'Retire equipment', { Why: 'Too small.', 'Sold for': '5200' });
     await shows(treasurer, tasks, /Sold for\s+5,200\.00/);
     await approve(treasurer, tasks);
     await shows(coordinator, `${address}/funding`, /Sold for\s+5,200/);
-    await coordinator.getByRole('link', { name: 'Correct' }).click();
+    await choose(coordinator, 'Correct the sale');
     await send(coordinator, 'Send for approval', { Why: 'A typing mistake.', 'Sold for': '2500' });
     await shows(treasurer, tasks, /Sold for\s+5,200\.00[^]*2,500\.00/);
     await approve(treasurer, tasks);

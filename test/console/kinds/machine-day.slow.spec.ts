@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
 import { hourly, local, personOf, press, slot } from '../../support/scenes/workshop';
-import { send, signIn } from '../driver';
+import { choose, send, signIn } from '../driver';
 import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
 
 test('A machine’s bookings are cancelled and extended, and its uses are disputed, moved and billed again', async () => {
@@ -31,6 +31,7 @@ test('A machine’s bookings are cancelled and extended, and its uses are disput
     await send(member, 'Cancel booking');
     await book('16:00', '17:00');
     await shows(member, address, 'Cancelling now costs 10.00 ETB');
+    await choose(member, 'Cancel booking');
     await member.getByRole('button', { name: 'Cancel booking' }).click();
     expect(await member.getByRole('alert').innerText()).toContain('costs 10.00 ETB');
     await member.getByLabel('Yes, give the time back').check();
@@ -44,7 +45,7 @@ test('A machine’s bookings are cancelled and extended, and its uses are disput
     await book('12:00', '13:00');
     await moveClock(server, local(5, '12:30'));
     await shows(member, address, 'In use');
-    await member.locator('summary', { hasText: 'Extend' }).click();
+    await choose(member, 'Extend');
     await member.getByLabel('Keep it until').selectOption('15:00');
     await send(member, 'Extend booking');
     await shows(member, address, '12:00 – 15:00');

@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { appoint, birr, found } from '../../support/scenes/village';
 import { hourly, local, personOf, press, slot } from '../../support/scenes/workshop';
-import { send, signIn } from '../driver';
+import { choose, send, signIn } from '../driver';
 import { approve, correct, openedForm, openInRow, shows } from './mending';
 
 test('A member extends an overrun machine booking, and officers later correct the recorded use and its bill', async () => {
@@ -32,7 +32,7 @@ test('A member extends an overrun machine booking, and officers later correct th
     await by.coordinator.does('recordHandOver', { bookingId, condition: 'GOOD' });
     await moveClock(server, local(5, '13:20'));
     await shows(member, address, 'Not returned yet');
-    await member.locator('summary', { hasText: 'Extend' }).click();
+    await choose(member, 'Extend');
     expect(await member.getByLabel('Keep it until').locator('option').allTextContents()).toEqual(['14:00', '15:00']);
     await member.getByLabel('Keep it until').selectOption('15:00');
     await send(member, 'Extend booking');

@@ -2,7 +2,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
-import { send, signIn } from '../driver';
+import { choose, menuEntries, send, signIn } from '../driver';
 import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
 
 test('Officers correct a campaign’s pledges, target, grants and costs in the console, and members’ shares are recalculated', async () => {
@@ -54,6 +54,7 @@ test('Officers correct a campaign’s pledges, target, grants and costs in the c
     expect(await member.getByRole('alert').innerText()).toContain('more than the whole target of 2,400 ETB');
     await member.getByLabel('Yes, this amount is right').check();
     await send(member, 'Pledge for Presser 0');
+    await choose(member, 'Correct');
     await member.getByLabel('Amount').fill('1,000');
     await member.getByRole('button', { name: 'Correct' }).click();
     expect(await member.getByRole('alert').innerText()).toContain('9,000 ETB less');
@@ -63,17 +64,17 @@ test('Officers correct a campaign’s pledges, target, grants and costs in the c
   });
 
   await step('the last day is shown as that day, and moves', async () => {
-    await follow(coordinator, 'Move date');
+    await follow(coordinator, 'Move the last day to pledge');
     expect(await openedForm(coordinator).getByLabel('Last day to pledge').inputValue()).toBe('2026-01-19');
     expect(await submit(coordinator, { 'Last day to pledge': '2026-01-22' })).toBe('');
     await shows(member, address, 'Closes 22 January');
   });
 
   await step('a corrected target shows its difference, and its approver is told which campaign it is', async () => {
-    await follow(coordinator, 'Correct');
+    await follow(coordinator, 'Correct the target');
     expect(await correct(coordinator, { Target: '240' })).toContain('2,160 ETB less');
     await shows(treasurer, `${server.url}/village/tasks`, /Correct the funding’s target[^]*Fair of Adama/);
-    await coordinator.getByRole('button', { name: 'Withdraw' }).first().click();
+    await send(coordinator, 'Withdraw');
   });
 
   await step('a grant and a pledge are corrected after the call, and the contributions follow', async () => {
@@ -102,16 +103,21 @@ test('Officers correct a campaign’s pledges, target, grants and costs in the c
     expect(await listDueSteps(actionId)).toEqual(['enterPayments']);
     await coordinator.goto(address);
     await send(coordinator, 'End campaign');
+    expect(await coordinator.locator('.stage > summary > small').allTextContents()).toEqual([
+      '1 item, 2,400.00 ETB',
+      expect.stringMatching(/^3 contributions/),
+      '1,800.00 ETB spent',
+    ]);
     await openInRow(coordinator, 'Recorded', 'Correct');
     expect(await openedForm(coordinator).locator('input[type=file][required]').count()).toBe(0);
     expect(await correct(coordinator, { Amount: '180' })).toContain('1,620 ETB less');
     await shows(coordinator, address, 'In place of 1,800.00 ETB');
     await shows(member, address, /Your final share[^]*\b60\.00/);
-    expect(await member.getByRole('link', { name: /^(Correct|Withdraw|Call off|More actions)$/ }).count()).toBe(0);
+    expect(await menuEntries(member)).toEqual([]);
   });
 
   await step('a pledge for the wrong member moves to the right one, is withdrawn, and is added again', async () => {
-    const contributions = coordinator.locator('section', { hasText: 'Contributions' }).locator('table');
+    const contributions = coordinator.locator('#contributors table');
     await openInRow(coordinator, 'Presser 1', 'Correct');
     await openedForm(coordinator).getByLabel('Member').first().selectOption({ label: 'Presser 2' });
     expect(await submit(coordinator)).toBe('');
@@ -137,6 +143,7 @@ test('Officers correct a campaign’s pledges, target, grants and costs in the c
 
   await step('the added member counts as taking part, also when the shares are calculated again', async () => {
     await coordinator.goto(address);
+    await choose(coordinator, 'Recalculate everybody’s share');
     const ticked = coordinator.locator('label', { has: coordinator.locator('[name="enterpriseIds"]:checked') });
     expect((await ticked.allTextContents()).map((name) => name.trim())).toEqual(['Presser 0', 'Presser 1']);
     await send(coordinator, 'Recalculate shares');
@@ -155,11 +162,7 @@ test('Officers correct a campaign’s pledges, target, grants and costs in the c
   });
 
   await step('a price alone that is corrected after spending is marked', async () => {
-    await coordinator
-      .locator('section', { hasText: 'Price alone' })
-      .getByRole('link', { name: 'Correct' })
-      .first()
-      .click();
+    await choose(coordinator, 'Correct the budget');
     expect(await correct(coordinator, { 'Price alone': '1,400' })).toContain('100 ETB less');
     await approve(treasurer, address);
     await shows(member, address, 'Corrected after spending');
@@ -167,11 +170,7 @@ test('Officers correct a campaign’s pledges, target, grants and costs in the c
 
   await step('a line with costs gets another name, and keeps its costs and its mark', async () => {
     await coordinator.goto(address);
-    await coordinator
-      .locator('section', { hasText: 'Price alone' })
-      .getByRole('link', { name: 'Correct' })
-      .first()
-      .click();
+    await choose(coordinator, 'Correct the budget');
     await openedForm(coordinator).getByLabel('Item').first().fill('Booths');
     expect(await submit(coordinator)).toBe('');
     await shows(treasurer, address, /Stands[^]*Booths/);
@@ -204,7 +203,7 @@ test('Officers correct a campaign’s pledges, target, grants and costs in the c
     const twice = await raising('Fair of Hawassa');
     await shows(member, `${server.url}/village`, 'Fair of Hawassa');
     await coordinator.goto(twice.address);
-    await follow(coordinator, 'Call off');
+    await follow(coordinator, 'Call off the campaign');
     expect(await submit(coordinator, { Why: 'Entered by mistake.' })).toBe('');
     for (const list of ['', '/campaigns']) await shows(member, `${server.url}/village${list}`, /^(?![^]*Hawassa)/);
     await shows(coordinator, `${server.url}/village/campaigns`, 'Fair of Hawassa');

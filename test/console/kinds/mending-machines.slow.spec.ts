@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
 import { hireRate, hourly, local, personOf, press, slot } from '../../support/scenes/workshop';
-import { send, signIn } from '../driver';
+import { choose, send, signIn } from '../driver';
 import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
 
 test('Officers call off a planned machine, and correct a machine’s shares, prices, uses and maintenance in the console', async () => {
@@ -31,7 +31,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
 
   await step('a planned machine is called off, and leaves the members’ list', async () => {
     await shows(coordinator, (await raising('Second press')).address, 'Raising money');
-    await follow(coordinator, 'Call off');
+    await follow(coordinator, 'Call off the plan to buy it');
     expect(await submit(coordinator, { Why: 'Entered twice.' })).toBe('');
     await shows(coordinator, coordinator.url(), /Called off[^]*Cancelled/);
     expect(await shows(member, `${server.url}/village/equipment`, 'Filter press')).not.toContain('Second press');
@@ -42,7 +42,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
     const actionId = third.assetId;
     await by.coordinator.does('closeFunding', { actionId });
     await shows(coordinator, third.address, 'Target reached');
-    await follow(coordinator, 'Call off');
+    await follow(coordinator, 'Call off the funding');
     expect(await submit(coordinator, { Why: 'Too dear.' })).toBe('');
     await shows(treasurer, third.address, /Call off the funding[^]*9,360\.00[^]*Target reached/);
     await approve(treasurer, third.address);
@@ -58,7 +58,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
 
   await step('the number of shares is edited', async () => {
     await coordinator.goto(`${address}/settings`);
-    await coordinator.locator('section', { hasText: 'Details' }).getByRole('link', { name: 'Edit' }).click();
+    await choose(coordinator, 'Edit type, meter and owner');
     expect(await submit(coordinator, { 'Number of shares': '120' })).toBe('');
     await shows(coordinator, `${address}/settings`, /Meter\s+kg[^]*120/);
   });
@@ -90,7 +90,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
 
   await step('the price and a cost are corrected once it is in service', async () => {
     await coordinator.goto(`${address}/funding`);
-    await openInRow(coordinator, '9,063.00', 'Correct');
+    await choose(coordinator, 'Correct the purchase');
     expect(await correct(coordinator, { 'Purchase price': '9,360' })).toContain('297 ETB more');
     await approve(treasurer, address);
     await shows(coordinator, `${address}/funding`, /Bought[^]*9,360\.00 ETB/);
@@ -161,7 +161,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
   });
 
   await step('a run is scheduled, joined, moved and completed, and its cost is corrected', async () => {
-    await follow(coordinator, 'Joint runs');
+    await follow(coordinator, 'Uses');
     await follow(coordinator, 'Schedule a joint run');
     await openedForm(coordinator).getByLabel('Equally').check();
     const times = (day: string) => ({
@@ -171,7 +171,8 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
     });
     const terms = { 'What is to be done': 'Niger seed', Capacity: '100', Unit: 'kg', 'Estimated cost': '100' };
     expect(await submit(coordinator, { ...terms, ...times('06') })).toBe('');
-    await member.goto(`${address}/runs`);
+    await member.goto(address);
+    await follow(member, '1 joint run is planned');
     await openInRow(member, 'Niger seed', 'Join');
     expect(await submit(member, { Quantity: '40' })).toBe('');
     await openInRow(coordinator, 'Niger seed', 'Correct');
@@ -192,6 +193,19 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
     await approve(treasurer, address);
   });
 
+  await step('the runs and the funding keep their own addresses within the four tabs', async () => {
+    for (const [section, tab, text] of [
+      ['runs', 'Uses', 'Niger seed'],
+      ['funding', 'Finances', 'Ownership'],
+    ] as const) {
+      await shows(coordinator, `${address}/${section}`, text);
+      expect((await coordinator.locator('.tabs [aria-current]').innerText()).trim()).toBe(tab);
+      expect(await coordinator.locator('.tabs a').count()).toBe(4);
+    }
+    await coordinator.goto(`${address}/runs?form=scheduleRun&row=${assetId}`);
+    expect(await coordinator.locator('h1').innerText()).toBe('Schedule a joint run');
+  });
+
   await step('a member books a series, and officers share out, issue shares and name custodians', async () => {
     await member.goto(address);
     await follow(member, 'Make a repeating booking');
@@ -202,10 +216,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
     expect(await member.locator('tr', { hasText: 'Monday' }).count()).toBe(2);
 
     await coordinator.goto(`${address}/funding`);
-    await coordinator
-      .locator('section', { hasText: 'Sharing the surplus' })
-      .getByRole('link', { name: 'Edit' })
-      .click();
+    await choose(coordinator, 'Edit how the surplus is shared');
     expect(await submit(coordinator, { 'Share in per cent': '20' })).toBe('');
     await shows(coordinator, `${address}/funding`, /Free reserve\s*20%/);
     await follow(coordinator, 'Issue shares');
@@ -216,7 +227,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
     expect(await submit(coordinator)).toBe('');
 
     await coordinator.goto(`${address}/settings`);
-    await coordinator.locator('section', { hasText: 'Who hands it over' }).getByRole('link', { name: 'Edit' }).click();
+    await choose(coordinator, 'Edit who hands it over');
     expect([await openedForm(coordinator).locator('input[checked]').count(), await submit(coordinator)]).toEqual([
       1,
       '',

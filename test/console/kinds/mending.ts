@@ -1,21 +1,26 @@
 // How a person mends an entry from its row.
 import { eventually } from '../../support/harness/client';
-import { paper, type Page } from '../driver';
+import { choose, menuEntries, paper, type Locator, type Page } from '../driver';
 
-/** Follows a link in the row that has this text, as soon as the row is there. */
-export async function openInRow(page: Page, row: string, link: string): Promise<void> {
-  const rowLink = page.locator('tr, .facts div', { hasText: row }).getByRole('link', { name: link, exact: true });
-  await eventually(
-    () => page.goto(page.url()).then(() => rowLink.count()),
-    (count) => count > 0,
-  );
-  await rowLink.first().click();
+const linkIn = (within: Locator, name: string) => within.getByRole('link', { name, exact: true, includeHidden: true });
+
+/** Follows a link, which can be a button or an entry of a menu. */
+export async function follow(page: Page, name: string, within = page.getByRole('main')): Promise<void> {
+  const isInMenu = (await menuEntries(within)).includes(name);
+  await (isInMenu ? choose(page, name, within) : linkIn(within, name).first().click());
 }
 
-export const follow = (page: Page, name: string) =>
-  page.getByRole('main').getByRole('link', { name, exact: true }).first().click();
+/** Follows a link in the row that has this text, as soon as the row is there. */
+export async function openInRow(page: Page, text: string, link: string): Promise<void> {
+  const row = page.locator('tr, .facts > div', { hasText: text });
+  await eventually(
+    () => page.goto(page.url()).then(() => linkIn(row, link).count()),
+    (count) => count > 0,
+  );
+  await follow(page, link, row);
+}
 
-export const openedForm = (page: Page) => page.locator('#form');
+export const openedForm = (page: Page) => page.locator('main form[method=post]');
 
 /** Fills the open form and sends it. The result is what the page then asks or refuses, or else an empty text. */
 export async function submit(page: Page, fields: Record<string, string> = {}): Promise<string> {
@@ -43,9 +48,16 @@ export async function approve(page: Page, address: string): Promise<void> {
   expect(await page.getByRole('alert').allTextContents()).toEqual([]);
 }
 
+/** Unfolds the finished stages of a page, and reads it. */
+async function readUnfolded(page: Page): Promise<string> {
+  const folded = page.locator('.stage:not([open]) > summary');
+  while ((await folded.count()) > 0) await folded.first().click();
+  return page.getByRole('main').innerText();
+}
+
 /** Reloads a page until it shows the text. Some figures appear only a moment after the form was sent. */
 export const shows = (page: Page, address: string, text: string | RegExp) =>
   eventually(
-    () => page.goto(address).then(() => page.getByRole('main').innerText()),
+    () => page.goto(address).then(() => readUnfolded(page)),
     (shown) => (typeof text === 'string' ? shown.includes(text) : text.test(shown)),
   );

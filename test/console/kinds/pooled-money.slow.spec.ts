@@ -2,7 +2,7 @@ import { eventually } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { openTask, send, signIn, type Page } from '../driver';
+import { choose, menuEntries, openTask, send, signIn, type Page } from '../driver';
 import { approve, follow } from './mending';
 
 test('Members pool money for a campaign and for a machine, using only the console', async () => {
@@ -57,7 +57,7 @@ test('Members pool money for a campaign and for a machine, using only the consol
     await send(coordinator, 'Record cost', { Amount: '300' });
     expect([await stat(coordinator, 'Spent'), await stat(coordinator, 'Not spent')]).toEqual(['2,100.00', '300.00']);
     // Members have not paid yet, so the end is offered but not due.
-    await coordinator.locator('summary', { hasText: 'End the campaign' }).click();
+    await choose(coordinator, 'End the campaign');
     for (const name of ['Presser 0', 'Presser 1']) await coordinator.getByRole('checkbox', { name }).check();
     await send(coordinator, 'End campaign');
     expect(await coordinator.getByText('Next', { exact: true }).count()).toBe(0);
@@ -106,9 +106,10 @@ test('Members pool money for a campaign and for a machine, using only the consol
     await coordinator.getByRole('row').filter({ hasText: 'Power and fuel' }).getByText('125.00').waitFor();
     await follow(coordinator, 'Upkeep');
     await send(coordinator, 'Record reading', { 'Meter reading': '360' });
-    expect(await coordinator.getByRole('link', { name: 'Correct' }).count()).toBe(4);
-    expect(await coordinator.getByRole('link', { name: 'Joint runs' }).count()).toBe(1);
-    await follow(coordinator, 'Funding');
+    expect((await menuEntries(coordinator)).filter((entry) => entry === 'Correct')).toHaveLength(4);
+    await follow(coordinator, 'Uses');
+    expect(await menuEntries(coordinator)).toContain('Schedule a joint run');
+    await follow(coordinator, 'Finances');
     await coordinator.getByText('Target reached').waitFor();
   });
 });

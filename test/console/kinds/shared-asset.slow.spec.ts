@@ -4,8 +4,8 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, found, type Village, evidence } from '../../support/scenes/village';
 import { pressInService, slot, personOf, press as newPress } from '../../support/scenes/workshop';
 import { flawsOf, lookAt } from '../browser/browser';
-import { paper, send, signIn, type Locator, type Page } from '../driver';
-import { correct, follow, openInRow } from './mending';
+import { choose, menuEntries, paper, send, signIn, type Locator, type Page } from '../driver';
+import { correct, follow, openedForm, openInRow } from './mending';
 
 test('The page of a shared asset lets people book it, join its waitlist, and record hand-overs and breakdowns', async () => {
   const server = await SpawnedServer.here();
@@ -25,6 +25,10 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     return by.does('requestBooking', { assetId: press, enterpriseId, purpose: 'Sesame', ...slot(day, from, until) });
   };
   const open = (page: Page, asset = press) => page.goto(`${server.url}/village/equipment/${asset}`);
+  const openTime = async (page: Page, name: string | RegExp) => {
+    await page.getByRole('link', { name }).first().click();
+    return openedForm(page);
+  };
   const times = (form: Locator, label: string) => form.getByLabel(label).locator('option').allTextContents();
 
   await step('offers no refund of a booking’s prepayment until the booking is released', async () => {
@@ -49,9 +53,21 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
   await step('offers 9:20 and then full hours after a booking until 9:20', async () => {
     await books(6, '08:00', '09:20');
     await open(second);
-    const free = second.locator('details', { hasText: '9:20 – 18:00' });
+    const free = await openTime(second, '9:20 – 18:00');
     expect((await times(free, 'From')).slice(0, 3)).toEqual(['9:20', '10:00', '11:00']);
     expect((await times(free, 'Until')).at(-1)).toBe('18:00');
+  });
+
+  await step('keeps the form open with the rest of the day, if somebody else was quicker', async () => {
+    await open(second);
+    const friday = await openTime(second, 'Friday');
+    const { enterpriseId, by: quicker } = members[0]!;
+    const request = { assetId: press, enterpriseId, ...slot(9, '08:00', '10:00') };
+    const { bookingId } = await quicker.does('requestBooking', request, 'bookingId');
+    await friday.getByRole('button').click();
+    expect(await second.getByRole('alert').count()).toBe(1);
+    expect((await times(friday, 'From'))[0]).toBe('10:00');
+    await quicker.does('releaseBooking', { bookingId });
   });
 
   await step(
@@ -59,16 +75,16 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     async () => {
       await books(7, '08:00', '18:00');
       await open(second);
-      const full = second.locator('details', { hasText: 'Fully booked: 8:00 – 18:00' });
+      const full = second.getByRole('link', { name: 'Fully booked: 8:00 – 18:00' });
       expect(await full.count()).toBe(1);
       await send(second, 'Join waiting list');
       await second.getByText('You are on the waiting list').waitFor();
 
       await open(first);
       const booking = first.getByRole('row').filter({ hasText: 'Wednesday' });
-      await booking.locator('summary', { hasText: 'Shorten' }).click();
-      await booking.locator('details', { hasText: 'Shorten' }).getByLabel('From').selectOption('10:00');
-      await booking.getByRole('button', { name: 'Shorten booking' }).click();
+      await choose(first, 'Shorten', booking);
+      await openedForm(first).getByLabel('From').selectOption('10:00');
+      await send(first, 'Shorten booking');
       await first.getByText('10:00 – 18:00').first().waitFor();
       const kept =
         'query ($id: ID!) { sharedAsset(id: $id) { bookings(first: 9, statuses: [CONFIRMED]) { nodes { purpose } } } }';
@@ -86,8 +102,7 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     await coordinator.getByRole('link', { name: 'Book for a member without a phone' }).click();
     await coordinator.getByRole('combobox', { name: 'Member' }).selectOption({ label: 'Presser 1' });
     await coordinator.getByRole('button', { name: 'Show free times' }).click();
-    const thursday = coordinator.locator('details[name=free]', { hasText: 'Thursday' }).first();
-    await thursday.locator('summary').click();
+    const thursday = await openTime(coordinator, 'Thursday');
     const books = async (): Promise<void> => {
       await thursday.getByLabel('Photo of what the member signed').setInputFiles(paper);
       await thursday.getByRole('button', { name: 'Book for Presser 1' }).click();
@@ -114,12 +129,8 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     expect(await eventually(seen, (count) => count > 0)).toBe(1);
     await open(coordinator);
     const booked = coordinator.getByRole('row').filter({ hasText: 'Thursday' });
-    await booked.locator('summary', { hasText: 'Cancel' }).click();
-    await booked
-      .locator('details', { hasText: 'Cancel booking' })
-      .getByLabel('Photo of what the member signed')
-      .setInputFiles(paper);
-    await booked.getByRole('button', { name: 'Cancel booking' }).click();
+    await choose(coordinator, 'Cancel booking', booked);
+    await send(coordinator, 'Cancel booking');
     expect(await eventually(seen, (count) => count === 0)).toBe(0);
   });
 
@@ -142,8 +153,7 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
   await step('lets a member pick several days of an asset that is open day and night', async () => {
     const other = await pressInService(village, { openingHours: [], maximumMinutes: 10_080 });
     await open(second, other);
-    const thursday = second.locator('details[name=free]', { hasText: 'Thursday' }).first();
-    await thursday.locator('summary', { hasText: 'All day' }).click();
+    const thursday = await openTime(second, /Thursday.*All day/);
     await thursday.getByLabel('Until').selectOption('11 January, 18:00');
     await thursday.getByRole('button', { name: /^Book for/ }).click();
     await second.getByText('0:00 – 11 January, 18:00').waitFor();
@@ -197,22 +207,19 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
   await step('lets its custodian record a breakdown and its end, and a coordinator retire it', async () => {
     const other = await pressInService(village);
     await open(custodian, `${other}/settings`);
-    expect(await custodian.getByText('Retire it for good').count()).toBe(0);
+    expect(await menuEntries(custodian)).not.toContain('Retire it for good');
     await open(custodian, other);
-    const form = custodian.locator('details', { hasText: 'Report downtime' });
-    await form.locator('summary').click();
-    await form.getByLabel('Expected back in service').fill('2026-01-08T12:00');
-    await form.getByRole('button').click();
+    await choose(custodian, 'Report downtime');
+    await send(custodian, 'Take out of service', { 'Expected back in service': '2026-01-08T12:00' });
     await open(second, other);
     await second.getByText('Out of service until Thursday 8 January, 12:00.').waitFor();
     await send(custodian, 'Return to service');
     expect(await custodian.getByRole('button', { name: 'Return to service' }).count()).toBe(0);
 
-    await open(coordinator, `${other}/settings`);
-    const retires = coordinator.locator('details', { hasText: 'Retire it for good' });
-    await retires.locator('summary').click();
-    await retires.getByLabel('Why').fill('Worn out');
-    await retires.getByRole('button').click();
+    await open(coordinator, other);
+    await choose(coordinator, 'Prices, rules and settings');
+    await choose(coordinator, 'Retire it for good');
+    await send(coordinator, 'Retire equipment', { Why: 'Worn out' });
     const { treasurer } = village.by;
     const waiting = await eventually(
       () => treasurer.ask('{ proposals(kinds: [CHANGE]) { id } }'),
@@ -262,7 +269,7 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
       () => open(second, other).then(() => second.getByText('In use').count()),
       (count) => count === 1,
     );
-    await second.getByText('Report a breakdown').click();
+    await choose(second, 'Report a breakdown');
     await send(second, 'Report breakdown', { 'What is broken?': 'The belt tore' });
     await custodian.goto(`${server.url}/village`);
     await custodian.getByText('Confirm the breakdown').waitFor();

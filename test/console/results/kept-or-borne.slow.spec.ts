@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { personOf, press } from '../../support/scenes/workshop';
 import { lookAt } from '../browser/browser';
-import { signIn } from '../driver';
+import { choose, signIn } from '../driver';
 import { approve, shows } from '../kinds/mending';
 
 test('Pages show what the association kept or bore, with its running costs beside it', async () => {
@@ -38,7 +38,8 @@ test('Pages show what the association kept or bore, with its running costs besid
   }
 
   await step('a scrapped machine is its cost, and the gift is no saving', async () => {
-    await shows(page, `${machine}/settings`, 'Retire it for good');
+    await page.goto(`${machine}/settings`);
+    await choose(page, 'Retire it for good');
     expect(await page.content()).toContain('Its remaining value of 2,947.40');
     await coordinator.does('retireAsset', { assetId, reason: 'It broke.' });
     await shows(approver, tasks, /Retire this equipment\?[^]*Remaining value written off\s+2,947\.40/);

@@ -29,10 +29,10 @@ it.each([
     const calendar = { week: { days: [] }, weekAfter: { days: [] }, downtime: null };
     const asset = { id: 'asset_1', title: 'Press', timeZone: 'UTC', rules, ...calendar } as unknown as Asset;
 
-    const children = h(Booked, { asset, bookings: [booking as unknown as Booking] });
+    const children = h(Booked, { asset, toDo: [], bookings: [booking as unknown as Booking] });
     const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
 
     expect(page).toContain('Cancel booking');
-    expect(page.includes('Shorten booking')).toBe(isOffered);
+    expect(page.includes('>Shorten<')).toBe(isOffered);
   },
 );

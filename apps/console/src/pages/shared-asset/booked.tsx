@@ -1,8 +1,8 @@
 // Lists the coming bookings of a shared asset.
 import { days } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
-import { EmptyState, Table, Task, TaskCard } from '../../components';
-import { joinWithDots } from '../../texts/join';
+import { EmptyState, RowMenu, Table, Task, TaskCard } from '../../components';
+import { joinWithCommas, joinWithDots } from '../../texts/join';
 import { isStaff, type MemberVisit } from '../../visit';
 import type { Asset } from './asset.query';
 import { bookingsDocument, type Booking } from './booked.query';
@@ -87,15 +87,18 @@ export function Booked({ asset, bookings, toDo }: ExchangesProps & BookingListPr
           place: 'end',
         },
       }}
+      // The first column's value is made for sorting, so the menu gets a name of its own.
       menu={(booking) => (
-        <>
+        <RowMenu
+          about={joinWithCommas(!isOfFirm(booking) && format.name(booking.enterprise), describeSlot(visit, booking))}
+        >
           <ExchangeEntry asset={asset} toDo={toDo} bookingId={booking.id} />
           {isOfFirm(booking) ? (
             <MemberEntries asset={asset} booking={booking} />
           ) : (
             <OfficerEntries asset={asset} booking={booking} />
           )}
-        </>
+        </RowMenu>
       )}
     />
   );

@@ -1,10 +1,11 @@
 import { h, type ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { VisitContext } from '../../visit';
+import { renderWithMenus } from '../../components/menu/render';
+import { VisitContext, type MemberVisit } from '../../visit';
 import { shown, visitBy } from '../../shown-pages.fixture';
 import { Displaced } from './booked';
 import { Downtime, OutOfService } from './downtime';
-import { HandOversAndReturns } from './exchanges';
+import { NextExchange } from './exchanges';
 import { Missed } from './missed';
 import type { Asset } from './asset.query';
 
@@ -14,6 +15,15 @@ const subject = {
   ...{ handOver: null, return: null, displacement: null },
 };
 
+/** Renders a part of a page, followed by the forms that its menus open. */
+function renderWithForms(visit: MemberVisit, body: ComponentChildren): string {
+  const render = (address: URL) =>
+    renderWithMenus({ ...visit, address }, { title: 'Press', body }, (page) => page.body);
+  const html = render(visit.address);
+  const links = [...html.matchAll(/href="([^"]*\?form=[^"]*)/g)].map(([, href = '']) => href.replaceAll('&amp;', '&'));
+  return html + links.map((link) => render(new URL(link, visit.address))).join('');
+}
+
 it.each([
   ['UTC', true],
   ['Africa/Addis_Ababa', false],
@@ -22,7 +32,7 @@ it.each([
   (timeZone, can) => {
     const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
     const toDo = [{ command: 'recordReturn', subject }];
-    const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone } as Asset, toDo });
+    const children = h(NextExchange, { asset: { id: 'asset_1', meterUnit: null, timeZone } as Asset, toDo });
     const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
     expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
   },
@@ -37,12 +47,12 @@ it.each([
     const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
     const start = new Date(Date.parse(visit.format.now) + minutes * 60_000).toISOString();
     const toDo = [{ command: 'recordHandOver', subject: { ...subject, start } }];
-    const children = h(HandOversAndReturns, {
+    const children = h(NextExchange, {
       asset: { id: 'asset_1', meterUnit: null, timeZone: 'UTC' } as Asset,
       toDo,
     });
     const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
-    expect([page.includes('Record hand-over'), page.includes('Next step')]).toEqual([true, isNext]);
+    expect([page.includes('Hand over equipment'), page.includes('Next step')]).toEqual([true, isNext]);
   },
 );
 
@@ -72,23 +82,19 @@ describe('The list of an asset’s unused bookings', () => {
     const of = { custodians: [{ id: 'person_1' }], meterUnit: null, timeZone: 'UTC', retiredAt };
     const excused = { ...subject, id: 'booking_2', excused: { at: subject.end } };
     const asset = { ...of, missed: { nodes: [subject, excused] }, released };
-    return renderToString(h(VisitContext.Provider, { value: visit, children: h(Missed, { asset: asset as never }) }));
+    return renderWithForms(visit, h(Missed, { asset: asset as never }));
   };
 
   it('is shown only to a custodian, with a form for a forgotten hand-over and its time', () => {
     expect(page('person_2')).toBe('');
-    expect(page('person_1')).toMatch(/Mill, Sunday[^]*name="occurredAt.at"[^>]* required/);
-    expect(page('person_1').match(/Mill, Sunday[^<]+excused</g)).toHaveLength(1);
+    expect(page('person_1')).toMatch(/Record hand-over: Mill[^]*Sunday[^]*name="occurredAt.at"[^>]* required/);
+    expect(page('person_1').match(/Not handed over, excused</g)).toHaveLength(1);
     expect(page('person_1', [], '2026-02-28T08:00:00Z')).not.toContain('occurredAt.at');
   });
 
   it('offers to excuse a missed or late-cancelled booking only to somebody who does not represent that member', () => {
     const excusable = (...own: string[]) =>
-      [
-        ...page('person_1', own).matchAll(
-          /<summary>(\w+)[^<]*<\/summary><form[^>]*>(?:<input[^>]*>)*<input[^>]*value="excuseBooking"/g,
-        ),
-      ].map(([, name]) => name);
+      [...page('person_1', own).matchAll(/<h1>Excuse member: (\w+)/g)].map(([, name]) => name);
     expect(excusable()).toEqual(['Mill', 'Bakery']);
     expect(excusable('mill')).toEqual(['Bakery']);
     expect(page('person_1').match(/name="reason"/g)).toHaveLength(2);
@@ -106,9 +112,7 @@ it.each([
   const viewerActions = allowed.map((command) => ({ command, refusal: null }));
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
   const asset = { id: 'asset_1', viewerActions, meterUnit: null, timeZone: 'UTC', downtime: null };
-  const html = renderToString(
-    h(VisitContext.Provider, { value: visit, children: h(Downtime, { asset: asset as never }) }),
-  );
+  const html = renderWithForms(visit, h(Downtime, { asset: asset as never }));
   expect([...html.matchAll(/name="do" value="(\w+)"/g)].map(([, step]) => step)).toEqual(shown);
 });
 

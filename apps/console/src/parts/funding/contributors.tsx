@@ -94,8 +94,8 @@ export function Contributors(props: ContributorsProps) {
       <Table
         id="contributors"
         title={t('funding.contributors')}
-        note={isPartial && !isClosed && t('funding.othersHidden')}
-        outcome={isClosed && (isPartial ? t('funding.othersHidden') : t('funding.contributorsOutcome', counts))}
+        note={isPartial && t('funding.othersHidden')}
+        outcome={isClosed && !isPartial && t('funding.contributorsOutcome', counts)}
         menu={hasMenus && (({ menu }) => menu)}
         rows={rows}
         hasSearch={rows.length > 10}
