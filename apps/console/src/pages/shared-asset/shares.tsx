@@ -103,7 +103,7 @@ export function Shares(props: SharesProps) {
         holder: nameColumn(visit),
         shares: { label: t('common.shares'), value: 'shares', place: 'key' },
       }}
-      menu={(mayIssue || firm) && ((holding) => <HoldingEntries {...props} holding={holding} />)}
+      menu={(mayIssue || firm) && ((holding: Holding) => <HoldingEntries {...props} holding={holding} />)}
     />
   );
 }
