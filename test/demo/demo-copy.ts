@@ -11,6 +11,8 @@ import type { Ready } from './demo-process';
 import { chooseSamples, faultsOf, findLongPages, findPages, type Found, type Visitor } from './every-page';
 import { figuresAt } from './figures';
 import { expectSameFigures, furtherPages } from './same-figures';
+import { tryWrongAddresses } from './wrong-addresses';
+import { tryWrongDates } from './wrong-dates';
 
 /** Starts a server in this process from a backup, and expects the same events, books, phases and indicators. */
 async function restore(demo: Ready): Promise<SpawnedServer> {
@@ -45,7 +47,7 @@ export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitor
   const uses = recordQueries();
   const server = await restore(demo);
   const atCopy = ({ home, open }: Visitor): Visitor => ({ home, open: (path) => open(server.url + path) });
-  const { pages, downloads, brokenLinks } = await findPages(visitors.map(atCopy));
+  const { pages, downloads, brokenLinks, opened } = await findPages(visitors.map(atCopy));
 
   await step('every link leads to a page or a download', () => {
     expect(brokenLinks).toEqual([]);
@@ -64,6 +66,19 @@ export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitor
     const { settledId, enterpriseId } = demo.variables;
     const ids = { ...demo.variables, id: settledId, purchaseId: settledId, firm: enterpriseId };
     await expectSameAnswersCompiled(uses, await Client.of(server, 'coordinator', demo.association), ids);
+  });
+
+  await step('no mistyped address gives a server error or a file of other figures', async () => {
+    const { count, faults } = await tryWrongAddresses(opened);
+    expect(faults).toEqual([]);
+    expect(count).toBeGreaterThan(2_000);
+  });
+
+  await step('no date in a query or a mutation gives a server error', async () => {
+    const tokens = Object.values(demo.tokens).flatMap(({ coordinator: token }) => token ?? []);
+    const { count, faults } = await tryWrongDates(server.url, tokens);
+    expect(faults).toEqual([]);
+    expect(count).toBeGreaterThan(1_000);
   });
 
   await step('no page is too long, or has overflow, overlapping text or a fault by axe', () =>

@@ -19,6 +19,9 @@ export interface Visitor {
   readonly open: (path: string) => Promise<Response>;
 }
 
+/** A page or a download, with the means to open further addresses as the same person. */
+export type Opened = Crawled & Pick<Visitor, 'open'>;
+
 /** Signs in with a link, which works only once. */
 export async function visitWith(link: string): Promise<Visitor> {
   const { origin } = new URL(link);
@@ -35,7 +38,7 @@ export async function visitWith(link: string): Promise<Visitor> {
 /** Matches the path of a joint action's main page. */
 const jointAction = /\/(purchase|round|sale|asset|campaign|consortium)_\w+$/;
 
-const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/\d+/g, '/$1');
+export const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/\d+/g, '/$1');
 
 /**
  * Of all paths with the same pattern, only one is opened. The main page of each joint action has a pattern of its own,
@@ -72,7 +75,7 @@ export function chooseSamples(pages: readonly Found[]): Found[] {
 
 /** The pages and downloads that these people reach, and the links that lead to an error. */
 export async function findPages(visitors: readonly Visitor[]) {
-  const crawled: Crawled[] = [];
+  const crawled: Opened[] = [];
   // An address with a query, such as a sorted list or a download, is opened only by the first person who finds its link.
   const isNewVariant = firstOfEachKind(patternOf);
   for (const { home, open } of visitors) {
@@ -82,10 +85,11 @@ export async function findPages(visitors: readonly Visitor[]) {
       if (path.includes('=xlsx')) return false;
       return path.includes('?') ? isNewVariant(path) : isNewPage(path);
     };
-    crawled.push(...(await crawl(open, [home.pathname], isChosen)));
+    for (const answer of await crawl(open, [home.pathname], isChosen)) crawled.push({ ...answer, open });
   }
   const [answered, failed] = partition(crawled, ({ status }) => status === 200);
   return {
+    opened: answered,
     pages: answered.filter(({ isPage }) => isPage).map(({ path, text }): Found => ({ place: path, html: text })),
     downloads: answered.filter(({ isPage }) => !isPage).map(({ path }) => path),
     brokenLinks: failed.map(

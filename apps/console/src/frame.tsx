@@ -61,6 +61,20 @@ function Outcome() {
   );
 }
 
+/** Says that the page does not show what its address asks for, and why. */
+function WrongValues() {
+  const { t, wrongValues } = useVisit();
+  if (!wrongValues) return null;
+  return (
+    <Notice tone="bad" role="alert">
+      {wrongValues.reasons.map((reason) => (
+        <p>{t.refusal(reason)}</p>
+      ))}
+      <p>{t('address.notApplied')}</p>
+    </Notice>
+  );
+}
+
 function Page({ title, body, isForWall, isNarrow }: PageContent) {
   const visit = useVisit();
   // `hasStyle` says whether the browser has the style sheet in its cache. If not, the styles are sent inside the page.
@@ -94,6 +108,7 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
           {hasShell && <RoleSwitch />}
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
           <Outcome />
+          <WrongValues />
           {body}
           {/* A page without a header has its menu here. */}
           <PageMenuSlot />
@@ -141,7 +156,7 @@ const secretPaths = /^\/(enter|my-messages)\//;
 /** A page as it is sent. */
 export function renderPage(visit: Visit, content: PageContent): Response {
   const page = renderWithMenus(visit, content, (shown) => <Page {...shown} />);
-  const { status = 200, reloadAfter, retryAfter } = content;
+  const { status = visit.wrongValues ? 422 : 200, reloadAfter, retryAfter } = content;
   const pageHeaders = ifSet({
     refresh: reloadAfter,
     'retry-after': retryAfter,

@@ -18,7 +18,7 @@ export async function loadMember(
     async (document: unknown, variables: unknown = {}) => {
       const answer = await server.ask(document as string, variables as object, past);
       lists.areCut ||= hasCutList(answer.data, document as string);
-      return unwrapData(answer);
+      return unwrapData(answer, { document, variables } as QueryFailed['sent']);
     };
   // The query `frame` asks for the person, their roles and firms, and the association.
   const who = unwrapViewer(await server.ask(frame as unknown as string));
@@ -71,9 +71,9 @@ function unwrapViewer(answer: Answer): MemberVisit['who'] {
  * Returns the data of an answer. A field that the viewer may not see throws `Withheld` when a page reads it.
  * @throws Unavailable or QueryFailed if the API answered any error, since no page is shown with missing parts
  */
-function unwrapData(answer: Answer): object {
+function unwrapData(answer: Answer, sent?: QueryFailed['sent']): object {
   const { data, errors } = answer;
-  if (!data || errors) throw unavailableBy(errors) ?? new QueryFailed(errors);
+  if (!data || errors) throw unavailableBy(errors) ?? new QueryFailed(errors, sent);
   guardWithheld(answer);
   return data;
 }

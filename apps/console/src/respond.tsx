@@ -2,12 +2,11 @@
 import { orThrow } from '@jointly/kernel';
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { matchRoute, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
-import { downloadResponse, fileResponse, type Format } from './downloads/download';
-import type { Sheet } from './downloads/sheet';
+import { withoutWrongValues } from './address/wrong-values';
 import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
 import { brokenForm, readText } from './forms/form-text';
-import { renderPage, type PageContent } from './frame';
+import { renderPage } from './frame';
 import { asset, assets } from './look/assets';
 import { loadMember } from './member';
 import { declaredForms, pages } from './pages';
@@ -15,7 +14,6 @@ import { signIn, enterByLink } from './pages/sign-in/enter';
 import { appCodePage } from './pages/sign-in/app-code';
 import { emptyServerPage, setupPage } from './pages/sign-in/setup';
 import { wrongAddress } from './pages/sign-in/wrong-address';
-import { choiceOfFirm } from './pages/sign-in/choose-firm';
 import { myDay } from './pages/tasks/my-day';
 import {
   askToSignIn,
@@ -26,10 +24,9 @@ import {
   withNextPage,
 } from './pages/sign-in/messages';
 import { bidPage } from './pages/bulk-purchase/tender/bid';
-import { chooseLanguage, getLocale } from './texts/language';
+import { chooseLanguage } from './texts/language';
 import { Formatter } from './texts/formatter';
-import { withOwnEntries } from './parts/approvals/own-entries.query';
-import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
+import { renderPageAt } from './page-at';
 import { countOfTasks } from './parts/tasks/own';
 import { markSheetsAsSent, readSentSheets } from './cookies/sent-sheets';
 import { redirectTo } from './forms/sent-to';
@@ -105,7 +102,8 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
     setupPage(visit, server.setup, { secret, headers: request.headers, form: await readForm(request) }),
   signIn: handleSignIn,
   file: ({ server, visit }) => asset(visit.address.pathname) ?? askToSignIn(visit, server.messages),
-  myDay: async ({ server, visit }) => renderPage(visit, await myDay(visit, server)),
+  myDay: ({ server, visit }) =>
+    withoutWrongValues(visit, async (viewer) => renderPage(viewer, await myDay(viewer, server))),
   messageChoice: async ({ request, server: { messages }, visit }, [pageId = '']) =>
     messages ? messageChoicePage(visit, messages, pageId, await readForm(request)) : askToSignIn(visit, messages),
   shortLink: ({ server, visit }, [association = '', token = '']) =>
@@ -233,39 +231,4 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
     countOfTasks(viewer).catch(() => undefined),
   ]);
   return { ...viewer, sections, taskCount };
-}
-
-/** Finds the page at the path, and answers with its HTML, its file or its redirect. @throws Withheld, Unavailable */
-async function renderPageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
-  // A path can name a consortium whose accounts (its book) the page is about. The page is found without that part.
-  const [name = 'home', ...rest] = withoutBook(path);
-  const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const [subjectId] = rest;
-  const visitWithBook = page ? await withBookOfPage(member, path) : member;
-  const viewer = page ? await withOwnEntries(visitWithBook, subjectId) : member;
-  // The leader of a network who has no firm of their own first has to choose for whom they act.
-  const firmChoice = page && choiceOfFirm(viewer, path);
-  const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
-  const { file, movedTo } = content;
-  if (movedTo) return redirectTo(movedTo);
-  if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);
-  // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
-  // instead.
-  const downloads: [Sheet, Format][] = [];
-  const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
-  const pageResponse = renderPage(
-    { ...viewer, forms: declaredForms, onDownload },
-    { ...content, ...(member.refused && { status: 422 }) },
-  );
-  const download = downloads.at(-1);
-  if (!download) return pageResponse;
-  const [sheet, format] = download;
-  return downloadResponse(sheet, format, getLocale(request.headers, member.t.language));
-}
-
-function notFoundPage(member: MemberVisit): PageContent {
-  const { t } = member;
-  const title = takesPart(member) ? t('frame.notFound') : t('frame.noRole');
-  const status = takesPart(member) ? 404 : 403;
-  return { title, body: <h1>{title}</h1>, status };
 }

@@ -16,7 +16,10 @@ import type { Formatter } from './texts/formatter';
 
 /** The API answered with an error instead of data. */
 export class QueryFailed extends Error {
-  constructor(readonly errors: readonly ApiError[] = []) {
+  constructor(
+    readonly errors: readonly ApiError[] = [],
+    readonly sent?: { readonly document: string; readonly variables: Readonly<Record<string, unknown>> },
+  ) {
     super(`The API answered: ${errors.map(({ message }) => message).join(' ')}`);
   }
 }
@@ -55,6 +58,8 @@ export interface Visit {
   /** Whether this is the installation's only server, which then gets the browser's next request too. */
   readonly isAlone?: boolean;
   readonly refused?: Refused | undefined;
+  /** The parameters that were taken out of `address` because the page can't use them, with the reasons. */
+  readonly wrongValues?: Refused | undefined;
   /** An earlier entry that fills its form on this page. */
   readonly draft?: Draft | undefined;
   /** What the form that led to this page did. */

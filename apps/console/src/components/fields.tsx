@@ -68,7 +68,8 @@ function belongsBeside(refusal: { readonly path?: string | null }, fieldName: st
  * a search or a filter. For the fields of a mutation they use `Input`.
  */
 export function Field({ label, hint, isLabelHidden, drafted, ...props }: FieldProps) {
-  const { refused, format } = useVisit();
+  const { format, wrongValues, refused: refusedForm } = useVisit();
+  const refused = wrongValues?.form.has(props.name) ? wrongValues : refusedForm;
   const id = useId();
   const typedValue = refused?.form.get(props.name) ?? drafted;
   useNoteFirstValue({ label, ...props });
@@ -135,6 +136,8 @@ function useNoteFirstValue({ name, label, type, options, blank, value, required 
 const isOnlyChoice = (choices: readonly unknown[], { blank, required }: Pick<FieldProps, 'blank' | 'required'>) =>
   choices.length === 1 && (blank === undefined || required === true);
 
+const isIsoDay = (text: string): boolean => text >= '0001' && new Date(text).toJSON() === `${text}T00:00:00.000Z`;
+
 type ControlProps = Omit<FieldProps, 'label'> & { readonly id?: string };
 
 /** Renders the HTML element of a field. A list with only one choice is shown as a text that can't be changed. */
@@ -169,7 +172,10 @@ function Control({ name, type, options, blank, value, placeholder, ...attributes
         {value}
       </textarea>
     );
-  const kind: object = type === 'decimal' ? { inputMode: 'decimal', size: 8, autocomplete: 'off' } : { type };
+  // A browser would empty a date field whose value is no date.
+  const inputType = type === 'date' && value && !isIsoDay(value) ? 'text' : type;
+  const kind: object =
+    type === 'decimal' ? { inputMode: 'decimal', size: 8, autocomplete: 'off' } : { type: inputType };
   return <input {...kind} name={name} value={value} placeholder={placeholder} {...attributes} />;
 }
 

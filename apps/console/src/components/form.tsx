@@ -77,7 +77,7 @@ export function MutationForm({
   const idIfDrafted = visitOfThisForm.draft ? draftId : undefined;
   return (
     <form method="post" encType="multipart/form-data" id={idIfDrafted} {...props}>
-      <VisitContext.Provider value={visitOfThisForm}>
+      <VisitContext.Provider value={{ ...visitOfThisForm, wrongValues: undefined }}>
         <FirstValuesContext.Provider value={firstValues}>
           <Hidden values={{ do: mutation, ...values }} isFixed />
           <Unmerged>

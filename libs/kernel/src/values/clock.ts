@@ -20,6 +20,11 @@ const instantPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
 const firstInstant = Date.parse('0000-01-01T00:00:00.000Z');
 const lastInstant = Date.parse('9999-12-31T23:59:59.999Z');
 
+/** A time lies before the year 0000 or after the year 9999. */
+class OutsideCalendar extends RangeError {
+  override name = 'OutsideCalendar';
+}
+
 /**
  * Reads a date (as its first moment in UTC), or a date and time with its zone. Years go from 0000 to 9999, so that
  * instants sort as text.
@@ -28,10 +33,9 @@ const lastInstant = Date.parse('9999-12-31T23:59:59.999Z');
 export function instant(value: string | number | Date): Instant {
   const isReadable = typeof value !== 'string' || isCalendarDay(datePattern.exec(value)?.[1]);
   const time = isReadable ? new Date(value).getTime() : NaN;
-  const isInRange = time >= firstInstant && time <= lastInstant;
-  if (!isInRange)
-    throw new RangeError(`"${String(value).slice(0, 80)}" is not a point in time, such as 2025-03-01T08:30:00Z.`);
-  return new Date(time).toISOString() as Instant;
+  if (time >= firstInstant && time <= lastInstant) return new Date(time).toISOString() as Instant;
+  const message = `"${String(value).slice(0, 80)}" is not a point in time, such as 2025-03-01T08:30:00Z.`;
+  throw Number.isNaN(time) ? new RangeError(message) : new OutsideCalendar(message);
 }
 
 /**

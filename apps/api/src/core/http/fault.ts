@@ -102,6 +102,11 @@ const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: num
       { projection: (error as typeof error & { projection?: string }).projection },
     ),
   BadToken: ({ message }) => new Fault('UNAUTHENTICATED', message, 401),
+  // A time that is calculated from an argument, such as the end of its month, can lie outside the calendar.
+  OutsideCalendar: () =>
+    badInput('A date is too far in the past or the future. Use the years 1900 to 2200.', {
+      reason: 'OUTSIDE_CALENDAR',
+    }),
   SubjectErased: ({ message }) => new Fault('BAD_USER_INPUT', message),
   AppendTooLarge: ({ message }) => new Fault('BAD_USER_INPUT', message),
   ProjectionBehind: (error) => {

@@ -1,7 +1,7 @@
 // Checks the periods that queries ask for.
 import type { Period } from '@jointly/indicators';
 import { localTime } from '@jointly/domain';
-import { days, earliest, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { days, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { badInput } from '../http/fault';
 
 interface RequestedPeriod {
@@ -23,6 +23,7 @@ export function requirePeriod(
   if (millisecondsBetween(from, until) > days(maxDays))
     throw badInput(`${startField} and ${endField} may be ${maxDays} days apart at most. Ask for less at once.`, {
       field: endField,
+      maxDays,
     });
   return { from, until };
 }
@@ -50,8 +51,8 @@ function isStartOfMonth(at: Instant, timeZone: string): boolean {
 export function* listMonthEnds(from: Instant, until: Instant, timeZone: string): Generator<Instant> {
   const firstMonthStart = localTime(from, timeZone).with({ day: 1 }).startOfDay();
   for (let months = 1; ; months++) {
-    const end = instant(firstMonthStart.add({ months }).epochMilliseconds);
-    yield earliest(end, until);
+    const end = instant(Math.min(firstMonthStart.add({ months }).epochMilliseconds, Date.parse(until)));
+    yield end;
     if (end >= until) return;
   }
 }

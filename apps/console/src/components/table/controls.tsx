@@ -40,6 +40,7 @@ export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', fil
   const otherParameters = Object.fromEntries(state.with({ q: null, show: null, sort: null }));
   // `downloadFrom` is the page that gives the file. If it is empty, the link leads to this page.
   const linkToDownload = (format: string) => downloadFrom.split('?')[0] + state.link({ download: format });
+  const refusedSearch = useVisit().wrongValues?.form.get(state.nameOf('q')) as string | null | undefined;
   return (
     <form class="toolbar" role="search" aria-label={name}>
       <Hidden values={otherParameters} />
@@ -49,7 +50,7 @@ export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', fil
           <input
             type="search"
             name={state.nameOf('q')}
-            value={state.get('q') ?? ''}
+            value={state.get('q') ?? refusedSearch ?? ''}
             aria-label={t('table.search')}
             placeholder={t('table.search')}
           />

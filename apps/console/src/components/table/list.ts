@@ -7,6 +7,7 @@ import type { CardProps } from '../layout';
 import { findCommonCurrency, getFigure, getReader, type Column, type FileCells, type TableColumns } from './columns';
 import { searchRows, rowsPerPage, sortRows, TableState } from './state';
 import type { LongList } from '../../api/all';
+import { readChoice } from '../../address/parameters';
 
 /** The name says what the rows are, for screen readers and for the file. A table with a title needs no other name. */
 type Names =
@@ -182,6 +183,8 @@ function selectAndSortRows<Row>(
 ): readonly Row[] {
   const chosenFilter = Object.entries(filters).find(([name]) => name === state.get('show'))?.[1];
   const [defaultFilter] = Object.values(filters);
+  // The page shows which filter is in force, but a file can't.
+  if (defaultFilter && state.get('download')) readChoice(visit, state.nameOf('show'), Object.keys(filters));
   const filter = chosenFilter ?? defaultFilter;
   // A filter that is only a label keeps all rows.
   const filteredRows = typeof filter === 'object' ? loadedRows.filter(filter.keeps) : loadedRows;

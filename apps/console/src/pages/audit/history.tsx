@@ -13,7 +13,6 @@ import {
   Table,
   Download,
   DownloadMenu,
-  Alert,
 } from '../../components';
 import { findFormat } from '../../downloads/download';
 import { joinWithDots } from '../../texts/join';
@@ -28,9 +27,10 @@ import {
   type Entry,
 } from './entry-parts';
 import { inAuditFrame, type Access, type AuditPage, type AuditVisit } from './frame';
-import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
+import { readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 import { useMemberVisit, isDownload } from '../../visit';
 import { beginHistoryFile } from './history-file';
+import { readChoice, readDays } from '../../address/parameters';
 
 export const entriesDocument = graphql(
   `
@@ -94,13 +94,11 @@ const mostEntriesInFile = 20_000;
 /** Whether the auditor's permit covers only some joint actions. */
 const isLimitedToActions = ({ actionCount }: Access): boolean => Boolean(actionCount);
 
-/** Reads the filter from the address. `error` says why one of its days can't be read. */
-function readFilter(visit: AuditVisit, subjects: Subjects) {
+/** Reads the filter from the address. */
+function readFilter(visit: AuditVisit, subjects: Subjects): Filter {
   const { address, access } = visit;
-  const from = readDay(visit, 'from', 'start');
-  const to = readDay(visit, 'to', 'end');
   const type = readId(visit, 'type') ?? null;
-  const chosenTopic = topics.find((topic) => topic === address.searchParams.get('kind'));
+  const chosenTopic = readChoice(visit, 'kind', topics);
   // A search for one type of event covers all topics.
   const allTopics = null;
   const defaultTopics = type ? allTopics : [...usualTopics];
@@ -108,24 +106,22 @@ function readFilter(visit: AuditVisit, subjects: Subjects) {
   const wholeAssociation = null;
   const defaultAboutId = isLimitedToActions(access) ? subjects.actions[0]?.id : wholeAssociation;
   // "Bookkeeping" means the events that follow automatically from what people did, or from time.
-  const filter: Filter = {
+  return {
     aboutId: readId(visit, 'about') ?? defaultAboutId ?? null,
     personId: readId(visit, 'person') ?? null,
     topics: chosenTopic ? [chosenTopic] : defaultTopics,
     type,
-    start: from.at,
-    end: to.at,
+    ...readDays(visit, 'to'),
     withoutBookkeeping: !type && !address.searchParams.has('bookkeeping'),
   };
-  return { filter, error: from.error ?? to.error };
 }
 
 export const history: AuditPage = async (visit) => {
   const { t, address, access } = visit;
   const subjects = await loadSubjects(visit, readId(visit, 'about'));
-  const { filter, error } = readFilter(visit, subjects);
+  const filter = readFilter(visit, subjects);
   const page = { first: 50, after: isDownload(visit) ? null : address.searchParams.get('after') };
-  const rows = error ? null : (await visit.query(entriesDocument, { ...filter, ...page })).logEntries;
+  const rows = (await visit.query(entriesDocument, { ...filter, ...page })).logEntries;
   const total = rows?.totalCount ?? 0;
   const fitsInFile = total <= mostEntriesInFile;
   const refusesDownload = isDownload(visit) && !fitsInFile;
@@ -136,7 +132,6 @@ export const history: AuditPage = async (visit) => {
   if (sheet) return inAuditFrame(visit, { tab: 'history' }, <Download sheet={() => sheet} />);
   const body = (
     <>
-      <Alert>{error}</Alert>
       <Filters access={access} subjects={subjects} filter={filter} />
       {rows && <Entries rows={rows} />}
       {!fitsInFile && <Notice>{t('audit.history.tooLong', { total, most: mostEntriesInFile })}</Notice>}

@@ -13,7 +13,8 @@ import { Differences, Fields, recordedFields } from './fields';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
 import { ActionChanges, ActionSummary, loadPastAction, type PastAction } from './past-action';
 import { OpeningNotice } from './recompute';
-import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
+import { readId, NameSearch, loadSubjects, type Subjects } from './subjects';
+import { readDay, readParameter, readWholeNumber } from '../../address/parameters';
 
 const replayFields = graphql(
   `
@@ -104,7 +105,7 @@ export const replay: AuditPage = async (visit) => {
   const subject = readId(visit, 'of') ?? firstChoice;
   const isUnknownSubject = subject !== undefined && !Object.hasOwn(choices, subject);
   if (isUnknownSubject) return undefined;
-  const day = readDay(visit, 'day', 'end');
+  const end = readDay(visit, 'day', 'end');
   const showPage = (shownDay: string, content: JSX.Element) =>
     inAuditFrame(
       visit,
@@ -117,11 +118,11 @@ export const replay: AuditPage = async (visit) => {
         {content}
       </>,
     );
-  const showProblem = (problem: string) => showPage(day.typed, <Notice tone="wait">{problem}</Notice>);
+  const showProblem = (problem: string) =>
+    showPage(readParameter(visit, 'day'), <Notice tone="wait">{problem}</Notice>);
 
-  if (day.error !== undefined) return showProblem(day.error);
   if (subject === undefined) return showProblem(t('audit.replay.noActions'));
-  const result = await loadReplay(visit, subject, day.at);
+  const result = await loadReplay(visit, subject, end);
   if (typeof result === 'string') return showProblem(result);
   const name = orThrow(choices[subject], 'the name of the replayed subject');
   return showPage(format.field(result.asOf), <PastState subject={subject} name={name} replay={result} />);
@@ -134,15 +135,9 @@ function queryReplay(visit: AuditVisit, subject: string, moment: { asOf: string 
   return visit.query(actionDocument, { ...moment, actionId: subject });
 }
 
-/** Reads the sequence number of an entry from the address. It is a whole number from 1 to 999,999,999. */
-function readSequence(visit: AuditVisit): number | null {
-  const text = readId(visit, 'entry') ?? '';
-  return /^[1-9]\d{0,8}$/.test(text) ? Number(text) : null;
-}
-
 /** Returns the replay, or a sentence that says why there is none. */
 async function loadReplay(visit: AuditVisit, subject: string, end: string | null): Promise<Replay | string> {
-  const moment = { asOf: end && lastMomentBefore(end), sequence: readSequence(visit) };
+  const moment = { asOf: end && lastMomentBefore(end), sequence: readWholeNumber(visit, 'entry', 1) ?? null };
   try {
     const data = await queryReplay(visit, subject, moment);
     const loadedReplay = unlessWithheld(() => data.replay);

@@ -4,6 +4,7 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { Field } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import type { AuditVisit } from './frame';
+import { readParameter, wrongValue } from '../../address/parameters';
 
 const document = graphql(`
   query AuditSubjects($search: String, $chosenId: ID) {
@@ -30,10 +31,11 @@ export type Subjects = ResultField<typeof document, 'auditSubjects'>;
 /** An id has up to 80 letters, digits, underscores and hyphens. */
 export const couldBeId = (text: string): boolean => /^[\w-]{1,80}$/.test(text);
 
-/** Reads an id from a parameter of the address. Returns undefined if the parameter is missing or malformed. */
-export function readId({ address }: Visit, name: string): string | undefined {
-  const text = address.searchParams.get(name) ?? '';
-  return couldBeId(text) ? text : undefined;
+/** Reads an id from a parameter of the address. @throws WrongValue if it is malformed */
+export function readId(visit: Visit, name: string): string | undefined {
+  const text = readParameter(visit, name);
+  if (text && !couldBeId(text)) throw wrongValue(visit, name);
+  return text || undefined;
 }
 
 export async function loadSubjects(visit: AuditVisit, chosenId?: string): Promise<Subjects> {
@@ -48,13 +50,4 @@ export function NameSearch({ of: subjects }: { readonly of: Subjects }) {
   const value = address.searchParams.get('name') ?? '';
   if (subjects.isComplete && !value) return null;
   return <Field name="name" label={t('audit.history.findName')} value={value} />;
-}
-
-/** Reads a day from the address. `at` is the moment at which it starts or ends. `error` says why it can't be read. */
-export function readDay({ address, format, t }: Visit, name: string, edge: 'start' | 'end') {
-  const typed = address.searchParams.get(name)?.trim() ?? '';
-  if (!typed) return { typed, at: null };
-  const momentOrRefusal = format.moment(typed, edge);
-  if (typeof momentOrRefusal === 'string') return { typed, at: momentOrRefusal };
-  return { typed, at: null, error: t.refusal(momentOrRefusal) };
 }

@@ -10,6 +10,7 @@ import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
 import { ClusterHeader, mayPlan, type ChosenCluster } from './header';
 import { describeBasis } from './targets';
+import { readChoice } from '../../address/parameters';
 
 const headcounts = ['jobs', 'women', 'young'] as const;
 const amounts = ['sales', 'exports'] as const;
@@ -212,10 +213,10 @@ function PublishTotals({ values, members }: PublishTotalsProps) {
 }
 
 export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Promise<PageContent> {
-  const { t, format, address, firm } = visit;
+  const { t, format, firm } = visit;
   const previousYear = Number(format.field(format.now).slice(0, 'YYYY'.length)) - 1;
   const years = [previousYear, previousYear - 1, previousYear - 2];
-  const year = years.find((candidate) => String(candidate) === address.searchParams.get('year')) ?? previousYear;
+  const year = readChoice(visit, 'year', years) ?? previousYear;
   const data = await visit.query(firmsDocument, { id: cluster.id, year });
   const { declined, firmTotals, firmReports: reports } = orThrow(data.cluster, 'the chosen cluster');
   const values = { clusterId: cluster.id, year };

@@ -20,6 +20,7 @@ import { Stage } from './stage';
 import { Study } from './study';
 import { trainingPage } from './training';
 import { Twins } from './twins';
+import { readWholeNumber } from '../../address/parameters';
 
 /** Chooses the page for a path below `/clusters`. Without a cluster's id, the first cluster is shown. */
 export const clusters: Page = async (visit, clusterId, part, trainingId) => {
@@ -55,7 +56,7 @@ async function clusterPage(
 ): Promise<PageContent> {
   const { t, linkTo, address } = visit;
   const { id } = chosenCluster;
-  const version = Number(address.searchParams.get('version')) || null;
+  const version = readWholeNumber(visit, 'version') || null;
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
   const cluster = orThrow(data.cluster, 'the chosen cluster');
   // `declined` is null for viewers who may not see totals of all members.

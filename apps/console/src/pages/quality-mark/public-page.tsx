@@ -5,6 +5,7 @@ import { renderPage } from '../../frame';
 import { languageOfBrowser } from '../../texts/language';
 import { Formatter } from '../../texts/formatter';
 import { useVisit } from '../../visit';
+import { unclear } from '../../texts/typed';
 
 /**
  * The page for somebody who looks up the code on a product: the holder, the products, and whether the licence is valid.
@@ -15,11 +16,14 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
   // everybody with the same `accept-language`.
   const t = translatorFor(findLanguage(address.searchParams.get('language')) ?? languageOfBrowser(request.headers));
   const hasLicence = 'mark' in result;
-  const visit = { address, t, format: new Formatter(t, 'UTC', new Date().toISOString()) };
+  const isDayWrong = !hasLicence && result.status === 400;
+  const format = new Formatter(t, 'UTC', new Date().toISOString());
+  const visit = { address, t, format, refused: isDayWrong ? refuseDay(address) : undefined };
+  const explain = (fault: NoLicence) => (fault.status === 404 ? t('qualityMark.check.notFound') : t.refusal(fault));
   const body = hasLicence ? (
     <LicenceDetails licence={result} />
   ) : (
-    <PageHeader title={result.status === 404 ? t('qualityMark.check.notFound') : t.refusal(result)} />
+    <PageHeader title={isDayWrong ? t('qualityMark.title') : explain(result)} />
   );
   return renderPage(visit, {
     title: hasLicence ? result.mark : t('qualityMark.title'),
@@ -35,6 +39,13 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
       </>
     ),
   });
+}
+
+function refuseDay({ searchParams }: URL) {
+  const typed = searchParams.get('at') ?? '';
+  const form = new FormData();
+  form.set('at', typed);
+  return { form, reasons: [{ ...unclear('NOT_A_PAST_DAY', { typed }), path: 'at' }] };
 }
 
 function LicenceDetails({ licence }: { readonly licence: Licence }) {

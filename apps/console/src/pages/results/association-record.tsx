@@ -5,6 +5,7 @@ import { Card, EmptyState, Facts, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
+import { readWholeNumber } from '../../address/parameters';
 
 const ratioFields = graphql(`
   fragment Counted on Ratio {
@@ -120,10 +121,8 @@ export function AssociationRecord({ of: { year, quarters, returning, growingStak
 }
 
 export async function associationPage(visit: MemberVisit): Promise<PageContent | undefined> {
-  const { t, format, address } = visit;
-  const yearText = address.searchParams.get('year') ?? '';
-  // The pattern matches the years from 2000 to 2199.
-  const chosenYear = /^2[01]\d\d$/.test(yearText) ? Number(yearText) : null;
+  const { t, format } = visit;
+  const chosenYear = readWholeNumber(visit, 'year', 2000, 2199) ?? null;
   const record = await loadAssociationRecord(visit, chosenYear);
   if (!record) return undefined;
   const thisYear = new Date(format.now).getUTCFullYear();

@@ -17,6 +17,7 @@ import { Choice, chosenPeriod, kinds } from './period';
 import { choicesDocument, resultsDocument, totalDocument, type Selection } from './query';
 import { ByAction, ByMember } from './tables';
 import { calculateKept } from '../../parts/results/associations-part';
+import { readChoice } from '../../address/parameters';
 
 /** A link without a firm shows the page to the viewer as an officer. */
 const noFirm = undefined;
@@ -30,8 +31,13 @@ export const results: Page = async (visit, part) => {
   const choices = await visit.query(choicesDocument);
   const { foundedAt } = orThrow(choices.association, 'the association');
   const clusters = choices.clusters?.nodes ?? [];
-  const cluster = clusters.find(({ id }) => id === address.searchParams.get('cluster'));
-  const kind = kinds.find((name) => name === address.searchParams.get('kind'));
+  const clusterId = readChoice(
+    visit,
+    'cluster',
+    clusters.map(({ id }) => id),
+  );
+  const cluster = clusters.find(({ id }) => id === clusterId);
+  const kind = readChoice(visit, 'kind', kinds);
   const period = chosenPeriod(visit, foundedAt);
   const selection = period && { ...period, clusterId: cluster?.id ?? null, kind: kind ?? null };
   const showsDetails = part === 'details';

@@ -79,7 +79,7 @@ export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
     <>
       <Tabs label={t('results.periods.label')} tabs={tabs} />
       <div class="no-print">
-        <details open={isFiltered || !isUsualPeriod}>
+        <details open={isFiltered || !isUsualPeriod || Boolean(visit.wrongValues)}>
           <summary>{t('results.filters')}</summary>
           <PeriodForm>
             {clusters.length > 1 && (

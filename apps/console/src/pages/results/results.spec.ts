@@ -101,7 +101,7 @@ describe('The results page', () => {
       ['2025-05-11', '2025-05-01', '2025-04-21'],
       { kind: 'CAMPAIGN' },
     ],
-    ['?from=1900-01-01&until=2099-01-01&cluster=nowhere&kind=none', ['2026-03-02', '2024-06-10'], {}],
+    ['?from=1900-01-01&until=2099-01-01', ['2026-03-02', '2024-06-10'], {}],
   ])(
     'at the address "%s" queries the chosen period and the one before it, bounded by %j',
     async (search, days, filters) => {
@@ -129,7 +129,7 @@ describe('The results page', () => {
     expect(await textOf(visit)).toContain('Participation – Previous period: –');
   });
 
-  it('asks for other dates if the last day is before the first', async () => {
-    expect(await textOf(visitAt('?from=2025-05-01&until=2025-04-01'))).toContain('Choose other dates.');
+  it('asks for other dates if the period ends before the founding', async () => {
+    expect(await textOf(visitAt('?from=2020-04-01&until=2020-05-01'))).toContain('Choose other dates.');
   });
 });

@@ -10,6 +10,7 @@ import { tellApart } from './tell-apart';
 import { settingsPage } from './header';
 import { codesDocument } from './codes.query';
 import { Prepare } from './prepare-codes';
+import { readWholeNumber } from '../../address/parameters';
 
 const wholeCodeLength = 10;
 
@@ -31,8 +32,8 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
   // A sheet has no codes until another person has approved it.
   const ownUnapprovedSheets = sheets.filter(({ codes, preparedBy }) => !codes && preparedBy?.id === who.me?.person?.id);
   // After a list was imported, the address says how many members it added and changed.
-  const enteredCount = Number(address.searchParams.get('entered'));
-  const updatedCount = Number(address.searchParams.get('updated'));
+  const enteredCount = readWholeNumber(visit, 'entered') ?? 0;
+  const updatedCount = readWholeNumber(visit, 'updated') ?? 0;
   return settingsPage(
     { title: t('people.codes.title') },
     <>

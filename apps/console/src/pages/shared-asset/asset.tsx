@@ -13,6 +13,7 @@ import { settingsPage } from './settings';
 import { usesTab } from './uses';
 import { upkeepTab } from './upkeep';
 import { AssetContext } from './asset-visit';
+import { readWholeNumber } from '../../address/parameters';
 
 /** `runs` and `funding` show one section of the tabs for uses and finances. The page's menu leads to `settings`. */
 const tabs = {
@@ -44,7 +45,7 @@ export async function asset(memberVisit: MemberVisit, id: string, tab?: string):
   if (tab !== undefined && !isTabName(tab)) return undefined;
   const firm = firmShown(memberVisit);
   // The parameter `later` says how many weeks after now the shown week begins.
-  const weeksAhead = clamp(Number(memberVisit.address.searchParams.get('later')) || 0, 0, mostWeeksAhead);
+  const weeksAhead = clamp(readWholeNumber(memberVisit, 'later') ?? 0, 0, mostWeeksAhead);
   const weeksFromNow = (count: number): string => memberVisit.format.daysAfter(memberVisit.format.now, 7 * count);
   const shownWeekStart = weeksFromNow(weeksAhead);
   const data = await memberVisit.query(assetDocument, {

@@ -1,7 +1,8 @@
 // The days that a printed page covers. They are part of its address.
-import { Field, Hidden, Alert, type WithChildren } from '../../components';
+import { Field, Hidden, type WithChildren } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../visit';
+import { readDays } from '../../address/parameters';
 
 /** The default first and last day, such as "2026-11-01". They apply if the page's address names no period. */
 export type UsualDays = Readonly<Partial<Record<'from' | 'until', string>>>;
@@ -28,30 +29,29 @@ function clampDay(day: string | undefined, firstPermittedDay: string, lastPermit
 }
 
 /**
- * Reads the first and the last day from the address. `moments` has the timestamps at which the period starts and ends,
- * or a refusal for a day that can't be read. Days outside an auditor's permit are moved into the permitted period, so
- * that the page names the days that its figures really cover.
+ * Reads the first and the last day from the address. Days outside an auditor's permit are moved into the permitted
+ * period, so that the page names the days that its figures really cover.
  */
-function readTypedPeriod(visit: MemberVisit, usual: UsualDays) {
+function readPermittedDays(visit: MemberVisit, usual: UsualDays) {
   const { address, format } = visit;
-  const parameters = Object.fromEntries(address.searchParams);
-  const addressNamesPeriod = 'from' in parameters || 'until' in parameters;
-  const requestedDays = addressNamesPeriod ? parameters : usual;
+  const addressNamesPeriod = address.searchParams.has('from') || address.searchParams.has('until');
+  const asked = readDays(visit);
+  const toDay = (at: string | null) => at && format.field(at);
+  const askedDays = { from: toDay(asked.start), until: toDay(asked.end && lastMomentBefore(asked.end)) };
+  const requestedDays = addressNamesPeriod ? askedDays : usual;
   const { start, end } = findLimits(visit) || {};
   const firstPermittedDay = start ? format.field(start) : '';
   const lastPermittedDay = end ? format.field(lastMomentBefore(end)) : undefined;
   const from = clampDay(requestedDays.from ?? '', firstPermittedDay, lastPermittedDay);
   const until = clampDay(requestedDays.until || lastPermittedDay, firstPermittedDay, lastPermittedDay);
-  const startOrRefusal = from && format.moment(from, 'start');
-  const endOrRefusal = until && format.moment(until, 'end');
-  return { from, until, moments: [startOrRefusal, endOrRefusal] };
+  return { from, until };
 }
 
-/** The first moment of the period and the first one after it; null for a day that is missing or can't be read. */
+/** The first moment of the period and the first one after it; null for a missing day. @throws WrongValue */
 export function readPeriod(visit: MemberVisit, usual: UsualDays = {}) {
-  const [start, end] = readTypedPeriod(visit, usual).moments;
-  const keepReadable = (moment: unknown) => (typeof moment === 'string' && moment !== '' ? moment : null);
-  return { start: keepReadable(start), end: keepReadable(end) };
+  const { from, until } = readPermittedDays(visit, usual);
+  const toMoment = (day: string, edge: string) => (day ? (visit.format.moment(day, edge) as string) : null);
+  return { start: toMoment(from, 'start'), end: toMoment(until, 'end') };
 }
 
 interface PeriodFormProps extends WithChildren {
@@ -64,17 +64,13 @@ interface PeriodFormProps extends WithChildren {
 export function PeriodForm({ usual = {}, isOneDay, children }: PeriodFormProps) {
   const visit = useMemberVisit();
   const { t, address } = visit;
-  const { from, until, moments } = readTypedPeriod(visit, usual);
-  const refusals = moments.filter((moment) => typeof moment === 'object');
+  const { from, until } = readPermittedDays(visit, usual);
   // Sending the form replaces the address's parameters, so the form has to carry those that should stay.
   const keptParameters = Object.fromEntries(
     ['for', 'book', 'show'].map((name) => [name, address.searchParams.get(name) ?? undefined]),
   );
   return (
     <form class="inline no-print">
-      {refusals.map((refusal) => (
-        <Alert>{t.refusal(refusal)}</Alert>
-      ))}
       <Hidden values={keptParameters} />
       {!isOneDay && <Field type="date" name="from" label={t('common.periodFrom')} value={from} />}
       <Field type="date" name="until" label={t(isOneDay ? 'common.date' : 'print.periodUntil')} value={until} />

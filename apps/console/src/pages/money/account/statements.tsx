@@ -12,6 +12,7 @@ import { backToBook, StatementSheet } from './statement';
 import { readBookId, loadIssuer, loadStatement, type Statement } from './statement.query';
 import { printPage } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
+import { readWholeNumber } from '../../../address/parameters';
 
 const document = graphql(`
   query AccountsOfMembers($book: ID) {
@@ -65,9 +66,9 @@ async function loadSheets(visit: MemberVisit, memberIds: readonly string[], star
 }
 
 export async function statements(visit: MemberVisit): Promise<PageContent> {
-  const { t, address } = visit;
+  const { t } = visit;
   const [memberIds, issuer] = await Promise.all([loadMembers(visit), loadIssuer(visit)]);
-  const skippedCount = Math.max(0, Math.trunc(Number(address.searchParams.get('skip'))) || 0);
+  const skippedCount = readWholeNumber(visit, 'skip') ?? 0;
   const { sheets, end } = await loadSheets(visit, memberIds, skippedCount);
   const nextPageLink = end < memberIds.length && withParameter(visit, 'skip', `${end}`);
   return printPage(

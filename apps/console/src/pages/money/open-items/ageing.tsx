@@ -10,6 +10,7 @@ import { isDownload, type MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
 import { withHeader } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
+import { readChoice } from '../../../address/parameters';
 
 const document = graphql(`
   query DebtsByAge($book: ID, $end: DateTime, $side: AccountSide, $after: String) {
@@ -71,7 +72,7 @@ export async function ageing(visit: MemberVisit, book: Book): Promise<PageConten
   if (!isDownload(visit) && !address.searchParams.get('until'))
     address.searchParams.set('until', format.field(format.now));
   const { end } = readPeriod(visit);
-  const side = address.searchParams.get('show') === 'payables' ? 'payables' : 'receivables';
+  const side = readChoice(visit, 'show', ['payables', 'receivables'] as const) ?? 'receivables';
 
   const rows = await loadAll(async (after) => {
     const { debtsByAge } = await query(document, { book: book.consortium ?? null, end, side: sides[side], after });

@@ -31,15 +31,9 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
   const typedFrom = address.searchParams.get('from');
   const typedUntil = address.searchParams.get('until');
   const name = [title, book.name, typedFrom, typedUntil].filter(Boolean).join(' ');
-  // A day that can't be read must not give a file of another period. The page then says what is wrong.
-  const isStartUnreadable = Boolean(typedFrom) && period.start === null;
-  const isEndUnreadable = Boolean(typedUntil) && period.end === null;
-  const isPeriodValid = !isStartUnreadable && !isEndUnreadable;
-  const isTooLong = isPeriodValid && !(await fitsInFile(visit, book, period));
-  const canDownload = isPeriodValid && !isTooLong;
+  const canDownload = await fitsInFile(visit, book, period);
   const downloadFormat = canDownload ? address.searchParams.get('download') : null;
-  const showsEntriesOnPage = isPeriodValid && !isDownload(visit);
-  const needsEntries = Boolean(downloadFormat) || showsEntriesOnPage;
+  const needsEntries = Boolean(downloadFormat) || !isDownload(visit);
   const entries = needsEntries ? await loadJournal(visit, book, period) : asOnePage<Entry>([]);
   if (downloadFormat === 'hledger') {
     const content = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries));
@@ -55,7 +49,7 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
     },
     <>
       <PeriodForm />
-      {isTooLong && <Notice>{t('year.journalTooLong', { most: mostEntriesInFile })}</Notice>}
+      {!canDownload && <Notice>{t('year.journalTooLong', { most: mostEntriesInFile })}</Notice>}
       <Table
         name={title}
         rows={entries}

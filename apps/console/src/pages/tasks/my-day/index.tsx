@@ -4,7 +4,7 @@ import { Task, TaskCard } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { loadMember } from '../../../member';
 import { takesPart, type Visit } from '../../../visit';
-import { readDay, Totals } from './totals';
+import { chooseDay, Totals } from './totals';
 import { listToDos } from '../../../parts/tasks/to-do';
 import { toDoFields } from '../../../parts/tasks/to-do.query';
 import { othersTaskFields, OthersTasks, listOthersTasks } from '../of-others';
@@ -47,7 +47,7 @@ const document = graphql(
 export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
   const { t } = visit;
   // The API identifies a quarter by any moment within it.
-  const quarter = visit.format.noonOf(readDay(visit));
+  const quarter = visit.format.noonOf(chooseDay(visit));
   const signIns = await server.everywhere();
   // Each association gets a visit of its own, with the person's rights in that association.
   const visits = await Promise.all(

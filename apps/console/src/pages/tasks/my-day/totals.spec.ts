@@ -1,6 +1,6 @@
 import { formatterFor } from '../../../texts/formatter.fixture';
 import type { Visit } from '../../../visit';
-import { readDay } from './totals';
+import { chooseDay } from './totals';
 
 const visitOf = (day: string, timeZone: string) =>
   ({
@@ -8,15 +8,15 @@ const visitOf = (day: string, timeZone: string) =>
     format: formatterFor('en-GB', timeZone, '2026-08-20T08:00:00.000Z'),
   }) as Visit;
 
-describe('readDay, which picks the day whose quarter a page of totals shows,', () => {
+describe('chooseDay, which picks the day whose quarter a page of totals shows,', () => {
   it.each(['America/Managua', 'Pacific/Fiji'])(
     'returns the day given in the URL, also in the time zone %s',
     (timeZone) => {
-      expect(readDay(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
+      expect(chooseDay(visitOf('2026-04-01', timeZone))).toBe('2026-04-01');
     },
   );
 
-  it('returns a day of the last quarter if the URL has no valid day', () => {
-    expect(readDay(visitOf('soon', 'UTC'))).toBe('2026-05-15');
+  it('returns a day of the last quarter if the URL has no day', () => {
+    expect(chooseDay(visitOf('', 'UTC'))).toBe('2026-05-15');
   });
 });

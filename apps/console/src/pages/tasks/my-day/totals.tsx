@@ -3,6 +3,7 @@ import { Card, EmptyState, Field, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { Money } from '../../../texts/formatter';
 import { unlessWithheld } from '../../../api/withheld';
+import { readDay } from '../../../address/parameters';
 
 /** The person's visit to one association, and that association's totals. `totals` is null if none may be seen. */
 interface Group {
@@ -16,12 +17,11 @@ interface Group {
 }
 
 /** Returns a day in the quarter to show: the address's parameter `day`, or else a day in the previous quarter. */
-export function readDay({ address, format }: Visit): string {
-  const typedDay = address.searchParams.get('day');
+export function chooseDay(visit: Visit): string {
+  const { format } = visit;
   // The day is read in local time. Midnight in UTC would still be the day before in the Americas.
-  // `format.moment` returns a timestamp, or an object if it can't read the day.
-  const start = typedDay && format.moment(typedDay.slice(0, 10), 'start');
-  if (start && typeof start === 'string') return format.field(start);
+  const start = readDay(visit, 'day', 'start');
+  if (start) return format.field(start);
   // The default is the 15th three months ago, since not every month has a 31st.
   const earlier = new Date(format.now);
   earlier.setUTCMonth(earlier.getUTCMonth() - 3, 15);
@@ -62,7 +62,7 @@ function SettingsForm({ commonCurrency, otherCurrencies }: SettingsFormProps) {
   const { t } = visit;
   return (
     <form class="inline">
-      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={readDay(visit)} />
+      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={chooseDay(visit)} />
       {otherCurrencies.map((currency) => (
         <Field
           name={`rate-${currency}`}

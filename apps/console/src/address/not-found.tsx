@@ -1,0 +1,42 @@
+// The page for an address that names nothing. It is the same for things that the viewer may not see.
+import { Card, LinkButton, Row } from '../components';
+import type { PageContent } from '../frame';
+import { takesPart, useMemberVisit, type MemberVisit } from '../visit';
+
+/** Punctuation, spaces and quotation marks that are easily copied with a link. */
+const copiedEnding = /(?:[.,;:!)\]'*]|%(?:20|22|27|3E)){1,5}$/;
+
+function WaysOn() {
+  const { t, address, sections, linkAs } = useMemberVisit();
+  const [, ...path] = address.pathname.split('/').filter(Boolean);
+  const noFirm = undefined;
+  const link = linkAs(noFirm, ...path) + address.search;
+  const section = path.length > 1 && sections?.find(({ page }) => page === path[0]);
+  return (
+    <Row>
+      {copiedEnding.test(link) && (
+        <LinkButton href={link.replace(copiedEnding, '')} look="primary">
+          {t('address.withoutEnding')}
+        </LinkButton>
+      )}
+      {section && <LinkButton href={linkAs(noFirm, section.page)}>{t(`navigation.to.${section.page}`)}</LinkButton>}
+      <LinkButton href={linkAs(noFirm)}>{t('address.goHome')}</LinkButton>
+    </Row>
+  );
+}
+
+export function notFoundPage(member: MemberVisit): PageContent {
+  const { t } = member;
+  if (!takesPart(member)) return { title: t('frame.noRole'), body: <h1>{t('frame.noRole')}</h1>, status: 403 };
+  const title = t('frame.notFound');
+  const body = (
+    <>
+      <h1>{title}</h1>
+      <Card>
+        <p>{t('address.checkLink')}</p>
+        <WaysOn />
+      </Card>
+    </>
+  );
+  return { title, body, status: 404, isNarrow: true };
+}

@@ -1,0 +1,62 @@
+// Finds the page of an association that an address names, and answers with its HTML, its file or its redirect.
+import { notFoundPage } from './address/not-found';
+import { readChoice, readParameter } from './address/parameters';
+import { isMalformedId } from './address/refused-argument';
+import { listDownloadParameters, withoutWrongValues } from './address/wrong-values';
+import { downloadResponse, fileResponse, formats, type Format } from './downloads/download';
+import type { Sheet } from './downloads/sheet';
+import { redirectTo } from './forms/sent-to';
+import { renderPage } from './frame';
+import { declaredForms, pages } from './pages';
+import { choiceOfFirm } from './pages/sign-in/choose-firm';
+import { withOwnEntries } from './parts/approvals/own-entries.query';
+import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
+import { getLocale } from './texts/language';
+import { takesPart, type MemberVisit } from './visit';
+
+/** An unknown thing gets 404, and a wrong value gets the page with a message. @throws Withheld, Unavailable */
+export async function renderPageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
+  const notFound = () => renderPage(member, notFoundPage(member));
+  if (namesUnknownFirm(member) && request.method !== 'POST') return notFound();
+  return withoutWrongValues(member, (visit) =>
+    renderAsAsked(path, visit, request).catch((error: unknown) => {
+      if (isMalformedId(error)) return notFound();
+      throw error;
+    }),
+  );
+}
+
+/** Whether the address names a firm for which the person does not act. A form may just have ended their mandate. */
+function namesUnknownFirm(member: MemberVisit): boolean {
+  const firmId = readParameter(member, 'for');
+  return firmId !== '' && firmId !== member.firm?.id && !member.done;
+}
+
+async function renderAsAsked(path: string[], member: MemberVisit, request: Request): Promise<Response> {
+  // A path can name a consortium whose accounts (its book) the page is about. The page is found without that part.
+  const [name = 'home', ...rest] = withoutBook(path);
+  const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
+  const [subjectId] = rest;
+  const visitWithBook = page ? await withBookOfPage(member, path) : member;
+  const viewer = page ? await withOwnEntries(visitWithBook, subjectId) : member;
+  // The leader of a network who has no firm of their own first has to choose for whom they act.
+  const firmChoice = page && choiceOfFirm(viewer, path);
+  const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
+  const { file, movedTo } = content;
+  if (movedTo) return redirectTo(movedTo);
+  if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);
+  for (const parameter of listDownloadParameters(member))
+    readChoice(member, parameter, [...Object.keys(formats), 'hledger']);
+  // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
+  // instead.
+  const downloads: [Sheet, Format][] = [];
+  const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
+  const pageResponse = renderPage(
+    { ...viewer, forms: declaredForms, onDownload },
+    { ...content, ...(member.refused && { status: 422 }) },
+  );
+  const download = downloads.at(-1);
+  if (!download) return pageResponse;
+  const [sheet, format] = download;
+  return downloadResponse(sheet, format, getLocale(request.headers, member.t.language));
+}
