@@ -13,6 +13,7 @@ import { figuresAt } from './figures';
 import { expectSameFigures, furtherPages } from './same-figures';
 import { tryWrongAddresses } from './wrong-addresses';
 import { tryWrongDates } from './wrong-dates';
+import { expectHelp } from './wrong-address-help';
 
 /** Starts a server in this process from a backup, and expects the same events, books, phases and indicators. */
 async function restore(demo: Ready): Promise<SpawnedServer> {
@@ -73,6 +74,8 @@ export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitor
     expect(faults).toEqual([]);
     expect(count).toBeGreaterThan(2_000);
   });
+
+  await step('a wrong address says what is wrong, and leads on', () => expectHelp(atCopy(coordinator), pages));
 
   await step('no date in a query or a mutation gives a server error', async () => {
     const tokens = Object.values(demo.tokens).flatMap(({ coordinator: token }) => token ?? []);

@@ -17,6 +17,7 @@ import {
 import { requestJson } from '../support/harness/json-request';
 import { schema } from '../security/permissions/requests';
 import { sample, type Named } from '../security/permissions/samples';
+import { firstOfEachKind } from '../support/harness/crawl';
 
 type Field = GraphQLField<unknown, unknown>;
 type Input = Pick<GraphQLInputField, 'name' | 'type'>;
@@ -65,6 +66,8 @@ const places: Named = {
   SharedAsset: 'sharedAssets(first: 1) { nodes { * } }',
   Booking: 'sharedAssets(first: 1) { nodes { bookings(first: 2) { nodes { * } } } }',
 };
+
+const ownerByType: Named = { Consortium: 'consortiumId', SharedAsset: 'assetId', Booking: 'assetId' };
 
 /** Lists values of an input that each have one wrong date or period. The list is empty if it takes no date. */
 function wrongValues(name: string, inputType: GraphQLInputType, ids: Named): unknown[] {
@@ -133,9 +136,17 @@ async function tryField(send: Send, parent: string, field: Field, ids: Named): P
   return outcomes;
 }
 
+/** A field is tried again in another association only if that has other kinds of things that the field is about. */
+function describeCase(parent: string, { name, args }: Field, ids: Named): string {
+  const values = JSON.stringify(args.filter(isRequiredArgument).map((arg) => sample(arg.name, arg.type, ids)));
+  const owner = ids[ownerByType[parent] ?? ''];
+  return `${parent}.${name} ${values} ${owner}`.replace(/_\w+/g, '');
+}
+
 /** Returns the number of requests, and those that failed. Some of the mutations are accepted, so use a copy. */
 export async function tryWrongDates(url: string, tokens: readonly string[]) {
   const outcomes: (string | undefined)[] = [];
+  const isNew = firstOfEachKind((description) => description);
   for (const token of tokens) {
     const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
     const send: Send = async (query, variables) =>
@@ -143,7 +154,8 @@ export async function tryWrongDates(url: string, tokens: readonly string[]) {
     const ids = await findIds(send);
     for (const parent of Object.values(schema.getTypeMap()).filter(isObjectType))
       for (const field of Object.values(parent.getFields()))
-        outcomes.push(...(await tryField(send, parent.name, field, ids)));
+        if (isNew(describeCase(parent.name, field, ids)))
+          outcomes.push(...(await tryField(send, parent.name, field, ids)));
   }
   return { count: outcomes.length, faults: outcomes.filter((fault) => fault !== undefined) };
 }

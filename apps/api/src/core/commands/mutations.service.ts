@@ -17,7 +17,7 @@ import { isOnlyUnconfirmed, refusal } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
 import { Viewers, type AssociationPerson } from '../auth/viewers.service';
 import { domainData } from '../graphql/types/input';
-import { envelope, userError, type Envelope } from '../graphql/types/mutation-payload';
+import { earlyTimeRefusals, envelope, userError, type Envelope } from '../graphql/types/mutation-payload';
 import type { RequestContext } from '../graphql/context';
 import { Metrics } from '../http/metrics.service';
 import { Queries } from '../queries/queries.service';
@@ -61,7 +61,7 @@ export class Mutations {
     handle: MutationHandler,
     { created: toCreatedId, founds: foundedIdField, within }: RunOptions = {},
   ): Promise<Answer> {
-    const envelopeRefusals = inputRefusals(envelope, domainData(envelope, input));
+    const envelopeRefusals = [...inputRefusals(envelope, domainData(envelope, input)), ...earlyTimeRefusals(input)];
     if (envelopeRefusals.length > 0) return toUndecidedAnswer(envelopeRefusals);
 
     // An association is founded by an operator. Operators belong to `platform`, which stands for the installation.

@@ -48,7 +48,8 @@ export function asRequest({ method, url, headers, body }: FastifyRequest, origin
     const value = headers[name];
     if (value) headerEntries.push([name, value]);
   }
-  return new Request(new URL(url, origin), {
+  // A path that begins with two slashes would be read as the name of a host.
+  return new Request(new URL(url.replace(/^[/\\]+/, '/'), origin), {
     method,
     headers: headerEntries,
     body: (body as Uint8Array<ArrayBuffer> | undefined) ?? null,

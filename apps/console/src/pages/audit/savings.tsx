@@ -22,6 +22,7 @@ import { savingColumns } from '../../parts/results/saving-columns';
 import { Unproven } from '../../parts/results/calculation';
 import { joinWithDots } from '../../texts/join';
 import { associationColumns, listAssociationLines } from '../../parts/results/associations-part';
+import { isAnyUnknown } from '../../address/unknown-ids';
 
 const document = graphql(
   `
@@ -128,6 +129,7 @@ export const savings: AuditPage = async (visit, ...path) => {
   if (!trace) return undefined;
   const isPermitForPeriod = Boolean(access.start ?? access.end);
   const hasNoSavings = trace.totals.length === 0 && trace.parts.length === 0;
+  if (hasNoSavings && (await isAnyUnknown(visit, enterpriseId))) return undefined;
   const body = (
     <>
       {trace.within && <Breadcrumbs action={trace.within} trace={trace} isOfMember={enterpriseId !== null} />}

@@ -6,6 +6,7 @@ import {
   optional,
   remedySchema,
   described,
+  inputRefusals,
   type Instant,
   moneySchema,
   nullable,
@@ -33,6 +34,12 @@ export const occurredAtField = {
     'When it happened, if it is recorded later. If this is absent, it happens now. Deadlines are checked against the time of recording.',
   ),
 };
+
+const occurredAtSchema = Type.Object(occurredAtField);
+
+/** Refuses a time that is too early for an event's fields. The command itself refuses one in the future. */
+export const earlyTimeRefusals = ({ occurredAt }: Envelope) =>
+  occurredAt && occurredAt < '1900' ? inputRefusals(occurredAtSchema, { occurredAt }) : [];
 
 const figureShape = defineDocument('NamedFigure', 'A figure in the message of a refusal.', {
   name: described(Type.String(), 'Its name, such as "limit", "most" or "version".'),

@@ -5,6 +5,7 @@ import type { PageContent } from '../../../frame';
 import { useVisit, type MemberVisit } from '../../../visit';
 import { LenderSheet } from './sheet';
 import { fileDocument, recordDocument, type PaymentRecord } from './lender.query';
+import { isAnyUnknown } from '../../../address/unknown-ids';
 
 interface Props {
   readonly enterpriseId: string;
@@ -76,7 +77,8 @@ async function lenderPage(visit: MemberVisit, id: string): Promise<PageContent> 
       )}
     </>
   );
-  return { title, body };
+  const isUnknown = !record && (await isAnyUnknown(visit, id));
+  return { title, body, ...(isUnknown && { status: 404 }) };
 }
 
 /** Returns the page of a member's payment record. At /records/<member>/file, it returns the record as a JSON file. */

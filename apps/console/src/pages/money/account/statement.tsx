@@ -12,6 +12,7 @@ import { printPage } from '../../../parts/page-content';
 import { Seal } from '../../../parts/print/seal';
 import { readBookId, loadIssuer, loadStatement, type Issuer, type Row, type Statement } from './statement.query';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
+import { isAnyUnknown } from '../../../address/unknown-ids';
 
 /**
  * The printable statement of account of a member or supplier for a period. A page has 100 lines, and the next page
@@ -22,6 +23,8 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
   const page = isDownload(visit) ? undefined : { after: address.searchParams.get('after') || null };
   const [account, issuer] = await Promise.all([loadStatement(visit, id, page), loadIssuer(visit)]);
   if (!account) return undefined;
+  // The first row is the balance brought forward.
+  if (account.nodes.length === 1 && (await isAnyUnknown(visit, id, readBookId(visit)))) return undefined;
   // A member may read its own account in a consortium's book, but not the book.
   const back = visit.firm?.id === id ? ([visit.linkTo('money'), t('money.title')] as const) : backToBook(visit);
   const pageToPrint = printPage(

@@ -20,6 +20,7 @@ import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';
 import { withBook } from '../../../parts/joint-actions/book';
 import { withHeader, printPage } from '../../../parts/page-content';
+import { isAnyUnknown } from '../../../address/unknown-ids';
 
 const listDocument = graphql(
   `
@@ -98,7 +99,7 @@ function sheetsPage(
 }
 
 /** The invoices of the viewer's firm, or all of a book. The address can name a consortium's book, or one member. */
-async function listPage(visit: MemberVisit, actionId: string | null): Promise<PageContent> {
+async function listPage(visit: MemberVisit, actionId: string | null): Promise<PageContent | undefined> {
   const { t, linkTo, linkAs, address, query } = visit;
   // A book is named by the id of its consortium. Null means that no consortium's book is asked for.
   const bookInAddress = address.searchParams.get('book');
@@ -111,6 +112,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
     async ({ first, after }) => (await query(listDocument, { first, after, ...filter })).memberInvoices,
   );
   const { nodes } = rows;
+  if (nodes.length === 0 && (await isAnyUnknown(visit, ...Object.values(filter)))) return undefined;
   const title = t('invoices.title');
   // A member that asks for its invoices of one joint action gets the sheets at once, without the list.
   const skipsList = firm && actionId && nodes.length > 0 && !isDownload(visit);
