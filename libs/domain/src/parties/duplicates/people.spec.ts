@@ -1,5 +1,5 @@
 import { systemActor, type PersonId } from '@jointly/kernel';
-import { enterpriseStream } from '../../framework/streams';
+import { enterpriseStream, personStream } from '../../framework/streams';
 import { delegateAppointed, idIn, memberId, Story, testAssociation, treasurer } from '../../testing';
 import { GrantRole } from '../association/officers';
 import { ConfirmFirstContacts } from '../contact/commands';
@@ -8,6 +8,8 @@ import { CorrectEntry } from '../entry/commands';
 import { ConfirmLogin, RegisterPerson } from '../person/commands';
 import { SendSignInCode } from '../sign-in/commands';
 import { ConfirmJoin, JoinEntries, SeparateEntries } from './commands';
+import { SignIn } from '../identity/commands';
+import { hasSessionEnded, type PersonState } from '../../party-states/person/state';
 
 const enterpriseId = memberId(1);
 const identity = 'keyed_hash_of_the_login_of_yussuf';
@@ -72,6 +74,16 @@ describe('The duplicate entry of a person', () => {
     join();
     const { refusal } = story.tries(GrantRole, { personId: terms.duplicateId, role: 'TREASURER' });
     expect(refusal?.code).toBe('ENTRY_IS_DUPLICATE');
+  });
+
+  it('can’t use an earlier code or session once it is merged into the original', () => {
+    const { story, terms, join } = enteredTwice();
+    const personId = terms.duplicateId;
+    const sheetId = idIn(story.does(SendSignInCode, { personId, contact: 'PHONE' }, systemActor), 'sheetId');
+    join();
+    expect(story.tries(SignIn, { identity, personId, sheetId }, personId).refusal?.code).toBe('CODE_NOT_GOOD');
+    const person = story.world.state<PersonState>(personStream(testAssociation, personId));
+    expect(hasSessionEnded(person, { id: 'session_1', since: story.world.now })).toBe(true);
   });
 
   it('gets no sign-in code while it is merged into the original', () => {

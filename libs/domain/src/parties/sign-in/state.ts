@@ -62,9 +62,13 @@ export function sheetAfterLoss(personId: PersonId, { lostPhone }: PersonState, n
 /**
  * Whether a code still signs in the person it was made for. A code ends when the person is signed out everywhere, as
  * after the loss of a phone. A code that was sent to a contact also ends when that contact is removed or replaced.
+ * No code works while the person is joined to another entry.
  */
-export function isCodeStillUsable({ handedOut, sentTo }: SignInSheet, { signedOutAt, contacts }: PersonState): boolean {
-  if (!handedOut) return false;
+export function isCodeStillUsable(
+  { handedOut, sentTo }: SignInSheet,
+  { signedOutAt, contacts, join }: PersonState,
+): boolean {
+  if (!handedOut || join?.isConfirmed) return false;
   const wasSignedOutSince = signedOutAt !== undefined && handedOut.at <= signedOutAt;
   if (wasSignedOutSince) return false;
   if (!sentTo) return true;

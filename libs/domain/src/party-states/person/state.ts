@@ -53,12 +53,12 @@ export function isContactConfirmed({ contacts, contactsLostAt }: PersonState, co
   return wasReplacedAfterLoss;
 }
 
-/** Whether a session that began by a code is over, because it or all sessions were ended, or the person was erased. */
+/** Whether a session that began by a code is over: it was ended, or the person was erased or joined to another. */
 export function hasSessionEnded(
-  { status, signedOutAt, endedSessions = [] }: PersonState,
+  { status, signedOutAt, endedSessions = [], join }: PersonState,
   { id, since }: { readonly id: string; readonly since: Instant },
 ): boolean {
-  if (status !== 'REGISTERED') return true;
+  if (status !== 'REGISTERED' || join?.isConfirmed) return true;
   const wasSignedOutEverywhere = signedOutAt !== undefined && signedOutAt >= since;
   return wasSignedOutEverywhere || endedSessions.includes(id);
 }

@@ -9,6 +9,7 @@ import { leaverAssetCommand } from './asset-command';
 const commandsThatBook = new Set([
   'RequestBooking',
   'ConfirmBooking',
+  'ChangeBooking',
   'ExtendBooking',
   'RequestRecurringBooking',
   'JoinRun',
@@ -27,9 +28,14 @@ export const EndBookingsOfLeaver = leaverAssetCommand({
     return endingEvents.length > 0 ? withPromotions(asset, endingEvents, now) : [];
   },
   // A booking from the enterprise's signed paper that still waits for confirmation is rejected, unless non-members may
-  // book.
-  rejects: ({ command }, { rules }) => !rules.nonMembers && commandsThatBook.has(command),
+  // book. A paper about a booking that ends here is always rejected.
+  rejects: ({ command, said, enterpriseId }, asset) =>
+    (!asset.rules.nonMembers && commandsThatBook.has(command)) || endsBooking(asset, enterpriseId, said['bookingId']),
 });
+
+const endsBooking = (asset: Asset, enterpriseId: EnterpriseId, bookingId: unknown): boolean =>
+  asset.owner.enterpriseId !== enterpriseId &&
+  bookingEndedEvents(asset, enterpriseId).some(({ data }) => 'bookingId' in data && data.bookingId === bookingId);
 
 /**
  * Returns the events that end the upcoming bookings and the places on the waiting list that the enterprise got as a

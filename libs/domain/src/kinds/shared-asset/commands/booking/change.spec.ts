@@ -13,6 +13,7 @@ import {
   type AssetSetting,
 } from '../../../../testing';
 import { ApproveBooking, ChangeBooking, DeclineBooking, ReleaseBooking, RequestBooking } from '..';
+import { EndMembership } from '../../../../parties/enterprise/commands';
 
 const first = memberId(1);
 const wednesday = (time: string): Instant => january(7, time);
@@ -195,6 +196,15 @@ describe('A booking that is moved', () => {
     const bookingId = story.asset.bookings.findKey(({ status }) => status === 'CONFIRMED') ?? '';
     story.wait(0.01).does(ReleaseBooking, { bookingId, enterpriseId: first }, delegateOf(first));
     expect(story.owes(first)).toBe(50_00);
+  });
+
+  it.each([false, true])('by a paper is rejected when the member leaves (non-members may book: %s)', (nonMembers) => {
+    const { story, id } = booked({ rules: { nonMembers } });
+    const move = { ...story.naming(id), start: thursday[0], end: thursday[1], evidence: paper };
+    const wordId = idIn(story.does(ChangeBooking, move, coordinator), 'wordId');
+    story.does(EndMembership, { enterpriseId: first, reason: 'Moved.' });
+    const aboutPaper = story.world.log.filter(({ data }) => data['wordId'] === wordId);
+    expect(aboutPaper.at(-1)?.type).toBe('WordTurnedDown');
   });
 
   it('waits for a second person if the move is recorded from a signed paper', () => {
