@@ -69,6 +69,7 @@ export * from './parties/entry/commands';
 export * from './parties/entry/confirming';
 export * from './party-states/entry/corrections';
 export * from './party-states/entry/events';
+export { codeInReference, roundReference } from './parts/round-code';
 export { fieldOfText, titledStream } from './parties/entry/texts';
 export * from './parties/lost-phone/commands';
 export * from './party-states/lost-phone/events';

@@ -81,6 +81,8 @@ function writeEvent(t: Translate['optional'], type: string, valueOf: (name: stri
   const insertText = ([key]: [string]): string => t(key, values) ?? '…';
   const readValue = (_: Values, name: string) => {
     if (name === 't') return insertText;
+    // The server's operator, who founds an association, is the only actor without a name in it.
+    if (name === 'actor') return valueOf(name) || t('event.operator', {});
     return valueOf(name) || 'none';
   };
   const values: Values = new Proxy({}, { has: () => true, get: readValue });

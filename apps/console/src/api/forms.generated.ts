@@ -890,6 +890,7 @@ export const forms = {
     { name: 'supplierId', type: 'ID' },
   ] as Fields,
   correctEntry: [
+    { name: 'code', type: 'String' },
     { name: 'collection', type: 'String' },
     { name: 'email', type: 'String' },
     { name: 'goods', type: 'String' },

@@ -14,7 +14,7 @@ import { chooseListedTopic, topicOf } from './topics';
  */
 export const history = defineProjection({
   name: 'history',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: actingCategories,
   tables: {
     mentions: rows<Mention>({ columns: ['id', 'as'], indexes: [['association', 'id', 'as', 'sequence']] }),

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { TSchema } from '@sinclair/typebox';
 import { pick, pickBy } from 'es-toolkit';
 import { allEvents, defaultRules, someRulesSchema, type ActiveAssociation } from '@jointly/domain';
-import { formatFigure, LogRestored, type JsonObject, type RecordedEvent } from '@jointly/kernel';
+import { formatFigure, LogRestored, type JsonObject, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { readLanguageFile, translatorFor } from '@jointly/languages';
 import { itemKindSchema } from '../accounts/documents';
 import { isBookkeeping } from './bookkeeping';
@@ -65,6 +65,14 @@ describe.each(['en', 'fr', 'es'])('In the language "%s", the sentence that descr
       .flatMap((event) => [opened, named].map((around) => [event.type, translate(language, event, around)]))
       .filter(([, sentence]) => unreadable.test(sentence!.replace(/[“«].*?[”»]/g, (quoted) => quoted.toLowerCase())));
     expect([...new Set(wrong.map(String))]).toEqual([]);
+  });
+
+  it('names the operator for an actor who has no name in the association', () => {
+    const sentences = [...golden.values()]
+      .map((event) => ({ ...event, metadata: { ...event.metadata, actor: 'operator_1' as PersonId } }))
+      .map((event) => translate(language, event, opened));
+    expect(sentences.filter((sentence) => /\bnone\b/.test(sentence))).toEqual([]);
+    expect(sentences).toContainEqual(expect.stringContaining(translatorFor(language)('event.operator')));
   });
 
   it('exists for each kind of account item', () => {

@@ -1,5 +1,5 @@
 // Keeps every version of the titles and other texts that can be edited.
-import { titledStream, type EditedText, type TitleEvent } from '@jointly/domain';
+import { codeInReference, titledStream, type EditedText, type TitleEvent } from '@jointly/domain';
 import { parseStreamId, type Instant, type JsonObject } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 
@@ -52,6 +52,9 @@ function findEnteredTexts(
     return { subjectId: categoryKey(owner, data['account'] as string), texts: { TITLE: data['name'] ?? null } };
   }
   if (type === 'DeliveryRecorded') return { subjectId: owner, texts: { COLLECTION: data['collection'] } };
+  if (type === 'SupplyTermsProposed') return { subjectId: owner, texts: { CODE: data['code'] } };
+  if (type === 'OrderRoundOpened')
+    return { subjectId: owner, texts: { TITLE: data['title'], CODE: codeInReference(data['reference'] as string) } };
   const partIdField = partIdFields[type];
   if (partIdField) return { subjectId: data[partIdField] as string, texts: { TITLE: data['title'] } };
   const isFirstEvent = revision === 0;

@@ -2,7 +2,7 @@
 // version is proposed, and becomes current with its last approval. `dataWithSealPlaces` returns an event's data with
 // what is needed to decrypt its encrypted fields later.
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, parseStreamId } from '@jointly/kernel';
 import type { Change, Recorded, RecordedOfType } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, withChangesWhere, type FoldsInto } from '../documents';
@@ -13,7 +13,7 @@ const updateAgreement = (
   event: Recorded<AgreementEvent>,
   { agreements }: RoundTables,
   change: Change<SupplyAgreementDocument>,
-) => agreements.update(event.data.agreementId, change);
+) => agreements.update(parseStreamId(event.stream).id, change);
 
 const withVersion = (
   { versions }: SupplyAgreementDocument,
@@ -95,6 +95,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
   DueRoundNumbered: documentsUnchanged,
   DueRoundDropped: documentsUnchanged,
   ...changeFolds(updateAgreement)({
+    TextEdited: ({ data }) => ({ code: data.text }),
     RoundRhythmSet: () => ({ repeats: true }),
     RoundRhythmStopped: () => ({ repeats: false }),
     SupplyTermsApproved: (event, agreement) => {

@@ -15,7 +15,13 @@ import { tables, type RoundTables } from './tables';
 
 type Event = PriceListEvent | AgreementEvent | RoundEvent;
 
-const folds: FoldsInto<RoundTables, Event> = { ...agreementFolds, ...roundFolds };
+const folds: FoldsInto<RoundTables, Event> = {
+  ...agreementFolds,
+  ...roundFolds,
+  // Both agreements and rounds have a code to edit.
+  TextEdited: (event, tables) =>
+    (event.data.subjectId.startsWith('round_') ? roundFolds : agreementFolds).TextEdited(event, tables),
+};
 
 /** The read model of price lists, supply agreements and order rounds. */
 export const orderRounds = defineProjection({

@@ -1,6 +1,6 @@
 // How the events of a round change its document, and the list of who has answered. A round's field `work` is 'WAITS'
 // while an officer has a step to take. An answer's field `mended` records a correction that its member is told of.
-import type { RoundEvent } from '@jointly/domain';
+import { roundReference, type RoundEvent } from '@jointly/domain';
 import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
 import { bookIdOf } from '../document';
@@ -162,9 +162,9 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   RoundMemberBilled: documentsUnchanged,
   RoundComparedAgain: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
-  TextEdited: documentsUnchanged,
   ...changeFolds(updateRound)({
     ClusterCorrected: ({ data: { clusterId } }) => ({ clusterId }),
+    TextEdited: ({ data }, { number }) => ({ reference: roundReference(data.text, number) }),
     TitleCorrected: ({ data: { title } }) => ({ title }),
     RoundDeadlineChanged: ({ data: { closesAt }, occurredAt }) => ({
       closesAt,

@@ -31,6 +31,7 @@ import { withContacts } from './contacts';
 import { enterEnterprise } from './enter-enterprise';
 import { enterPerson, hashLogin, login, person, type Login, type PersonData } from './people';
 import { formerTexts } from './texts.fields';
+import { withCodeCorrected } from './correct-code';
 
 // Most of these mutations need several commands, since each command is decided on a stream of its own. `allOrNothing`
 // tries all commands before the first one is recorded, so that a refusal leaves nothing behind. An interrupted request
@@ -109,8 +110,10 @@ const correctWithNumber = allOrNothing(async (work, data) => {
   return outcome;
 });
 
-const correct: MutationHandler = (work, data) =>
-  data['registrationNumber'] === undefined ? correctDetails(work, data) : correctWithNumber(work, data);
+const correct: MutationHandler = (work, data) => {
+  if (data['registrationNumber'] !== undefined) return correctWithNumber(work, data);
+  return data['code'] === undefined ? correctDetails(work, data) : withCodeCorrected(correctDetails)(work, data);
+};
 
 // The mutation takes the details of the first people in place of their ids, so it leaves out these fields of the
 // command.

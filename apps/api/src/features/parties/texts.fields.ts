@@ -78,7 +78,7 @@ const textsById = defineQuery({
 
 export const editableTexts = defineField('Query', 'editableTexts', {
   description:
-    'The texts of a joint action, a quality mark, a meeting, a run, maintenance, a cluster, a network or the association, with their edits. Null if it does not exist or the viewer may not see it.',
+    'The texts of a joint action, a supply agreement, a quality mark, a meeting, a run, maintenance, a cluster, a network or the association, with their edits. Null if it does not exist or the viewer may not see it.',
   type: editableTextsShape,
   args: IdArgs,
   cost: 40,

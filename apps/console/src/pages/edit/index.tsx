@@ -12,6 +12,7 @@ type EditedText = Exclude<Texts['texts'][number]['edited'], 'QUESTION'>;
 /** The field of each text, in the order of the form. */
 const fields = {
   TITLE: { name: 'name' },
+  CODE: { name: 'code', size: 12, autocapitalize: 'characters' },
   GOODS: { name: 'goods' },
   SPECIFICATION: { name: 'specification', type: 'textarea' },
   COLLECTION: { name: 'collection' },
@@ -25,6 +26,7 @@ const fields = {
 const folders = new Map([
   ['purchase', 'purchases'],
   ['round', 'rounds'],
+  ['agreement', 'rounds'],
   ['sale', 'sales'],
   ['campaign', 'campaigns'],
   ['asset', 'equipment'],
@@ -61,6 +63,7 @@ function TextFields({ of: { texts } }: { readonly of: Texts }) {
       <Input
         {...fields[textKind]}
         label={t(`edit.labels.${textKind}`)}
+        hint={textKind === 'CODE' && t('edit.codeHint')}
         value={savedTexts.get(textKind)}
         required={savedTexts.has(textKind)}
       />

@@ -148,7 +148,7 @@ function buildTargetRow(visit: MemberVisit, target: Target) {
 }
 
 function buildActionRow({ t }: MemberVisit, { action, members, saved }: ActionResult) {
-  return [t('common.jointActions'), action?.title, ...emptyCells(4), Number(saved.amount), members];
+  return [t('common.jointActions'), action?.title, ...emptyCells(4), { amount: saved.amount }, members];
 }
 
 function buildTrainingRow({ t, format }: MemberVisit, { topic, heldAt, attendance }: Cluster['trainings'][number]) {

@@ -34,7 +34,9 @@ export type Texts = ResultField<typeof document, 'editableTexts'>;
 
 export const loadTexts = async ({ query }: MemberVisit, id: string) => (await query(document, { id })).editableTexts;
 
-export const titleIn = ({ texts }: Texts): string => texts.find(({ edited }) => edited === 'TITLE')?.text ?? '';
+/** A supply agreement has only its code. */
+export const titleIn = ({ texts }: Texts): string =>
+  (texts.find(({ edited }) => edited === 'TITLE') ?? texts[0])?.text ?? '';
 
 /** A menu's link to the form for the texts of a joint action, a meeting, a run, maintenance, a cluster or a network. */
 export function EditLink({ id }: { readonly id: string }) {

@@ -157,6 +157,17 @@ describe('A meeting of a consortium', () => {
     expect(resultOf(story)).toMatchObject({ present: 3, votesFor: 2, votesAgainst: 1 });
   });
 
+  it('takes a proxy until it ends, and says so afterwards', () => {
+    const story = new ConsortiumStory();
+    const called = story.calls([accounts]);
+    const proxy = { meetingId: idIn(called, 'meetingId'), enterpriseId: memberId(2), holderId: memberId(1) };
+    const givesProxy = () => story.tries(GiveProxy, proxy, delegateOf(memberId(2))).refusal;
+    const [item] = story.begins(called);
+    expect(givesProxy()).toBeUndefined();
+    story.ends(item!);
+    expect(givesProxy()?.message).toContain('a proxy until the meeting ends');
+  });
+
   it('excludes the member that an item is about from its votes, proxies and quorum', () => {
     const story = new ConsortiumStory();
     const called = story.calls([{ subject: 'EXCLUDE', enterpriseId: memberId(1) }]);

@@ -104,7 +104,11 @@ export const consortiumRefusals = {
   ON_AGENDA_ALREADY: 'The same motion is on the agenda already. Leave it out, or withdraw one of the two.',
   EXCESS_ITEM_STAYS:
     'Jointly itself puts spending above the officers’ limit on the agenda. Leave this item as it is, so that the members vote on it.',
-  MEETING_BEGAN: ['The meeting has begun, or is over.', 'meetingId', 'REFRESH'],
+  MEETING_BEGAN: [
+    'It is too late. A meeting can be changed until it begins, and a proxy until the meeting ends.',
+    'meetingId',
+    'REFRESH',
+  ],
   TOO_MANY_PROXIES: [
     'That member votes for {most} others already, which is the maximum ({clause}). Choose another member.',
     'holderId',

@@ -49,6 +49,7 @@ import {
 } from './state';
 import type { OrderFigures } from './rules/order';
 import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
+import { roundReference } from '../../parts/round-code';
 
 /** Sets a member's basket. It gets the next number when it first has lines, and keeps that number from then on. */
 function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: EventId): Round {
@@ -162,7 +163,8 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   },
   ClusterCorrected: withCorrectedCluster,
   TitleCorrected: withCorrectedTitle,
-  TextEdited: unchanged,
+  // The code is the only text of a round besides its title.
+  TextEdited: (round, { data }) => ({ ...round, reference: roundReference(data.text, round.number) }),
   RoundDeadlineChanged: (round, { data: { closesAt } }) => ({
     ...round,
     status: 'OPEN',

@@ -153,4 +153,5 @@ export const agreementFacts: FactTable<AgreementState, AgreementEvent> = without
   'RoundFellDue',
   'DueRoundNumbered',
   'DueRoundDropped',
+  'TextEdited',
 );

@@ -63,7 +63,8 @@ import {
   partExists,
   textEvents,
   textFields,
-  titledStream,
+  textStream,
+  withFollowingTitle,
   type EntryCommand,
 } from './texts';
 
@@ -89,7 +90,7 @@ const exists: Policy<NamesEntry, HasStatus, unknown> = (_command, { status }) =>
 const correction = objectSchema({
   id: described(
     idSchema,
-    'The id of what is corrected: a person, an enterprise, a supplier, a cluster, a network, a joint action, a quality mark or the association.',
+    'The id of what is corrected: a person, an enterprise, a supplier, a cluster, a network, a joint action, a supply agreement, a quality mark or the association.',
   ),
   name: optional(nameSchema, 'The correct name or title.'),
   phone: optional(phoneSchema, 'The correct telephone number of the person or supplier.'),
@@ -167,7 +168,7 @@ function withListedRow<Event extends CorrectionEvents[number]>(event: Event, { l
 }
 
 /** Finds whose book of accounts a titled entry is in: a consortium's or the association's. Parties have no title. */
-const findBook = (command: EntryCommand) => (titledStream(command) ? bookOf(command.data.id) : undefined);
+const findBook = (command: EntryCommand) => (textStream(command) ? bookOf(command.data.id) : undefined);
 
 const correctEntry = defineCommand<
   Correction,
@@ -177,9 +178,9 @@ const correctEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address, login or registration number, or whether a supplier is a buyer. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address, login or registration number, replaces the old one once another person has confirmed it. So do the required quality of a purchase or a sale and a campaign’s rule for sales, once members are bound, and a question on an agenda, once the notice period has begun.',
+    'A coordinator corrects a wrong name, title, code, description, place, telephone number, e-mail address, login or registration number, or whether a supplier is a buyer. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. It takes two people for a party’s name, contact, login or registration number, and for a text that binds members. Such texts are the required quality of a purchase or a sale and a campaign’s rule for sales, once members are bound, and a question on an agenda, once the notice period has begun. Other corrections, and the removal of a contact, count at once.',
   foundByServer: ['former', 'legalIdentity'],
-  stream: (command) => titledStream(command) ?? partyStream(command),
+  stream: (command) => textStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data: { book: findBook({ association, data }) } }),
     ...withFundingOfCampaign({ association, data }),
@@ -202,9 +203,8 @@ const correctEntry = defineCommand<
   ],
   decide: (sentCommand, state, known) => {
     const command = { ...sentCommand, data: omit(sentCommand.data, ['listedAs']) };
-    // A joint action, a quality mark, a cluster, a network and the association have only texts to correct.
-    const hasOnlyTexts = titledStream(command) !== undefined;
-    if (hasOnlyTexts) return accept(...textEvents(withPresentQuestion(state, command.data)));
+    const hasOnlyTexts = textStream(command) !== undefined;
+    if (hasOnlyTexts) return accept(...textEvents(withFollowingTitle(state, withPresentQuestion(state, command.data))));
     const events = command.data.id.startsWith('person_')
       ? personCorrections(command)
       : [...firmCorrections(command), ...proposedNumber(command, state as EnterpriseState, known)];

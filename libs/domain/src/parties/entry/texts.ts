@@ -12,9 +12,10 @@ import {
   textSchema,
   type FieldValues,
 } from '../../framework/schemas';
-import { associationStream } from '../../framework/streams';
+import { associationStream, supplyAgreementStream } from '../../framework/streams';
 import type { Item } from '../../parts/item';
 import type { EditedText, TitleEvent } from '../../party-states/entry/events';
+import { agreementCodeSchema, roundReference } from '../../parts/round-code';
 
 export type EntryCommand = Pick<Command<{ readonly id: string }>, 'association' | 'data'>;
 
@@ -40,6 +41,12 @@ export function titledStream({ association, data: { id } }: EntryCommand): Strea
   return category === undefined ? undefined : streamId(category, association, id);
 }
 
+/** The stream of anything that has only texts to correct. A supply agreement has a code in place of a title. */
+export const textStream = ({ association, data }: EntryCommand): StreamId | undefined =>
+  data.id !== association && prefixOf(data.id) === 'agreement'
+    ? supplyAgreementStream(association, data.id)
+    : titledStream({ association, data });
+
 const otherTexts = {
   goods: optional(nameSchema, 'The correct name of the goods of a purchase or a sale.'),
   specification: optional(textSchema(2000), 'The correct wording of their required quality.'),
@@ -49,6 +56,10 @@ const otherTexts = {
   sector: optional(nameSchema, 'The correct trade of a cluster or an enterprise.'),
   territory: optional(nameSchema, 'The correct territory of a cluster.'),
   question: optional(nameSchema, 'The correct wording of the resolution that `partId` and `itemId` name.'),
+  code: optional(
+    agreementCodeSchema,
+    'The correct code of a round or a supply agreement. The agreement, its rounds that are not ordered yet, and later rounds get it too.',
+  ),
 };
 
 /** The field of `CorrectEntry` by which each text is edited. */
@@ -62,6 +73,7 @@ export const fieldOfText = {
   SECTOR: 'sector',
   TERRITORY: 'territory',
   QUESTION: 'question',
+  CODE: 'code',
 } as const satisfies Record<EditedText, string>;
 
 const editedTexts = Object.keys(fieldOfText) as EditedText[];
@@ -69,6 +81,7 @@ const editedTexts = Object.keys(fieldOfText) as EditedText[];
 /** Maps the prefix of an id to the texts that such an entry has besides its name or title. */
 const otherTextsByPrefix = new Map<string, readonly EditedText[]>([
   ['purchase', ['GOODS', 'SPECIFICATION', 'COLLECTION']],
+  ['round', ['CODE']],
   ['sale', ['GOODS', 'SPECIFICATION']],
   ['campaign', ['PURPOSE', 'SALES_RULE']],
   ['cluster', ['SECTOR', 'TERRITORY']],
@@ -121,6 +134,7 @@ export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, stat
 function listEditableTexts(association: string, { id, partId, itemId }: Edit): readonly EditedText[] {
   if (itemId !== undefined) return ['QUESTION'];
   if (id === association || partId !== undefined) return ['TITLE'];
+  if (prefixOf(id) === 'agreement') return ['CODE'];
   return ['TITLE', ...(otherTextsByPrefix.get(prefixOf(id)) ?? [])];
 }
 
@@ -161,6 +175,13 @@ export const partExists: Policy<Edit, object, unknown> = ({ data: { partId } }, 
   const { meetings, runs, maintenance } = state as { meetings?: Parts; runs?: Parts; maintenance?: Parts };
   return [meetings, runs, maintenance].some((parts) => parts?.has(partId)) ? undefined : noSuch('entry', 'partId');
 };
+
+/** If a round's code changes, a title that is only its reference changes too. */
+export function withFollowingTitle(state: object, edit: Edit): Edit {
+  if (edit.code === undefined || !('reference' in state)) return edit;
+  const { reference, number, title } = state as { reference: string; number: number; title: string };
+  return (edit.name ?? title) === reference ? { ...edit, name: roundReference(edit.code, number) } : edit;
+}
 
 /** Builds one event for each text that is given and differs from the former one. */
 export const textEvents = ({ id: subjectId, partId, itemId, former, ...texts }: Edit): TitleEvent[] =>

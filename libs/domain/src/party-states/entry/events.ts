@@ -57,12 +57,13 @@ export const editedTextSchema = enumSchema('EditedText', 'A text that can be edi
   SECTOR: 'The trade of a cluster.',
   TERRITORY: 'The territory of a cluster.',
   QUESTION: 'The question of a resolution on a meeting’s agenda.',
+  CODE: 'The code of a supply agreement or of one of its rounds.',
 });
 export type EditedText = Static<typeof editedTextSchema>;
 
 export const TextEdited = defineEvent(
   'TextEdited',
-  'Another text of a joint action or a cluster was edited, or the title of a meeting, a joint run or maintenance, or a question on an agenda.',
+  'Another text of a joint action, a supply agreement or a cluster was edited, or the title of a meeting, a joint run or maintenance, or a question on an agenda.',
   {
     subjectId: idSchema,
     partId: optional(idSchema, 'The meeting, the run or the maintenance.'),

@@ -112,17 +112,21 @@ export const loadOpening = async (visit: MemberVisit, { id: book }: Book, start:
   (await visit.query(openingDocument, { book, start })).openingBalances ?? [];
 
 /** The name of an account's category or group and, if it has one, of its party or joint action. */
-export const getAccountNames = (
+export function getAccountNames(
   { t, format }: MemberVisit,
   book: Book,
   { account, group, party, action }: AccountAmount,
-) => ({
-  name: book.categories.find((category) => category.account === account)?.name ?? groupName(t, group),
-  subaccount: party ? format.name(party) : (action?.title ?? ''),
-});
+) {
+  const name = book.categories.find((category) => category.account === account)?.name ?? groupName(t, group);
+  // Opening balances are collected within the reserves. The entry that passes their sum on needs two different sides.
+  if (account === 'opening') return { name, subaccount: t('year.journal.openingAccount') };
+  return { name, subaccount: party ? format.name(party) : (action?.title ?? '') };
+}
 
 /** Returns an entry's title, such as "Payment received, Ama's Farm", and its details, such as "Transfer 17". */
 export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
+  const movesOpeningToReserve = ['opening', 'reserve'].every((name) => lines.some(({ account }) => account === name));
+  if (movesOpeningToReserve) return { title: visit.t('year.journal.openingToReserve'), details: '' };
   if (!item) return { title: '', details: '' };
   const party = lines.find((line) => line.party)?.party;
   const action = lines.find((line) => line.action)?.action ?? null;

@@ -175,6 +175,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
       {(findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT')) && (
         <MenuLink href={linkTo('rounds', id, 'article')} label={t('round.oneArticle.title')} />
       )}
+      <MenuLink href={linkTo('edit', id)} label={t('edit.correctCode')} />
       {!agreement.rhythm && maySend(agreement, 'repeatRounds') && (
         <MenuLink href={linkTo('rounds', id, 'repeat')} label={t('round.rhythm.start')} />
       )}

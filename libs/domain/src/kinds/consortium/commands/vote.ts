@@ -31,7 +31,7 @@ interface ProxyData extends ByEnterprise {
 const canBeRepresented: ConsortiumRule<ProxyData> = ({ meetings, shares }, { data, now }) => {
   const meeting = meetings.get(data.meetingId);
   if (!meeting) return noSuch('meeting', 'meetingId');
-  // Proxies can still be given during the meeting. The refusal MEETING_BEGAN is also used for a meeting that is over.
+  // Proxies can still be given during the meeting. Clients rely on the code MEETING_BEGAN for one that is over.
   const isOver = meeting.endsAt <= now;
   if (isOver) return refusal('MEETING_BEGAN');
   if (!shares.has(data.enterpriseId)) return refusal('NOT_A_SHAREHOLDER');
@@ -61,7 +61,7 @@ const proxyWillCount: ConsortiumRule<ProxyData> = (consortium, { data: { meeting
 export const GiveProxy = memberConsortiumCommand({
   type: 'GiveProxy',
   description:
-    'A member lets another one vote for it at one meeting. Its own ballot takes precedence. The statutes limit for how many others a member can vote. It takes two people unless the member’s own delegate does it.',
+    'A member lets another one vote for it at one meeting. This is possible until the meeting ends. Its own ballot takes precedence. The statutes limit for how many others a member can vote. It takes two people unless the member’s own delegate does it.',
   fields: {
     meetingId: described(idSchema, 'The meeting, by the id that it got when it was called.'),
     holderId: optional(enterpriseIdSchema, 'The member that votes for it. Absent to withdraw the proxy.'),

@@ -22,6 +22,8 @@ import { evidenceAbout } from '../../../parts/evidence';
 import { paymentTimeSchema } from '../../../parts/tiers';
 import { articleCodeSchema, articleSchema } from '../price-list/article';
 import { priceCorrectionFields } from '../price-list/corrected-price';
+import { agreementCodeSchema } from '../../../parts/round-code';
+import type { TextEdited } from '../../../party-states/entry/events';
 
 export * from '../repeating/events';
 
@@ -61,11 +63,6 @@ export const supplyTermsSchema = named(
   }),
 );
 export type SupplyTerms = Static<typeof supplyTermsSchema>;
-
-export const agreementCodeSchema = Type.String({
-  pattern: '^[A-Z][A-Z0-9]{1,11}$',
-  must: 'have 2 to 12 capital letters or digits and begin with a letter, such as MILL',
-});
 
 export const versionNumberSchema = integerBetween(1, 1_000_000);
 
@@ -169,4 +166,4 @@ export const PriceAloneCorrected = defineEvent(
     reason: personal(reasonSchema, 'agreementId'),
   },
 );
-export type AgreementEvent = EventOf<typeof import('./events')>;
+export type AgreementEvent = EventOf<typeof import('./events')> | EventOf<typeof TextEdited>;

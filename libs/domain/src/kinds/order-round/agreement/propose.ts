@@ -33,9 +33,10 @@ import { evidenceSchema } from '../../../parts/evidence';
 import { articlesOf, type PriceListLookups, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { weightOf } from '../rules/weighing';
-import { agreementCodeSchema, supplyTermsSchema, type AgreementEvent, type SupplyTerms } from './events';
+import { supplyTermsSchema, type AgreementEvent, type SupplyTerms } from './events';
 import { basisFields, withProvenList } from './proof';
 import { agreementIdOf, type AgreementState } from './state';
+import { agreementCodeSchema } from '../../../parts/round-code';
 
 const proposalSchema = objectSchema({
   supplierId: supplierIdSchema,

@@ -120,5 +120,7 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
     orders: agreement.orders.set(roundId, { orderedAt, minor: amount.minor }),
   }),
   PriceAloneCorrected: (agreement, { data }) => ({ ...agreement, corrections: data.correction }),
+  // The code is the only text of an agreement.
+  TextEdited: (agreement, { data }) => ({ ...agreement, code: data.text }),
   ...rhythmFolds,
 });

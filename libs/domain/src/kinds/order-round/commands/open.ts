@@ -32,6 +32,7 @@ import { refusal } from '../refusals';
 import { inheritPlaces } from '../rules/places';
 import type { RoundState } from '../state';
 import { isNotBusy, isNotOrdered, roundCommand } from './round-command';
+import { roundReference } from '../../../parts/round-code';
 
 const openingSchema = objectSchema({
   ...roundFields,
@@ -88,7 +89,7 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
       approved,
       'the approved version of the agreement',
     );
-    const reference = `${code}-${data.number}`;
+    const reference = roundReference(code, data.number);
     const fromAgreement = {
       reference,
       supplierId,
