@@ -20,8 +20,8 @@ export interface Walk {
   pay(list: string): Promise<void>;
 }
 
-/** These would end the story early, or undo what it needs. */
-const endsStory = /^(cancel|callOff|retire|withdraw|decline|void|endCampaign|decide)/;
+/** These would end the story early, undo what it needs, or make it wait for a day. */
+const endsStory = /^(cancel|callOff|retire|withdraw|decline|void|endCampaign|decide|correctFundingTarget)/;
 
 const maxRounds = 40;
 

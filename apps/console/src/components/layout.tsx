@@ -167,11 +167,21 @@ interface ColumnsProps extends WithChildren {
   readonly isAsideFirst?: boolean;
   /** On a phone, the first column moves to the top of the `Stack` around them. */
   readonly leadsOnPhone?: boolean;
+  /** For a table: the second column moves below the first if its content does not fit. */
+  readonly wraps?: boolean;
 }
 
 /** Two columns on a laptop, and one on a phone. */
-export const Columns = ({ hasAside, isAsideFirst, leadsOnPhone, children }: ColumnsProps) => (
-  <div class={classes('cols', hasAside && 'aside', isAsideFirst && 'aside-first', leadsOnPhone && 'leads')}>
+export const Columns = ({ hasAside, isAsideFirst, leadsOnPhone, wraps, children }: ColumnsProps) => (
+  <div
+    class={classes(
+      'cols',
+      hasAside && 'aside',
+      isAsideFirst && 'aside-first',
+      leadsOnPhone && 'leads',
+      wraps && 'wraps',
+    )}
+  >
     {children}
   </div>
 );

@@ -65,6 +65,8 @@ html:not(.stale) .stale-note, .stale :is([method=post] button, .checkout) { disp
 @media screen and (min-width: 64rem) {
   main { padding: 1.75rem 2rem 3rem }
   .cols { grid-template-columns: repeat(2, minmax(0, 1fr)) }
+  .cols.wraps { display: flex; flex-wrap: wrap }
+  .cols.wraps > * { flex: 1 1 26rem; min-inline-size: min-content }
   .cols.aside { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr) }
   .aside-first > :first-child { order: 1 }
   /* A page that is projected on a wall, for everybody at a meeting. */

@@ -1,4 +1,3 @@
-import { Fragment } from 'preact';
 import { Columns, Meter, Stack, Stat, Stats } from '../../components';
 import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
@@ -59,9 +58,9 @@ function PresentStage(data: StaffData) {
   const mainTable = chooseMainTable(sale);
   const proposals = proposalsAbout(sale.id, data.proposals);
   const hasWork = proposals.length > 0 || listDueSteps(visit, sale).length > 0;
-  const Layout = hasWork && mainTable === 'members' && sale.parts.length > 0 ? Columns : Fragment;
-  return (
-    <Layout>
+  const isSideBySide = hasWork && mainTable === 'members' && sale.parts.length > 0;
+  const content = (
+    <>
       <Stack>
         <ProposalsToDecide all={proposals} />
         <RejectedPapers of={sale} />
@@ -73,8 +72,9 @@ function PresentStage(data: StaffData) {
       {mainTable === 'members' && <Members sale={sale} />}
       {mainTable === 'lots' && <Lots sale={sale} />}
       {mainTable === 'shares' && <Shares sale={sale} />}
-    </Layout>
+    </>
   );
+  return isSideBySide ? <Columns wraps>{content}</Columns> : content;
 }
 
 /** What members gained, and what was sold, delivered and promised. */

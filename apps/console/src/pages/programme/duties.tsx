@@ -84,7 +84,7 @@ export function Duties({
           >
             <Badge tone={tones[duty.outcome]}>{t(`programme.duties.outcomes.${duty.outcome}`)}</Badge>
             {isPlanner && (
-              <RowMenu about={duty.task}>
+              <RowMenu about={duty.task ?? format.name(duty.supplier)}>
                 {renderOutcomeForm(duty.id, duty.outcome)}
                 {renderEditForm(duty)}
               </RowMenu>

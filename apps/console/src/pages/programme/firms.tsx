@@ -157,7 +157,7 @@ function Reports({ values, reports, mayCorrect }: YearProps & { readonly mayCorr
     value: (report: FirmReport) => format.name(report.enterprise),
   };
   return (
-    <Table
+    <Table<FirmReport>
       name={t('programme.firms.title')}
       rows={reports}
       hasSearch
