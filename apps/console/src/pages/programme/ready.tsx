@@ -1,9 +1,10 @@
-import { Badge, Form, MenuForm, Row, RowMenu } from '../../components';
+import { Badge, Form, MenuForm, RowMenu } from '../../components';
+import { mayPlan } from './header';
 import type { Cluster } from './query';
-import { useMemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 
-/** In a plan with more activities, the step is in each activity's menu. */
-const mostButtons = 3;
+/** In a plan with more activities, the step is in each activity's menu. A planner's page has other buttons too. */
+const mostButtons = (visit: MemberVisit): number => (mayPlan(visit) ? 2 : 5);
 
 interface ReadyProps {
   readonly cluster: Cluster;
@@ -15,7 +16,8 @@ interface ReadyProps {
  * the member would take part, or take this back.
  */
 export function Ready({ cluster: { id: clusterId, readiness, plans }, activity }: ReadyProps) {
-  const { t, firm } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, firm } = visit;
   const readyMembers = readiness.find((entry) => entry.activity === activity);
   if (!firm)
     return readyMembers?.members ? (
@@ -23,11 +25,11 @@ export function Ready({ cluster: { id: clusterId, readiness, plans }, activity }
     ) : null;
   const isReady = readyMembers?.enterprises.some((enterprise) => enterprise?.id === firm.id);
   const values = { clusterId, activity, enterpriseId: firm.id };
-  const hasButtons = (plans.at(-1)?.activities.length ?? 0) <= mostButtons;
+  const hasButtons = (plans.at(-1)?.activities.length ?? 0) <= mostButtons(visit);
   if (!isReady && hasButtons)
     return <Form mutation="stateReadiness" values={values} submit={t('programme.readiness.submit')} look="plain" />;
   return (
-    <Row>
+    <>
       {isReady && <Badge tone="good">{t('programme.readiness.stated')}</Badge>}
       <RowMenu about={activity}>
         <MenuForm
@@ -37,6 +39,6 @@ export function Ready({ cluster: { id: clusterId, readiness, plans }, activity }
           isDangerous={isReady}
         />
       </RowMenu>
-    </Row>
+    </>
   );
 }
