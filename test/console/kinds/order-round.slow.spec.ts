@@ -137,7 +137,8 @@ test('Officers and members run order rounds in the pages, from the price list to
     await orderByPhone();
     await coordinator.goto(round);
     const entry = coordinator.getByRole('row').filter({ hasText: 'Order by phone' });
-    await entry.getByRole('button', { name: 'Withdraw', exact: true }).click();
+    await choose(coordinator, 'Withdraw', entry);
+    await send(coordinator, 'Withdraw');
     expect(await text(coordinator)).not.toContain('1 order by phone');
     await orderByPhone();
     await chaltu.goto(round);

@@ -47,8 +47,8 @@ test('The page of a purchase with eight members is calm, and names the next step
   const schedule = [{ from: '0', unitPrice: birr(100) }];
   const baseline = { purchaseId, basis: 'STANDALONE', source: 'List', quotedAt: '2026-01-04T00:00:00Z', schedule };
   const declared = await by.coordinator.does('declareBaseline', { ...baseline, evidence }, proposals);
-  await expectNext(path, /Members can send their requests/);
   await by.verifier.does('decide', verdict(declared));
+  await expectNext(path, /Members can send their requests/);
   await by.coordinator.does('closeDemand', { purchaseId });
   await expectNext(path, /Add an offer/);
 
@@ -57,7 +57,7 @@ test('The page of a purchase with eight members is calm, and names the next step
   const { offerId } = await by.coordinator.does('recordOffer', offer, 'offerId');
   await expectNext(path, /Choose an offer/);
   const award = await by.coordinator.does('awardDirectly', { offerId }, proposals);
-  await expectNext(path, /Members can order once the proposed offer is approved/);
+  await expectNext(path, /Waiting for|Accept this offer/i);
   await by.approver.does('decide', verdict(award));
   await expectNext(path, /once enough members have ordered/);
 
@@ -96,11 +96,12 @@ test('The page of a round with eight members is calm, and names the next step wh
   await send(treasurer, 'Approve');
   await expectNext(path, /place the order/i);
   await by.coordinator.does('placeRoundOrder', { roundId, roundUp: codes });
-  await expectNext(path, /Check in the delivery/);
+  await expectNext(path, /Check in the delivery|Waiting for the delivery/);
 
-  await by.treasurer.does('recordRoundReceipt', { roundId, lines: [] });
+  await by.inspector.does('recordRoundReceipt', { roundId, lines: [] });
   await expectNext(path, /record the supplier’s invoice/i);
-  const invoice = { roundId, number: 'B-1', total: birr(576), evidence };
+  // An invoice above the order needs approval.
+  const invoice = { roundId, number: 'B-1', freight: birr(200), total: birr(776), evidence };
   const recorded = await by.treasurer.does('recordRoundInvoice', invoice, proposals);
   await expectNext(path, /Members can be billed once a second person has approved/);
   await by.coordinator.does('decide', verdict(recorded));

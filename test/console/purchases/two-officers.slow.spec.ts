@@ -60,9 +60,11 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
     });
     await openTask(coordinator, 'Invite members');
     await send(coordinator, 'Invite members');
+    const purchase = coordinator.url();
+    await coordinator.getByRole('link', { name: 'Tell the members’ group' }).click();
     // No codes, no names, no quantities: everybody in the group reads it.
     expect(await coordinator.getByLabel('For the group').textContent()).toBe(
-      `Seed: tell us by 20 January how much you need.\n${coordinator.url()}\nSign in and enter your quantity. This is not an order yet.`,
+      `Seed: tell us by 20 January how much you need.\n${purchase}\nSign in and enter your quantity. This is not an order yet.`,
     );
     await openTask(member, 'Seed');
     await member.getByLabel('Quantity (kg)').fill('300');

@@ -28,7 +28,8 @@ export function PurchaseRecord({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const entries = listEntries(visit, purchase).reverse();
-  const isUnderWay = purchase.phase === 'DELIVERING' || purchase.phase === 'SETTLING';
+  const isBilled = Boolean(validInvoices(purchase).at(-1)?.allocationId);
+  const isUnderWay = purchase.phase === 'DELIVERING' || (purchase.phase === 'SETTLING' && !isBilled);
   return (
     <Table
       id="activity"

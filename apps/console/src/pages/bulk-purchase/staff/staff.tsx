@@ -51,11 +51,11 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
         <Notice tone="wait">{t('purchase.onPaper.waiting', { count: waitingAnswerCount })}</Notice>
       )}
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>}
-      <PurchaseWaiting purchase={purchase} />
       {purchase.confirmation ? <AfterOrder purchase={purchase} saving={saving} /> : <BeforeOrder purchase={purchase} />}
       <Conflicts purchase={purchase} />
       {comparesOffers(phase) && <Offers purchase={purchase} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
+      <PurchaseWaiting purchase={purchase} />
       <RejectedPapers of={purchase} />
       <Invited purchase={purchase} />
       <Order purchase={purchase} />

@@ -10,17 +10,17 @@ export const listLeftoverLines = ({ order }: StaffRound) => order?.lines.filter(
 function listHandOutPages({ t, linkTo, address }: MemberVisit, round: StaffRound) {
   if (!round.receivedAt) return [];
   const isShown = (part: string) => address.pathname.endsWith(`/${part}`);
-  const parts = present<'leftovers' | 'extras' | 'empties' | 'places'>([
-    (listLeftoverLines(round).length > 0 || isShown('leftovers')) && 'leftovers',
-    'extras',
-    'empties',
-    round.places.length > 0 && 'places',
-  ]);
-  return parts.map((part) => ({
+  const page = (part: string, label: string) => ({
     href: linkTo('rounds', round.id, part),
-    label: t(`round.${part}.title`),
+    label,
     isCurrent: isShown(part),
-  }));
+  });
+  return present([
+    (listLeftoverLines(round).length > 0 || isShown('leftovers')) && page('leftovers', t('round.leftovers.title')),
+    page('extras', t('round.extras.title')),
+    page('empties', t('round.empties.title')),
+    round.places.length > 0 && page('places', t('round.places.title')),
+  ]);
 }
 
 export function RoundTabs({ round }: StaffProps) {
