@@ -96,6 +96,6 @@ test('Officers save each thing with one form, and are told what is missing', asy
     await choose(page, 'Correct');
     await page.getByLabel('Amount').fill('70');
     await page.locator('button[name=ask]').click();
-    expect(await page.getByRole('main').innerText()).toMatch(/owed to the tax office\W*[−-]20\.00/);
+    expect(await page.getByRole('main').innerText()).toMatch(/owed to the tax office\s+20\.00 ETB less/);
   });
 });

@@ -58,6 +58,7 @@ test('A coordinator and a treasurer change the rules, and add a cluster and a ne
     for (const name of ['Presser 0', 'Presser 1']) await coordinator.getByLabel(`Select ${name}`).check();
     await send(coordinator, 'Add selected members');
     await coordinator.getByRole('heading', { name: '2 members' }).waitFor();
+    await coordinator.getByRole('link', { name: 'Record an elected leader' }).click();
     await coordinator.getByLabel('Leader').first().selectOption(village.members[0]!.personId);
     await send(coordinator, 'Record election', { 'Term ends': '2026-12-31' });
 

@@ -75,7 +75,7 @@ test('A treasurer enters the opening balances, charges dues, and records the fir
     await member.locator('[name=statement]').fill('We paid this in March.');
     await member.locator('form:has([name=statement]) button').click();
     await shows(member, 'money', /In dispute/);
-    await member.getByRole('link', { name: /dispute/i }).click();
+    await choose(member, 'View dispute');
     expect(await text(member)).toContain('We paid this in March.');
     await shows(treasurer, 'disputes', /Presser 0/);
   });

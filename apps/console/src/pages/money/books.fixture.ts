@@ -1,9 +1,6 @@
-import { h } from 'preact';
-import { renderToString } from 'preact-render-to-string';
-import { pages } from '..';
 import type { Sheet } from '../../downloads/sheet';
-import { VisitContext, type MemberVisit } from '../../visit';
-import { noMore, visitBy, withAllRows } from '../../shown-pages.fixture';
+import { type MemberVisit } from '../../visit';
+import { noMore, shown, visitBy, withAllRows } from '../../shown-pages.fixture';
 
 export const etb = (amount: string) => ({ amount, currency: 'ETB' });
 export const member = (name: string) => ({ __typename: 'Enterprise', id: name, name });
@@ -31,10 +28,16 @@ export const treasurerWith = (items: readonly object[], more: object = {}, query
     address: new URL(`http://localhost/village/money${query}`),
   });
 
-/** The words of a page below `/money`, and the file that it gives. */
+const menu = /<details class="menu more".*?<\/details>/g;
+
+/** The words of a page below `/money` without its menus, and the file that it gives. */
 export async function opened(visit: MemberVisit, ...path: string[]) {
   let sheet: Sheet | undefined;
   const value = { ...visit, onDownload: (table: Sheet) => void (sheet = table) };
-  const html = renderToString(h(VisitContext.Provider, { value }, (await pages['money']!(visit, ...path))!.body));
-  return { html, sheet: sheet && (await withAllRows(sheet)), text: html.replaceAll(/(<[^>]*>|\s)+/g, ' ') };
+  const html = await shown(value, 'money', ...path);
+  return {
+    html,
+    sheet: sheet && (await withAllRows(sheet)),
+    text: html.replaceAll(menu, '').replaceAll(/(<[^>]*>|\s)+/g, ' '),
+  };
 }

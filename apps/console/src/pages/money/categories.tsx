@@ -1,6 +1,7 @@
 // The categories of a book's own income and expenses: the choice in forms, and the page that changes them.
 import { randomBytes } from 'node:crypto';
 import { Card, Checkbox, Form, Input, MenuForm, Table } from '../../components';
+import { readText } from '../../forms/form-text';
 import { useVisit, type MemberVisit } from '../../visit';
 import type { Book } from './book';
 import { withHeader } from '../../parts/page-content';
@@ -76,7 +77,9 @@ function CategoryTable({ book, side }: { readonly book: Book; readonly side: 'ex
 
 export function categories(visit: MemberVisit, book: Book) {
   const { t } = visit;
-  const newName = generateAccountName();
+  // A refused form keeps its account, so that the same type stays chosen.
+  const refusedName = visit.refused?.form.has('isNew') && readText(visit.refused.form, 'account').split(':')[1];
+  const newName = refusedName || generateAccountName();
   // The choice between expense and income also sends the account of the new category.
   const accountOptions = {
     [`expense:${newName}`]: t('money.entryKinds.EXPENSE'),

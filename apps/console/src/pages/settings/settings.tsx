@@ -5,6 +5,7 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Form, Input, MenuLink, Notice } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
+import { joinWithDots } from '../../texts/join';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
 import { BackupCard, loadBackup } from '../../parts/backup';
@@ -118,7 +119,7 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   const currentRules = orThrow(association, 'the association').rules;
   const cards = (Object.keys(groups) as Group[]).map((group) => <RuleCard group={group} currentRules={currentRules} />);
   return settingsPage(
-    { title: t('people.settings.title'), note: t('people.settings.help') },
+    { title: t('people.settings.title'), note: joinWithDots(association?.name, t('people.settings.help')) },
     <>
       {association && isCoordinator(visit) && (
         <MenuLink href={visit.linkTo('edit', association.id)} label={t('people.settings.rename')} />

@@ -1,5 +1,6 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
+import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice } from '../../parts/prices-alone/questions';
 import { leaveOutUnchangedDay } from './day-field';
@@ -39,7 +40,7 @@ export const sharedAssetForms = [
   defineForm('leaveRun', { unguarded: 'takesStep' }),
   defineForm('moveMaintenance'),
   defineForm('moveRun'),
-  defineForm('nameCustodians'),
+  defineForm('nameCustodians', { checks: [requireTicked('custodians')] }),
   defineForm('recordAcquisition', {
     checks: [leaveOutUnchangedDay, takeGrantsOffTotal],
     questions: [showCorrection, askAboutPlannedPrice],
@@ -53,7 +54,11 @@ export const sharedAssetForms = [
   defineForm('recordMeterReading', { unguarded: 'addsEntry' }),
   defineForm('recordPastUse', { unguarded: 'addsEntry', questions: [showBillOfNewEntry] }),
   defineForm('recordReturn', { unguarded: 'takesStep' }),
-  defineForm('registerAsset', { unguarded: 'addsEntry', questions: [askAboutSecondAction('SharedAsset')] }),
+  defineForm('registerAsset', {
+    unguarded: 'addsEntry',
+    questions: [askAboutSecondAction('SharedAsset')],
+    checks: [requireTicked('custodians')],
+  }),
   defineForm('releaseBooking', { unguarded: 'takesStep', questions: [askAboutLateRelease] }),
   defineForm('reportBreakdown', { unguarded: 'addsEntry' }),
   defineForm('reportDamage', { unguarded: 'addsEntry' }),

@@ -101,7 +101,8 @@ describe('The page of a bill or credit', () => {
   });
 
   it('offers to write off a bill before its due date, and names that date', async () => {
-    const { html } = await pageOf(item({ dueAt: '2026-04-01T00:00:00Z' }));
+    const node = item({ dueAt: '2026-04-01T00:00:00Z' });
+    const { html } = await opened(treasurerWith([], { node }, '?form=writeOff'), 'items', 'item_1');
     expect(html.match(/not due until March 31|beforeDue/g)).toEqual(['beforeDue', 'not due until March 31']);
   });
 
@@ -111,6 +112,6 @@ describe('The page of a bill or credit', () => {
       'items',
       'item_1',
     );
-    expect(html.match(/Outstanding|<form/g)).toEqual(['Outstanding']);
+    expect(html.match(/Outstanding|<form|form=/g)).toEqual(['Outstanding']);
   });
 });

@@ -1,0 +1,24 @@
+import { forms } from '.';
+import { runChecks } from '../forms/checks';
+import { toForm } from '../forms/requests';
+import { visitBy } from '../shown-pages.fixture';
+
+it.each([
+  ['createProgramKey', 'scopes'],
+  ['electLeader', 'scopes'],
+  ['inviteSuppliers', 'supplierIds'],
+  ['joinNetwork', 'each..*.'],
+  ['nameCustodians', 'custodians'],
+  ['prepareSignInSheet', 'personIds'],
+  ['proposeCharges', 'memberIds'],
+  ['registerAsset', 'custodians'],
+])('The form %s is sent only if something is ticked', async (mutation, name) => {
+  const check = (form: FormData) =>
+    runChecks(
+      forms.get(mutation)!,
+      form,
+      visitBy(['COORDINATOR'], () => ({})),
+    );
+  expect(await check(new FormData())).toMatchObject({ code: 'NOTHING_TICKED' });
+  expect(await check(toForm([[name, 'first']]))).toBeInstanceOf(FormData);
+});
