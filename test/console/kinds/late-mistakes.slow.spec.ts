@@ -18,9 +18,8 @@ test('Officers can correct a sale’s terms, a consortium’s statutes and share
   const at = async (page: Page) => (await page.goto(`${server.url}/village/${path}`), page);
   const text = async (page: Page) => (await at(page)).getByRole('main').innerText();
   const mends = async (page: Page, title: string, fields: Record<string, string>) => {
-    const [label = ''] = Object.keys(fields);
-    const card = (await at(page)).locator('section', { has: page.getByLabel(label) }).last();
-    expect(await mend(page, card, title, fields)).toEqual([]);
+    await at(page);
+    expect(await mend(page, page.getByRole('main'), title, fields)).toEqual([]);
   };
 
   await step('corrects the target, the unit and a grade of a sale', async () => {
@@ -129,7 +128,7 @@ test('Officers can correct a sale’s terms, a consortium’s statutes and share
     await mends(treasurer, 'Edit title', { Title: 'Dues 2026' });
     await first.goto(`${server.url}/village/money`);
     expect(await first.getByRole('main').innerText()).not.toContain('Deus');
-    await mends(treasurer, 'Correct due date', {
+    await mends(treasurer, 'Correct due date or amounts', {
       'Due on': '2026-03-31',
       'each of 3 members': '50',
       Reason: 'Mistyped.',

@@ -1,4 +1,4 @@
-import { forms } from '.';
+import { declaredForms } from '.';
 import { runChecks } from '../forms/checks';
 import { toForm } from '../forms/requests';
 import { visitBy } from '../shown-pages.fixture';
@@ -6,16 +6,18 @@ import { visitBy } from '../shown-pages.fixture';
 it.each([
   ['createProgramKey', 'scopes'],
   ['electLeader', 'scopes'],
+  ['inviteEnterprises', 'each.enterpriseIds.3.'],
   ['inviteSuppliers', 'supplierIds'],
   ['joinNetwork', 'each..*.'],
   ['nameCustodians', 'custodians'],
   ['prepareSignInSheet', 'personIds'],
   ['proposeCharges', 'memberIds'],
+  ['recordBidDeadlineTold', 'supplierIds'],
   ['registerAsset', 'custodians'],
 ])('The form %s is sent only if something is ticked', async (mutation, name) => {
   const check = (form: FormData) =>
     runChecks(
-      forms.get(mutation)!,
+      declaredForms.get(mutation)!,
       form,
       visitBy(['COORDINATOR'], () => ({})),
     );

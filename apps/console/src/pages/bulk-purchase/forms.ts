@@ -28,7 +28,7 @@ export const bulkPurchaseForms = [
   defineForm('endConflictOfInterest', { unguarded: 'takesStep' }),
   defineForm('giveLeftoverGoods', { unguarded: 'confirmsShown' }),
   defineForm('inspectDelivery', { unguarded: 'addsEntry', questions: [showCorrection] }),
-  defineForm('inviteEnterprises', { unguarded: 'addsEntry' }),
+  defineForm('inviteEnterprises', { unguarded: 'addsEntry', checks: [requireTicked('each.enterpriseIds.')] }),
   defineForm('inviteSuppliers', { unguarded: 'addsEntry', checks: [requireTicked('supplierIds')] }),
   defineForm('leaveOutUnpaid', { unguarded: 'confirmsShown' }),
   defineForm('makeCommitment', {
@@ -42,7 +42,7 @@ export const bulkPurchaseForms = [
   defineForm('openBids', { unguarded: 'takesStep' }),
   defineForm('openBulkPurchase', { unguarded: 'addsEntry', questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain', { unguarded: 'addsEntry' }),
-  defineForm('recordBidDeadlineTold', { unguarded: 'takesStep' }),
+  defineForm('recordBidDeadlineTold', { unguarded: 'takesStep', checks: [requireTicked('supplierIds')] }),
   defineForm('recordDelivery', { unguarded: 'addsEntry', questions: [showCorrection] }),
   defineForm('recordHandOut', { questions: [showCorrection] }),
   defineForm('recordInvoice', { unguarded: 'addsEntry', checks: [citeEarlierPaper], questions: [askAboutTotal] }),

@@ -60,7 +60,9 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
             href: (member) => linkTo('members', member.id),
           },
         }}
-        menu={isCoordinator(visit) && ((member) => <LeaveForm networkId={id} enterpriseId={member.id} />)}
+        menu={
+          isCoordinator(visit) && ((member: Members[number]) => <LeaveForm networkId={id} enterpriseId={member.id} />)
+        }
         empty={<EmptyState icon="people" title={t('people.members.empty')} />}
       />
       {isCoordinator(visit) && members.length + branches.length > 0 && (

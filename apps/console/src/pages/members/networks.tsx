@@ -72,7 +72,9 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
           },
           members: { label: t('common.members'), value: 'members', place: 'key' },
         }}
-        menu={isCoordinator(visit) && (({ id }) => <MenuLink href={linkTo('edit', id)} label={t('mend.edit')} />)}
+        menu={
+          isCoordinator(visit) && (({ id }: Network) => <MenuLink href={linkTo('edit', id)} label={t('mend.edit')} />)
+        }
         empty={<EmptyState icon="people" title={t('people.networks.empty')} />}
       />
       {isCoordinator(visit) && (

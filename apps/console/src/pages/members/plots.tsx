@@ -33,7 +33,7 @@ export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly en
           code: { label: t('people.plots.code'), value: 'plot' },
           location: { label: t('people.plots.location'), value: showLocation },
         }}
-        menu={mayLocate && ((plot) => <PlotForms enterpriseId={enterpriseId} of={plot} />)}
+        menu={mayLocate && ((plot: Plot) => <PlotForms enterpriseId={enterpriseId} of={plot} />)}
       />
       {mayLocate && (
         <MenuForm

@@ -98,7 +98,7 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
             place: 'end',
           },
         }}
-        menu={keepsBooks(visit) && ((supplier) => <SupplierMenu of={supplier} />)}
+        menu={keepsBooks(visit) && ((supplier: Supplier) => <SupplierMenu of={supplier} />)}
         empty={<EmptyState icon="truck" title={t(`people.${list}.empty`)} />}
       />
       {keepsBooks(visit) && <NewSupplier list={list} />}

@@ -20,7 +20,7 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
           sector: { label: t('people.clusters.sector'), value: 'sector' },
           territory: { label: t('people.clusters.territory'), value: 'territory' },
         }}
-        menu={isCoordinator(visit) && (({ id }) => <MenuLink href={linkTo('edit', id)} label={t('mend.edit')} />)}
+        menu={({ id }) => isCoordinator(visit) && <MenuLink href={linkTo('edit', id)} label={t('mend.edit')} />}
         empty={<EmptyState icon="flag" title={t('people.clusters.empty')} />}
       />
       {isCoordinator(visit) && (

@@ -4,6 +4,7 @@ import { addressWithForm, Badge, Card, Form, Input, MenuForm, MenuLink, MenuStep
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { isCoordinator, isViewer, useMemberVisit, type MemberVisit } from '../../visit';
+import { openFormByParameter } from '../../parts/corrections/former-address';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { Phone } from '../../parts/members/phone';
@@ -96,7 +97,11 @@ interface AppointProps {
 /** The officers with their roles, and the forms to give somebody a role. */
 export async function officers(visit: MemberVisit): Promise<PageContent> {
   const { t, address } = visit;
-  const data = await visit.query(document, { search: address.searchParams.get('q') });
+  // Earlier versions searched with `?q=`, which also opened the form.
+  const formerSearch = address.searchParams.get('q');
+  if (formerSearch) address.searchParams.set('name', formerSearch);
+  if (isCoordinator(visit)) openFormByParameter(visit, 'q', 'grantRole');
+  const data = await visit.query(document, { search: address.searchParams.get('name') });
   const id = address.searchParams.get('former');
   const former = id ? (await visit.query(formerDocument, { id })).person : null;
   return settingsPage(
@@ -174,7 +179,7 @@ function nameCandidates(visit: MemberVisit, { data, former }: AppointProps): Rec
       if (person) names[person.id] = joinWithCommas(...new Set([format.name(person), enterprise.name]));
     }
   }
-  if (address.searchParams.has('q')) return names;
+  if (address.searchParams.has('name')) return names;
   for (const { person } of data.association?.roles ?? []) {
     if (person) names[person.id] = format.name(person);
   }
@@ -210,7 +215,7 @@ function AppointmentForms({ data, former }: AppointProps) {
     <>
       <MenuStep name="grantRole" row="listed" title={t('people.officers.add')} button="primary">
         <Card>
-          <Search found={Object.keys(people).length} label={t('people.officers.search')} />
+          <Search name="name" found={Object.keys(people).length} label={t('people.officers.search')} />
           <a href={addressWithForm(visit, { form: 'grantRole', row: 'new' })}>{t('people.officers.newPerson')}</a>
           <Form
             mutation="grantRole"

@@ -108,7 +108,7 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
         },
         end: { label: t('keys.lastDay'), value: 'endsAt', cell: ({ endsAt }) => format.lastDay(endsAt) },
       }}
-      menu={keepsBooks(visit) && ((key) => !hasEnded(key) && <KeyMenu of={key} />)}
+      menu={keepsBooks(visit) && ((key: Key) => !hasEnded(key) && <KeyMenu of={key} />)}
     />
   );
 }

@@ -1,8 +1,8 @@
 import type { Check } from '../../forms/define-form';
 import { unclear } from '../../texts/typed';
 
-/** Refuses a form in which none of the tick boxes with this name is ticked. */
+/** Refuses a form in which none of the tick boxes whose names begin with this text is ticked. */
 export const requireTicked =
-  (name: string): Check =>
+  (prefix: string): Check =>
   (form) =>
-    form.has(name) ? form : unclear('NOTHING_TICKED', {});
+    [...form.keys()].some((name) => name.startsWith(prefix)) ? form : unclear('NOTHING_TICKED', {});

@@ -45,7 +45,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
         name={t('money.tabs.cashBook')}
         rows={data.isEmpty ? [] : buildRows(visit, data)}
         columns={cashBookColumns(visit, book, accountsInUse(data))}
-        menu={book.mayRecord && (({ line }) => offerCorrection(visit, book, line?.item))}
+        menu={book.mayRecord && (({ line }: Row) => offerCorrection(visit, book, line?.item))}
         filters={accounts}
         sortable={[]}
         hasSearch

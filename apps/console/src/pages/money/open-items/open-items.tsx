@@ -82,7 +82,7 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
         rows={isListEmpty ? [] : { ...rows, nodes: mainRows }}
         fileCells={fileCells(visit, book)}
         columns={buildColumns(visit, book, openTotal)}
-        menu={book.mayRecord && ((row) => <OpenItemMenu book={book} row={row} />)}
+        menu={book.mayRecord && ((row: Row) => <OpenItemMenu book={book} row={row} />)}
         filters={{ all: t('money.show.all'), overdue: t('money.show.overdue') }}
         sortable={address.searchParams.get('q') ? [] : Object.keys(orderByColumn)}
         hasSearch
@@ -244,7 +244,7 @@ function NotInTotal({ book, side, rows }: { book: Book; side: Side; rows: readon
       title={t(side === 'payables' ? 'money.apart.paidInAdvance' : 'money.apart.notYetDue')}
       note={t(`money.apart.${side}`)}
       rows={rows}
-      menu={book.mayRecord && ((row) => <OpenItemMenu book={book} row={row} />)}
+      menu={book.mayRecord && ((row: Row) => <OpenItemMenu book={book} row={row} />)}
       columns={{ name, status, open, action: side === 'receivables' && action }}
     />
   );

@@ -49,7 +49,7 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
         rows={nodes.length > 0 || address.search ? rows : []}
         fileCells={paymentCells(visit, book)}
         columns={buildColumns(visit, book, nodes)}
-        menu={book.mayRecord && ((item) => offerCorrection(visit, book, item))}
+        menu={book.mayRecord && ((item: Item) => offerCorrection(visit, book, item))}
         filters={t.labels('money.show', filterNames)}
         hasSearch
         download="payments"
