@@ -112,7 +112,8 @@ it('A cash form that the browser sends several times is saved once, and each ans
   };
   await fillIn();
   await page.locator('[name=agreed]').check();
-  const { url, body } = submission(page.root.querySelector('main form[method=post]')!, undefined, page.url());
+  const [form] = page.root.querySelectorAll('main form[method=post]');
+  const { url, body } = submission(form!, undefined, page.url());
   const answers = [...(await Promise.all([page.fetch(url, body), page.fetch(url, body)])), await page.fetch(url, body)];
   expect(answers.map(({ status }) => status)).toEqual([200, 200, 200]);
   expect(new Set(answers.map((answer) => answer.url)).size).toBe(1);

@@ -21,8 +21,8 @@ beforeAll(async () => {
   village = await found(server, 'village', 3);
   ({ agreementId } = await agreed(village, [millPrices, ...spices].join('\n')));
   [phone, officer] = await signIn(server, village, [village.members[0]!.by, village.by.coordinator]);
-  for (const cookie of (phone as HttpPage).cookies.getCookiesSync(phone.url()))
-    (laptop as HttpPage).cookies.setCookieSync(String(cookie), phone.url());
+  for (const { key, value, path } of (phone as HttpPage).cookies.getCookiesSync(phone.url(), { allPaths: true }))
+    (laptop as HttpPage).cookies.setCookieSync(`${key}=${value}; Path=${path}`, phone.url());
 });
 afterAll(() => server?.discard());
 

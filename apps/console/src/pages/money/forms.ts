@@ -49,7 +49,7 @@ export const moneyForms = [
     checks: [keepRecordedPaper],
     questions: [askAboutYear('paidAt')],
   }),
-  defineForm('reverseBatch', { unguarded: 'takesStep' }),
+  defineForm('reverseBatch', { unguarded: 'addsEntry' }),
   defineForm('correctBatch', { questions: [showCorrection] }),
   defineForm('editBatchTitle'),
   defineForm('reverseItem', {
