@@ -66,6 +66,14 @@ const histories: Record<string, History> = {
       ['payments', 'a write-off is reversed', 256598, 'on paper'],
     ],
   },
+  'a credit note exceeds its invoice without tax': {
+    seed: 246068,
+    steps: [
+      ['purchase', 'an approved invoice is voided', 612799, 'plainly'],
+      ['purchase', 'the supplier sends a credit note', 602567, 'plainly'],
+      ['purchase', 'goods that are left over go to another member after the bills', 684674, 'plainly'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

@@ -11,7 +11,7 @@ import { requireSame } from '../law';
 import { isRent, narrowToMember, sumAmount, sumBalance, sumTransfers, type Pocket } from './pocket';
 
 /** The right side of the equation, from the books. */
-function sumUsedUp(pocket: Pocket): number {
+export function sumUsedUp(pocket: Pocket): number {
   const { debts, advances, uninvoiced } = pocket;
   // Suppliers' bills count below zero on their accounts, and buyers' bills above.
   const billsLessProceeds = -sumPayable(debts.filter((debt) => debt.whose.party.kind !== 'MEMBER' || isRent(debt)));

@@ -6,6 +6,7 @@ import { groupBy, type Money } from '@jointly/kernel';
 import { sumPayable } from '../../books';
 import { addUpResultLines } from '../../figures';
 import { requireThat } from '../law';
+import { sumUsedUp } from './outsiders';
 import { sumAmount, sumTransfers, type Pocket } from './pocket';
 
 export function checkUncounted(pocket: Pocket): void {
@@ -15,7 +16,10 @@ export function checkUncounted(pocket: Pocket): void {
   const proceeds = sumPayable(debts.filter((debt) => debt.against === 'income' && !debt.action?.part));
   const isCompared = costAlone.minor > 0 || incomeAlone.minor > 0;
   const givenUp = sumBy(debts, ({ minor, lost }) => (minor < 0 ? lost : 0));
-  requireThat(isCompared || saved.minor <= proceeds + givenUp, `${name} saved ${saved.minor} without a hard baseline.`);
+  // A supplier's credit notes can exceed its invoices, once their tax is reclaimed.
+  const refunded = action.kind === 'bulkPurchase' ? -sumUsedUp(pocket) : 0;
+  const fromOutsiders = Math.max(proceeds + givenUp, refunded);
+  requireThat(isCompared || saved.minor <= fromOutsiders, `${name} saved ${saved.minor} without a hard baseline.`);
   if (action.kind !== 'sharedAsset' || lines.some(({ enterprise, amounts }) => enterprise && amounts.uncompared))
     return;
   const upkeep = -sumPayable(debts.filter(({ against }) => against === 'cost'));
