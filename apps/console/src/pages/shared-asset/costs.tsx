@@ -44,7 +44,6 @@ export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs:
       title={t('equipment.runningCosts')}
       action={mayRecord && <RecordCost asset={asset} suppliers={suppliers} />}
       rows={rows}
-      pageSize={10}
       hasSearch={rows.length > 10}
       download="costs"
       empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}

@@ -114,25 +114,36 @@ interface BookingProps extends AssetProps, Pick<DaysProps, 'isOnPaper'> {
   readonly firm: Firm;
 }
 
-/** Each row opens the booking form. Its address has the row's start as `row`. */
 function TimesToBook(props: BookingProps) {
   const visit = useAssetVisit();
   return (
     <Tasks>
-      {props.shownDays.flatMap((shownDay) =>
-        shownDay.choices.map((choice) => (
-          <Task
-            title={
-              <>
-                {visit.format.weekday(choice.start)} <small>{describeTime(visit, shownDay, choice)}</small>
-              </>
-            }
-            href={addressWithForm(visit, { form: 'requestBooking', row: choice.start })}
-          />
-        )),
-      )}
+      {props.shownDays.map((shownDay) => (
+        <DayToBook shownDay={shownDay} />
+      ))}
       {isOpened(visit, 'requestBooking') && <BookingForm {...props} />}
     </Tasks>
+  );
+}
+
+/** A day with one time is a link to the booking form as a whole. Otherwise each of its times is a link. */
+function DayToBook({ shownDay }: { readonly shownDay: ShownDay }) {
+  const visit = useAssetVisit();
+  const day = visit.format.weekday(shownDay.day.span.start);
+  const links = shownDay.choices.map((choice) => ({
+    time: describeTime(visit, shownDay, choice),
+    href: addressWithForm(visit, { form: 'requestBooking', row: choice.start }),
+  }));
+  const [first, second] = links;
+  if (first && !second) return <Task title={[day, ' ', <small>{first.time}</small>]} href={first.href} />;
+  return (
+    <Task title={day}>
+      <div class="as" role="group" aria-label={day}>
+        {links.map(({ time, href }) => (
+          <a href={href}>{time}</a>
+        ))}
+      </div>
+    </Task>
   );
 }
 
