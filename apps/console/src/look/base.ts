@@ -69,6 +69,8 @@ html:not(.stale) .stale-note, .stale :is([method=post] button, .checkout) { disp
   .cols.wraps > * { flex: 1 1 26rem; min-inline-size: min-content }
   .cols.aside { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr) }
   .aside-first > :first-child { order: 1 }
+  .cols.aside:has(> [data-kept]) { grid-template-rows: auto 1fr }
+  .cols.aside > [data-kept] { grid-area: 1 / 1 / span 2 }
   /* A page that is projected on a wall, for everybody at a meeting. */
   .wall { font-size: 175% }
 }

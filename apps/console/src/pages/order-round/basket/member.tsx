@@ -2,7 +2,7 @@
 // the joint order. Later the page shows what the member gets and pays.
 import { orThrow } from '@jointly/kernel';
 import { maySend } from '../../../api/mutations';
-import { Card, Checks, Columns, Facts, Form, LinkButton, Notice, Row, Stack, Stat, Stats } from '../../../components';
+import { Card, Checks, Columns, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from '../../../components';
 import type { Page } from '../../../page';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -274,10 +274,9 @@ export const memberPage: Page = async (visit, id = '', part) => {
       <OwnPlace round={round} basket={basket} isOrdering={editing !== undefined} />
       {editing ? (
         <Columns hasAside>
-          <Stack>
-            {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}
-            <BasketEditor editing={editing} roundId={id} enterpriseId={firm.id} />
-          </Stack>
+          {/* On a laptop, the style sheet puts both cards beside the form. */}
+          {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}
+          <BasketEditor editing={editing} roundId={id} enterpriseId={firm.id} />
           <WhatHappensNext round={round} />
         </Columns>
       ) : (

@@ -8,11 +8,12 @@ import {
   Card,
   EmptyState,
   Field,
-  FoldedForm,
   FollowUpButton,
   Input,
   LinkButton,
+  MenuForm,
   Notice,
+  Row,
   type TableColumns,
 } from '../../../components';
 import { readText } from '../../../forms/form-text';
@@ -221,15 +222,17 @@ export const importPage: Page = async (visit) => {
   // `visit.book` is the consortium that the page is about. It is not set on the association's own pages.
   const isForConsortium = Boolean(visit.book);
   const addSupplier = isForConsortium ? (
-    <FoldedForm
-      title={t('step.registerSupplier.title')}
-      mutation="registerSupplier"
-      values={bookValue(visit)}
-      submit={t('step.registerSupplier.submit')}
-      look="plain"
-    >
-      <Input name="name" label={t('common.name')} />
-    </FoldedForm>
+    <Row>
+      <MenuForm
+        title={t('step.registerSupplier.title')}
+        mutation="registerSupplier"
+        values={bookValue(visit)}
+        submit={t('step.registerSupplier.submit')}
+        button={suppliers.length > 0 ? 'plain' : 'primary'}
+      >
+        <Input name="name" label={t('common.name')} />
+      </MenuForm>
+    </Row>
   ) : (
     <LinkButton href={linkTo('people', 'suppliers')} look="primary">
       {t('common.addSupplier')}
