@@ -30,6 +30,12 @@ main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
   .table tr:has(> .has-menu > *) { padding-inline-end: 3rem }
   .table tr > td.has-menu:last-child { position: absolute; inset-block-start: 0; inset-inline-end: .125rem; inline-size: auto; min-inline-size: 0; margin: 0; padding: 0 }
 }
+/* Where the buttons need more room, they wrap among themselves, so that the menu stays beside them. */
+@media screen and (min-width: 48rem) {
+  .head:has(> .more) { flex-wrap: nowrap }
+  .head:has(> .more) > div:first-child { flex: 1 0 12rem }
+  .head > .actions:has(+ .more) { justify-content: end }
+}
 @media print { .more { display: none } .stage::details-content { content-visibility: visible } }
 
 .stage > summary { display: flex; align-items: center; gap: .75rem; padding: .75rem var(--pad) }
