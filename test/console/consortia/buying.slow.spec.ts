@@ -52,7 +52,7 @@ test('A consortium’s chair and treasurer run a bulk purchase that is paid from
   await step('its next step is her task, and not the association’s', async () => {
     await association.coordinator.goto(purchase);
     expect(await textOf(association.coordinator)).toContain('In the books of Export plc');
-    expect(await association.coordinator.locator('main form').count()).toBe(0);
+    expect(await association.coordinator.locator('main form, main a[href*="form="]').count()).toBe(0);
     await openTask(chair, 'Oilseed');
     await send(chair, 'Invite members');
     await third.goto(`${home}/purchases`);
@@ -62,7 +62,7 @@ test('A consortium’s chair and treasurer run a bulk purchase that is paid from
   await step('members request, and so does the chair for her own firm', async () => {
     await asMembers(request);
     await association.coordinator.goto(purchase);
-    expect(await association.coordinator.getByRole('link', { name: /paper/i }).count()).toBe(0);
+    expect(await association.coordinator.getByRole('link', { name: /paper/i, includeHidden: true }).count()).toBe(0);
   });
 
   await step('she adds a supplier and its offer, which the treasurer approves', async () => {

@@ -20,7 +20,8 @@ test('A consortium’s chair and treasurer start a joint sale, a fair campaign a
     await association.coordinator.goto(address);
     // Without a verifier, an impartial officer of the association may note what traders pay.
     const offered = association.coordinator.locator('main form input[name=do]:not([value=noteGatePrices])');
-    expect(await offered.count()).toBe(0);
+    const offeredInMenus = association.coordinator.locator('main a[href*="form="]:not([href*=noteGatePrices])');
+    expect([await offered.count(), await offeredInMenus.count()]).toEqual([0, 0]);
     return address;
   };
   const play = async (address: string, end: string, answers: Answers) => {
