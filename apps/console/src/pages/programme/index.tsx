@@ -54,7 +54,7 @@ async function clusterPage(
   chosenCluster: ChosenCluster,
   tab: 'plan' | 'organisation',
 ): Promise<PageContent> {
-  const { t, linkTo, address } = visit;
+  const { t, linkTo } = visit;
   const { id } = chosenCluster;
   const version = readWholeNumber(visit, 'version') || null;
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
