@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { buyerPays, contractCocoa, openCocoa } from '../../support/scenes/cocoa';
 import { evidence, found, kg } from '../../support/scenes/village';
-import { withScript } from '../browser/browser';
+import { lookAt } from '../browser/browser';
 import { layoutFaultsOf } from '../browser/faults';
 import { send, signIn, type Page } from '../driver';
 import { clutterOf, greatestHeight, heightWithEightRows } from '../driver/clutter';
@@ -24,11 +24,12 @@ test('The page of a sale with eight members is short in every stage, and its pri
     await caughtUp(server);
     await page.goto(server.url + path);
     expect(await page.locator('.primary').allTextContents()).toEqual([button]);
-    const shown = await withScript(page);
-    await shown.setViewportSize({ width: 1280, height: 800 });
-    expect(clutterOf(path, await shown.content())).toEqual([]);
-    expect(await shown.evaluate(heightWithEightRows)).toBeLessThanOrEqual(greatestHeight);
-    for (const width of [1024, 360]) expect(await layoutFaultsOf(shown, width)).toEqual([]);
+    await lookAt(page, async (shown) => {
+      await shown.setViewportSize({ width: 1280, height: 800 });
+      expect(clutterOf(path, await shown.content())).toEqual([]);
+      expect(await shown.evaluate(heightWithEightRows)).toBeLessThanOrEqual(greatestHeight);
+      for (const width of [1024, 360]) expect(await layoutFaultsOf(shown, width)).toEqual([]);
+    });
   }
 
   async function deliver(sellers: typeof members): Promise<void> {

@@ -14,7 +14,7 @@ import { Checkbox } from './choices';
 import { draftFor, draftId } from './draft';
 import { FirstValuesContext, FirstValuesField, Unmerged } from './first-values';
 import { Hidden } from './hidden';
-import { MutationContext, ReasonField } from './input';
+import { MutationContext } from './input';
 import { Row } from './layout';
 import { isOpened } from './menu/address';
 import { usePageState } from './page-state';
@@ -212,30 +212,3 @@ export function FollowUpButton({ mutation, values, then, done, children }: Follo
     </button>
   );
 }
-
-interface FoldedFormProps extends Omit<FormProps, 'submit'> {
-  readonly title: string;
-  readonly isOpen?: boolean;
-  /** Without it, the children have a button of their own. */
-  readonly submit?: string;
-}
-
-/** A form of which only the title is shown until somebody needs it. A refused form is open. */
-export function FoldedForm({ title, isOpen = false, submit, ...form }: FoldedFormProps) {
-  const visit = useVisit();
-  const isFilled = isRefused(visit, form) || draftFor(visit, form) !== undefined;
-  return (
-    <details open={isOpen || isFilled}>
-      <summary>{title}</summary>
-      {submit ? <Form submit={submit} {...form} /> : <MutationForm {...form} />}
-    </details>
-  );
-}
-
-/** A folded form that only asks for a reason, for example to take something back. */
-export const FormWithReason = ({ title, ...form }: Omit<FoldedFormProps, 'children'>) => (
-  <FoldedForm title={title} class="inline" {...form}>
-    <ReasonField />
-    <button>{title}</button>
-  </FoldedForm>
-);
