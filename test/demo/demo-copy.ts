@@ -1,3 +1,4 @@
+import { mapAsync } from 'es-toolkit';
 import { browser, hasBrowser } from '../console/browser/browser';
 import { newPhone } from '../console/browser/chromium';
 import { caughtUp } from '../support/harness/caught-up';
@@ -8,7 +9,7 @@ import { afterTest, step } from '../support/harness/story';
 import { clutterOf } from '../console/driver/clutter';
 import { compileAtSecondUse, expectSameAnswersCompiled, recordQueries } from './compiled-queries';
 import type { Ready } from './demo-process';
-import { chooseSamples, faultsOf, findLongPages, findPages, type Found, type Visitor } from './every-page';
+import { chooseSamples, faultsOf, findLongPages, findPages, visitWith, type Found, type Visitor } from './every-page';
 import { figuresAt } from './figures';
 import { expectSameFigures, furtherPages } from './same-figures';
 import { tryWrongAddresses } from './wrong-addresses';
@@ -42,13 +43,29 @@ async function expectGoodLooks({ url }: SpawnedServer, pages: readonly Found[]):
   expect(faults).toEqual([]);
 }
 
+/** Signs in the coordinators who run a sale, a campaign, machines or a consortium, and have no link of their own. */
+function visitAsOrganisers({ url, tokens }: Ready): Promise<Visitor[]> {
+  const query =
+    'mutation { giveOwnSignInCode(input: { idempotencyKey: "crawl-of-all-pages" }) { signInSheets { codes { half } } } }';
+  return mapAsync(['atuntaqui', 'bosawas', 'joiners'], async (association) => {
+    const headers = {
+      'content-type': 'application/json',
+      authorization: `Bearer ${tokens[association]!['coordinator']}`,
+    };
+    const answer = await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) });
+    const code = JSON.parse(await answer.text()).data.giveOwnSignInCode.signInSheets.at(-1).codes[0].half;
+    return { ...(await visitWith(`${url}/enter/${code}`)), interest: /^\/\w+\/(sales|campaigns|equipment|consortia)/ };
+  });
+}
+
 /** Opens all kinds of pages once, and runs every check on them. A restored copy serves them, since it can be watched. */
 export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitors: readonly Visitor[]): Promise<void> {
   compileAtSecondUse();
   const uses = recordQueries();
+  const organisers = await visitAsOrganisers(demo);
   const server = await restore(demo);
-  const atCopy = ({ home, open }: Visitor): Visitor => ({ home, open: (path) => open(server.url + path) });
-  const { pages, downloads, brokenLinks, opened } = await findPages(visitors.map(atCopy));
+  const atCopy = (visitor: Visitor): Visitor => ({ ...visitor, open: (path) => visitor.open(server.url + path) });
+  const { pages, downloads, brokenLinks, opened } = await findPages([...visitors, ...organisers].map(atCopy));
 
   await step('every link leads to a page or a download', () => {
     expect(brokenLinks).toEqual([]);

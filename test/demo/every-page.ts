@@ -17,6 +17,8 @@ export interface Found {
 export interface Visitor {
   readonly home: URL;
   readonly open: (path: string) => Promise<Response>;
+  /** The paths that the crawl opens for this person. Absent for all. */
+  readonly interest?: RegExp;
 }
 
 /** A page or a download, with the means to open further addresses as the same person. */
@@ -78,11 +80,11 @@ export async function findPages(visitors: readonly Visitor[]) {
   const crawled: Opened[] = [];
   // An address with a query, such as a sorted list or a download, is opened only by the first person who finds its link.
   const isNewVariant = firstOfEachKind(patternOf);
-  for (const { home, open } of visitors) {
+  for (const { home, open, interest } of visitors) {
     const isNewPage = firstOfEachKind(patternOf);
     // Workbooks have the same cells as the CSV file.
     const isChosen = (path: string): boolean => {
-      if (path.includes('=xlsx')) return false;
+      if (path.includes('=xlsx') || interest?.test(path) === false) return false;
       return path.includes('?') ? isNewVariant(path) : isNewPage(path);
     };
     for (const answer of await crawl(open, [home.pathname], isChosen)) crawled.push({ ...answer, open });
