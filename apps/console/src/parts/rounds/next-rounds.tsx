@@ -101,7 +101,10 @@ export function NewerPricesWait({ agreement }: { readonly agreement: Agreement }
   );
 }
 
-function NextRound({ agreement }: { readonly agreement: NextAgreement }) {
+/** With more suppliers than this, each has a link to its form in place of a button. */
+const mostButtons = 4;
+
+function NextRound({ agreement, hasButton }: { readonly agreement: NextAgreement; readonly hasButton: boolean }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { closesAt, deliveryAt, pickUp, deliveryAddress, cluster } = agreement.nextRound;
@@ -129,9 +132,14 @@ function NextRound({ agreement }: { readonly agreement: NextAgreement }) {
       <NewerPricesWait agreement={agreement} />
     </>
   );
+  const form = formToOpen(visit, agreement, valuesOfLastRound);
   return (
     <Task icon="basket" title={format.name(agreement.supplier)} note={note}>
-      <Form {...formToOpen(visit, agreement, valuesOfLastRound)} look={plannedRound ? 'plain' : 'primary'} />
+      {hasButton ? (
+        <Form {...form} look={plannedRound ? 'plain' : 'primary'} />
+      ) : (
+        <a href={linkTo('rounds', agreement.id, 'open')}>{form.submit}</a>
+      )}
     </Task>
   );
 }
@@ -141,7 +149,7 @@ export function NextRounds({ all: agreements }: { readonly all: readonly NextAgr
   return (
     <TaskCard title={t('round.list.next')} empty={false}>
       {agreements.map((agreement) => (
-        <NextRound agreement={agreement} />
+        <NextRound agreement={agreement} hasButton={agreements.length <= mostButtons} />
       ))}
     </TaskCard>
   );
