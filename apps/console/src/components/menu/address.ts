@@ -1,11 +1,8 @@
 // An entry of a menu opens its form at the address of its page, with `?form=<mutation>&row=<id>`.
 import type { Visit } from '../../visit';
 
-/**
- * `again` names an earlier entry that fills the form. `currency` and `supplier` are choices within it. `revise` is an
- * older way to open one.
- */
-const formParameters = new Set(['form', 'row', 'again', 'currency', 'supplier', 'revise']);
+/** `again` names an earlier entry that fills the form. `currency` and `supplier` are choices within it. */
+const formParameters = new Set(['form', 'row', 'again', 'currency', 'supplier']);
 
 /** Whether the address opens this form for any row. Long lists of options are loaded only then. */
 export const isOpened = ({ address }: Visit, name: string): boolean => address.searchParams.get('form') === name;

@@ -3,6 +3,7 @@ import { orThrow } from '@jointly/kernel';
 import { Badge, Columns, isOpened, isRefused, LinkButton, MenuLink, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
+import { openFormByParameter } from '../../parts/corrections/former-address';
 import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { loadPeople } from '../../parts/pickers/parties';
 import { isCoordinator, type MemberVisit } from '../../visit';
@@ -43,11 +44,8 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
   return clusterPage(visit, chosenCluster, part === 'organisation' ? 'organisation' : 'plan');
 };
 
-/** `?revise` is an older address of the plan's form. */
 const asksForPlanForm = (visit: MemberVisit): boolean =>
-  isOpened(visit, 'adoptClusterPlan') ||
-  isRefused(visit, { mutation: 'adoptClusterPlan' }) ||
-  visit.address.searchParams.has('revise');
+  isOpened(visit, 'adoptClusterPlan') || isRefused(visit, { mutation: 'adoptClusterPlan' });
 
 async function clusterPage(
   visit: MemberVisit,
@@ -56,6 +54,7 @@ async function clusterPage(
 ): Promise<PageContent> {
   const { t, linkTo } = visit;
   const { id } = chosenCluster;
+  openFormByParameter(visit, 'revise', 'adoptClusterPlan');
   const version = readWholeNumber(visit, 'version') || null;
   const data = await visit.query(programmeDocument, { id, version, supplier: searchedSupplier(visit) });
   const cluster = orThrow(data.cluster, 'the chosen cluster');
