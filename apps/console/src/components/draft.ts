@@ -14,7 +14,7 @@ interface WithDraft {
 /** The id of the form that is filled in. Links to its page end with it. */
 export const draftId = 'draft';
 
-interface FormIdentity {
+export interface FormIdentity {
   readonly mutation: string;
   readonly values?: Readonly<Record<string, string | number | undefined>> | undefined;
 }

@@ -1,6 +1,6 @@
 // Forms that send a mutation.
 import { randomUUID } from 'node:crypto';
-import { isUndefined, omitBy, sumBy } from 'es-toolkit';
+import { isUndefined, omitBy } from 'es-toolkit';
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Mutation } from '../api/mutations';
@@ -13,11 +13,10 @@ import { Button, LinkButton } from './button';
 import { Checkbox } from './choices';
 import { draftFor, draftId } from './draft';
 import { FirstValuesContext, FirstValuesField, Unmerged } from './first-values';
+import { isRefused, isSameForm, useAsCandidate } from './form-identity';
 import { Hidden } from './hidden';
 import { MutationContext } from './input';
 import { Row } from './layout';
-import { isOpened } from './menu/address';
-import { usePageState } from './page-state';
 
 export interface MutationFormProps {
   /** The mutation that it sends. */
@@ -128,37 +127,6 @@ function chooseIdempotencyKey({ refused }: Visit): string {
   const mayBeSaved = refused?.reasons.some(({ code }) => leavesOutcomeOpen(code));
   const earlierKey = refused && mayBeSaved ? readText(refused.form, 'idempotencyKey') : '';
   return earlierKey || randomUUID();
-}
-
-/** Whether this form was sent. If a page has several forms for one mutation, their fixed values tell them apart. */
-function isSameForm(sentForm: FormData, { mutation, values = {} }: Pick<MutationFormProps, 'mutation' | 'values'>) {
-  return (
-    sentForm.get('do') === mutation &&
-    Object.entries(values).every(([name, value]) => value === undefined || sentForm.get(name) === String(value))
-  );
-}
-
-export const isRefused = ({ refused }: Visit, form: Pick<MutationFormProps, 'mutation' | 'values'>): boolean =>
-  refused !== undefined && isSameForm(refused.form, form);
-
-/**
- * Says how well the refused form or the draft fits this form: the more of its fixed values they have, the better.
- * Returns undefined if neither is meant for it.
- */
-export function measureFit(visit: Visit, form: Pick<MutationFormProps, 'mutation' | 'values'>): number | undefined {
-  const fixedValues = Object.entries(omitBy(form.values ?? {}, isUndefined));
-  if (visit.refused) return isRefused(visit, form) ? fixedValues.length : undefined;
-  const draft = draftFor(visit, form);
-  return draft && sumBy(fixedValues, ([name, value]) => (draft.values.get(name) === value ? 1 : -1));
-}
-
-/** Notes that the request may be meant for this form on the page, and not for a menu's form with the same mutation. */
-function useAsCandidate(form: Pick<MutationFormProps, 'mutation' | 'values'>): void {
-  const visit = useVisit();
-  const { candidates } = usePageState();
-  const isNamed = isOpened(visit, form.mutation) && !visit.address.searchParams.has('row');
-  const fit = isNamed ? Infinity : measureFit(visit, form);
-  if (fit !== undefined) candidates.unshift({ fit });
 }
 
 export interface FormProps extends MutationFormProps {

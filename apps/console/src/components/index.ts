@@ -9,6 +9,7 @@ export * from './fields';
 export * from './figures';
 export { OutsideField, Unmerged } from './first-values';
 export * from './form';
+export { isRefused } from './form-identity';
 export * from './hidden';
 export * from './icon';
 export * from './input';

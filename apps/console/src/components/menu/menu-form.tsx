@@ -1,10 +1,10 @@
 // Entries of a menu that open a form. The form is then shown in place of the page.
-import { createHash } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { useVisit, VisitContext } from '../../visit';
 import { LinkButton, type Look } from '../button';
-import { Form, measureFit, type FormProps } from '../form';
+import { Form, type FormProps } from '../form';
+import { fingerprint, measureFit } from '../form-identity';
 import { ReasonField } from '../input';
 import { Card } from '../layout';
 import { usePageState } from '../page-state';
@@ -82,9 +82,6 @@ interface MenuFormProps extends EntryProps, Omit<FormProps, 'submit' | 'look' | 
   readonly isDangerous?: boolean | undefined;
 }
 
-const fingerprint = (values: object = {}): string =>
-  createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 10);
-
 /** An entry that opens a form. Saving and "Cancel" lead back to the page. */
 export function MenuForm(props: MenuFormProps) {
   const { title, heading, note, row, button, isWide, isDangerous = false, submit = title, ...form } = props;
@@ -92,7 +89,7 @@ export function MenuForm(props: MenuFormProps) {
   const back = addressWithForm(visit);
   const entry = { title, heading, note, button, isWide, isDangerous };
   return (
-    <MenuStep {...entry} name={form.mutation} row={row ?? fingerprint(form.values)} fit={measureFit(visit, form)}>
+    <MenuStep {...entry} name={form.mutation} row={row ?? fingerprint(form)} fit={measureFit(visit, form)}>
       <Card>
         <Form
           {...form}

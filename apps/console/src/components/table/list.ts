@@ -100,7 +100,7 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
     ? loadedRows
     : selectAndSortRows(loadedRows, { ...props, sort }, columns, state, visit);
   // A page from the API is shown whole. So are the rows after "Select all", so that each can be unticked.
-  const isShownWhole = connection || (props.select && state.isAllSelected);
+  const isShownWhole = connection || (props.select && state.isAllSelected) || mayHaveOpenedRow(props, visit);
   const largestPageSize = isShownWhole ? Infinity : (props.pageSize ?? rowsPerPage);
   const { page, pages, start, end } = findCurrentPage(state, matchingRows.length, largestPageSize);
   // An empty page from the API may be due to a search or a filter. The toolbar then has to stay.
@@ -122,6 +122,10 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
     shown: matchingRows.slice(start, end),
   };
 }
+
+/** The row of an opened form has to be found, even if newer rows have pushed it to another page. */
+const mayHaveOpenedRow = <Row>({ menu }: TableProps<Row>, { address }: Visit): boolean =>
+  Boolean(menu) && address.searchParams.has('row');
 
 /** Whether the address has a search (`q`), a filter (`show`), or the cursor of a later page (`after`). */
 const isNarrowed = (state: TableState): boolean =>

@@ -90,9 +90,7 @@ function createLoader<Row>(state: TableState, load: Load<Row>) {
 export async function loadPage<Row>({ address }: Visit, load: Load<Row>, id?: string): Promise<Connection<Row>> {
   const state = new TableState(address, id);
   const loadAfter = createLoader(state, load);
-  return state.get('download') || state.isAllSelected
-    ? asOnePage(await loadAll(loadAfter))
-    : loadAfter(state.get('after'));
+  return state.get('download') ? asOnePage(await loadAll(loadAfter)) : loadAfter(state.get('after'));
 }
 
 /** Like `loadPage`, for a list that grows with the years. A download loads its later pages while the file is sent. */

@@ -157,9 +157,9 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
  * "Select all" leads to all matching rows on one page, each with its own tick. While all rows are ticked, the style
  * sheet shows "Select none" in its place.
  */
-function SelectAll<Row>({ list: { state, shown, matching, connection } }: { readonly list: List<Row> }) {
+function SelectAll<Row>({ list: { state, shown, matching } }: { readonly list: List<Row> }) {
   const { t } = useVisit();
-  const hasOtherPages = shown.length < matching.length || connection?.pageInfo.hasNextPage || state.get('after');
+  const hasOtherPages = shown.length < matching.length;
   const renderLink = (ticks: 'all' | 'none', label: string) => (
     <a
       class={`select-${ticks}`}
