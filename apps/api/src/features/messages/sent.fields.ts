@@ -32,7 +32,7 @@ const sentShape = defineDocument('MessagesToPerson', 'How messages reach a perso
   obstacle: nullable(obstacles, 'Why messages do not reach them. Null if they do.'),
   hasFailedCode: described(
     Type.Boolean(),
-    'Whether the server gave up sending their newest sign-in code. False once they have signed in with the halves from officers.',
+    'Whether the server gave up sending their newest sign-in code. False once they have signed in with a code from two officers.',
   ),
   writtenAt: nullable(instantSchema, 'When the newest message was first sent. Null if there was none.'),
   subjectIds: described(Type.Array(idSchema), 'What it is about.'),

@@ -16,7 +16,7 @@ export function Search({ found, label, name = 'q' }: SearchProps) {
   const { t, address } = useVisit();
   const search = address.searchParams.get(name) ?? '';
   // The search keeps the opened form and other choices, and begins with the first page of names.
-  const keptParameters = omit(Object.fromEntries(address.searchParams), [name, 'after']);
+  const keptParameters = omit(Object.fromEntries(address.searchParams), [name, 'after', 'page', 'select', 'all']);
   return (
     <>
       <form method="get" class="inline">

@@ -49,7 +49,10 @@ export function applyWriteOffs(draft: Draft): void {
   }
 }
 
-/** How much of a payment the corrections of a debt have released, and not taken again. What they took themselves does not count. */
+/**
+ * How much of a payment a debt can claim back: what had paid it before a correction released that, less what
+ * corrections have matched with it since.
+ */
 function sumReleased(draft: Draft, { itemId }: Item, bills: readonly Item[]): number {
   const { items } = draft.account;
   const billIds = bills.map((bill) => bill.itemId);

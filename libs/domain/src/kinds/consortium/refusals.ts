@@ -105,7 +105,7 @@ export const consortiumRefusals = {
   EXCESS_ITEM_STAYS:
     'Jointly itself puts spending above the officers’ limit on the agenda. Leave this item as it is, so that the members vote on it.',
   MEETING_BEGAN: [
-    'It is too late. A meeting can be changed until it begins, and a proxy until the meeting ends.',
+    'It is too late. A meeting can be changed until it begins. A proxy can be given or changed until the meeting ends.',
     'meetingId',
     'REFRESH',
   ],

@@ -135,7 +135,13 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
           reference: (entry) => entry.reference,
         }}
         columns={buildColumns(visit)}
-        menu={({ id }) => <RejectForm id={id} title={t('money.confirm.reject')} />}
+        menu={(entry) => (
+          <RejectForm id={entry.id} title={t('money.confirm.reject')}>
+            <div>
+              <Details entry={entry} />
+            </div>
+          </RejectForm>
+        )}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
         form={{ mutation: 'decide', done: t('money.confirm.done') }}
         buttons={<Button look="primary">{t('approval.approveSelected')}</Button>}
