@@ -2,7 +2,6 @@
 // correction of earlier ones, or a cancellation, which has no amount. `rules/obligation.ts` explains its fields.
 // An obligation names the item that it cancels in `undoes`. A "reduction" is an item by which the decision on a dispute
 // lowered a bill.
-import { omit } from 'es-toolkit';
 import { accept, money, ifSet, type Cause, type Instant, type Money } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
@@ -12,10 +11,10 @@ import { buildItemsOfDebt, redateReplacement } from '../rules/billing-again';
 import { adjustReductions, nextItemId, postDecision, reduceEarlierItems } from '../rules/correcting-postings';
 import { calculateAmountToCancel } from '../rules/corrections';
 import { isStandingDecision } from '../rules/dispute-reductions';
+import { withoutPaidCredit } from '../rules/lowered-advances';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
-import { getMatches } from '../state/balances';
 import { ownCharges } from '../state/continued-bills';
 import { postingDateField } from '../state/dates';
 import { chooseDebtId } from '../state/debt-of-bill';
@@ -107,17 +106,3 @@ function replacedReductionEvents(state: AccountState, { undoes: itemId }: Obliga
 /** Whether the decision that caused this command was posted already. `decidedBy` lists the events of such decisions. */
 const isDecisionPosted = (account: AccountState, { undoes }: Obligation, cause?: Cause): boolean =>
   cause !== undefined && findItem(account, undoes)?.decidedBy?.includes(cause.eventId) === true;
-
-/**
- * Removes `undoes` from an obligation with `keepsPayout` if the credit that it names was paid out. The credit then
- * stays, and the obligation becomes a new debt.
- */
-function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
-  if (!data.keepsPayout || state.status !== 'OPEN') return data;
-  const credit = findItem(state, data.undoes);
-  if (!credit) return data;
-  const isPaid = getMatches(state, credit.itemId).some(
-    ({ debit, minor }) => minor > 0 && findItem(state, debit)?.kind === 'PAYMENT',
-  );
-  return isPaid ? omit(data, ['undoes']) : data;
-}

@@ -24,6 +24,7 @@ import {
   type Decision,
 } from './decided-amounts';
 import { reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
+import { listEarlierAdvances } from './lowered-advances';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
 import { trueFirst } from './sort-keys';
@@ -39,7 +40,11 @@ const nextReversal = (postings: Postings, obligation: Obligation, reversedId: st
 /** Takes as much of the amount as possible off earlier items, and returns the rest. Both are in minor units. */
 export function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: number, now: Instant): number {
   let remainingAmount = minor;
-  for (const id of listItemsToReduce(postings.account.items, obligation, minor)) {
+  const { account } = postings;
+  for (const id of [
+    ...listItemsToReduce(account.items, obligation, minor),
+    ...listEarlierAdvances(account, obligation),
+  ]) {
     const lowersDebt = remainingAmount < 0 && getOrThrow(postings.account.items, id).minor > 0;
     if (lowersDebt) remainingAmount += useUpReductions(postings, obligation, id, -remainingAmount);
     const restoresDebt = remainingAmount > 0 && obligation.corrects;

@@ -76,7 +76,7 @@ export type Obligation = FieldValues<typeof obligationFields> & {
  * Such an item gets `observed`, which fixes the days of grace that the association's rules give at this time.
  */
 export function newDebt(
-  { party, itemId, action, against, dueAt, guaranteed, foreignAmount, unsigned }: Obligation,
+  { party, itemId, action, against, dueAt, guaranteed, foreignAmount, unsigned, keepsPayout }: Obligation,
   amount: Money,
   now: Instant,
   { graceDays, paymentDueDays, paymentReference: reference }: AssociationRules,
@@ -85,7 +85,8 @@ export function newDebt(
   // The present formula of reliability does not use `reference`, but the event requires it.
   const observedField = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
   const isCostToPay = against === 'cost' && amount.minor < 0;
-  const usualDueAt = isCostToPay ? daysAfter(now, paymentDueDays) : now;
+  // A member gets the usual time to return an advance that it was paid by mistake.
+  const usualDueAt = isCostToPay || keepsPayout ? daysAfter(now, paymentDueDays) : now;
   return {
     itemId,
     kind: 'OBLIGATION',

@@ -1,8 +1,8 @@
-import { systemActor } from '@jointly/kernel';
+import { daysAfter, systemActor } from '@jointly/kernel';
 import { PostObligation } from '../../accounts';
 import { openItems } from '../../accounts/state/balances';
 import { isRefusalOfPerson } from '../../authority';
-import { delegateOf, etb, exporter, idIn, inspector, kg, memberId, SaleStory, treasurer } from '../../testing';
+import { bills, delegateOf, etb, exporter, idIn, inspector, kg, memberId, SaleStory, treasurer } from '../../testing';
 import { CloseSaleDeliveries, SendSaleLot } from './commands';
 
 const first = memberId(1);
@@ -42,8 +42,15 @@ describe('A corrected delivery to a joint sale', () => {
     story.pay(first, 156_00, { direction: 'OUT' });
     story.delivers(1, 50, { corrects: wrong });
     expect(openItems(story.account(first))).toMatchObject([
-      { kind: 'OBLIGATION', open: 78_00, action: { id: story.id } },
+      { kind: 'OBLIGATION', open: 78_00, action: { id: story.id }, dues: [{ dueAt: daysAfter(story.world.now, 30) }] },
     ]);
+  });
+
+  it('takes back all of an advance that was raised before, and opens the bill that it had settled', () => {
+    const { story, wrong } = sent();
+    bills(story, first, 35_00, 30, 'bill');
+    story.delivers(1, 0, { corrects: story.delivers(1, 110, { corrects: wrong }) });
+    expect(openItems(story.account(first))).toMatchObject([{ itemId: 'bill', open: 35_00 }]);
   });
 
   it('does not change the quantity in its lot if that was weighed a second time', () => {
