@@ -30,7 +30,8 @@ test('Every form that people reach asks about a concurrent edit, or has a reason
   afterTest(() => server.discard());
   const faults: string[] = [];
   const guarded = new Set<string>();
-  const [officersChoice, membersChoice] = [firstOfEachKind(kindOf), firstOfEachKind(kindOf)];
+  const officersChoice = firstOfEachKind(kindOf);
+  const membersChoice = firstOfEachKind(kindOf);
   for (const [association, who] of people) {
     const open = await signedIn(server, await Client.of(server, who, association));
     const isNew = who.startsWith('member') ? membersChoice : officersChoice;

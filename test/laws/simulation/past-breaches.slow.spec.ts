@@ -74,6 +74,7 @@ const histories: Record<string, History> = {
       ['purchase', 'goods that are left over go to another member after the bills', 684674, 'plainly'],
     ],
   },
+  'the cost of a completed run is withdrawn and stated again': { seed: 239867, steps: [] },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

@@ -129,7 +129,9 @@ export class Erring {
       return sentAgain;
     }
     this.withdrawWaiting(attempt);
-    return send(right);
+    const answer = send(right);
+    // Only a part of some entries waits, such as the cost of a completed run. The rest stands, and is corrected.
+    return answer.refusal && this.mistake.correct ? this.mend(attempt, right, send) : answer;
   }
 
   private withdrawWaiting({ waiting }: WrongAttempt): void {

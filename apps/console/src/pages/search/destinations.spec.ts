@@ -8,7 +8,7 @@ import { findMatches } from './match';
 import { listOffers } from './offered';
 
 function find(roles: string[], text: string, language = 'en', books: Books = []): string[] {
-  const t = translatorFor(language as 'en');
+  const t = translatorFor(language);
   return findMatches(t, text, listOffers(visitBy(roles, undefined, { t }), books)).map(({ href }) => href);
 }
 
