@@ -42,15 +42,19 @@ function needsPermitNotice(visit: MemberVisit): boolean {
 
 /** What became of the form that was sent: why it was refused, or what happened. */
 function Outcome() {
-  const { format, refused, done } = useVisit();
+  const { t, format, refused, done } = useVisit();
   if (!refused)
     return done ? (
       <Notice tone="good" role="status" id="done">
         {done}
       </Notice>
     ) : null;
+  const savedParts = refused.savedMutations?.flatMap((mutation) => t.optional(`frame.savedPart.${mutation}`) ?? []);
   return (
     <Notice tone="bad" role="alert" id={reasonsId}>
+      {savedParts?.map((text) => (
+        <p>{text}</p>
+      ))}
       {refused.reasons.map((reason) => (
         <p>
           {reason.about && `${reason.about}: `}

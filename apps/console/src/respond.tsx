@@ -2,6 +2,7 @@
 import { orThrow } from '@jointly/kernel';
 import { findLanguage, translatorFor } from '@jointly/languages';
 import { matchRoute, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
+import { noAssociationPage } from './address/not-found';
 import { withoutWrongValues } from './address/wrong-values';
 import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
@@ -108,11 +109,15 @@ const handlers: Readonly<Record<RouteName, Handler>> = {
     messages ? messageChoicePage(visit, messages, pageId, await readForm(request)) : askToSignIn(visit, messages),
   shortLink: ({ server, visit }, [association = '', token = '']) =>
     followShortLink(visit, server.messages, association, token),
-  association: ({ request, server, visit }, [association, ...path]) =>
-    server.signedIn
-      ? respondForAssociation(request, server, visit, orThrow(association, 'the association in the path'), path)
-      : askToSignIn(visit, server.messages),
+  association: handleAssociation,
 };
+
+function handleAssociation({ request, server, visit }: Call, [name, ...path]: readonly string[]) {
+  const association = orThrow(name, 'the association in the path');
+  if (server.signedIn) return respondForAssociation(request, server, visit, association, path);
+  const canExist = /^[\w-]+$/.test(association);
+  return canExist ? askToSignIn(visit, server.messages) : renderPage(visit, noAssociationPage(visit, association));
+}
 
 /** The page to sign in, a link with a code, and the forms that send a code or ask for one. */
 async function handleSignIn({ request, server, visit }: Call, [code]: readonly string[]): Promise<Response> {

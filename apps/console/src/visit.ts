@@ -28,6 +28,8 @@ export class QueryFailed extends Error {
 interface Refused {
   readonly form: FormData;
   readonly reasons: readonly Refusal[];
+  /** A form can send several mutations. These were carried out. */
+  readonly savedMutations?: readonly string[];
 }
 
 /** A member enterprise for which the person acts. */

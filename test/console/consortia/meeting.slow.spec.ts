@@ -183,5 +183,6 @@ test('A consortium’s meeting takes votes from phones and from tellers, and has
     await expect(send(chair, 'Record decision', { ...bill, Amount: '5,001' })).rejects.toThrow('art. 11');
     await send(chair, 'Record decision', { Amount: '5,000' });
     await chair.getByText('Decision recorded.').waitFor();
+    expect(await chair.getByRole('main').innerText()).toContain('A stand');
   });
 });

@@ -12,7 +12,7 @@ import { pressInService, testingRun } from '../../support/scenes/workshop';
 import { choose, menuEntries, send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
-const editTexts = 'Edit title and texts';
+const editEntryAt = (path: string) => (path.startsWith('rounds/') ? 'Edit title and code' : 'Edit title and texts');
 
 async function start() {
   const server = await SpawnedServer.here();
@@ -25,7 +25,7 @@ async function start() {
   };
   const edit = async (page: Page, path: string, fields: Record<string, string>) => {
     await open(page, path);
-    await choose(page, editTexts);
+    await choose(page, editEntryAt(path));
     await send(page, 'Save', fields);
   };
   return { server, village, signInBoth, open, edit };
@@ -69,7 +69,7 @@ test('A coordinator edits the title of each kind of joint action on its page', a
       title,
     ]);
     await open(member, path);
-    expect([path, ...(await menuEntries(member))]).not.toContain(editTexts);
+    expect([path, ...(await menuEntries(member))]).not.toContain(editEntryAt(path));
   }
   const assetId = paths[2]!.split('/')[1]!;
   await village.by.coordinator.does('scheduleRun', testingRun(assetId));

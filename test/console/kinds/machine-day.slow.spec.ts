@@ -66,7 +66,7 @@ test('A machine’s bookings are cancelled and extended, and its uses are disput
     expect(await submit(member, { 'What is wrong?': 'We were closed.' })).toBe('');
     await shows(custodian, `${server.url}/village`, 'Check a disputed use');
     await shows(custodian, uses, /Disputed uses[^]*We were closed/);
-    await openInRow(custodian, 'We were closed', 'Keep as it is');
+    await custodian.getByRole('link', { name: 'Keep as it is' }).click();
     expect(await submit(custodian, { 'What you checked': 'It is your signature.' })).toBe('');
     await shows(member, uses, 'Checked and kept: It is your signature.');
   });

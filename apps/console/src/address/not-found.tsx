@@ -1,7 +1,8 @@
 // The page for an address that names nothing. It is the same for things that the viewer may not see.
+import type { ComponentChildren } from 'preact';
 import { Card, LinkButton, Row } from '../components';
 import type { PageContent } from '../frame';
-import { takesPart, useMemberVisit, type MemberVisit } from '../visit';
+import { takesPart, useMemberVisit, type MemberVisit, type Visit } from '../visit';
 
 /** Punctuation, spaces and quotation marks that are easily copied with a link. */
 const copiedEnding = /(?:[.,;:!)\]'*]|%(?:20|22|27|3E)){1,5}$/;
@@ -28,13 +29,31 @@ function WaysOn() {
 export function notFoundPage(member: MemberVisit): PageContent {
   const { t } = member;
   if (!takesPart(member)) return { title: t('frame.noRole'), body: <h1>{t('frame.noRole')}</h1>, status: 403 };
+  return withWaysOn(member, <WaysOn />);
+}
+
+/** The page for a name that no association can have, such as "village.". It does not tell which associations exist. */
+export function noAssociationPage(visit: Visit, name: string): PageContent {
+  const { t } = visit;
+  const hasEnding = copiedEnding.test(name);
+  return withWaysOn(
+    visit,
+    <Row>
+      <LinkButton href={hasEnding ? `/${name.replace(copiedEnding, '')}` : '/'} look="primary">
+        {t(hasEnding ? 'address.withoutEnding' : 'address.goHome')}
+      </LinkButton>
+    </Row>,
+  );
+}
+
+function withWaysOn({ t }: Visit, waysOn: ComponentChildren): PageContent {
   const title = t('frame.notFound');
   const body = (
     <>
       <h1>{title}</h1>
       <Card>
         <p>{t('address.checkLink')}</p>
-        <WaysOn />
+        {waysOn}
       </Card>
     </>
   );

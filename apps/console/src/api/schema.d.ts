@@ -3666,6 +3666,7 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'newEmail': { name: 'newEmail'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'newName': { name: 'newName'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'newPhone': { name: 'newPhone'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'original': { name: 'original'; type: { kind: 'INTERFACE'; name: 'Node'; ofType: null; } };
       'otherPhones': { name: 'otherPhones'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };

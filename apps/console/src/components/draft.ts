@@ -21,13 +21,14 @@ export interface FormIdentity {
 
 /**
  * Returns the visit's draft if it is meant for this form, and otherwise undefined. If a page has several forms for one
- * mutation, the ids among their fixed `values` tell them apart.
+ * mutation, the ids among their fixed `values` tell them apart. A correction takes only a draft that names its record.
  */
 export function draftFor({ draft }: WithDraft, { mutation, values = {} }: FormIdentity): Draft | undefined {
   if (draft?.mutation !== mutation) return undefined;
   for (const [name, value] of Object.entries(values)) {
     const isForOtherRecord = name.endsWith('Id') && (draft.values.get(name) ?? value) !== value;
-    if (isForOtherRecord) return undefined;
+    const isOtherCorrection = name.startsWith('corrects') && Boolean(value) && draft.values.get(name) !== value;
+    if (isForOtherRecord || isOtherCorrection) return undefined;
   }
   return draft;
 }

@@ -1,6 +1,7 @@
 // A page is rendered from top to bottom, once. On the way, its components note here what concerns the whole page.
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
+import type { Visit } from '../visit';
 
 export interface MenuEntry {
   readonly href: string;
@@ -30,6 +31,9 @@ export class PageState {
   readonly menu: MenuEntry[] = [];
   readonly candidates: Candidate[] = [];
   private readonly counts = new Map<string, number>();
+
+  /** @param entered what the request brings for any form of the page */
+  constructor(readonly entered: Pick<Visit, 'refused' | 'draft' | 'wrongValues'> = {}) {}
 
   /** Counts a use of this name, and returns how often the page has used it so far. */
   count(name: string): number {

@@ -35,6 +35,8 @@ export interface Outcome extends Pick<Sent, 'awaitsApproval'> {
   /** The secret of a key that the form created. It is shown only once. */
   readonly secret?: string;
   readonly hasCreated?: boolean;
+  /** The mutations of the requests that were carried out, even if others were refused. */
+  readonly savedMutations?: readonly string[];
 }
 
 /**
@@ -49,6 +51,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   const questions = await askQuestions(declaration, form, member, sender.aboutRepeat);
   if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
+  const savedMutations: string[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
   let hasCreated = false;
   for (const request of splitIntoRequests(checkedForm)) {
@@ -58,6 +61,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
     // Of several requests, a certain `true` outweighs `'unknown'`.
     if (result.awaitsApproval && awaitsApproval !== true) awaitsApproval = result.awaitsApproval;
     if (result.secret) return { reasons, awaitsApproval, secret: result.secret };
+    if (result.refused.length === 0) savedMutations.push(mutation);
     hasCreated ||= Boolean(result.createdId);
     completeNextPage(form, result);
     // A form that was not split is its own request, and its refusals need not name a row.
@@ -67,7 +71,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   }
   const isFullyDone = reasons.length === 0 && !awaitsApproval;
   const sendsFollowUp = isFullyDone && form.has('followUp');
-  if (!sendsFollowUp) return { reasons, awaitsApproval, hasCreated };
+  if (!sendsFollowUp) return { reasons, awaitsApproval, hasCreated, savedMutations };
   const followUpOutcome = await sendFollowUp({ ...sender, aboutRepeat: [] }, form);
   return { ...followUpOutcome, hasCreated };
 }

@@ -13,6 +13,7 @@ import {
   type PersonDocument,
   type PlotDocument,
 } from '@jointly/read-models';
+import { Type } from '@sinclair/typebox';
 import type { ReadModels } from '@jointly/installation';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
@@ -76,6 +77,7 @@ export async function peopleShownTo(viewer: Viewer, ids: readonly string[], mode
   const reachableOfficers = viewer.roles.includes('CDA') ? viewer.officers : [];
   const hiddenContacts = { phone: null, email: null };
   const hiddenDetails = {
+    corrections: {} as NonNullable<PersonDocument['corrections']>,
     newPhone: null,
     newEmail: null,
     otherPhones: null,
@@ -88,6 +90,22 @@ export async function peopleShownTo(viewer: Viewer, ids: readonly string[], mode
     return { ...person, ...hiddenDetails, ...hiddenContacts };
   });
 }
+
+export const personNewName = defineField(personShape, 'newName', {
+  description:
+    'A corrected name that another person has not confirmed yet. `name` stays until then. For coordinators, treasurers and the person.',
+  type: Type.String(),
+  nullable: true,
+  resolve: ({ id, corrections }: PersonDocument, { ask }) => (corrections?.name ? ask(waitingName, { id }) : null),
+});
+
+const waitingName = defineQuery({
+  waitsFor,
+  async answer(viewer, { id }: { readonly id: string }, models) {
+    const [shownPerson] = await peopleShownTo(viewer, [id], models);
+    return models.name(shownPerson?.corrections?.name ?? null) ?? null;
+  },
+});
 
 /** @throws Fault NOT_FOUND */
 export const person = defineField('Query', 'person', {

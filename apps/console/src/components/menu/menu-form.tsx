@@ -1,6 +1,7 @@
 // Entries of a menu that open a form. The form is then shown in place of the page.
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
+import { Unmerged } from '../first-values';
 import { useVisit, VisitContext } from '../../visit';
 import { LinkButton, type Look } from '../button';
 import { Form, type FormProps } from '../form';
@@ -34,6 +35,9 @@ interface MenuStepProps extends EntryProps {
   readonly children?: ComponentChildren;
 }
 
+/** A form hides other forms' refusals and drafts from its content. An entry that stands inside of it needs them. */
+const useVisitOfEntry = () => ({ ...useVisit(), ...usePageState().entered });
+
 /** Returns the entry's address, and whether this request has it. Without `row`, an address means the page's own entry. */
 function useAddress({ name, row = '' }: MenuStepProps) {
   const visit = useVisit();
@@ -50,12 +54,12 @@ function useAddress({ name, row = '' }: MenuStepProps) {
 /** An entry that opens its children, for a step that is more than one plain form. */
 export function MenuStep(props: MenuStepProps, contexts: object) {
   const { title: label, heading, note, button, isWide, isDangerous, children } = props;
-  const visit = useVisit();
+  const visit = useVisitOfEntry();
   const page = usePageState();
   const row = useContext(RowContext);
   const { href, isAsked } = useAddress(props);
   // The page is rendered only to read the present values of its forms.
-  if (visit.onForm) return <>{children}</>;
+  if (visit.onForm) return <Unmerged>{children}</Unmerged>;
   const fit = isAsked ? Infinity : props.fit;
   if (fit !== undefined) {
     const title = heading ?? (row ? visit.t('frame.mendingTitle', { way: label, name: row.about }) : label);
@@ -85,7 +89,7 @@ interface MenuFormProps extends EntryProps, Omit<FormProps, 'submit' | 'look' | 
 /** An entry that opens a form. Saving and "Cancel" lead back to the page. */
 export function MenuForm(props: MenuFormProps) {
   const { title, heading, note, row, button, isWide, isDangerous = false, submit = title, ...form } = props;
-  const visit = useVisit();
+  const visit = useVisitOfEntry();
   const back = addressWithForm(visit);
   const entry = { title, heading, note, button, isWide, isDangerous };
   return (

@@ -1,5 +1,6 @@
 import { h } from 'preact';
-import { MenuForm, PageHeader, ReasonField, Table } from '..';
+import { draftFor } from '../draft';
+import { MenuForm, MutationForm, PageHeader, ReasonField, Table } from '..';
 import { visitBy } from '../../shown-pages.fixture';
 import { renderWithMenus } from './render';
 
@@ -7,12 +8,13 @@ const mutation = 'voidAssetCost';
 const entry = (title: string, values: object = {}) =>
   h(MenuForm, { title, mutation, values: { assetId: 'asset_1', ...values } }, h(ReasonField, {}));
 
-function show(path: string, rows: string[], sent?: Record<string, string>): string {
+function show(path: string, rows: string[], sent?: Record<string, string>, more: object = {}): string {
   const form = new FormData();
   for (const [name, value] of Object.entries(sent ?? {})) form.set(name, value);
   const visit = visitBy([], undefined, {
     address: new URL(path, 'http://console'),
     refused: sent && { form, reasons: [] },
+    ...more,
   });
   const table = h(Table<string>, {
     name: 'Costs',
@@ -21,7 +23,9 @@ function show(path: string, rows: string[], sent?: Record<string, string>): stri
     columns: { name: { label: 'Name', value: (name) => name } },
     menu: (corrects) => entry('Correct', { corrects }),
   });
-  const body = [h(PageHeader, { title: 'Press' }), table, entry('Add a cost')];
+  // As on a ballot paper, the menus stand inside another form.
+  const inForm = h(MutationForm, { mutation: 'castBallot' }, table);
+  const body = [h(PageHeader, { title: 'Press' }), inForm, entry('Add a cost')];
   return renderWithMenus(visit, { title: 'Press', body }, (content) => content.body);
 }
 
@@ -42,6 +46,15 @@ describe('An entry of a menu', () => {
 
   it('still opens after its row has moved to the next page', () => {
     expect(headingOf(show(linkToBelt, ['Grease', 'Oil', 'Belt']))).toBe('Correct: Belt');
+  });
+
+  it.each([
+    [{ assetId: 'asset_1', corrects: 'Belt' }, 'Correct: Belt'],
+    [{ assetId: 'asset_1' }, 'Add a cost'],
+  ])('takes a draft only if that is meant for its record (%j)', (values, heading) => {
+    const draft = { mutation, values: new Map(Object.entries(values)) };
+    expect(headingOf(show('/press', ['Oil', 'Belt'], undefined, { draft }))).toBe(heading);
+    expect(draftFor({ draft }, { mutation, values: { assetId: 'asset_1', corrects: 'Oil' } })).toBeUndefined();
   });
 
   it('says so if its row is gone', () => {

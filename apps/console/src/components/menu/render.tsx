@@ -19,7 +19,8 @@ interface Content {
 const slot = renderToString(<PageMenuSlot />);
 
 function render(visit: Visit, children: ComponentChildren, contexts?: object) {
-  const page = new PageState();
+  const { refused, draft, wrongValues } = visit;
+  const page = new PageState({ refused, draft, wrongValues });
   const toHtml = (part: ComponentChildren) =>
     renderToString(
       <VisitContext.Provider value={visit}>

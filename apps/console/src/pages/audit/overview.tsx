@@ -1,4 +1,5 @@
 // The first page of an audit: what the permit covers, and the steps of an audit in their order.
+import { withQuery } from '../../address/with-query';
 import { Card, Facts, Task, TaskCard } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit } from '../../visit';
@@ -24,7 +25,7 @@ export const overview: AuditPage = (visit) => {
           <Task
             title={t('audit.steps.books')}
             note={t('audit.about.books')}
-            href={`${linkTo('money')}?${new URLSearchParams(getUsualDays(visit))}`}
+            href={withQuery(linkTo('money'), getUsualDays(visit))}
           />
         )}
         {steps

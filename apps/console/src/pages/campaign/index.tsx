@@ -3,7 +3,7 @@ import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, loadFormOptions } from '../../parts/funding/contributors';
-import { Raised } from '../../parts/funding/raised';
+import { Raised, waitsForWithdrawals } from '../../parts/funding/raised';
 import { maySend } from '../../api/mutations';
 import { FundingSteps, isFunded, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
@@ -86,7 +86,7 @@ function CallOff({ campaign }: CampaignProps) {
 function ForMember({ campaign, firm }: CampaignProps & { readonly firm: Firm }) {
   return (
     <>
-      <Waiting of={campaign} />
+      {!waitsForWithdrawals(campaign) && <Waiting of={campaign} />}
       <Contribution firm={firm} action={campaign} />
       <SalesReport firm={firm} campaign={campaign} />
       <Raised action={campaign} />
@@ -105,7 +105,7 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
     <Stack>
       <FundingSteps action={campaign} needsMoney={needsMoney(campaign)} {...{ members, target, suppliers }} />
       <CampaignSteps data={data} />
-      <Waiting of={campaign} />
+      {!waitsForWithdrawals(campaign) && <Waiting of={campaign} />}
       <Raised action={campaign} />
     </Stack>
   );

@@ -1,3 +1,4 @@
+import { withQuery } from '../../address/with-query';
 import { maySend } from '../../api/mutations';
 import { useMemberVisit } from '../../visit';
 import type { Founding } from './founding.query';
@@ -33,6 +34,6 @@ export function Admission({ of: consortium, signature }: AdmissionProps) {
   if (meeting)
     return <a href={linkTo('meetings', meeting.id)}>{t('consortium.join.onAgenda', { title: meeting.title })}</a>;
   if (!maySend(consortium, 'callMeeting')) return <>{t('consortium.join.waits')}</>;
-  const query = new URLSearchParams({ admit: signature.enterprise?.id ?? '' }).toString();
-  return <a href={`${linkTo('consortia', consortium.id, 'call')}?${query}`}>{t('consortium.join.putOnAgenda')}</a>;
+  const href = withQuery(linkTo('consortia', consortium.id, 'call'), { admit: signature.enterprise?.id });
+  return <a href={href}>{t('consortium.join.putOnAgenda')}</a>;
 }

@@ -1,5 +1,6 @@
 // One item on the page of a meeting: its question, the state of its vote, and what the viewer can do about it.
 import { orThrow } from '@jointly/kernel';
+import { withQuery } from '../../address/with-query';
 import { Badge, Card, Notice, Row, RowMenu } from '../../components';
 import { isAboveZero, subtract } from '../../parts/money/amounts';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -100,9 +101,10 @@ function BackgroundLink({ meeting, item: { motion } }: ItemProps) {
   const { t, linkTo } = useMemberVisit();
   if (motion.subject === 'GUARANTEE' && motion.enterprise)
     return <a href={linkTo('records', motion.enterprise.id)}>{t('record.lender.open')}</a>;
-  if (motion.subject === 'APPROVE_EXCESS')
-    return <a href={`${linkTo('consortia', meeting.consortium.id)}#excesses`}>{t('consortium.excess.see')}</a>;
-  return null;
+  if (motion.subject !== 'APPROVE_EXCESS') return null;
+  // A folded table is open if the address names one of its pages.
+  const withOpenTable = withQuery(linkTo('consortia', meeting.consortium.id), { 'excesses.page': '1' });
+  return <a href={`${withOpenTable}#excesses`}>{t('consortium.excess.see')}</a>;
 }
 
 /** Shows the books to those who vote on the accounts or on a payout, and warns if the motion names a higher amount. */

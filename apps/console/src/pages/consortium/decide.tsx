@@ -56,14 +56,13 @@ interface DecisionFormProps {
 
 function DecisionForm({ consortiumId, motion: { label, values, fields }, choices }: DecisionFormProps) {
   const { t, linkTo } = useMemberVisit();
-  const back = linkTo('consortia', consortiumId);
   return (
     <Card title={label}>
       <FindSupplier of={choices.suppliers} />
       <Form
         mutation="makeOfficerDecision"
-        then={back}
-        cancel={back}
+        then={linkTo('consortia', consortiumId, 'activity')}
+        cancel={linkTo('consortia', consortiumId)}
         submit={t('consortium.decide.submit')}
         values={{ consortiumId, ...mapKeys(values, (_, name) => `motion.${name}`) }}
       >

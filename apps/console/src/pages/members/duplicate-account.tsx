@@ -1,5 +1,6 @@
 // A member that was entered twice can be joined to the original only when the duplicate's account is empty.
 // This file shows a step for each item that is still on that account.
+import { withQuery } from '../../address/with-query';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { loadAll } from '../../api/all';
 import { Card, Form, Input, LinkButton, Notice, Row, Stack } from '../../components';
@@ -77,8 +78,7 @@ export async function loadDuplicateAccount(visit: MemberVisit, partyId: string) 
   if (!originalId) return undefined;
   const allItems = await loadAll(async (after) => (await query(document, { partyId, after })).accountItems);
   const search = address.searchParams.get('q');
-  const parameters = new URLSearchParams({ member: partyId, ...(search && { q: search }), stays: originalId });
-  const here = `${linkTo('members', 'duplicate')}?${parameters.toString()}`;
+  const here = withQuery(linkTo('members', 'duplicate'), { member: partyId, q: search ?? '', stays: originalId });
   return { partyId, originalId, items: listRemainingItems(allItems), here };
 }
 

@@ -1,4 +1,5 @@
 // What a coordinator can change about a member.
+import { withQuery } from '../../address/with-query';
 import { Hidden, Input, MenuForm, MenuLink, MutationContext } from '../../components';
 import { useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
@@ -61,7 +62,7 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
       ) : (
         <MenuForm title={t('people.members.readmit')} mutation="admitMember" values={{ enterpriseId: id }} />
       )}
-      <MenuLink href={`${visit.linkTo('members', 'duplicate')}?member=${id}`} label={t('people.join.title')} />
+      <MenuLink href={withQuery(visit.linkTo('members', 'duplicate'), { member: id })} label={t('people.join.title')} />
       <Erase of={erasableEntries} />
     </>
   );

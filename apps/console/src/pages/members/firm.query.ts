@@ -57,6 +57,7 @@ export const firmDocument = graphql(
             sex
             yearOfBirth
             email
+            newName
             newPhone
             newEmail
           }

@@ -13,6 +13,7 @@ const document = graphql(`
       name
       phone
       email
+      newName
       newPhone
       newEmail
       otherPhones
@@ -22,7 +23,7 @@ const document = graphql(`
   }
 `);
 
-type Detail = 'name' | 'phone' | 'email' | 'newPhone' | 'newEmail' | 'otherPhones' | 'sex' | 'yearOfBirth';
+type Detail = 'name' | 'phone' | 'email' | 'newName' | 'newPhone' | 'newEmail' | 'otherPhones' | 'sex' | 'yearOfBirth';
 
 interface PersonProps {
   readonly of: Readonly<Record<Detail, string | null>>;
@@ -42,11 +43,11 @@ export async function person(visit: MemberVisit, id: string): Promise<PageConten
   );
 }
 
-export function WaitingContacts({ of: { newPhone, newEmail } }: PersonProps) {
+export function WaitingContacts({ of: { newName, newPhone, newEmail } }: PersonProps) {
   const { t } = useVisit();
-  return [newPhone, newEmail].map(
-    (contact) => contact && <Notice tone="wait">{t('people.newContact', { contact })}</Notice>,
-  );
+  const aboutName = newName && t('people.newName', { name: newName });
+  const aboutContacts = [newPhone, newEmail].map((contact) => contact && t('people.newContact', { contact }));
+  return [aboutName, ...aboutContacts].map((text) => text && <Notice tone="wait">{text}</Notice>);
 }
 
 /** Only the phone number and the e-mail address can be removed. Any other detail is required once it is known. */

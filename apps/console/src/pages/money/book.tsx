@@ -2,6 +2,7 @@
 // A book is a set of accounts. The association has one, and so has each consortium.
 import type { Key } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
+import { withQuery } from '../../address/with-query';
 import { graphql } from '../../api/graphql';
 import { BookShown, LinkButton, MenuLink, Notice, PageHeader, Tabs } from '../../components';
 import { hasLimitedPermit } from '../../components/shell/sections';
@@ -196,15 +197,4 @@ function Actions({ book }: InBook) {
       </LinkButton>
     </>
   );
-}
-
-/** Adds parameters to a link. Parameters without a value are left out. */
-export function withQuery(link: string, values: Readonly<Record<string, string | undefined>>): string {
-  const query = new URLSearchParams();
-  for (const [name, value] of Object.entries(values)) {
-    if (value) query.append(name, value);
-  }
-  if (query.size === 0) return link;
-  const separator = link.includes('?') ? '&' : '?';
-  return `${link}${separator}${query}`;
 }

@@ -39,12 +39,13 @@ export function RoundDecisions({ proposals }: { readonly proposals: readonly Pro
       countKind('INVOICE') > 0 && t('round.invoice.waiting'),
     ]),
   );
+  const whoApproves = title ? t('round.waitingFor', { names }) : t('task.waitsFor', { step: 'decide', names });
   return (
     <>
       <ProposalsToDecide all={proposals.filter(waitsForViewer)} />
       {proposalsForOthers.length > 0 && (
-        <Notice tone="wait" title={`${title || t('common.awaitingApproval')}.`}>
-          {names ? t('round.waitingFor', { names }) : t('round.waitingForNobody')}
+        <Notice tone="wait" title={title && `${title}.`}>
+          {names ? whoApproves : t('round.waitingForNobody')}
         </Notice>
       )}
     </>

@@ -1,4 +1,5 @@
 // The first tab of a cluster's page: its plan, with the activities, the targets and the plan's other versions.
+import { withQuery } from '../../address/with-query';
 import { Card, Columns, EmptyState, MenuStep, Notice, Stack, Task, TaskCard } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../visit';
@@ -75,13 +76,12 @@ function chooseFormTitle({ t }: MemberVisit, plan: Plan | undefined, version: nu
 
 function OtherVersions({ clusterId, plans }: { readonly clusterId: string; readonly plans: readonly Plan[] }) {
   const { t, format, linkTo } = useMemberVisit();
-  const [pathWithoutQuery] = linkTo('clusters', clusterId).split('?');
   return (
     <TaskCard title={t('programme.versions')}>
       {plans.map(({ adoptedAt, version }) => (
         <Task
           title={t('programme.earlierPlan', { day: format.day(adoptedAt) })}
-          href={`${pathWithoutQuery}?version=${version}`}
+          href={withQuery(linkTo('clusters', clusterId), { version: String(version) })}
         />
       ))}
     </TaskCard>

@@ -32,6 +32,14 @@ it.each(['the', 'e', '?', '9,360', 'Abebe'])('"%s" finds no page', (text) => {
   expect(find(['COORDINATOR'], text)).toEqual([]);
 });
 
+it.each([
+  ['correct code', 'Correct the code or title of a round'],
+  ['wrong member', 'Move a basket to another member'],
+])('Where rounds are in use, "%s" finds "%s"', (text, title) => {
+  const visit = visitBy(['COORDINATOR'], undefined, { sections: [{ page: 'rounds' }] });
+  expect(findMatches(visit.t, text, listOffers(visit, []))[0]?.title).toBe(title);
+});
+
 it('The treasurer of a consortium is led to its book only', () => {
   const books: Books = [
     { id: 'consortium_1', title: 'Oil', phase: 'ACTIVE', viewerRoles: ['TREASURER'] },

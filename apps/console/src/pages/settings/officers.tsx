@@ -1,4 +1,5 @@
 import type { ResultOf } from 'gql.tada';
+import { measureFit } from '../../components/form-identity';
 import { graphql } from '../../api/graphql';
 import { addressWithForm, Badge, Card, Form, Input, MenuForm, MenuLink, MenuStep, Table } from '../../components';
 import { uses } from '../../components/shell/sections';
@@ -90,7 +91,7 @@ const formerDocument = graphql(`
 type Data = ResultOf<typeof document>;
 interface AppointProps {
   readonly data: Data;
-  /** The person whose role was just revoked. The form offers to give them a role again. */
+  /** The person whose role was just revoked, or is entered again. The form offers to give them a role again. */
   readonly former: ResultOf<typeof formerDocument>['person'];
 }
 
@@ -102,8 +103,8 @@ export async function officers(visit: MemberVisit): Promise<PageContent> {
   if (formerSearch) address.searchParams.set('name', formerSearch);
   if (isCoordinator(visit)) openFormByParameter(visit, 'q', 'grantRole');
   const data = await visit.query(document, { search: address.searchParams.get('name') });
-  const id = address.searchParams.get('former');
-  const former = id ? (await visit.query(formerDocument, { id })).person : null;
+  const id = address.searchParams.get('former') ?? visit.draft?.values.get('personId');
+  const former = id && typeof id === 'string' ? (await visit.query(formerDocument, { id })).person : null;
   return settingsPage(
     {
       title: t('people.officers.title'),
@@ -205,6 +206,8 @@ function AppointmentForms({ data, former }: AppointProps) {
     '': '–',
     ...Object.fromEntries((data.jointActions?.nodes ?? []).map(({ id, title }) => [id, title])),
   };
+  // A draft always names a known person, even one who was new when the role was proposed.
+  const fit = visit.refused?.form.has('person.name') ? undefined : measureFit(visit, { mutation: 'grantRole' });
   const roleFields = (
     <>
       <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
@@ -213,7 +216,7 @@ function AppointmentForms({ data, former }: AppointProps) {
   );
   return (
     <>
-      <MenuStep name="grantRole" row="listed" title={t('people.officers.add')} button="primary">
+      <MenuStep name="grantRole" row="listed" title={t('people.officers.add')} button="primary" fit={fit}>
         <Card>
           <Search name="name" found={Object.keys(people).length} label={t('people.officers.search')} />
           <a href={addressWithForm(visit, { form: 'grantRole', row: 'new' })}>{t('people.officers.newPerson')}</a>
@@ -226,9 +229,19 @@ function AppointmentForms({ data, former }: AppointProps) {
             <Input name="personId" label={t('people.officers.person')} options={personOptions} required />
             {roleFields}
             {uses(visit, 'clusters') && (
-              <Input name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
+              <Input
+                name="clusterIds.0"
+                label={t('people.officers.onlyCluster')}
+                options={clusters}
+                value={visit.draft?.values.get('clusterIds')}
+              />
             )}
-            <Input name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
+            <Input
+              name="actionIds.0"
+              label={t('people.officers.onlyAction')}
+              options={actions}
+              value={visit.draft?.values.get('actionIds')}
+            />
             <small>{t('people.officers.help')}</small>
           </Form>
         </Card>

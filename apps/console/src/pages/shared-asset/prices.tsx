@@ -51,7 +51,8 @@ function CorrectTariff({ asset, wrong }: AssetProps & { readonly wrong: Tariff }
       note={isPastTariff && t('equipment.prices.earlierHelp')}
       mutation="setTariff"
       row={wrong.id}
-      values={{ assetId: asset.id, ...(isPastTariff && { corrects: wrong.id }) }}
+      // `correctsTariff` only tells the forms apart. `corrects` also bills the tariff's uses again.
+      values={{ assetId: asset.id, correctsTariff: wrong.id, ...(isPastTariff && { corrects: wrong.id }) }}
     >
       <TariffFields asset={asset} wrong={wrong} />
     </MenuForm>

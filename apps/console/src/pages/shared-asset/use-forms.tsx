@@ -1,7 +1,15 @@
 // The forms that enter, dispute and mend a past use of an asset. A use is either booked in advance, or entered
 // afterwards from a logbook (`enteredAt`). Keepers are the asset's custodians and the coordinators.
 import { days } from '@jointly/kernel';
-import { Input, MenuForm, MenuFormWithReason, Row, SignedPaperInput } from '../../components';
+import {
+  addressWithForm,
+  Input,
+  LinkButton,
+  MenuForm,
+  MenuFormWithReason,
+  Row,
+  SignedPaperInput,
+} from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { shift } from '../../texts/moments';
 import { isCoordinator, type MemberVisit } from '../../visit';
@@ -126,6 +134,17 @@ function MendUse({ asset, use, members }: EntryProps & OfUse) {
   );
 }
 
+const mayUphold = (visit: MemberVisit, { asset, use }: AssetProps & OfUse): boolean =>
+  use.dispute?.upheldAt === null && use.end >= correctableSince(visit) && decidesOn(visit, asset, use);
+
+/** A dispute waits for an answer, so this entry of the use's menu has a button too. */
+export function UpholdButton(props: AssetProps & OfUse) {
+  const visit = useAssetVisit();
+  if (!mayUphold(visit, props)) return null;
+  const href = addressWithForm(visit, { form: 'upholdUse', row: props.use.id });
+  return <LinkButton href={href}>{visit.t('equipment.uses.uphold')}</LinkButton>;
+}
+
 /** The menu of a use. Its member can dispute it, and an impartial keeper can uphold the record against the dispute. */
 export function UseEntries(props: EntryProps & OfUse) {
   const visit = useAssetVisit();
@@ -134,11 +153,10 @@ export function UseEntries(props: EntryProps & OfUse) {
   if (use.end < correctableSince(visit)) return null;
   const entry = { row: use.id, values: { bookingId: use.id } };
   const mayDispute = firm !== undefined && firm.id === use.enterprise?.id && !use.dispute;
-  const mayUphold = use.dispute?.upheldAt === null && decidesOn(visit, asset, use);
   return (
     <>
       {isKeeper(visit, asset) && <MendUse {...props} />}
-      {mayUphold && (
+      {mayUphold(visit, props) && (
         <MenuForm
           {...entry}
           title={t('equipment.uses.uphold')}

@@ -8,7 +8,7 @@ import type { Asset, AssetData } from './asset.query';
 import { isKeeper } from './missed';
 import { WaitingOnPaper } from './on-behalf';
 import { runsSection } from './runs';
-import { EnterPastUse, getActualTimes, UseEntries } from './use-forms';
+import { EnterPastUse, getActualTimes, UpholdButton, UseEntries } from './use-forms';
 import { disputedUsesDocument, usesDocument, type Use } from './uses.query';
 
 /** Loads a page of uses, the latest first. The API lists them the other way round, so its pages are read backwards. */
@@ -83,7 +83,14 @@ export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { read
           title={t('equipment.uses.disputedTitle')}
           note={t('equipment.uses.disputedHelp')}
           rows={disputedUses}
-          columns={listColumns(visit, disputedUses)}
+          columns={{
+            ...listColumns(visit, disputedUses),
+            step: {
+              label: t('common.nextStep'),
+              cell: (use: Use) => <UpholdButton asset={asset} use={use} />,
+              place: 'end',
+            },
+          }}
           menu={menu}
         />
       )}

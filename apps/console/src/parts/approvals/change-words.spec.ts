@@ -20,3 +20,7 @@ it('The changes on an approval page list an end time directly after its start ti
   const changes = ['endsAt', 'enterpriseId', 'startsAt'].map((field) => ({ field, label: '', before: [], after: [] }));
   expect(combineChanges(visitBy([]), changes).map(({ field }) => field)).toEqual(['enterpriseId', 'start', 'endsAt']);
 });
+
+it.each(['grade', 'grades', 'article', 'code'])('A %s in capitals is shown as it was typed', (field) => {
+  expect(valueInWords(visitBy([]), { field, type: 'CODE', text: 'AA' } as Value)).toBe('AA');
+});

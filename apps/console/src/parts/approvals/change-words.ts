@@ -76,8 +76,8 @@ const partyFieldPattern = /(person|enterprise|supplier|buyer|predecessor|holder|
 const deadlineFieldPattern =
   /(^|[._])(end|(ends|yearEnds|closes|expires|decidable|due|periodEnds|deliveryDue)At|decideBy)$/;
 
-/** Matches the fields whose digits must not be formatted as a number: the invoice 008812 is not 8,812. */
-const nameFieldPattern = /(number|reference|article|code|title|name)$/i;
+/** Matches the fields that are shown as they were typed: the invoice 008812 is not 8,812, and grade A is not "a". */
+const nameFieldPattern = /(number|reference|article|code|title|name|grades?|plot|currency)$/i;
 
 /** Formats a moment. Midnight is written as the day that begins then or, for a deadline, as the day that ends then. */
 function momentInWords({ format }: Visit, field: string, at: string): string {
@@ -97,11 +97,12 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
     const wasErased = type === 'TEXT' || partyFieldPattern.test(field);
     return wasErased ? t('common.erasedName') : undefined;
   }
+  if (type !== 'FLAG' && nameFieldPattern.test(field)) return text;
   if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
   if (type === 'SHARE') return format.number(text, { style: 'percent' });
   const isReliability = field === 'expected';
   if (isReliability) return format.wholePercent(text, 'floor');
-  return type === 'NUMBER' && !nameFieldPattern.test(field) ? format.number(text) : text;
+  return type === 'NUMBER' ? format.number(text) : text;
 }
 
 /** The values of a field as one text. In a row of several values, those that don't explain themselves get a label. */

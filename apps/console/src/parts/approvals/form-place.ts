@@ -1,5 +1,6 @@
 // Finds the form with which a proposal was entered, so that its proposer can enter it again with corrections.
 import type { ResultOf } from 'gql.tada';
+import { withQuery } from '../../address/with-query';
 import { draftId } from '../../components/draft';
 import type { MemberVisit } from '../../visit';
 import { getDecisionPath } from '../tasks/proposal-place';
@@ -57,7 +58,5 @@ export function linkToForm({ linkTo }: MemberVisit, entry: Entry): string | unde
   const isInAction = pathBelowAction && actionPath.length > 1;
   const path = isInAction ? [...actionPath, ...pathBelowAction] : formsOfAssociation[mutation];
   if (!path) return undefined;
-  const link = linkTo(...path);
-  const separator = link.includes('?') ? '&' : '?';
-  return `${link}${separator}again=${entry.id}#${draftId}`;
+  return `${withQuery(linkTo(...path), { again: entry.id })}#${draftId}`;
 }

@@ -39,6 +39,9 @@ const draftDocument = graphql(
         __typename
         ... on Proposal {
           mutation
+          enterprise {
+            id
+          }
           proposedBy {
             id
           }
@@ -94,8 +97,12 @@ function collectFormValues(mutation: string, changes: NonNullable<EnteredProposa
 async function loadDraft(visit: MemberVisit, id: string): Promise<Draft | undefined> {
   const { node } = await visit.query(draftDocument, { id });
   if (node?.__typename !== 'Proposal' || node.proposedBy?.id !== visit.who.me?.person?.id) return undefined;
-  const { mutation, changes } = node;
-  return mutation && changes ? { mutation, values: collectFormValues(mutation, changes) } : undefined;
+  const { mutation, changes, enterprise } = node;
+  if (!mutation || !changes) return undefined;
+  const values = collectFormValues(mutation, changes);
+  // Without its member, the draft would fit the form in any member's row.
+  if (enterprise && !values.has('enterpriseId')) values.set('enterpriseId', enterprise.id);
+  return { mutation, values };
 }
 
 /** The entries loaded for each request. The key is the object `who`, which all copies of a request's visit share. */

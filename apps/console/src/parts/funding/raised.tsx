@@ -37,7 +37,7 @@ export function raisedBeyond(price: Money, fundings: readonly Funding[]): Money 
 }
 
 /** Whether the target is reached, but was corrected so lately that members can still withdraw. */
-const waitsForWithdrawals = ({ viewerActions }: Funded): boolean =>
+export const waitsForWithdrawals = ({ viewerActions }: Funded): boolean =>
   viewerActions.some(({ command, refusal }) => command === 'closeFunding' && refusal?.code === 'TARGET_CORRECTED');
 
 const outcomeTones = { REACHED: 'good', SPENT: undefined, FAILED: 'bad', CANCELLED: 'bad' } as const;

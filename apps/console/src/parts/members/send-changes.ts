@@ -58,7 +58,7 @@ export const sendChanges =
     // If only one request is refused, the person sends both again. A repeated proposal replaces the earlier one.
     return toForm([
       ...shared,
-      ...asRequest(0, readText(form, 'do'), changes),
+      ...(changes.length > 0 ? asRequest(0, readText(form, 'do'), changes) : []),
       ...asRequest(1, part.mutation, fieldsOfPart),
     ]);
   };

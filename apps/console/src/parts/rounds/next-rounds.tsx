@@ -1,5 +1,6 @@
 // Lists the suppliers whose next order round can be opened. One button opens it with the same details as last time.
 import { isNull, omitBy } from 'es-toolkit';
+import { withQuery } from '../../address/with-query';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Form, Notice, Task, TaskCard } from '../../components';
@@ -128,7 +129,9 @@ function NextRound({ agreement, hasButton }: { readonly agreement: NextAgreement
       )}
       <a href={linkTo('rounds', agreement.id, 'open')}>{t('round.open.edit')}</a>
       {' · '}
-      <a href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>{t('round.open.newPrices')}</a>
+      <a href={withQuery(linkTo('rounds', 'import'), { supplier: agreement.supplier?.id })}>
+        {t('round.open.newPrices')}
+      </a>
       <NewerPricesWait agreement={agreement} />
     </>
   );

@@ -1,6 +1,7 @@
 // Gives a task from the API (`Waiting`) its title and the path of its page. A task's `command` is the mutation that
 // does it, and its `subject` is what it is about. It has an `enterprise` if the viewer does it for a member.
 import { orThrow } from '@jointly/kernel';
+import { fingerprint } from '../../components/form-identity';
 import type { MemberVisit } from '../../visit';
 import { getQuestion } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
@@ -18,7 +19,7 @@ export interface TaskWords {
   readonly about?: string | undefined;
 }
 
-type Description = TaskWords & { readonly path: readonly string[] };
+type Description = TaskWords & { readonly path: readonly string[]; readonly query?: Readonly<Record<string, string>> };
 type Item = Extract<Waiting['subject'], { __typename: 'AccountItem' }>;
 type Proposal = Extract<Waiting['subject'], { __typename: 'Proposal' }>;
 
@@ -83,7 +84,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
       return { ...words, path: ['rounds', id] };
     case 'Booking': {
       const tab = command === 'upholdUse' ? ['uses'] : [];
-      return { ...words, path: ['equipment', subject.asset?.id ?? '', ...tab] };
+      return { ...words, path: ['equipment', subject.asset?.id ?? '', ...tab], query: openExchange(command, id) };
     }
     case 'Cluster': {
       const tab = command === null ? undefined : clusterTabs[command];
@@ -94,6 +95,12 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
       return folder && { ...words, path: [folder, id] };
     }
   }
+}
+
+/** An asset's page shows only the earliest hand-over or return. These parameters open the form of this booking. */
+function openExchange(mutation: string | null, bookingId: string): Record<string, string> {
+  if (mutation !== 'recordHandOver' && mutation !== 'recordReturn') return {};
+  return { form: mutation, row: fingerprint({ mutation, values: { bookingId } }) };
 }
 
 /** Returns the title of an approval task. A proposal of the kind CHANGE has one term: the command to approve. */

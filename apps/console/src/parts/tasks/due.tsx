@@ -33,6 +33,13 @@ export function ownSteps<Step extends string>(visit: MemberVisit, action: WithDu
   return commands.filter((command): command is Step => command !== null && command in fields);
 }
 
+/** A step without a title is one for members. It names no officer, although officers could enter it from paper. */
+function describeWait({ t, format }: MemberVisit, step: WithDueSteps['dueSteps'][number], title: string | undefined) {
+  const names = format.either(step.persons.map(format.name));
+  const stepName = step.command === 'decide' ? step.command : title;
+  return names && stepName ? t('task.waitsFor', { step: stepName, names }) : t.optional(`step.${step.command}.waits`);
+}
+
 /**
  * Shows a notice for each due step that is not the viewer's, with the names of the people who can take it. If nobody
  * is named, the notice has the text `step.<mutation>.waits`.
@@ -40,10 +47,10 @@ export function ownSteps<Step extends string>(visit: MemberVisit, action: WithDu
  */
 export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, linkTo } = visit;
   const viewerSteps = listViewerSteps(visit, action);
   return action.dueSteps.map((step) => {
-    const { command, persons } = step;
+    const { command } = step;
     const paymentTask = command === 'enterPayments' && describePayments(visit, step);
     const title = paymentTask ? paymentTask.title : t.optional(`step.${command}.title`);
     const isViewersNextStep = step === viewerSteps[0];
@@ -57,10 +64,7 @@ export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
           </Row>
         </NextStepCard>
       );
-    const names = format.either(persons.map(format.name));
-    // A step without a title is named by its mutation, if it has one.
-    const stepName = title ?? command ?? '';
-    const text = names ? t('task.waitsFor', { step: stepName, names }) : t.optional(`step.${command}.waits`);
+    const text = describeWait(visit, step, title);
     const waitsForOthers = !viewerSteps.includes(step);
     return text && waitsForOthers && <Notice tone="wait">{text}</Notice>;
   });

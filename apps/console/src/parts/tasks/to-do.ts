@@ -1,6 +1,7 @@
 // Turns the tasks of the API (`Waiting`) into the entries of a to-do list (`ToDo`). Similar tasks share one entry.
 import { sumBy } from 'es-toolkit';
 import { groupBy, orThrow } from '@jointly/kernel';
+import { withQuery } from '../../address/with-query';
 import type { IconName } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { describePayments, describeTask, nameDebtor, type TaskWords } from './describe-task';
@@ -97,8 +98,8 @@ export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
   const { dueAt: due, enterprise, subject } = task;
   const description = describeTask(visit, task);
   if (!description) return undefined;
-  const { path, ...words } = description;
-  const href = visit.linkAs(enterprise?.id, ...path);
+  const { path, query = {}, ...words } = description;
+  const href = withQuery(visit.linkAs(enterprise?.id, ...path), query);
   const isDueByDay = task.command === 'enterPayments' || subject?.__typename === 'AccountItem';
   return { due, isDueByDay, as: enterprise?.name, icon: icons[subject?.__typename ?? ''], href, ...words };
 }

@@ -39,9 +39,11 @@ export const titleIn = ({ texts }: Texts): string =>
   (texts.find(({ edited }) => edited === 'TITLE') ?? texts[0])?.text ?? '';
 
 /** A menu's link to the form for the texts of a joint action, a meeting, a run, maintenance, a cluster or a network. */
-export function EditLink({ id }: { readonly id: string }) {
+export function EditLink({ id, texts = [] }: { readonly id: string; readonly texts?: Texts['texts'] }) {
   const { t, linkTo } = useMemberVisit();
-  return <MenuLink href={linkTo('edit', id)} label={t('menu.editTexts')} />;
+  const hasCode = texts.some(({ edited }) => edited === 'CODE');
+  const label = hasCode ? t('menu.editCode', { count: texts.length }) : t('menu.editTexts');
+  return <MenuLink href={linkTo('edit', id)} label={label} />;
 }
 
 /** Lists the edits with the former texts, for people who relied on the earlier wording. */
@@ -95,7 +97,7 @@ export const withEdit =
       title: titleIn(texts),
       below: (
         <>
-          {texts.mayEdit && <EditLink id={id} />}
+          {texts.mayEdit && <EditLink id={id} texts={texts.texts} />}
           <Edits of={texts} />
         </>
       ),

@@ -2,6 +2,7 @@
 // requests a quantity (`demand`), which binds nobody. Once an offer is chosen, the member places a binding order
 // (`commitment`). The member's `allocations` are its bills.
 import { groupBy } from '@jointly/kernel';
+import { withQuery } from '../../../address/with-query';
 import { Table, type Tone } from '../../../components';
 import { plus, isAboveZero } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
@@ -153,7 +154,9 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
       outcome={isFolded && statusCounts}
       note={isFolded ? areRequestsFixed && t('purchase.correct.request.fixed') : statusCounts}
       action={
-        invoices.length > 0 && <a href={`${linkTo('invoices')}?action=${purchase.id}`}>{t('purchase.allInvoices')}</a>
+        invoices.length > 0 && (
+          <a href={withQuery(linkTo('invoices'), { action: purchase.id })}>{t('purchase.allInvoices')}</a>
+        )
       }
       rows={rows}
       {...(rows.length > maxRowsWithoutSearch && {

@@ -1,4 +1,5 @@
 // `/members/import/progress`: how far the import of a long list is, and what became of it.
+import { withQuery } from '../../../address/with-query';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, LinkButton, Meter, Notice, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -21,7 +22,7 @@ type Import = ResultField<typeof document, 'memberImport'>;
 
 /** Returns the address of the progress page for an import with this number of rows. */
 export const linkToProgress = ({ linkTo }: MemberVisit, rows: number): string =>
-  `${linkTo('members', 'import', 'progress')}?rows=${rows}`;
+  withQuery(linkTo('members', 'import', 'progress'), { rows: String(rows) });
 
 /**
  * Loads the latest import that this server knows of. If several servers run, another one may carry out the viewer's
@@ -35,7 +36,8 @@ export async function loadLatestImport(visit: MemberVisit): Promise<Import | nul
 }
 
 /** Links to the form for sign-in codes, with all members ticked. That is the next step after an import. */
-export const linkToCodesForAll = ({ linkTo }: MemberVisit): string => `${linkTo('people', 'codes')}?all=members`;
+export const linkToCodesForAll = ({ linkTo }: MemberVisit): string =>
+  withQuery(linkTo('people', 'codes'), { all: 'members' });
 
 export function importProgress(visit: MemberVisit, memberImport: Import | null): PageContent {
   const { t, linkTo } = visit;

@@ -1,11 +1,11 @@
 // A consortium keeps a book of accounts of its own. This file has the parts of a member's money page about such books:
 // the member's account in each book, and the links for the consortium's officers.
+import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Card, LinkButton } from '../../../components';
 import { isAboveZero, isZero, withoutSign } from '../../../parts/money/amounts';
 import type { Firm, MemberVisit } from '../../../visit';
-import { withQuery } from '../book';
 
 const document = graphql(`
   query BalanceWithConsortium($firm: ID!, $book: ID!) {

@@ -1,4 +1,5 @@
 // Decides which items of a book can be corrected, and renders the entries for the menus of their rows.
+import { withQuery } from '../../../address/with-query';
 import { MenuLink } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -49,9 +50,9 @@ export function CorrectionLinks({ itemId, isBatchLine }: ItemLinksProps) {
   const itemPage = linkTo('money', 'items', itemId);
   return (
     <>
-      <MenuLink href={`${itemPage}/correct`} label={t('mend.correct')} />
+      <MenuLink href={linkTo('money', 'items', itemId, 'correct')} label={t('mend.correct')} />
       <MenuLink
-        href={`${itemPage}?form=${isBatchLine ? 'reverseBatch' : 'reverseItem'}`}
+        href={withQuery(itemPage, { form: isBatchLine ? 'reverseBatch' : 'reverseItem' })}
         label={t('mend.withdraw')}
         isDangerous
       />

@@ -2,13 +2,14 @@
 // the balances that a book begins with. Only a run has `dues`. The page shows the batch's approval and its lines, and
 // has the forms that correct it or take it back.
 import type { ResultOf } from 'gql.tada';
+import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { Badge, Card, Form, Input, LinkButton, MenuForm, Notice, Stat, Stats, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
-import { loadBook, withBookOwnerShown, withQuery, type Book } from '../book';
+import { loadBook, withBookOwnerShown, type Book } from '../book';
 import { CorrectionLinks, mayChangeAccount } from '../correct/offer';
 import { DueBadge } from '../items/item-words';
 import { BatchBadge, batchFields, describePeriod } from './batch.query';

@@ -127,7 +127,7 @@ function Summary({ book, preview: { total, members }, values }: SummaryProps) {
         mutation="proposeDues"
         submit={t('common.sendForApproval')}
         values={{ ...values, book: book.consortium }}
-        then={`${linkTo('money', 'batches')}/{id}`}
+        then={linkTo('money', 'batches', '{id}')}
         done={t('dues.done')}
       />
     </Card>

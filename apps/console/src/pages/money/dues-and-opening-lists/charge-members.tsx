@@ -20,7 +20,7 @@ export async function chargeMembers(visit: MemberVisit, book: Book) {
       mutation="proposeCharges"
       submit={t('common.sendForApproval')}
       values={{ book: book.consortium }}
-      then={`${linkTo('money', 'batches')}/{id}`}
+      then={linkTo('money', 'batches', '{id}')}
       done={t('money.forms.entry.done')}
     >
       {wasRefusedAsRepeat && <Checkbox name="isRepeated">{t('charges.repeat')}</Checkbox>}

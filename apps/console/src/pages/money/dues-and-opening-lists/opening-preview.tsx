@@ -109,7 +109,7 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
         'packed.lines': JSON.stringify(inputLines),
         'packed.editedRows': JSON.stringify(editedRows(list.rows)),
       }}
-      then={`${linkTo('money', 'batches')}/{id}`}
+      then={linkTo('money', 'batches', '{id}')}
       done={t('opening.done')}
     >
       {/* The `was.` fields have the previewed texts, so that the server notices a change since the preview. */}

@@ -1,4 +1,5 @@
 // Members' invoices: the list, and one or many to print. See docs/domain/money.md.
+import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { EmptyState, LinkButton, loadLongList, MenuForm, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -14,7 +15,6 @@ import {
   VisitContext,
   type MemberVisit,
 } from '../../../visit';
-import { withQuery } from '../book';
 import { detailsPage } from './details';
 import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';

@@ -1,12 +1,13 @@
 // The page of one item of a book: a bill, a payment or a correction. It shows the item's details and the forms for it.
 // An item with the status `ENTERED` waits for a second person's approval, and a `POSTED` item is approved.
 import { idsOf } from '@jointly/kernel';
+import { withQuery } from '../../../address/with-query';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
-import { loadBook, withBookOwnerShown, withQuery } from '../book';
+import { loadBook, withBookOwnerShown } from '../book';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
 import { openFormByParameter } from '../../../parts/corrections/former-address';

@@ -1,8 +1,8 @@
+import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { Facts, Figure, LinkButton, MenuLink, PrintSheet } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { keepsBooks, type MemberVisit } from '../../../visit';
-import { withQuery } from '../book';
 import { differenceFields, factsOfDifference } from './difference';
 import { billFor } from '../../../parts/money/bill';
 import { noReference } from '../payments/pay';

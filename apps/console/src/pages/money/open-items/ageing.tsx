@@ -1,4 +1,5 @@
 // The ageing report. It lists what each party owes or is owed on a day, split by how long the amounts are overdue.
+import { withQuery } from '../../../address/with-query';
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
@@ -7,7 +8,7 @@ import type { PageContent } from '../../../frame';
 import { readPeriod, PeriodForm } from '../../../parts/pickers/period';
 import { lastMomentBefore } from '../../../texts/moments';
 import { isDownload, type MemberVisit } from '../../../visit';
-import { withQuery, type Book } from '../book';
+import type { Book } from '../book';
 import { withHeader } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
 import { readChoice } from '../../../address/parameters';

@@ -1,5 +1,6 @@
 // The tabs "To receive" and "To pay" of a book. Each lists the open items of one side. Advances and next year's bills
 // are not in the total. If the list fits on one page, they stand apart in a second table.
+import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import {
   Badge,
@@ -172,7 +173,7 @@ function OpenItemMenu({ book, row }: { readonly book: Book; readonly row: Row })
       {offerCorrection(visit, book, row)}
       {mayWriteOff && (
         <MenuLink
-          href={`${linkTo('money', 'items', row.id)}?form=writeOff`}
+          href={withQuery(linkTo('money', 'items', row.id), { form: 'writeOff' })}
           label={t('money.writeOff.title')}
           isDangerous
         />

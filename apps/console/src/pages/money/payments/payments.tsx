@@ -1,4 +1,5 @@
 // The list of all payments and corrections of a book, including those that wait for approval or were rejected.
+import { withQuery } from '../../../address/with-query';
 import { entryName } from '../../../parts/money/entry-name';
 import { uniq } from 'es-toolkit';
 import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns, type FileCells } from '../../../components';
@@ -6,7 +7,7 @@ import { findFormat } from '../../../downloads/download';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { withQuery, type Book } from '../book';
+import type { Book } from '../book';
 import { offerCorrection } from '../correct/offer';
 import { findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';

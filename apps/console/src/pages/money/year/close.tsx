@@ -2,6 +2,7 @@
 // bank's balance and enters the counted cash. A second person approves the closing, or a reopening, on the same page.
 import { findKey } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
+import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { Card, Checkbox, Form, Hidden, Input, Notice, Task, TaskCard } from '../../../components';
 import { hasLimitedPermit } from '../../../components/shell/sections';
@@ -14,7 +15,7 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ApprovalCard } from '../../../parts/approvals/approval-card';
 import { Changes } from '../../../parts/approvals/changes';
 import { proposalFields, RejectForm } from '../../../parts/approvals/decisions';
-import { withQuery, type Book, type InBook } from '../book';
+import type { Book, InBook } from '../book';
 import { linkToYear, loadYears, type Year } from './years';
 import { nameOfYear } from '../../../parts/money/year-name';
 import { withHeader } from '../../../parts/page-content';

@@ -1,9 +1,10 @@
 // Loads the financial years of a book, and links to them. An address names a year by its last day: `?year=2026-12-31`.
+import { withQuery } from '../../../address/with-query';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit, Visit } from '../../../visit';
-import { withQuery, type Book } from '../book';
+import type { Book } from '../book';
 
 const document = graphql(`
   query FinancialYears($book: ID!) {

@@ -1,5 +1,6 @@
 // A round's tab about the places at which members collect their goods. Its three tables list the places, the place of
 // each member, and the goods for each place. An `Answer` is one member's response to the round: usually a basket.
+import { withQuery } from '../../../address/with-query';
 import { Input, Notice, Row, Table } from '../../../components';
 import { nameColumn } from '../../../parts/members/member-column';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -33,8 +34,12 @@ function Places({ round, goods }: GoodsProps) {
     basketCount > 0 && (
       <div>
         <Row>
-          <a href={`${linkTo('rounds', round.id, 'sheet')}?place=${keyOfPlace(place)}`}>{t('round.sheet.title')}</a>
-          <a href={`${linkTo('rounds', round.id, 'slips')}?place=${keyOfPlace(place)}`}>{t('round.slips.title')}</a>
+          <a href={withQuery(linkTo('rounds', round.id, 'sheet'), { place: keyOfPlace(place) })}>
+            {t('round.sheet.title')}
+          </a>
+          <a href={withQuery(linkTo('rounds', round.id, 'slips'), { place: keyOfPlace(place) })}>
+            {t('round.slips.title')}
+          </a>
         </Row>
       </div>
     );

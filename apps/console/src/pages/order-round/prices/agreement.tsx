@@ -1,6 +1,7 @@
 // The page of a supply agreement, which holds the prices and terms at which rounds buy from one supplier. The page
 // shows the version that waits for approval, the terms in force, the history of versions, and the rounds.
 import { orThrow } from '@jointly/kernel';
+import { withQuery } from '../../../address/with-query';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
 import {
@@ -169,7 +170,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   const proposal = proposals.find(({ kind }) => kind === 'AWARD');
   const actions = actsAsCoordinator(visit) && (
     <>
-      <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
+      <LinkButton href={withQuery(linkTo('rounds', 'import'), { supplier: agreement.supplier?.id })}>
         {t('round.import.title')}
       </LinkButton>
       {(findAgreementVersion(agreement, 'PROPOSED') ?? findAgreementVersion(agreement, 'CURRENT')) && (

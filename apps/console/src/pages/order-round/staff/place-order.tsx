@@ -1,4 +1,5 @@
 // The card with which a coordinator places a round's order with the supplier, or goes on without an order.
+import { withQuery } from '../../../address/with-query';
 import { Card, Facts, Field, Form, Hidden, Notice, Stack } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';
 import { describeSums } from '../words';
@@ -72,7 +73,12 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
       title={t('step.placeRoundOrder.title')}
       note={t(terms.paidAhead ? 'round.place.paidAhead' : 'round.place.about')}
       action={
-        <a href={linkTo('rounds', id, 'baskets') + address.search}>
+        <a
+          href={withQuery(linkTo('rounds', id, 'baskets'), {
+            ...Object.fromEntries(address.searchParams),
+            for: undefined,
+          })}
+        >
           {t(isPreview ? 'common.cancel' : 'round.place.leaveOut')}
         </a>
       }
