@@ -63,7 +63,8 @@ test('A consortium’s meeting takes votes from phones and from tellers, and has
     await first.getByRole('button', { name: 'Send votes' }).click();
     await first.getByRole('radio', { name: '✓ Yes' }).waitFor();
     expect(await flawsOf(first)).toEqual([]);
-    await second.goto(first.url());
+    const meetingAddress = first.url().split('?')[0]!;
+    await second.goto(meetingAddress);
     await expect(send(second, 'Send votes')).rejects.toThrow('no new answer');
     for (const name of ['Abstain', 'No']) {
       await second.getByRole('radio', { name }).first().check();
@@ -73,10 +74,10 @@ test('A consortium’s meeting takes votes from phones and from tellers, and has
     await second.getByText('Votes sent: 1 of 2').waitFor();
 
     // Whoever is to leave has no vote on that, and no field for it.
-    await members[3]!.goto(first.url());
+    await members[3]!.goto(meetingAddress);
     expect(await members[3]!.getByRole('radio', { name: 'Yes' }).count()).toBe(1);
 
-    await coordinator.goto(first.url());
+    await coordinator.goto(meetingAddress);
     await choose(coordinator, 'Show on a big screen');
     expect(await coordinator.locator('.figure').allInnerTexts()).toEqual(['Voting is open', '3 of 4 present']);
     expect(await flawsOf(coordinator, { width: 1_280 })).toEqual([]);

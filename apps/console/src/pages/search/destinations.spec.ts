@@ -35,8 +35,16 @@ it.each(['the', 'e', '?', '9,360', 'Abebe'])('"%s" finds no page', (text) => {
 it.each([
   ['correct code', 'Correct the code or title of a round'],
   ['wrong member', 'Move a basket to another member'],
-])('Where rounds are in use, "%s" finds "%s"', (text, title) => {
-  const visit = visitBy(['COORDINATOR'], undefined, { sections: [{ page: 'rounds' }] });
+  ['rename association', 'Rename the association'],
+  ['rename supplier', 'Suppliers'],
+  ['shop price', 'Correct the shop price of an article'],
+  ['reopen requests', 'Move a purchase’s dates or reopen its requests'],
+  ['correct equipment price', 'Change the prices of equipment'],
+  ['typo', 'Correct or reverse a payment'],
+])('Where joint actions are in use, "%s" finds "%s"', (text, title) => {
+  const visit = visitBy(['COORDINATOR'], undefined, {
+    sections: ['rounds', 'purchases', 'equipment'].map((page) => ({ page })),
+  });
   expect(findMatches(visit.t, text, listOffers(visit, []))[0]?.title).toBe(title);
 });
 
