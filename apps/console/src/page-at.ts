@@ -1,4 +1,5 @@
 // Finds the page of an association that an address names, and answers with its HTML, its file or its redirect.
+import { goneFormPage } from './address/gone-form';
 import { notFoundPage } from './address/not-found';
 import { readChoice, readParameter } from './address/parameters';
 import { isMalformedId } from './address/refused-argument';
@@ -32,6 +33,9 @@ function namesUnknownFirm(member: MemberVisit): boolean {
   return firmId !== '' && firmId !== member.firm?.id && !member.done;
 }
 
+const missingPage = (member: MemberVisit, path: string[]) =>
+  member.refused && takesPart(member) ? goneFormPage(member, path) : notFoundPage(member);
+
 async function renderAsAsked(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   // A path can name a consortium whose accounts (its book) the page is about. The page is found without that part.
   const [name = 'home', ...rest] = withoutBook(path);
@@ -41,7 +45,7 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   const viewer = page ? await withOwnEntries(visitWithBook, subjectId) : member;
   // The leader of a network who has no firm of their own first has to choose for whom they act.
   const firmChoice = page && choiceOfFirm(viewer, path);
-  const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
+  const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? missingPage(member, path);
   const { file, movedTo } = content;
   if (movedTo) return redirectTo(movedTo);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);

@@ -32,6 +32,16 @@ interface Refused {
   readonly savedMutations?: readonly string[];
 }
 
+/** Something that a form relies on. See forms/premises.ts. */
+export interface Premise {
+  readonly mutation: string | undefined;
+  readonly hash: string;
+  /** Set if it matters only when the option with this id is chosen. */
+  readonly choice?: string | undefined;
+  /** Describes the entry that the form would replace. */
+  readonly entry?: string | undefined;
+}
+
 /** A member enterprise for which the person acts. */
 export interface Firm {
   readonly id: string;
@@ -70,6 +80,8 @@ export interface Visit {
   readonly forms?: ReadonlyMap<string, Guard>;
   /** Is called during rendering with the values with which a form begins, for each guarded form. */
   readonly onForm?: (values: readonly FirstValue[]) => void;
+  /** Is called during rendering for each `RestsOn`. */
+  readonly onPremise?: (premise: Premise) => void;
   /** Is called during rendering with the table that the address asks to download. It is sent in place of the page. */
   readonly onDownload?: (sheet: Sheet, format: Format) => void;
 }

@@ -3855,6 +3855,7 @@ export type introspection_types = {
       'proposedBy': { name: 'proposedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'purchase': { name: 'purchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'recordId': { name: 'recordId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };
       'reference': { name: 'reference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'round': { name: 'round'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } };
       'sale': { name: 'sale'; type: { kind: 'OBJECT'; name: 'JointSale'; ofType: null; } };

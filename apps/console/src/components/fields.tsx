@@ -1,9 +1,13 @@
 // A field with its label. After a refusal, it still contains what was typed, and says what is wrong.
-import type { ComponentChildren } from 'preact';
-import { useId } from 'preact/hooks';
+import { createContext, type ComponentChildren } from 'preact';
+import { useContext, useId } from 'preact/hooks';
+import type { Mutation } from '../api/mutations';
 import type { Formatter } from '../texts/formatter';
 import { useVisit } from '../visit';
 import { useFirstValues } from './first-values';
+
+/** Tells each `Input` to which mutation its form belongs. Each `MutationForm` provides it. */
+export const MutationContext = createContext<Mutation | undefined>(undefined);
 
 /** The id of the box at the top of a page that says why a form was refused. */
 export const reasonsId = 'why';
@@ -68,14 +72,15 @@ function belongsBeside(refusal: { readonly path?: string | null }, fieldName: st
  * a search or a filter. For the fields of a mutation they use `Input`.
  */
 export function Field({ label, hint, isLabelHidden, drafted, ...props }: FieldProps) {
-  const { format, wrongValues, refused: refusedForm } = useVisit();
+  const { t, format, wrongValues, refused: refusedForm } = useVisit();
   const refused = wrongValues?.form.has(props.name) ? wrongValues : refusedForm;
   const id = useId();
   const typedValue = refused?.form.get(props.name) ?? drafted;
   useNoteFirstValue({ label, ...props });
   const reason = refused?.reasons.find((refusal) => belongsBeside(refusal, props.name));
   if (reason) shownAt.set(reason, props.name);
-  const error = reason && format.refusal(reason);
+  const isChoiceGone = useIsChoiceGone({ ...props, drafted });
+  const error = isChoiceGone ? t('formError.CHOICE_GONE') : reason && format.refusal(reason);
   const notes = (hint || error) && (
     <div id={`${id}-notes`}>
       {hint && <small>{hint}</small>}
@@ -100,11 +105,21 @@ export function Field({ label, hint, isLabelHidden, drafted, ...props }: FieldPr
       <Control
         {...control}
         id={id}
+        isChoiceGone={isChoiceGone}
         aria-describedby={notes ? `${id}-notes` : undefined}
-        aria-invalid={reason && true}
+        aria-invalid={error ? true : undefined}
       />
     </div>
   );
+}
+
+/** Whether a refused form or a draft has chosen an option that the field no longer offers. */
+function useIsChoiceGone({ name, options, drafted }: Omit<FieldProps, 'label'>): boolean {
+  const { format, refused } = useVisit();
+  const mutation = useContext(MutationContext);
+  const chosen = refused?.reasons.length ? refused.form.get(name) : drafted;
+  if (!mutation || !options || !chosen) return false;
+  return listOptions(format, options).every(([key]) => key !== chosen);
 }
 
 /**
@@ -138,23 +153,25 @@ const isOnlyChoice = (choices: readonly unknown[], { blank, required }: Pick<Fie
 
 const isIsoDay = (text: string): boolean => text >= '0001' && new Date(text).toJSON() === `${text}T00:00:00.000Z`;
 
-type ControlProps = Omit<FieldProps, 'label'> & { readonly id?: string };
+type ControlProps = Omit<FieldProps, 'label'> & { readonly id?: string; readonly isChoiceGone?: boolean };
 
 /** Renders the HTML element of a field. A list with only one choice is shown as a text that can't be changed. */
-function Control({ name, type, options, blank, value, placeholder, ...attributes }: ControlProps) {
+function Control({ name, type, options, blank, value, placeholder, isChoiceGone, ...attributes }: ControlProps) {
   const { format } = useVisit();
   const choices = options && listOptions(format, options);
-  if (choices && isOnlyChoice(choices, { blank, required: attributes.required }))
+  if (choices && !isChoiceGone && isOnlyChoice(choices, { blank, required: attributes.required }))
     return choices.map(([key, text]) => (
       <>
         <input readonly value={text} {...attributes} class="only" />
         <input type="hidden" name={name} value={key} form={attributes.form} />
       </>
     ));
+  // Without a blank option, the browser would choose the first one in place of the option that is gone.
+  const needsNewChoice = isChoiceGone && blank === undefined && !choices?.some(([key]) => key === '');
   if (choices)
     return (
-      <select name={name} {...attributes}>
-        {blank !== undefined && (
+      <select name={name} {...attributes} required={needsNewChoice || attributes.required}>
+        {(blank !== undefined || needsNewChoice) && (
           <option value="" selected={value === ''}>
             {blank}
           </option>

@@ -4,9 +4,11 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import {
+  choosesSubject,
   entersNewRecord,
   firstValuesField,
   readFirstValues,
+  subjectField,
   writeFirstValues,
   type FirstValue,
 } from '../forms/first-values';
@@ -43,9 +45,12 @@ interface FirstValuesProps {
 /** The hidden field that carries the collected values. It has to be rendered after all other fields. */
 export function FirstValuesField({ values, sentForm }: FirstValuesProps) {
   const { onForm } = useVisit();
-  // If the person chooses in the form what it is about, the form enters a new record, and there is nothing to merge.
-  if (entersNewRecord(values)) return null;
   onForm?.(values);
+  // If the person chooses in the form what it is about, the form enters a new record, and there is nothing to merge.
+  if (entersNewRecord(values)) {
+    const list = values.find((field) => field.options && choosesSubject(field));
+    return list ? <input type="hidden" name={subjectField} value={list.name} /> : null;
+  }
   const earlierValues = sentForm ? readFirstValues(sentForm) : [];
   const earlierNames = new Set(earlierValues.map(({ name }) => name));
   const addedValues = values.filter(({ name }) => !earlierNames.has(name));

@@ -12,11 +12,12 @@ import { VisitContext, useMemberVisit, useVisit, type Visit } from '../visit';
 import { Button, LinkButton } from './button';
 import { Checkbox } from './choices';
 import { draftFor, draftId } from './draft';
+import { MutationContext } from './fields';
 import { FirstValuesContext, FirstValuesField, Unmerged } from './first-values';
 import { isRefused, isSameForm, useAsCandidate } from './form-identity';
 import { Hidden } from './hidden';
-import { MutationContext } from './input';
 import { Row } from './layout';
+import { usePageState } from './page-state';
 
 export interface MutationFormProps {
   /** The mutation that it sends. */
@@ -62,6 +63,7 @@ export function MutationForm({
 }: MutationFormProps) {
   const visit = useMemberVisit();
   useAsCandidate({ mutation, values });
+  usePageState().forms.push({ mutation, values });
   // Fields show what was typed if the visit has a refused form. Only the fields of that one form must do so. So each
   // form gives its fields a copy of the visit, which has `refused` only if this form was refused.
   const refused = isRefused(visit, { mutation, values }) ? visit.refused : undefined;

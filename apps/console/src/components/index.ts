@@ -18,6 +18,7 @@ export * from './menu/address';
 export { MenuLink, RowMenu } from './menu/menu';
 export * from './menu/menu-form';
 export * from './print-sheet';
+export * from './rests-on';
 export * from './status';
 export type { Column, FileCells, TableColumns } from './table/columns';
 export { loadLongList, loadPage, rowsPerForm } from './table/state';

@@ -1,8 +1,7 @@
 // The fields of a mutation's form. The API's schema says what each one takes, and whether it is required.
-import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { InputField } from '../api/input-field';
-import { findField, type Mutation } from '../api/mutations';
+import { findField } from '../api/mutations';
 import { keepAttached, listAttached } from '../forms/kept-values';
 import { pathInRequest } from '../forms/requests';
 import type { Formatter } from '../texts/formatter';
@@ -10,11 +9,8 @@ import { lastMomentBefore } from '../texts/moments';
 import { useVisit, type Visit } from '../visit';
 import { draftValue } from './draft';
 import { Expected, toDecimal, type ExpectedFigure, type GivenFigure } from './expected';
-import { Field, type FieldProps } from './fields';
+import { Field, MutationContext, type FieldProps } from './fields';
 import { Hidden } from './hidden';
-
-/** Tells each `Input` to which mutation its form belongs. Each `MutationForm` provides it. */
-export const MutationContext = createContext<Mutation | undefined>(undefined);
 
 export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
   /** Without a label, the field gets the usual one for its name. The usual label for money names the currency. */

@@ -2,6 +2,7 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Visit } from '../visit';
+import type { FormIdentity } from './draft';
 
 export interface MenuEntry {
   readonly href: string;
@@ -30,6 +31,7 @@ interface Candidate {
 export class PageState {
   readonly menu: MenuEntry[] = [];
   readonly candidates: Candidate[] = [];
+  readonly forms: FormIdentity[] = [];
   private readonly counts = new Map<string, number>();
 
   /** @param entered what the request brings for any form of the page */

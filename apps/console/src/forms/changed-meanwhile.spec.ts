@@ -7,7 +7,6 @@ import { Formatter } from '../texts/formatter';
 import { VisitContext, type MemberVisit } from '../visit';
 import { keepOthersChanges } from './changed-meanwhile';
 import { collectForms, defineForm } from './define-form';
-import { writeFirstValues, type FirstValue } from './first-values';
 import { toForm } from './requests';
 
 const mutation: Mutation = 'applyForMark';
@@ -28,8 +27,9 @@ const render = (value: MemberVisit, children: VNode<object>) =>
 /** Sends a form with these fields, when its page has only the `present` form left. */
 async function send(opened: object, fields: Record<string, string>, present: object) {
   const sent = toForm(Object.entries({ do: mutation, ...fields }));
-  const onForm = (values: readonly FirstValue[]) => sent.set('firstValues', writeFirstValues(values));
-  render({ ...visit, onForm }, opened as VNode<object>);
+  const html = render(visit, opened as VNode<object>);
+  for (const [, name = '', value = ''] of html.matchAll(/name="(firstValues|subjectField)" value="(.*?)"/g))
+    sent.set(name, value.replaceAll('&quot;', '"'));
   const { form, reasons } = await keepOthersChanges(sent, visit, async (viewer) =>
     render(viewer, present as VNode<object>),
   );
@@ -60,6 +60,12 @@ it('The member chosen in a form stays chosen if another member is meanwhile adde
   const present = listing({ a: 'Abebe', b: 'Bekele' });
   const { fields, codes } = await send(opened, { enterpriseId: 'b' }, present);
   expect([fields['enterpriseId'], codes]).toEqual(['b', []]);
+});
+
+it.each([undefined, '–'])('A form is refused if its member has left a list whose blank option is %s', async (blank) => {
+  const listing = (options: object) => formWith({}, field('enterpriseId', { options, blank }));
+  const { codes } = await send(listing({ a: 'Abebe', b: 'Bekele' }), { enterpriseId: 'b' }, listing({ a: 'Abebe' }));
+  expect(codes).toEqual(['CHOICE_GONE']);
 });
 
 it('Submitting the form for a sale lot leaves out a delivery that arrived after the form was opened', async () => {

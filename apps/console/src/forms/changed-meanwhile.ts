@@ -8,7 +8,7 @@ import { minBy, uniq, xor } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { unclear } from '../texts/typed';
 import type { MemberVisit, Visit } from '../visit';
-import { firstValuesField, readFirstValues, type FirstValue } from './first-values';
+import { entersNewRecord, firstValuesField, readFirstValues, subjectField, type FirstValue } from './first-values';
 import { readText } from './form-text';
 import { mergeChanges, type Clash } from './merge';
 
@@ -54,17 +54,39 @@ function findSameForm(
 ): readonly FirstValue[] | undefined {
   const firstValues = readFirstValues(form);
   const names = listTypedNames(firstValues);
-  const candidates = shownForms.filter(
-    (values) => isForSameRecord(form, values) && hasSamePurpose(firstValues, values),
-  );
+  const candidates = shownForms.filter((values) => !entersNewRecord(values) && hasSamePurpose(firstValues, values));
   return minBy(candidates, (values) => countDifferences(names, listTypedNames(values)));
 }
 
 /** Renders the page again. Each guarded form on it reports its values by calling `onForm`. */
-async function loadPresentValues(form: FormData, visit: MemberVisit, render: RenderPage, address?: string) {
+async function loadFormsOfRecord(form: FormData, visit: MemberVisit, render: RenderPage, address?: string) {
   const shownForms: (readonly FirstValue[])[] = [];
   await render({ ...visit, form, onForm: (values) => void shownForms.push(values) }, address);
-  return findSameForm(form, shownForms);
+  return shownForms.filter((values) => isForSameRecord(form, values));
+}
+
+const loadPresentValues = async (form: FormData, visit: MemberVisit, render: RenderPage, address?: string) =>
+  findSameForm(form, await loadFormsOfRecord(form, visit, render, address));
+
+/** Whether the form has chosen a member, a lot or another thing that this list no longer offers. */
+function isChoiceGone(form: FormData, { name, options }: FirstValue): boolean {
+  if (!options || !name.endsWith('Id')) return false;
+  const chosen = readText(form, name);
+  return chosen !== '' && !Object.hasOwn(options, chosen);
+}
+
+const refuseChoice = (path: string): Refusal => ({ ...unclear('CHOICE_GONE', {}), path });
+
+/**
+ * Refuses a new record whose subject has left its list. Usually somebody else has entered that record meanwhile, and
+ * this form would replace it. Returns undefined if the whole form is gone.
+ */
+async function checkSubject(form: FormData, visit: MemberVisit, render: RenderPage): Promise<Refusal[] | undefined> {
+  const listName = readText(form, subjectField);
+  const shownForms = await loadFormsOfRecord(form, visit, render);
+  const lists = shownForms.flat().filter(({ name, options }) => name === listName && options);
+  if (lists.length === 0) return undefined;
+  return lists.every((list) => isChoiceGone(form, list)) ? [refuseChoice(listName)] : [];
 }
 
 /** Builds the refusal for a field that both the person and somebody else have changed. */
@@ -102,14 +124,18 @@ export async function keepOthersChanges(
   render: RenderPage,
   isOfferedWhileAllowed = false,
 ): Promise<Compared> {
+  const reasonsIfGone = isOfferedWhileAllowed ? [] : [unclear('FORM_GONE', {})];
+  if (sentForm.has(subjectField))
+    return { form: sentForm, reasons: (await checkSubject(sentForm, visit, render)) ?? reasonsIfGone };
   if (!sentForm.has(firstValuesField)) return { form: sentForm, reasons: [] };
   const valuesOnOwnPage = await loadPresentValues(sentForm, visit, render);
   // Some forms leave their page once the record is saved. `correctionPage` names the page that has the form afterwards.
   const movedTo = valuesOnOwnPage ? undefined : readText(sentForm, 'correctionPage');
   const presentValues = movedTo ? await loadPresentValues(sentForm, visit, render, movedTo) : valuesOnOwnPage;
-  if (!presentValues) return { form: sentForm, reasons: isOfferedWhileAllowed ? [] : [unclear('FORM_GONE', {})] };
+  if (!presentValues) return { form: sentForm, reasons: reasonsIfGone };
   const { form, clashes, lostRows } = mergeChanges(sentForm, presentValues);
   const visibleClashes = clashes.filter(({ field }) => field.kind !== 'hidden');
   const reasons = visibleClashes.map((clash) => describeClash(visit, clash));
-  return { form, movedTo, reasons: [...reasons, ...describeLostRows(sentForm, lostRows)] };
+  const goneChoices = presentValues.filter((field) => isChoiceGone(form, field)).map(({ name }) => refuseChoice(name));
+  return { form, movedTo, reasons: [...reasons, ...goneChoices, ...describeLostRows(sentForm, lostRows)] };
 }

@@ -4,6 +4,9 @@ import { parsedField } from './form-text';
 
 export const firstValuesField = 'firstValues';
 
+/** A form that enters a new record has this field instead. It names a list in which the record's subject is chosen. */
+export const subjectField = 'subjectField';
+
 /** One control of a form, as it is before anybody types. Tick boxes that share a name each have an entry. */
 export interface FirstValue {
   readonly name: string;
@@ -22,7 +25,7 @@ export interface FirstValue {
 }
 
 /** Whether the person chooses an id in this field, either in a preset drop-down list or with a tick box in a row. */
-function choosesSubject({ name, kind, isPreset }: FirstValue): boolean {
+export function choosesSubject({ name, kind, isPreset }: FirstValue): boolean {
   if (!name.endsWith('Id')) return false;
   const isTickInRow = kind === 'tick' && /\.\d+\./.test(name);
   return isPreset === true || isTickInRow;

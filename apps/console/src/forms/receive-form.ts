@@ -1,8 +1,10 @@
 // What happens to a form between the browser and the API.
+import { isEqual, unionWith } from 'es-toolkit';
 import { unclear } from '../texts/typed';
 import { keepOthersChanges, type Compared, type RenderPage } from './changed-meanwhile';
 import type { FormDeclaration } from './define-form';
 import { readText } from './form-text';
+import { checkPremises } from './premises';
 import { answerOnce } from './resent';
 import { findDeclaration, sendForm, type Outcome, type Sender } from './send-form';
 import { askAboutRepeat, identifySending, readSentBefore, writeSentCookie } from './sent-before';
@@ -45,7 +47,8 @@ async function mergeAndSend(
   const comparison = declaration.merge
     ? await declaration.merge(sentForm, member)
     : await keepOthersChanges(sentForm, member, render, declaration.isOfferedWhileAllowed);
-  if (comparison.reasons.length > 0) return comparison;
+  const reasons = unionWith(comparison.reasons, await checkPremises(sentForm, member, render), isEqual);
+  if (reasons.length > 0) return { ...comparison, reasons };
   const { form } = comparison;
   const sending = identifySending(form, member);
   const earlierSendings = readSentBefore(request);

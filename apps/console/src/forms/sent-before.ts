@@ -11,7 +11,7 @@ const secondsRemembered = 3_600;
 
 /** Matches the fields that are ignored in the comparison, because they can differ although the same was entered. */
 const ignoredFields =
-  /^(idempotencyKey|agreed|asked|expected|firstValues|firstLines|then|followUp|notice\..*|keptFiles\..*)$/;
+  /^(idempotencyKey|agreed|asked|expected|firstValues|firstLines|premises|subjectField|then|followUp|notice\..*|keptFiles\..*)$/;
 
 const shortHash = (value: unknown): string => hash('sha256', JSON.stringify(value), 'hex').slice(0, 12);
 

@@ -1,7 +1,8 @@
 // Queries and fields that lead to proposals: by their ids, from a joint action, and from the payload of a mutation. A
 // proposal is an entry that waits for a second person's approval.
+import { ID } from '@nestjs/graphql';
 import { personalInput } from '@jointly/domain';
-import { ifSet, indexBy, isSealed, sealedAt, type CommandId } from '@jointly/kernel';
+import { ifSet, indexBy, isSealed, sealedAt, type CommandId, type JsonObject } from '@jointly/kernel';
 import {
   associationShape,
   directory,
@@ -60,6 +61,26 @@ function withOpenedInput(change: ProposalDocument, models: ReadModels): Proposal
   const opened = ifSet({ ...texts, evidence: decryptedPaper });
   return { ...change, data: { ...change.data, ...ifSet({ reason: texts['reason'] }), opened } };
 }
+
+const recordFields = ['corrects', 'lotId', 'costId', 'grantId', 'bookingId', 'runId'];
+
+const recordOfEvent = defineQuery({
+  waitsFor,
+  answer(_viewer, { since }: { readonly since: number }, models) {
+    const { data } = eventAt(since, models).event;
+    // If the event holds a command that waits, `said` has the input of that command.
+    const input = (data['said'] ?? data) as JsonObject;
+    return { id: recordFields.map((field) => input[field]).find((value) => typeof value === 'string') ?? null };
+  },
+});
+
+export const proposalRecordId = defineField(proposalShape, 'recordId', {
+  description:
+    'The entry that it corrects, or else the lot, cost, grant, booking or run that it is about. Null if it names none.',
+  type: ID,
+  nullable: true,
+  resolve: async ({ since }: ProposalDocument, { ask }) => (await ask(recordOfEvent, { since })).id,
+});
 
 /** The open proposals about a joint action, or about anything else with this id. */
 export const actionProposals = defineField(JointAction, 'proposals', {

@@ -3,9 +3,12 @@ import { maxBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext, type MemberVisit, type Visit } from '../../visit';
+import type { FormIdentity } from '../draft';
+import { isRefused } from '../form-identity';
 import { PageHeader } from '../layout';
 import { PageState, PageStateContext, type OpenedStep } from '../page-state';
 import { Notice } from '../status';
+import { TypedValues } from '../typed-values';
 import { addressWithForm } from './address';
 import { MoreMenu, PageMenuSlot, RowContext } from './menu';
 
@@ -32,7 +35,11 @@ function render(visit: Visit, children: ComponentChildren, contexts?: object) {
     );
   const [beforeMenu = '', ...afterMenu] = toHtml(children).split(slot);
   const menu = toHtml(<MoreMenu entries={page.menu} />);
-  return { html: beforeMenu + menu + afterMenu.join(''), asked: maxBy(page.candidates, ({ fit }) => fit) };
+  return {
+    html: beforeMenu + menu + afterMenu.join(''),
+    forms: page.forms,
+    asked: maxBy(page.candidates, ({ fit }) => fit),
+  };
 }
 
 const pageOfStep = (visit: Visit, page: Content, { title, note, body, isWide }: OpenedStep): Content => ({
@@ -56,16 +63,40 @@ const withMissingStep = ({ t }: Visit, page: Content): Content => ({
   ),
 });
 
+/**
+ * Returns the refused form if the page no longer has it. The fixed values of a preview's form may change with each
+ * request. So any form of the same mutation counts as the refused one, unless the refusal says that it is gone.
+ */
+function findLostForm(visit: Visit, forms: readonly FormIdentity[]): FormData | undefined {
+  const { refused } = visit;
+  if (!refused?.form.has('do')) return undefined;
+  const isGone = refused.reasons.some(({ code }) => code === 'FORM_GONE');
+  const isShown = forms.some((form) => (isGone ? isRefused(visit, form) : form.mutation === refused.form.get('do')));
+  return isShown ? undefined : refused.form;
+}
+
+const withTypedValues = (form: FormData, page: Content): Content => ({
+  ...page,
+  body: (
+    <>
+      <TypedValues form={form} />
+      {page.body}
+    </>
+  ),
+});
+
 /** @param frame puts the rest of the document around the content */
 export function renderWithMenus(
   visit: Visit & Pick<MemberVisit, 'secret'>,
   content: Content,
   frame: (content: Content) => ComponentChildren,
 ): string {
-  const { html, asked } = render(visit, frame(content));
+  const { html, forms, asked } = render(visit, frame(content));
   // A form that has made a key is done. The answer to it is the page, which shows the key's secret.
   if (visit.secret || visit.onForm) return html;
   if (asked?.step) return render(visit, frame(pageOfStep(visit, content, asked.step)), asked.step.contexts).html;
+  const lostForm = visit.forms && findLostForm(visit, forms);
+  if (lostForm) return render(visit, frame(withTypedValues(lostForm, content))).html;
   const isStepMissing = visit.address.searchParams.has('form') && !asked && !visit.refused;
   return isStepMissing ? render(visit, frame(withMissingStep(visit, content))).html : html;
 }

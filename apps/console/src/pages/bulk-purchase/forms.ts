@@ -5,6 +5,7 @@ import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBaseline, askAboutOffer } from '../../parts/prices-alone/questions';
 import { requireShownQuantity } from './member/answer';
 import { showCorrection } from '../../parts/corrections/compared-figures';
+import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutQuantities } from './planned-quantity';
 import { askAboutTotal } from './staff/invoices';
@@ -17,11 +18,11 @@ export const bulkPurchaseForms = [
   defineForm('changeTerms'),
   defineForm('closeDemand', { unguarded: 'takesStep' }),
   defineForm('confirmPurchase', { unguarded: 'confirmsShown' }),
-  defineForm('correctCommitment', { questions: [showCorrection] }),
+  defineForm('correctCommitment', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('declareBaseline', {
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
-    questions: [askAboutBaseline, showCorrection],
+    questions: [askAboutWaitingCorrection, askAboutBaseline, showCorrection],
   }),
   defineForm('declareDeliveryComplete', { unguarded: 'takesStep' }),
   defineForm('declineInvitation', { unguarded: 'statesChoice' }),
@@ -45,7 +46,11 @@ export const bulkPurchaseForms = [
   defineForm('recordBidDeadlineTold', { unguarded: 'takesStep', checks: [requireTicked('supplierIds')] }),
   defineForm('recordDelivery', { unguarded: 'addsEntry', questions: [showCorrection] }),
   defineForm('recordHandOut', { questions: [showCorrection] }),
-  defineForm('recordInvoice', { unguarded: 'addsEntry', checks: [citeEarlierPaper], questions: [askAboutTotal] }),
+  defineForm('recordInvoice', {
+    unguarded: 'addsEntry',
+    checks: [citeEarlierPaper],
+    questions: [askAboutWaitingCorrection, askAboutTotal],
+  }),
   defineForm('recordLinksSent', { unguarded: 'takesStep' }),
   defineForm('recordOffer', {
     unguarded: 'addsEntry',

@@ -3,6 +3,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-alone/questions';
 import { showCorrection } from '../../parts/corrections/compared-figures';
+import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { noteRenamedLines } from './budget';
 import { askAboutSecondCost } from './questions';
@@ -17,7 +18,7 @@ export const campaignForms = [
   defineForm('recordCampaignCost', {
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
-    questions: [askAboutSecondCost, showCorrection],
+    questions: [askAboutWaitingCorrection, askAboutSecondCost, showCorrection],
   }),
   defineForm('reportCampaignSales', { questions: [showCorrection] }),
   defineForm('voidCampaignCost', { unguarded: 'takesStep' }),

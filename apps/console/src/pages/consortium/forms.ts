@@ -1,6 +1,7 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
+import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { chooseWrittenItems } from './agenda';
 import { requireNewVote } from './ballot';
@@ -18,7 +19,7 @@ export const consortiumForms = [
   defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
   defineForm('correctRegistration'),
   defineForm('correctFoundersPayee'),
-  defineForm('correctShares', { questions: [showCorrection] }),
+  defineForm('correctShares', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('draftStatutes'),
   defineForm('foundConsortium', { unguarded: 'takesStep' }),
   defineForm('giveProxy', { unguarded: 'statesChoice' }),

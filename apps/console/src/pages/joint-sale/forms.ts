@@ -2,6 +2,7 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { showCorrection } from '../../parts/corrections/compared-figures';
+import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutGatePrices, askAboutSaleOffer } from '../../parts/prices-alone/questions';
 import { showCorrectedTotals } from './corrected-totals';
@@ -13,21 +14,27 @@ export const jointSaleForms = [
   defineForm('answerSaleDate', { unguarded: 'statesChoice' }),
   defineForm('cancelJointSale', { unguarded: 'takesStep' }),
   defineForm('closeSaleDeliveries', { unguarded: 'takesStep' }),
-  defineForm('correctSalePromise', { questions: [askAboutPromise, showCorrection] }),
-  defineForm('correctSaleTerms', { checks: [dropEmptiedGrades], questions: [showCorrection] }),
+  defineForm('correctSalePromise', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
+  defineForm('correctSaleTerms', {
+    checks: [dropEmptiedGrades],
+    questions: [askAboutWaitingCorrection, showCorrection],
+  }),
   defineForm('excuseSalePromise', { unguarded: 'statesChoice' }),
   defineForm('moveSaleDate'),
   defineForm('moveSalePromise', { unguarded: 'takesStep' }),
   defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices, showCorrection] }),
   defineForm('openJointSale', { unguarded: 'addsEntry', questions: [askAboutSecondAction('JointSale')] }),
-  defineForm('promiseToSell', { questions: [askAboutPromise, showCorrection] }),
+  defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
   defineForm('proposeSaleContract', { unguarded: 'confirmsShown' }),
-  defineForm('recordSaleCost', { questions: [askAboutSecondCost, showCorrection] }),
+  defineForm('recordSaleCost', { questions: [askAboutWaitingCorrection, askAboutSecondCost, showCorrection] }),
   defineForm('recordSaleDelivery', {
     unguarded: 'addsEntry',
-    questions: [askAboutDelivery, askAboutSecondDelivery, showCorrection],
+    questions: [askAboutWaitingCorrection, askAboutDelivery, askAboutSecondDelivery, showCorrection],
   }),
-  defineForm('recordSaleLotResult', { checks: [citeEarlierPaper], questions: [showCorrection] }),
+  defineForm('recordSaleLotResult', {
+    checks: [citeEarlierPaper],
+    questions: [askAboutWaitingCorrection, showCorrection],
+  }),
   defineForm('recordSaleOffer', {
     checks: [citeEarlierPaper],
     questions: [askAboutSaleOffer, showCorrection, showCorrectedTotals],

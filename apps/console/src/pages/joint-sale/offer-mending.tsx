@@ -5,8 +5,8 @@ import { Input, MenuForm, Notice } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
-import { GatePriceFields, OfferFields, type GatePrices, type Offer } from './price-fields';
-import type { GradePrice, OfSale, StaffData } from './staff.query';
+import { describePrices, GatePriceFields, OfferFields, type GatePrices, type Offer } from './price-fields';
+import type { OfSale, StaffData } from './staff.query';
 
 export function MoveDate({ sale }: OfSale) {
   const { t } = useVisit();
@@ -104,13 +104,11 @@ export function CorrectGatePrices({ sale, noted }: OfSale & { readonly noted: Ga
 export function WaitingGatePrices({ sale: { gateCorrection } }: OfSale) {
   const { t, format } = useVisit();
   if (!gateCorrection) return null;
-  const describe = (prices: readonly GradePrice[]) =>
-    format.list(prices.map(({ grade, unitPrice }) => `${format.money(unitPrice)} (${grade})`));
   return (
     <Notice tone="wait" title={t('sale.correct.gateWaits')}>
       {t('sale.correct.gateEffect', {
-        formerPrices: describe(gateCorrection.formerPrices),
-        prices: describe(gateCorrection.prices),
+        formerPrices: describePrices({ format }, gateCorrection.formerPrices),
+        prices: describePrices({ format }, gateCorrection.prices),
         formerAlone: format.money(gateCorrection.formerAlone),
         alone: format.money(gateCorrection.alone),
       })}

@@ -1,11 +1,11 @@
 // The fields of a buyer's offer and of traders' prices, empty or filled for a correction.
 // In a correction, the prop `wrong` is the record that is being corrected.
 import { partition, uniqBy } from 'es-toolkit';
-import { FieldGroup, Hidden, Input, present } from '../../components';
+import { FieldGroup, Hidden, Input, RestsOn, present } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Exchange } from '../../parts/money/exchange';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { onlyActive } from '../../parts/pickers/parties';
 import { findForGrade } from './grades';
 import type { GradePrice, OfSale, StaffData, StaffSale } from './staff.query';
@@ -48,6 +48,9 @@ function Prices({ sale: { terms, item }, currency, recorded, expected }: PricesP
   );
 }
 
+export const describePrices = ({ format }: Pick<Visit, 'format'>, prices: readonly GradePrice[] = []): string =>
+  format.list(prices.map(({ grade, unitPrice }) => `${format.money(unitPrice)} (${grade})`));
+
 /** The fields for gate prices, which are the prices that traders pay a member that sells alone. */
 export function GatePriceFields({ sale, wrong }: OfSale & { readonly wrong?: GatePrices }) {
   const { t, format } = useVisit();
@@ -56,6 +59,12 @@ export function GatePriceFields({ sale, wrong }: OfSale & { readonly wrong?: Gat
     <>
       <small>{t('common.enterWithoutTax')}</small>
       <Prices sale={sale} currency={sale.currency} recorded={wrong?.prices} expected={latestOtherPrices?.prices} />
+      {!wrong && (
+        <RestsOn
+          facts={sale.gatePrices.map(({ prices }) => prices)}
+          entry={describePrices({ format }, latestOtherPrices?.prices)}
+        />
+      )}
       <Input name="notedAt" day="start" label={t('purchase.fields.quotedOn')} value={wrong?.notedAt ?? format.now} />
       <EarlierPaper of={wrong?.evidence} />
     </>
@@ -81,6 +90,20 @@ function Buyer({ suppliers, wrong }: OfferProps) {
   );
 }
 
+/** A new offer replaces that of the same buyer. The form asks first if that offer came after it was opened. */
+function KnownOffers({ sale }: OfSale) {
+  const visit = useVisit();
+  return (
+    <>
+      {/* A form without any premise is not checked, and the sale may have no offer yet. */}
+      <RestsOn facts={sale.id} />
+      {sale.offers.map(({ buyer, prices }) => (
+        <RestsOn facts={prices} choice={buyer?.id} entry={describePrices(visit, prices)} />
+      ))}
+    </>
+  );
+}
+
 export function OfferFields(props: OfferProps) {
   const { t, address } = useVisit();
   const { sale, wrong } = props;
@@ -91,6 +114,7 @@ export function OfferFields(props: OfferProps) {
     <>
       <Exchange of={sale.currency} named={currency} stated={wrong?.exchange} />
       <Buyer {...props} />
+      {!wrong && <KnownOffers sale={sale} />}
       <Prices sale={sale} currency={currency} recorded={wrong?.prices} expected={expected} />
       <Input name="deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} value={wrong?.deliveryDueAt} />
       <Input name="expiresAt" day="end" label={t('purchase.fields.validUntil')} value={wrong?.expiresAt} />

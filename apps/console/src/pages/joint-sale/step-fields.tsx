@@ -2,7 +2,7 @@
 // contract, record members' deliveries, send these to the buyer in shipments (lots), and share out the proceeds.
 import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
-import { Checkbox, Facts, Input, ReasonField } from '../../components';
+import { Checkbox, Facts, Input, ReasonField, RestsOn } from '../../components';
 import { isViewer, useMemberVisit, useVisit } from '../../visit';
 import { CostFields } from './costs';
 import { actsFor, describeDelivery, listDeliverers, listDeliveries, listGrades, type Delivery } from './deliveries';
@@ -23,6 +23,7 @@ function ContractFields({ sale: { offers } }: StaffData) {
   return (
     <>
       <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
+      <RestsOn facts={offers.map(({ prices }) => prices)} />
       <ReasonField />
     </>
   );
@@ -130,7 +131,9 @@ export const fields = {
   registerSupplier: () => <Input name="name" />,
   cancelJointSale: ReasonField,
   closeSaleDeliveries: () => null,
-  shareSaleProceeds: () => null,
+  shareSaleProceeds: ({ sale }: StaffData) => (
+    <RestsOn facts={[sale.shares.map(({ amount }) => amount), sale.gateCorrection]} />
+  ),
 } as const;
 
 export type Step = keyof typeof fields;

@@ -1,5 +1,6 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
+import { askAboutDueDate } from '../../forms/due-date';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
@@ -24,12 +25,12 @@ export const moneyForms = [
   defineForm('enterIncomeOrExpense', {
     unguarded: 'addsEntry',
     checks: keepRecorded,
-    questions: [askAboutIncomeOrExpense, askAboutCountInBank, askAboutYear('paidAt')],
+    questions: [askAboutIncomeOrExpense, askAboutCountInBank, askAboutYear('paidAt'), askAboutDueDate],
   }),
   defineForm('enterPayments', {
     unguarded: 'addsEntry',
     checks: [requireShown, resolveTypedParties, ...keepRecorded, fitPaymentToParty],
-    questions: [askAboutPayment, askAboutAmount, askAboutDate, askAboutYear('payments.0.paidAt')],
+    questions: [askAboutPayment, askAboutAmount, askAboutDate, askAboutYear('payments.0.paidAt'), askAboutDueDate],
   }),
   defineForm('enterTransfer', {
     unguarded: 'addsEntry',
@@ -55,7 +56,7 @@ export const moneyForms = [
   defineForm('reverseItem', {
     unguarded: 'takesStep',
     checks: [dateMistakeLikeItsEntry],
-    questions: [askAboutYear('datedAt')],
+    questions: [askAboutYear('datedAt'), askAboutDueDate],
   }),
   defineForm('setAccountNumbers'),
   defineForm('setBuyerDetails'),

@@ -1,5 +1,6 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
+import { askAboutDueDate, keepRecordedDueDate } from '../../forms/due-date';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';
 import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
@@ -12,6 +13,7 @@ import { refuseUnnoticedReplacement } from './staff/empties';
 import { followCorrectedPrice } from './staff/price-correction';
 import { showCorrectedCount } from './staff/receipt';
 import { showCorrection } from '../../parts/corrections/compared-figures';
+import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const orderRoundForms = [
@@ -25,7 +27,7 @@ export const orderRoundForms = [
   defineForm('changeRoundDeadline'),
   defineForm('chooseRoundPlace', { unguarded: 'statesChoice' }),
   defineForm('confirmRoundHandOuts', { unguarded: 'confirmsShown' }),
-  defineForm('correctBasket', { questions: [showCorrection] }),
+  defineForm('correctBasket', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('correctPriceAlone', { questions: [showCorrection] }),
   defineForm('endSupplierInterest', { unguarded: 'takesStep' }),
   defineForm('endSupplyAgreement', { unguarded: 'takesStep' }),
@@ -41,8 +43,8 @@ export const orderRoundForms = [
   defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection] }),
   defineForm('recordRoundInvoice', {
     unguarded: 'addsEntry',
-    checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates],
-    questions: [showCorrection],
+    checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates, keepRecordedDueDate],
+    questions: [askAboutWaitingCorrection, showCorrection, askAboutDueDate],
   }),
   defineForm('recordRoundReceipt', { questions: [showCorrectedCount] }),
   defineForm('repeatRounds'),

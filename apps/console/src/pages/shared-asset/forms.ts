@@ -8,6 +8,7 @@ import { showBillOfNewEntry, showBillOfNewTimes } from './new-bill';
 import { askAboutLateRelease, askAboutNewPrices } from './questions';
 import { takeGrantsOffTotal } from './purchase';
 import { askAboutPlannedPrice, showCorrection } from '../../parts/corrections/compared-figures';
+import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const sharedAssetForms = [
@@ -23,13 +24,13 @@ export const sharedAssetForms = [
   defineForm('correctAssetDetails'),
   defineForm('correctCompletedRun'),
   defineForm('correctMeterReading', { questions: [showCorrection] }),
-  defineForm('correctRunCost', { questions: [showCorrection] }),
-  defineForm('correctRunTerms', { questions: [showCorrection] }),
-  defineForm('correctUse', { questions: [showBillOfNewTimes] }),
+  defineForm('correctRunCost', { questions: [askAboutWaitingCorrection, showCorrection] }),
+  defineForm('correctRunTerms', { questions: [askAboutWaitingCorrection, showCorrection] }),
+  defineForm('correctUse', { questions: [askAboutWaitingCorrection, showBillOfNewTimes] }),
   defineForm('declareHireBaseline', {
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
-    questions: [askAboutHirePrice, showCorrection],
+    questions: [askAboutWaitingCorrection, askAboutHirePrice, showCorrection],
   }),
   defineForm('disputeUse', { unguarded: 'addsEntry' }),
   defineForm('endDowntime', { unguarded: 'takesStep' }),
@@ -48,7 +49,7 @@ export const sharedAssetForms = [
   defineForm('recordAssetCost', {
     unguarded: 'addsEntry',
     checks: [leaveOutUnchangedDay],
-    questions: [showCorrection],
+    questions: [askAboutWaitingCorrection, showCorrection],
   }),
   defineForm('recordHandOver', { unguarded: 'takesStep' }),
   defineForm('recordMeterReading', { unguarded: 'addsEntry' }),

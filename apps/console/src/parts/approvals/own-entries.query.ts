@@ -111,7 +111,7 @@ const entriesByRequest = new WeakMap<MemberVisit['who'], readonly OwnEntry[]>();
 /** Returns the viewer's waiting entries about the page's subject, which `withOwnEntries` has loaded before. */
 export const ownEntriesHere = ({ who }: MemberVisit): readonly OwnEntry[] => entriesByRequest.get(who) ?? [];
 
-const idWithProposalsPattern = /^(purchase|round|agreement|sale|campaign|asset|consortium|mark|dispute)_\w+$/;
+export const idWithProposalsPattern = /^(purchase|round|agreement|sale|campaign|asset|consortium|mark|dispute)_\w+$/;
 
 /** Prepares a page: loads the entries about the thing with this id, and the draft that `?again=` names. */
 export async function withOwnEntries(visit: MemberVisit, id = ''): Promise<MemberVisit> {

@@ -1,5 +1,6 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
+import { askAboutWaitingCorrection } from '../corrections/waiting-correction';
 import { askAboutSecondGrant } from './questions';
 
 export const fundingForms = [
@@ -8,9 +9,9 @@ export const fundingForms = [
   defineForm('bridgeGrant', { unguarded: 'takesStep' }),
   defineForm('cancelFunding', { unguarded: 'takesStep' }),
   defineForm('closeFunding', { unguarded: 'takesStep' }),
-  defineForm('correctFundingTarget', { questions: [showCorrection] }),
-  defineForm('correctGrant', { questions: [showCorrection] }),
-  defineForm('correctPledge', { questions: [showCorrection] }),
+  defineForm('correctFundingTarget', { questions: [askAboutWaitingCorrection, showCorrection] }),
+  defineForm('correctGrant', { questions: [askAboutWaitingCorrection, showCorrection] }),
+  defineForm('correctPledge', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('moveFundingDeadline'),
   defineForm('openFunding', { unguarded: 'addsEntry' }),
   defineForm('pledge', { isOfferedWhileAllowed: true, questions: [askAboveTarget, showCorrection] }),

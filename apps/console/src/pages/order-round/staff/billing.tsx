@@ -1,7 +1,7 @@
 // A round's billing tab shows what the members are billed, and lists the supplier's invoices. Some prices and
 // differences (`figuresToAccept`) have to be accepted before the members are billed. `refusalIfAccepted` is the reason
 // why the billing would be refused even with these figures accepted.
-import { Card, Facts, Form, LinkButton, Notice, Row, Table } from '../../../components';
+import { Card, Facts, Form, LinkButton, Notice, RestsOn, Row, Table } from '../../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isViewersStep, tabPage, type RoundPage } from './head';
 import { type StaffProps, type StaffRound } from './query';
@@ -68,6 +68,7 @@ export function BillingCard({ round }: StaffProps) {
             then={linkTo('rounds', id, 'billing')}
           >
             <AcceptedKeys figures={figures} />
+            <RestsOn facts={[billing.total, billing.borne, round.billDifferences]} />
           </Form>
         )}
         {billedAt && keepsBooks(visit) && (

@@ -20,6 +20,7 @@ const document = graphql(`
         status
         creditsId
         invoicedAt
+        dueAt
         supplier {
           id
         }
@@ -113,7 +114,8 @@ export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) =
   );
 };
 
-function PaperFields({ paper: { number, creditsId, total, invoicedAt, evidence } }: { readonly paper: Paper }) {
+function PaperFields({ paper }: { readonly paper: Paper }) {
+  const { number, creditsId, total, invoicedAt, dueAt, evidence } = paper;
   const { t } = useVisit();
   const { currency } = total;
   return (
@@ -136,6 +138,7 @@ function PaperFields({ paper: { number, creditsId, total, invoicedAt, evidence }
       <RecordedFigure path="total.amount" of={withoutSign(total)} currency={currency} />
       <EarlierPaper of={evidence} label={t('round.invoice.paper')} />
       <Input name="invoicedAt" day="start" label={t('common.date')} value={invoicedAt} />
+      {!creditsId && <Input name="dueAt" day="end" label={t('dues.dueOn')} value={dueAt} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { MutationContext } from '../../../components/input';
+import { MutationContext } from '../../../components/fields';
 import { toForm } from '../../../forms/requests';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { visitBy } from '../../../shown-pages.fixture';

@@ -7,6 +7,7 @@ import {
   FollowUpButton,
   Input,
   MutationForm,
+  RestsOn,
   Row,
   Stack,
 } from '../../../components';
@@ -83,6 +84,7 @@ export function InvoiceForm({ round }: StaffProps) {
     >
       <MutationForm mutation="recordRoundInvoice" values={{ roundId: id }} class="form">
         <DocumentFields round={round} kind="INVOICE" total={invoiceDraft.total} />
+        <RestsOn facts={billing?.total} />
         {mayBillAtOnce && <SellerWarning missing={round.missingSellerDetails} />}
         <Row>
           <Button look="primary">{t('round.invoice.submit')}</Button>

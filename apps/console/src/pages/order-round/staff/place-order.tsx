@@ -1,6 +1,6 @@
 // The card with which a coordinator places a round's order with the supplier, or goes on without an order.
 import { withQuery } from '../../../address/with-query';
-import { Card, Facts, Field, Form, Hidden, Notice, Stack } from '../../../components';
+import { Card, Facts, Field, Form, Hidden, Notice, RestsOn, Stack } from '../../../components';
 import { useVisit, useMemberVisit, withParameter } from '../../../visit';
 import { describeSums } from '../words';
 import { readRoundUp, type OrderLine, type StaffProps } from './query';
@@ -97,6 +97,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
           submit={t('round.place.submit', { amount: format.money(order.total) })}
           then={linkTo('rounds', id, 'order')}
         >
+          <RestsOn facts={order.total} />
           {/* A field `same.<path>` copies another field's value to that path. So all members get the one `reason`. */}
           {leftOut.map(({ id: without }, row) => (
             <Hidden
