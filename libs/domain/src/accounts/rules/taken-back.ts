@@ -8,7 +8,7 @@
 // order of posting. Its `changed` lists the changes that its posting made to earlier matches. A "chain" is a first bill
 // with all bills that charge its amount again ("continue" it).
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
-import { addTo, sumMinor, type Instant } from '@jointly/kernel';
+import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { Posting } from '../events';
 import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
@@ -193,12 +193,13 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
   const [redatings, corrections] = partition(listCorrections(draft.account, draft.item(billId)), isRedating);
   const latestCorrectionsFirst = corrections.toReversed();
   // What a bill had got back from an earlier correction, and then lost again, is claimed only once.
-  const claimedAlready = new Map<string, number>();
-  for (const correction of [...latestCorrectionsFirst, ...redatings]) {
-    const undoneMatches = listUndoneMatches(draft.account, correction);
-    for (const { credit, minor } of undoneMatches) {
-      const repeatedAmount = Math.min(minor, claimedAlready.get(credit) ?? 0);
-      addTo(claimedAlready, credit, -repeatedAmount);
+  const regained: Regained[] = [];
+  for (const correction of [...latestCorrectionsFirst, ...redatings])
+    for (const { credit, minor, by } of listUndoneMatches(draft.account, correction)) {
+      const regainedSince = regained.filter((entry) => entry.credit === credit && entry.nth > correction.nth);
+      const repeatedAmount = useUp(regainedSince, minor);
+      const laterBill = draft.account.items.get(by);
+      if (laterBill?.continues) regained.push({ credit, minor, nth: laterBill.nth });
       const neededAmount = Math.min(minor - repeatedAmount, draft.item(billId).open);
       const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
       for (const match of matchesWithOtherBills) {
@@ -207,9 +208,24 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
       }
       draft.match(billId, credit, Math.min(neededAmount, spareAmount(draft.account, credit)));
     }
-    const regainedMatches = undoneMatches.filter(({ by }) => draft.account.items.get(by)?.continues);
-    for (const { credit, minor } of regainedMatches) addTo(claimedAlready, credit, minor);
+}
+
+/** How much of a credit the bill at the place `nth` got back from the corrections before it. */
+interface Regained {
+  readonly credit: string;
+  readonly nth: number;
+  minor: number;
+}
+
+/** Takes up to `limit` off these amounts, and returns what it took. */
+function useUp(amounts: readonly Regained[], limit: number): number {
+  let usedAmount = 0;
+  for (const amount of amounts) {
+    const minor = Math.min(amount.minor, limit - usedAmount);
+    amount.minor -= minor;
+    usedAmount += minor;
   }
+  return usedAmount;
 }
 
 /**
