@@ -3,7 +3,7 @@
 import { sumBy, xorBy } from 'es-toolkit';
 import { bookOf, type AccountEvent, type BulkPurchaseEvent } from '@jointly/domain';
 import { indexBy, systemActor, type RecordedEvent } from '@jointly/kernel';
-import { isMembersBill, listItems, type AccountItem } from '../books';
+import { isMembersBill, listItems, listPostings, type AccountItem } from '../books';
 import type { Erring } from '../mistakes/erring';
 import type { Play } from '../play';
 
@@ -88,6 +88,18 @@ export const exemptSetOffs = (mended: Play, plain: Play): RegExp[] =>
     matchUnpaid(bill.whose.party.id, bill.action?.id),
     matchUnpaid(bill.whose.party.id, creditFrom?.id),
   ]);
+
+/**
+ * The same holds for credit that a payment frees when it is entered late. That credit also finds a bill whose dispute
+ * has ended meanwhile. The bill that was paid is still compared.
+ */
+export function exemptFreedCredit(start: Play, late: Play, { action, whose: { party } }: AccountItem): RegExp[] {
+  const wasDisputing = listStandingBills(start).some(({ whose, disputed }) => whose.party.id === party.id && disputed);
+  const payment = listPostings(late.world).findLast(({ kind }) => kind === 'PAYMENT');
+  const freesCredit = payment?.matches.some(({ minor }) => minor < 0);
+  const otherBills = new RegExp(`^(?!${action?.id} )\\S+ ${party.id} .* (unpaid|due|kept)$`);
+  return wasDisputing && freesCredit ? [otherBills, matchReliability(party.id)] : [];
+}
 
 /** Lists the purchases whose cost above members' maximum prices an officer has decided on, with that cost. */
 const listAbsorbedCosts = ({ world }: Play) =>
