@@ -9,7 +9,7 @@ export async function expectHelp({ home, open }: Visitor, pages: readonly Found[
   const journal = `${home.pathname}/money/journal`;
   const cases = [
     [`${purchase}.`, 404, `href="${purchase}">Try without the punctuation`],
-    [`${purchase}?for=enterprise_unknown`, 404, 'Go to the home page'],
+    [`${purchase}?for=enterprise_1.`, 404, 'Go to the home page'],
     [
       `${progress}?from=2022-01-01&until=2025-12-31`,
       422,

@@ -1,7 +1,7 @@
-import { declaredForms } from '.';
-import { runChecks } from '../forms/checks';
-import { toForm } from '../forms/requests';
-import { visitBy } from '../shown-pages.fixture';
+import { declaredForms } from './pages';
+import { runChecks } from './forms/checks';
+import { toForm } from './forms/requests';
+import { visitBy } from './shown-pages.fixture';
 
 it.each([
   ['createProgramKey', 'scopes'],

@@ -18,7 +18,7 @@ import { takesPart, type MemberVisit } from './visit';
 /** An unknown thing gets 404, and a wrong value gets the page with a message. @throws Withheld, Unavailable */
 export async function renderPageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const notFound = () => renderPage(member, notFoundPage(member));
-  if (namesUnknownFirm(member) && request.method !== 'POST') return notFound();
+  if (hasMistypedFirm(member) && request.method !== 'POST') return notFound();
   return withoutWrongValues(member, (visit) =>
     renderAsAsked(path, visit, request).catch((error: unknown) => {
       if (isMalformedId(error)) return notFound();
@@ -27,10 +27,10 @@ export async function renderPageAt(path: string[], member: MemberVisit, request:
   );
 }
 
-/** Whether the address names a firm for which the person does not act. A form may just have ended their mandate. */
-function namesUnknownFirm(member: MemberVisit): boolean {
+/** Whether `for` is mistyped. The id of another firm is ignored, since members pass their links on to each other. */
+function hasMistypedFirm(member: MemberVisit): boolean {
   const firmId = readParameter(member, 'for');
-  return firmId !== '' && firmId !== member.firm?.id && !member.done;
+  return firmId !== '' && firmId !== member.firm?.id && !/^enterprise_\w+$/.test(firmId);
 }
 
 const missingPage = (member: MemberVisit, path: string[]) =>

@@ -129,8 +129,8 @@ test('A treasurer bills and pays a purchase that was quoted in dollars, and read
     await open(treasurer, 'money');
     expect(await rows('Cash book')).toEqual([
       'Opening balance 1 Apr 0.00 49.50',
-      expect.stringMatching(/^Presser 0 Oilseed.*PRESSER 0 1 Apr \+50\.30 50\.30 Document Correct$/),
-      'Seed Union Oilseed for spring, Invoice U-1, TT-7 20 Apr −95.45 -45.15 Receipt Correct',
+      expect.stringMatching(/^Presser 0 Oilseed.*PRESSER 0 1 Apr \+50\.30 50\.30 Document$/),
+      'Seed Union Oilseed for spring, Invoice U-1, TT-7 20 Apr −95.45 -45.15 Receipt',
       'Closing balance 20 Apr -45.15 49.50',
     ]);
     await open(treasurer, 'money?from=&until=&show=CASH');
