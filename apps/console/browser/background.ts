@@ -171,8 +171,9 @@
       };
       // The button `ask` only asks for the price of what is typed. The answer to every other button is always shown.
       const isPriceQuestion = data.has('ask');
+      const action = event.submitter?.getAttribute('formaction') ?? form.action;
       void Promise.all([keepTyped(data), shrinkPhotos(form, data)]).then(() =>
-        send(form.action, { method: 'post', body: data }, sendByBrowser, !isPriceQuestion),
+        send(action, { method: 'post', body: data }, sendByBrowser, !isPriceQuestion),
       );
       return;
     }

@@ -47,9 +47,10 @@ test('A joint sale goes from its opening to the members’ payout, using only th
     await send(verifier, 'Save prices', { 'fermented (ETB per kg)': '2' });
     await at(coordinator);
     const until = { 'Last day for deliveries': '2026-03-01', 'Valid until': '2026-02-01' };
-    await coordinator.getByRole('link', { name: 'EUR' }).click();
     await coordinator.getByLabel('Buyer').first().selectOption({ label: 'Seed Union' });
-    const offer = { 'fermented (EUR per kg)': '0.03', ...until };
+    await send(coordinator, 'EUR', until);
+    expect(await coordinator.getByLabel('Valid until').inputValue()).toBe('2026-02-01');
+    const offer = { 'fermented (EUR per kg)': '0.03' };
     await send(coordinator, 'Add offer', { ...offer, ...rate('100'), 'Date of the rate': '2026-01-02' });
     const shown = await coordinator.getByRole('row').filter({ hasText: 'Seed Union' }).innerText();
     expect(shown).toContain('2,400.00');

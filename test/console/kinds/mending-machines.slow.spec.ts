@@ -89,9 +89,10 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
   });
 
   await step('the price and a cost are corrected once it is in service', async () => {
-    await coordinator.goto(`${address}/funding`);
+    await coordinator.goto(address);
     await choose(coordinator, 'Correct the purchase');
     expect(await correct(coordinator, { 'Purchase price': '9,360' })).toContain('297 ETB more');
+    expect(await coordinator.locator('#done').innerText()).toContain('The correction is saved.');
     await approve(treasurer, address);
     await shows(coordinator, `${address}/funding`, /Bought[^]*9,360\.00 ETB/);
 

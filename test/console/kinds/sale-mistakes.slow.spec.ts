@@ -51,7 +51,11 @@ test('Officers correct and withdraw a joint sale’s promises, prices and delive
   }
 
   await step('the very first promise can be recorded from paper', async () => {
-    await send(await at(coordinator), 'Record promise', { 'Quantity (chair)': '3' });
+    await (await at(coordinator)).getByRole('link', { name: 'Record a promise from paper' }).click();
+    const member = coordinator.locator('select[name=enterpriseId]');
+    expect(await member.inputValue()).toBe('');
+    await member.selectOption({ label: 'Presser 0' });
+    await send(coordinator, 'Record promise', { 'Quantity (chair)': '3' });
     expect(await (await at(approver)).getByRole('main').innerText()).toMatch(/Presser 0[^]*3 chair/);
   });
 

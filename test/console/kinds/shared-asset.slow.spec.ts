@@ -217,7 +217,6 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     expect(await custodian.getByRole('button', { name: 'Return to service' }).count()).toBe(0);
 
     await open(coordinator, other);
-    await choose(coordinator, 'Prices, rules and settings');
     await choose(coordinator, 'Retire it for good');
     await send(coordinator, 'Retire equipment', { Why: 'Worn out' });
     const { treasurer } = village.by;

@@ -80,9 +80,21 @@ test('A treasurer corrects each kind of entry from its own row', async () => {
     await enter('enterTransfer', { from: 'CASH', to: 'BANK', amount: birr(4000), reason: 'Slip 7' });
     await correct('money', 'Slip 7');
     await send(treasurer, 'Save the correction', { Amount: '4400' });
+    await open(treasurer, 'money');
+    expect(await text(treasurer)).toMatch(/Corrects an earlier entry.*4,400\.00.*A correction is waiting.*4,000\.00/);
     expect(await approve()).toContain('4,400.00 ETB (before: 4,000.00 ETB)');
     await open(treasurer, 'money');
     expect(await text(treasurer)).toContain('Bank 4,400.00 Cash 615.00');
+    expect(await text(treasurer)).toMatch(/Replaced by a correction, Slip 7.*Corrected, Slip 7/);
+  });
+
+  await step('withdraws a waiting correction, and sees what it said', async () => {
+    await correct('money/receive', 'Presser 1');
+    await send(treasurer, 'Save the correction', { Amount: '30', Reason: 'A small firm' });
+    await choose(treasurer, 'Withdraw your correction');
+    expect(await text(treasurer)).toMatch(/200\.00.*30\.00/);
+    await send(treasurer, 'Withdraw your correction');
+    expect(await text(treasurer)).toContain('You withdrew your entry.');
   });
 
   await step('corrects one member’s dues, which keep their payment', async () => {

@@ -5,7 +5,8 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, opening } from '../../support/scenes/village';
 import { flawsOf, withScript } from '../browser/browser';
-import { paper, signIn } from '../driver';
+import { paper, send, signIn } from '../driver';
+import { chooseInRow, correct } from './correcting';
 
 interface Participant {
   readonly enterprise: { readonly name: string };
@@ -80,6 +81,14 @@ test('Members without a phone answer a purchase on paper, and a coordinator type
     expect((await eventually(participants, (now) => now.includes(expected[2]!))).sort()).toEqual(expected);
   });
 
+  await step('have a request corrected from its own row', async () => {
+    await chooseInRow(coordinator, 'Presser 1');
+    expect(await coordinator.getByLabel('Quantity').inputValue()).toBe('200');
+    await coordinator.getByLabel('Photo of what the member signed').setInputFiles(paper);
+    await correct(coordinator, { Quantity: '250' });
+    expect(await participants()).toContain('Presser 1: JOINED 250');
+  });
+
   await step('sign a list of several pages, whose photos are kept as one paper', async () => {
     await coordinator.goto(`${server.url}/village/purchases/${purchaseId}/answers`);
     const phone = await withScript(coordinator);
@@ -108,6 +117,11 @@ test('Members without a phone answer a purchase on paper, and a coordinator type
     const { offerId } = await by.coordinator.does('recordOffer', offer, 'offerId');
     const award = await by.coordinator.does('awardDirectly', { offerId, reason: 'The only one.' }, proposals);
     await by.approver.does('decide', verdict(award));
+
+    await coordinator.goto(`${server.url}/village/purchases/${purchaseId}`);
+    await chooseInRow(coordinator, 'Presser 0');
+    await send(coordinator, 'Review answers');
+    expect(await coordinator.locator('.facts > div').innerText()).toMatch(/Presser 0\s+300 kg/);
 
     const answers = { 'Presser 0': 'as asked', 'Presser 1': '0', 'Presser 2': '1000' };
     expect((await typeIn(answers)).map((text) => text.replace(/\s+/g, ' '))).toEqual([

@@ -72,6 +72,7 @@ export type introspection_types = {
       'inFavourOf': { name: 'inFavourOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountSide'; ofType: null; }; } };
       'incomeCategory': { name: 'incomeCategory'; type: { kind: 'ENUM'; name: 'IncomeCategory'; ofType: null; } };
       'invoiceNumber': { name: 'invoiceNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'isCorrection': { name: 'isCorrection'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isPrepayment': { name: 'isPrepayment'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isReserved': { name: 'isReserved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isWithdrawn': { name: 'isWithdrawn'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };

@@ -11,6 +11,7 @@ import { carriesFirstValues, type Unguarded } from '../forms/guard';
 import { VisitContext, useMemberVisit, useVisit, type Visit } from '../visit';
 import { Button, LinkButton } from './button';
 import { Checkbox } from './choices';
+import { readCurrencyChange } from './currency-change';
 import { draftFor, draftId } from './draft';
 import { MutationContext } from './fields';
 import { FirstValuesContext, FirstValuesField, Unmerged } from './first-values';
@@ -62,18 +63,18 @@ export function MutationForm({
   ...props
 }: MutationFormProps) {
   const visit = useMemberVisit();
+  // A button named `ask` also shows the form again as it was typed.
+  const askedForm = visit.form?.has('ask') && isSameForm(visit.form, { mutation, values }) ? visit.form : undefined;
   useAsCandidate({ mutation, values });
   usePageState().forms.push({ mutation, values });
   // Fields show what was typed if the visit has a refused form. Only the fields of that one form must do so. So each
   // form gives its fields a copy of the visit, which has `refused` only if this form was refused.
-  const refused = isRefused(visit, { mutation, values }) ? visit.refused : undefined;
+  const refused = isRefused(visit, { mutation, values }) ? visit.refused : readCurrencyChange(askedForm);
   const visitOfThisForm = { ...visit, refused, draft: draftFor(visit, { mutation, values }) };
   // In a guarded form, each field adds the value with which it begins to this list. The list is sent
   // with the form, so that the server can merge the person's changes with those that others made meanwhile.
   const guard = unguarded ? { unguarded } : visit.forms?.get(mutation);
   const firstValues: FirstValue[] | undefined = guard && carriesFirstValues(guard, values) ? [] : undefined;
-  // A button named `ask` also shows the form again as it was typed.
-  const askedForm = visit.form?.has('ask') && isSameForm(visit.form, { mutation, values }) ? visit.form : undefined;
   // A draft is an earlier entry that fills this form. Links jump to such a form by its id.
   const idIfDrafted = visitOfThisForm.draft ? draftId : undefined;
   return (

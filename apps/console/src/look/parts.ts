@@ -138,7 +138,11 @@ export const parts = `
   .approval .avatar { display: none }
   .head .actions { flex: 1 1 100% }
   .head .actions > .primary { flex: 1; order: -1 }
-  .head .actions > .menu ~ a { flex-grow: 1 }
+  .head .actions > .btn:not(:only-child) { flex: 1 1 9rem }
+  .head .actions:has(> :nth-child(3)) > .btn.primary { flex-basis: 100% }
+  .card > header > div:has(+ .badge) { display: contents }
+  .card > header > div:has(+ .badge) > h2 { flex: 1 1 9rem }
+  .card > header > div:has(+ .badge) > small { order: 1; flex-basis: 100%; margin-block-start: -.375rem }
   .steps { flex-wrap: wrap }
   .steps li { display: contents }
   .steps li::before { flex: 1 }

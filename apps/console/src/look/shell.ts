@@ -25,7 +25,7 @@ h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: 
 .languages { display: flex; flex-wrap: wrap; gap: 0 1.25rem; font-size: .875rem }
 .languages a { padding-block: .75rem }
 .as { display: flex; flex-wrap: wrap; align-items: center; gap: .375rem; color: var(--soft); font-size: var(--small) }
-.as a { padding: .375rem .75rem; border: 1px solid var(--rim); border-radius: 1rem; color: inherit; text-decoration: none }
+.as :where(a, [name]) { padding: .375rem .75rem; border: 1px solid var(--rim); border-radius: 1rem; color: inherit; text-decoration: none }
 .as [aria-current] { border-color: var(--main); background: var(--main); color: var(--on-main); font-weight: 600 }
 .task .as a { display: grid; align-items: center; min-block-size: var(--control); color: var(--ink) }
 @media screen and (max-width: 63.99rem) {

@@ -102,3 +102,9 @@ export const through = defineField(itemShape, 'through', {
   nullable: true,
   resolve: ({ moved = {} }: Partial<MovingItem>) => Object.keys(moved)[0]?.toUpperCase(),
 });
+
+export const isCorrection = defineField(itemShape, 'isCorrection', {
+  description: 'Whether it was entered to replace a wrong entry. False for the bills of batches and joint actions.',
+  type: Boolean,
+  resolve: ({ replacesId }: Partial<MovingItem>) => replacesId !== undefined,
+});

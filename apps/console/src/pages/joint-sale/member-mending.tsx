@@ -47,7 +47,12 @@ export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'memb
       submit={t('sale.promise.record')}
       done={t('sale.promise.recorded')}
     >
-      <Input name="enterpriseId" options={options} />
+      {/* Unlike `blank`, an empty option keeps the check that nobody has entered this promise meanwhile. */}
+      <Input
+        name="enterpriseId"
+        options={options.length > 1 ? { '': '–', ...visit.format.namesById(options) } : options}
+        required
+      />
       <PromiseFields sale={sale} promised={undefined} />
       <SignedPaperInput />
     </MenuForm>

@@ -107,7 +107,7 @@ function KnownOffers({ sale }: OfSale) {
 export function OfferFields(props: OfferProps) {
   const { t, address } = useVisit();
   const { sale, wrong } = props;
-  // A buyer from abroad can offer prices in another currency, which the officer chooses with a link in `Exchange`.
+  // A buyer from abroad can offer prices in another currency, which the officer chooses in `Exchange`.
   const currency = address.searchParams.get('currency') ?? wrong?.prices[0]?.unitPrice.currency ?? sale.currency;
   const expected = currency === sale.currency ? sale.gatePrices.at(-1)?.prices : undefined;
   return (

@@ -163,7 +163,7 @@ function SameMember({ member, originals, originalId, then }: SameMemberProps) {
           values={{ duplicateId: member.id }}
           submit={t('people.join.submitMembers')}
           then={then}
-          done={t('people.join.done')}
+          done={`${t('people.join.done')} ${t('people.join.contactNext')}`}
         >
           <Input name="originalId" options={originals} value={originalId} blank="–" required />
         </Form>
@@ -182,7 +182,7 @@ interface SamePersonProps extends FormProps {
 function SamePerson({ duplicates, originals, then }: SamePersonProps) {
   const { t } = useVisit();
   return (
-    <Card title={t('people.join.person')} note={t('people.join.personHelp')}>
+    <Card id="person" title={t('people.join.person')} note={t('people.join.personHelp')}>
       <Form
         mutation="joinEntries"
         values={{ form: 'people' }}

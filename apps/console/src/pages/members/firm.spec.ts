@@ -42,3 +42,14 @@ it.each([
   const page = await shown(visitBy(['INSPECTOR'], answer), 'members', 'enterprise_1');
   expect(page.includes('Add a plot')).toBe(hasPlots);
 });
+
+it.each([
+  ['SARA', true],
+  ['Abebe', false],
+])('The page of a member offers to join its contact persons Sara and %s: %s', async (secondName, isOffered) => {
+  const mandates = ['Sara', secondName].map((name) => ({ id: name, endedAt: null, person: { id: name, name } }));
+  const enterprise = { id: 'enterprise_1', name: 'Mill', plots: [], mandates };
+  const answer = () => ({ enterprise, association: { roles: [] } });
+  const page = await shown(visitBy(['COORDINATOR'], answer), 'members', 'enterprise_1');
+  expect(page.includes('Join people')).toBe(isOffered);
+});

@@ -1,5 +1,5 @@
 // A member: its figures, its record, its contact persons and its plots.
-import { compact } from 'es-toolkit';
+import { compact, uniqBy } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, Facts, LinkButton, Notice, Stack, Stat, Stats } from '../../components';
 import type { PageContent } from '../../frame';
@@ -57,6 +57,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           <a href={linkTo('members', enterprise.original.id)}>{t('people.join.isDuplicate')}</a>
         </Notice>
       )}
+      {mayEdit && <DoubledContact enterprise={enterprise} />}
       <Figures enterprise={enterprise} />
       <Columns hasAside={Boolean(record)}>
         {record && (
@@ -75,6 +76,21 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
         </Stack>
       </Columns>
     </>,
+  );
+}
+
+/** Offers to join two contact persons with the same name or number, as they remain after two members were joined. */
+function DoubledContact({ enterprise }: EnterpriseProps) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const people = uniqBy(compact(currentMandates(visit, enterprise).map(({ person }) => person)), ({ id }) => id);
+  const details = compact(people.flatMap(({ name, phone }) => [name?.toLowerCase(), phone]));
+  if (new Set(details).size === details.length) return null;
+  return (
+    <Notice>
+      {t('people.join.doubledContact')}{' '}
+      <a href={`${linkTo('members', 'duplicate')}?member=${enterprise.id}#person`}>{t('people.join.submitPeople')}</a>
+    </Notice>
   );
 }
 

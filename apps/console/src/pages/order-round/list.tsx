@@ -1,6 +1,6 @@
 // The page that lists all order rounds. Coordinators also see the next round of each supplier.
 import { graphql } from '../../api/graphql';
-import { EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs } from '../../components';
+import { EmptyState, LinkButton, Notice, PageHeader, loadPage, Table, Tabs } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import {
@@ -147,6 +147,7 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <RoundsHeader stressesImport={!hasAgreements} books={books} />
+      {actsAsCoordinator(visit) && !hasAgreements && <Notice>{visit.t('round.list.priceListFirst')}</Notice>}
       <NextRounds all={nextRounds} />
       {await roundsTable(visit, anyAgreement, books)}
     </>

@@ -105,6 +105,23 @@ function CallOff({ asset }: AssetProps) {
   );
 }
 
+/** Leads to the steps about the whole asset whose forms are on another of its pages. */
+function StepsElsewhere({ asset, page }: HeaderProps) {
+  const { t, linkTo } = useAssetVisit();
+  const linkToForm = (tab: string, form: string) => `${linkTo('equipment', asset.id, tab)}?form=${form}`;
+  const showsPurchase = page === 'finances' || page === 'funding';
+  return (
+    <>
+      {!showsPurchase && asset.acquisition && maySend(asset, 'recordAcquisition') && (
+        <MenuLink href={linkToForm('funding', 'recordAcquisition')} label={t('equipment.correctPurchase')} />
+      )}
+      {page !== 'settings' && maySend(asset, 'retireAsset') && (
+        <MenuLink href={linkToForm('settings', 'retireAsset')} label={t('step.retireAsset.title')} isDangerous />
+      )}
+    </>
+  );
+}
+
 export function SettingsHeader({ asset }: AssetProps) {
   const { t, linkTo } = useAssetVisit();
   return (
@@ -114,6 +131,7 @@ export function SettingsHeader({ asset }: AssetProps) {
         title={t('equipment.settings')}
         badge={<PhaseBadge of={asset} />}
       />
+      <StepsElsewhere asset={asset} page="settings" />
       <CallOff asset={asset} />
     </>
   );
@@ -134,6 +152,7 @@ export function Header({ asset, page }: HeaderProps) {
         note={memberRateInWords(visit, asset)}
       />
       {mayChangeSettings && <MenuLink href={linkTo('equipment', id, 'settings')} label={t('equipment.settings')} />}
+      <StepsElsewhere asset={asset} page={page} />
       <CallOff asset={asset} />
       {isBeingSetUp(asset) && (
         <Steps

@@ -73,6 +73,7 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
           row={asset.id}
           values={{ assetId: asset.id }}
           submit={t('mend.saveCorrection')}
+          done={t('purchase.correct.done')}
         >
           <PurchaseFields asset={asset} suppliers={suppliers} wrong={acquisition} />
         </MenuForm>

@@ -23,19 +23,18 @@ interface RejectProps {
   /** Absent if the viewer chooses the proposal in a field among the children. */
   readonly id?: string;
   readonly title: string;
-  readonly button?: string;
   readonly children?: ComponentChildren;
 }
 
 /** An entry of a menu that rejects a proposal and asks for the reason. */
-export function RejectForm({ id, title, button, children }: RejectProps) {
+export function RejectForm({ id, title, children }: RejectProps) {
   const { t } = useVisit();
   return (
     <MenuForm
       title={title}
       mutation="decide"
       values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'AGAINST' }}
-      submit={button ?? t('decision.rejectRequest')}
+      submit={t('decision.rejectRequest')}
       isDangerous
       done={t('decision.rejected')}
     >

@@ -1,5 +1,6 @@
 // The fields for prices in a foreign currency: the choice of the currency, and its exchange rate.
 import { Input } from '../../components';
+import { currencyButton } from '../../components/currency-change';
 import { useVisit, withParameter, type Visit } from '../../visit';
 
 /** The currencies in which suppliers and buyers from abroad usually trade. */
@@ -63,7 +64,7 @@ export function Rate({
   );
 }
 
-/** Links that choose the currency in which prices are entered. They reload the form, so put them before its fields. */
+/** Buttons that choose the currency in which prices are entered. They show their form again, and save nothing. */
 export function Currencies({
   all: currencies,
   named: priceCurrency,
@@ -76,13 +77,16 @@ export function Currencies({
   return (
     <div class="as" role="group" aria-label={label}>
       {label}
+      {/* The Enter key presses a form's first button, which has to save. */}
+      <button class="hide" tabIndex={-1} aria-hidden="true" />
       {currencies.map((currency) => (
-        <a
-          href={withParameter(visit, 'currency', currency)}
+        <button
+          {...currencyButton}
+          formAction={withParameter(visit, 'currency', currency)}
           aria-current={currency === priceCurrency ? 'true' : undefined}
         >
           {currency}
-        </a>
+        </button>
       ))}
     </div>
   );

@@ -14,7 +14,7 @@ import {
   type StaffPurchase,
 } from '../staff/data';
 import { mendingPage } from './form-page';
-import { mayOpenRequestsAgain } from './request';
+import { mayCorrectOpenRequest, mayOpenRequestsAgain } from './request';
 
 /**
  * Whether the viewer may correct the member's order. That is possible once it is decided whether the purchase has
@@ -42,7 +42,8 @@ export function findQuantityForm(visit: MemberVisit, purchase: StaffPurchase, me
   if (enterprise && demand && mayOpenRequestsAgain(purchase)) return ['request', enterprise.id];
   const hasAnswered = isBound(member) || demand !== null;
   const mayEnterNewAnswer = hasAnswered && membersCanAnswer(purchase) && isCoordinator(visit);
-  return mayEnterNewAnswer ? ['answers'] : undefined;
+  if (!enterprise || !mayEnterNewAnswer) return undefined;
+  return [mayCorrectOpenRequest(purchase) ? 'request' : 'answers', enterprise.id];
 }
 
 export function CorrectQuantity({ purchase, member }: OfPurchase & { readonly member: Participant }) {

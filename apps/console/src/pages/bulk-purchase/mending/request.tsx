@@ -1,10 +1,10 @@
-// Corrects a member's request after requests were closed. This takes two steps. First, the officer opens requests
+// Corrects a member's request. After requests were closed, this takes two steps. First, the officer opens requests
 // again by moving their deadline. Then the officer saves the corrected request, and can close requests with it.
 import { maySend } from '../../../api/mutations';
-import { FollowUpButton, Form, Input, MutationForm, Row, SignedPaperInput } from '../../../components';
+import { Button, FollowUpButton, Form, Input, MutationForm, Row, SignedPaperInput } from '../../../components';
 import { RecordedFigure } from '../../../parts/corrections/compared-figures';
 import { formPage } from '../../../parts/page-content';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
 import { PlannedQuantity } from '../planned-quantity';
 import { comparesOffers } from '../stage';
 import { loadStaffData, type OfPurchase, type Participant, type StaffPurchase } from '../staff/data';
@@ -13,9 +13,13 @@ import { isDemandFixed } from './terms';
 export const mayOpenRequestsAgain = (purchase: StaffPurchase): boolean =>
   comparesOffers(purchase.phase) && maySend(purchase, 'movePurchaseDates') && !isDemandFixed(purchase);
 
+export const mayCorrectOpenRequest = (purchase: StaffPurchase): boolean =>
+  purchase.phase === 'OPEN' && maySend(purchase, 'movePurchaseDates');
+
 /** The form of the first step, which moves the deadline for requests. */
 function OpenAgain({ purchase: { id, demandClosesAt, commitmentsCloseAt } }: OfPurchase) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo, address } = visit;
   const lastDay = demandClosesAt > format.now ? demandClosesAt : format.now;
   return (
     <Form
@@ -23,6 +27,7 @@ function OpenAgain({ purchase: { id, demandClosesAt, commitmentsCloseAt } }: OfP
       values={{ purchaseId: id }}
       submit={t('purchase.correct.request.open')}
       done={t('purchase.correct.request.opened')}
+      then={address.pathname + withParameter(visit, 'reopened', 'true')}
       cancel={linkTo('purchases', id)}
     >
       <Input name="demandClosesAt" day="end" label={t('purchase.open.demandUntil')} value={lastDay} required />
@@ -32,6 +37,8 @@ function OpenAgain({ purchase: { id, demandClosesAt, commitmentsCloseAt } }: OfP
 }
 
 interface RequestFormProps extends OfPurchase {
+  /** Whether requests were opened again for this correction. */
+  readonly isReopened: boolean;
   readonly member: Participant;
   readonly demand: NonNullable<Participant['demand']>;
 }
@@ -41,7 +48,8 @@ interface RequestFormProps extends OfPurchase {
  * largest quantity and highest price. `RecordedFigure` and `PlannedQuantity` are hidden fields, with which the server
  * asks the officer to confirm a changed or an implausible quantity.
  */
-function RequestForm({ purchase, member, demand: { quantity, flexibleMaximum, maximumUnitPrice } }: RequestFormProps) {
+function RequestForm({ purchase, member, demand, isReopened }: RequestFormProps) {
+  const { quantity, flexibleMaximum, maximumUnitPrice } = demand;
   const { t, linkTo } = useMemberVisit();
   const { id: purchaseId, termsVersion, currency } = purchase;
   const { unit } = quantity;
@@ -72,12 +80,16 @@ function RequestForm({ purchase, member, demand: { quantity, flexibleMaximum, ma
         />
       )}
       <SignedPaperInput />
-      <Row>
-        <FollowUpButton mutation="closeDemand" values={{ purchaseId }} {...{ then, done }}>
-          {t('purchase.correct.request.saveAndClose')}
-        </FollowUpButton>
-        <button>{t('purchase.correct.request.saveOnly')}</button>
-      </Row>
+      {isReopened ? (
+        <Row>
+          <FollowUpButton mutation="closeDemand" values={{ purchaseId }} {...{ then, done }}>
+            {t('purchase.correct.request.saveAndClose')}
+          </FollowUpButton>
+          <button>{t('purchase.correct.request.saveOnly')}</button>
+        </Row>
+      ) : (
+        <Button look="primary">{t('mend.saveCorrection')}</Button>
+      )}
     </MutationForm>
   );
 }
@@ -87,16 +99,17 @@ export async function correctRequest(visit: MemberVisit, id: string, enterpriseI
   const purchase = (await loadStaffData(visit, id))?.purchase;
   const member = purchase?.participants.find(({ enterprise }) => enterprise?.id === enterpriseId);
   if (!purchase || !member?.demand) return undefined;
-  const isOpen = purchase.phase === 'OPEN' && maySend(purchase, 'movePurchaseDates');
+  const isOpen = mayCorrectOpenRequest(purchase);
+  const isReopened = visit.address.searchParams.has('reopened');
   if (!isOpen && !mayOpenRequestsAgain(purchase)) return undefined;
   return formPage(
     {
       back: [linkTo('purchases', id), purchase.title],
       title: t('purchase.correct.request.title', { name: format.name(member.enterprise) }),
-      note: t(isOpen ? 'purchase.correct.request.second' : 'purchase.correct.request.first'),
+      note: isOpen ? isReopened && t('purchase.correct.request.second') : t('purchase.correct.request.first'),
     },
     isOpen ? (
-      <RequestForm purchase={purchase} member={member} demand={member.demand} />
+      <RequestForm purchase={purchase} member={member} demand={member.demand} isReopened={isReopened} />
     ) : (
       <OpenAgain purchase={purchase} />
     ),

@@ -28,11 +28,14 @@ import { listHeadings } from '../../../downloads/columns';
  * The page on which an officer enters the answers that members without a phone gave at a meeting. It has two steps.
  * First, the officer types the answers into a table, whose form comes back to this page and saves nothing. Then the
  * page shows a preview of the answers in words, which the officer saves with the photos of the signed list.
+ * @param memberId limits the table to one member, and fills in its present quantity
  */
-export async function onPaper(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+export async function onPaper(visit: MemberVisit, id: string, memberId?: string): Promise<PageContent | undefined> {
   const { t, linkTo, address, form, refused: refusedSubmission } = visit;
   const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
   if (!purchase || !membersCanAnswer(purchase)) return undefined;
+  const member = purchase.participants.find(({ enterprise }) => memberId && enterprise?.id === memberId);
+  if (memberId && !member) return undefined;
   const typedRows = readTypedRows(form);
   const rows = refusedSubmission
     ? keepRefusedRows(typedRows, purchase.participants, refusedSubmission.reasons)
@@ -46,12 +49,14 @@ export async function onPaper(visit: MemberVisit, id: string): Promise<PageConte
   const isPreview = !hasFailed && hasAnswers && areAllRowsClear;
   const asksForPreview = form && !refusedSubmission;
   const isEmptyForm = asksForPreview && !hasAnswers && areAllRowsClear;
-  const table = <AnswerTable purchase={purchase} rows={rows} unclear={unclear} />;
-  const nextPage = isLong(purchase) ? address.pathname + address.search : linkTo('purchases', id);
+  const table = <AnswerTable purchase={purchase} corrected={member} rows={rows} unclear={unclear} />;
+  const nextPage = isLong(purchase) && !member ? address.pathname + address.search : linkTo('purchases', id);
   return withHeader(
     {
       back: [linkTo('purchases', id), purchase.title],
-      title: t('purchase.onPaper.title'),
+      title: member
+        ? t('frame.mendingTitle', { way: t('mend.correct'), name: visit.format.name(member.enterprise) })
+        : t('purchase.onPaper.title'),
       note: !isPreview && [t('purchase.onPaper.help'), ...listSpecialTerms(visit, purchase)].join(' '),
       actions: (
         <LinkButton href={linkTo('purchases', id, 'list')} icon="print">
@@ -92,12 +97,14 @@ const buildSheet = ({ t }: MemberVisit, { title, item, participants }: StaffPurc
 });
 
 interface TableProps extends OfPurchase {
+  readonly corrected: Participant | undefined;
   readonly rows: ReadonlyMap<string, TypedRow>;
   readonly unclear: PaperAnswers['unclear'];
 }
 
-function buildRows(visit: MemberVisit, { purchase, rows, unclear }: TableProps) {
-  return purchase.participants.map((member, index) => {
+function buildRows(visit: MemberVisit, { purchase, corrected, rows, unclear }: TableProps) {
+  const members = corrected ? [corrected] : purchase.participants;
+  return members.map((member, index) => {
     const id = member.enterprise?.id ?? '';
     const savedAnswer = describeSavedAnswer(visit, purchase, member);
     const isOrdering = purchase.phase === 'COMMITTING';
@@ -108,8 +115,9 @@ function buildRows(visit: MemberVisit, { purchase, rows, unclear }: TableProps) 
       field: `each..${index}`,
       savedAnswer,
       // A member that has yet to order can do so with a tick for the quantity that it requested.
-      requested: isOrdering && savedAnswer === undefined ? member.demand?.quantity : undefined,
+      requested: isOrdering && !corrected && savedAnswer === undefined ? member.demand?.quantity : undefined,
       price: isOrdering ? priceToSign(purchase, id) : undefined,
+      present: corrected && (member.commitment ?? member.demand)?.quantity,
       typed: rows.get(id),
       problem: unclear.get(id),
     };
@@ -133,7 +141,8 @@ function AnswerTable(props: TableProps) {
           name={t('purchase.onPaper.title')}
           rows={buildRows(visit, props)}
           pageSize={rowsPerForm}
-          {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
+          {...(isLong(purchase) &&
+            !props.corrected && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
           buttons={<Button look="primary">{t('purchase.onPaper.preview')}</Button>}
           columns={{
             name: { label: t('common.member'), value: 'name', note: ({ savedAnswer }) => savedAnswer },
@@ -168,7 +177,7 @@ function AnswerTable(props: TableProps) {
 /** The fields for a member's new or corrected quantity. */
 function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeof buildRows>[number]; label: string }) {
   const { t, format } = useVisit();
-  const { id, name, field, requested, typed, problem } = row;
+  const { id, name, field, requested, present, typed, problem } = row;
   return (
     <Stack isTight>
       <Hidden values={{ [`${field}.enterpriseId`]: id }} />
@@ -177,7 +186,7 @@ function Quantity({ purchase, row, label }: OfPurchase & { row: ReturnType<typeo
         label={`${name}: ${label}`}
         isLabelHidden
         unit={purchase.item.unit}
-        text={typed?.quantity}
+        text={typed?.quantity ?? (present && format.typed(present.value))}
         required={false}
       />
       {requested && (

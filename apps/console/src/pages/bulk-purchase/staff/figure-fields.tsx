@@ -36,7 +36,7 @@ export function BaselineFields({
 }
 
 /**
- * The fields of a supplier's offer that an officer enters. `Exchange` shows links that reload the page with another
+ * The fields of a supplier's offer that an officer enters. `Exchange` shows buttons that reload the page with another
  * `currency` in the address.
  */
 export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & { readonly offer?: Offer }) {

@@ -12,8 +12,9 @@ import {
   Task,
   TaskCard,
 } from '../../../components';
+import { readCurrencyChange } from '../../../components/currency-change';
 import { renderPage, type PageContent } from '../../../frame';
-import { useVisit, type Visit } from '../../../visit';
+import { useVisit, VisitContext, type Visit } from '../../../visit';
 import { OfferFields } from '../offer-fields';
 import { Currencies } from '../../../parts/money/exchange';
 import { readHalves } from './link';
@@ -40,14 +41,14 @@ export async function bidPage(
   const format = anonymousVisit.format.inZone(invitation?.timeZone ?? 'UTC');
   let receipt: Receipt | undefined;
   let refused: Visit['refused'];
-  if (invitation && form) {
+  if (invitation && form && !readCurrencyChange(form)) {
     // Without a form, the server withdraws the bid.
     const bid = form.has('withdraw') ? undefined : form;
     const answer = await server.bid(link, bid, readerFor(format));
     if (isRefused(answer)) refused = { form, reasons: answer };
     else receipt = answer;
   }
-  const visit = { ...anonymousVisit, format, refused };
+  const visit = { ...anonymousVisit, format, form, refused };
   const content = invitation ? invitationPage(visit, invitation, receipt) : otherHalfPage(visit);
   // The server's metrics count responses by their HTTP status. Every response here has the same status, so that the
   // metrics don't reveal whether a bid was taken.
@@ -144,7 +145,9 @@ export const Answers = ({ answers }: { readonly answers: Invitation['answers'] }
 );
 
 function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
-  const { t, address } = useVisit();
+  const visit = useVisit();
+  const { t, address } = visit;
+  const refused = visit.refused ?? readCurrencyChange(visit.form);
   const chosenCurrency = address.searchParams.get('currency');
   const allowedCurrencies = [buyersCurrency, ...currencies.map((foreign) => foreign.currency)];
   const currency = allowedCurrencies.find((code) => code === chosenCurrency) ?? buyersCurrency;
@@ -157,12 +160,14 @@ function Bid({ currency: buyersCurrency, currencies = [], item }: Invitation) {
   );
   return (
     <Card title={t('tender.bid.title')} note={t('tender.bid.replaceHelp')} footer={withdrawalForm}>
-      {currencies.length > 0 && <Currencies all={allowedCurrencies} named={currency} />}
       <form method="post" encType="multipart/form-data" class="form">
+        {currencies.length > 0 && <Currencies all={allowedCurrencies} named={currency} />}
         {/* The inputs are those of an officer's form for an offer, so they are declared by that mutation. */}
         <MutationContext.Provider value="recordOffer">
-          <OfferFields currency={currency} unit={item.unit} />
-          <Input name="evidence" label={t('tender.bid.paper')} required={false} />
+          <VisitContext.Provider value={{ ...visit, refused }}>
+            <OfferFields currency={currency} unit={item.unit} />
+            <Input name="evidence" label={t('tender.bid.paper')} required={false} />
+          </VisitContext.Provider>
         </MutationContext.Provider>
         <Button look="primary">{t('tender.bid.submit')}</Button>
       </form>

@@ -7,7 +7,7 @@ import { type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
 import { billFor } from '../../../parts/money/bill';
-import { hasReceipt, getItemWords } from '../items/item-words';
+import { describeCorrection, hasReceipt, getItemWords } from '../items/item-words';
 import { getTexts } from '../payments/payments';
 import type { TableColumns, Column, FileCells } from '../../../components';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
@@ -40,7 +40,8 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
       label: t('common.details'),
       value: getRowName,
       cell: (row) => (row.title ? <b>{row.title}</b> : getRowName(row)),
-      note: (row) => describePurpose(visit, book, row),
+      note: (row) =>
+        joinWithCommas(row.line?.item && describeCorrection(visit, row.line.item), describePurpose(visit, book, row)),
       href: ({ line }) => line?.item && linkTo('money', 'items', line.item.id),
     },
     date: {

@@ -8,7 +8,8 @@ import { Badge, Card, Form, Input, LinkButton, MenuForm, Notice, Stat, Stats, Ta
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
+import { proposalFields, ProposalsToDecide } from '../../../parts/approvals/decisions';
+import { WithdrawOrReject } from '../../../parts/approvals/withdraw-or-reject';
 import { loadBook, withBookOwnerShown, type Book } from '../book';
 import { CorrectionLinks, mayChangeAccount } from '../correct/offer';
 import { DueBadge } from '../items/item-words';
@@ -27,6 +28,8 @@ const document = graphql(
           reason
           proposal {
             ...ProposalFields
+            mayWithdraw
+            mayReject
             waitsFor {
               id
             }
@@ -218,7 +221,13 @@ function TakeBack({
   leaverId,
 }: Props & { readonly leaverId: string | undefined }) {
   const { t, format } = useVisit();
-  if (proposal) return <RejectForm id={proposal.id} title={t('batch.withdraw')} />;
+  if (proposal)
+    return (
+      <WithdrawOrReject
+        proposal={proposal}
+        title={t(status === 'PROPOSED' ? 'decision.withdrawRequest' : 'decision.withdrawCorrection')}
+      />
+    );
   if (status !== 'APPROVED') return null;
   const parties = lines
     .flatMap(({ party, isReversed }) => (party && !isReversed ? party : []))

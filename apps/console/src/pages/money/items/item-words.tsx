@@ -52,6 +52,14 @@ export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   return { name: item.action?.title ?? category ?? kind, details, purpose, kind };
 }
 
+/** Says that an entry corrects another one, or that it has a correction itself. */
+export function describeCorrection({ t }: MemberVisit, { isCorrection, correction, status }: Item): string | undefined {
+  if (correction?.status === 'ENTERED') return t('money.correct.mark.waits');
+  if (correction?.status === 'POSTED') return t('money.correct.mark.replaced');
+  if (!isCorrection) return undefined;
+  return t(status === 'POSTED' ? 'money.correct.mark.corrected' : 'money.correct.mark.replaces');
+}
+
 /** "Due 13 Nov", "25 days overdue" or "In dispute". */
 export function dueInWords(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,

@@ -13,6 +13,7 @@ export const itemFields = graphql(`
     kind
     status
     isWithdrawn
+    isCorrection
     standing
     inFavourOf
     isPrepayment

@@ -9,7 +9,7 @@ import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { offerCorrection } from '../correct/offer';
-import { findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
+import { describeCorrection, findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { beginLatestFirst } from '../items/latest-first';
 import { withWhoApproves } from '../items/who-approves';
@@ -118,7 +118,7 @@ function buildColumns(visit: MemberVisit, book: Book, listedItems: readonly Item
     const { name, kind, details } = getItemWords(visit, book, item);
     // The details of an unpaid bill end with its reason.
     const texts = getTexts(item).filter((text) => !item.dueAt || text !== item.reason);
-    return joinWithCommas(name !== kind && kind, details, ...texts);
+    return joinWithCommas(describeCorrection(visit, item), name !== kind && kind, details, ...texts);
   };
   return {
     name: {

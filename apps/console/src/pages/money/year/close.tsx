@@ -14,7 +14,8 @@ import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ApprovalCard } from '../../../parts/approvals/approval-card';
 import { Changes } from '../../../parts/approvals/changes';
-import { proposalFields, RejectForm } from '../../../parts/approvals/decisions';
+import { proposalFields } from '../../../parts/approvals/decisions';
+import { WithdrawOrReject } from '../../../parts/approvals/withdraw-or-reject';
 import type { Book, InBook } from '../book';
 import { linkToYear, loadYears, type Year } from './years';
 import { nameOfYear } from '../../../parts/money/year-name';
@@ -50,6 +51,8 @@ const waitingDocument = graphql(
         __typename
         ... on Proposal {
           ...ProposalFields
+          mayWithdraw
+          mayReject
         }
       }
     }
@@ -180,8 +183,8 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
 }
 
 /**
- * Returns the card of a proposed closing or reopening. A viewer who may decide on it gets the form to approve it. Other
- * bookkeepers can take the proposal back.
+ * Returns the card of a proposed closing or reopening. A viewer who may decide on it gets the form to approve it. Its
+ * proposer can withdraw it.
  */
 async function loadProposalCard(visit: MemberVisit, book: Book, id: string) {
   const { t } = visit;
@@ -192,9 +195,7 @@ async function loadProposalCard(visit: MemberVisit, book: Book, id: string) {
   return (
     <Card
       title={t('year.close.waiting')}
-      footer={
-        book.mayRecord && <RejectForm id={node.id} title={t('year.close.takeBack')} button={t('year.close.takeBack')} />
-      }
+      footer={book.mayRecord && <WithdrawOrReject proposal={node} title={t('decision.withdrawRequest')} />}
     >
       <Changes of={node} />
     </Card>
