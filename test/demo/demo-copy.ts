@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { mapAsync } from 'es-toolkit';
 import { browser, hasBrowser } from '../console/browser/browser';
 import { newPhone } from '../console/browser/chromium';
@@ -72,8 +73,15 @@ export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitor
     expect(downloads).toContainEqual(expect.stringContaining('/audit/history'));
   });
 
-  await step('no page has too many buttons or tabs, and rare steps are in menus', () => {
-    expect(pages.flatMap(({ place, html }) => clutterOf(place, html))).toEqual([]);
+  await step('no page has too many buttons or tabs, and rare steps are in menus', async () => {
+    const faults: string[] = [];
+    for (const { place, html } of pages) {
+      faults.push(...clutterOf(place, html));
+      // The server runs in this process, and needs turns to look after its connections.
+      await nextTurn();
+    }
+    expect(faults).toEqual([]);
+    expect(pages.filter(({ html }) => html.includes('id="no-step"')).map(({ place }) => place)).toEqual([]);
   });
 
   await step('each label has one figure', async () => {

@@ -42,7 +42,7 @@ export async function expectStartPage({ startPage: page }: Ready): Promise<void>
     const kinds = shown.map(({ path }) => path.split('/')[2]);
     expect(kinds).toEqual(['purchases', 'equipment', 'sales', 'campaigns', 'consortia']);
     expect(shown.map(({ status }) => status)).toEqual(sights.map(() => 200));
-    expect(shown.at(-1)?.text).toMatch(/Stools for Hamburg[^]*?Complete[^]*?Varnish[^]*?Complete[^]*New purchase/);
+    expect(shown.at(-1)?.text).toMatch(/New purchase[^]*Stools for Hamburg[^]*?Complete[^]*?Varnish[^]*?Complete/);
   });
 
   await step('gives a code for an app', async () => {

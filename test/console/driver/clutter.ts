@@ -18,9 +18,9 @@ const isCounted = (button: Element): boolean => isVisible(button) && !button.clo
 const isRareStep = (control: Element): boolean => /^(Correct|Withdraw|Edit|Call off|Remove)$/.test(nameOf(control));
 
 /** Lists what keeps a page from being calm. */
-export function clutterOf(place: string, html: string): string[] {
-  const page = parse(html.slice(html.indexOf('<main')));
-  const find = (selector: string) => [...page.querySelectorAll(selector)];
+export function clutterIn(place: string, page: Element): string[] {
+  const [main] = page.querySelectorAll('main');
+  const find = (selector: string) => [...(main?.querySelectorAll(selector) ?? [])];
   const limit = (most: number, what: string, found: readonly Element[]) =>
     found.length > most ? [`${place} has ${found.length} ${what}: ${found.slice(0, 12).map(nameOf).join(', ')}`] : [];
   const foldedForms = find('details:not(.stage, .reject) > summary').filter(
@@ -34,10 +34,12 @@ export function clutterOf(place: string, html: string): string[] {
     ...limit(mostOtherButtons, 'other buttons', find('button:not(.primary), .btn:not(.primary)').filter(isCounted)),
     ...limit(0, 'folded forms', foldedForms),
     ...limit(0, 'rare steps outside a menu', rareSteps),
-    ...limit(0, 'steps that do not open', find('#no-step')),
     ...limit(isFirstPage(place) ? mostTabs : Infinity, 'tabs', find('.tabs a')),
   ];
 }
+
+export const clutterOf = (place: string, html: string): string[] =>
+  clutterIn(place, parse(html.slice(html.indexOf('<main'))));
 
 /** Runs in the browser. Measures the page with at most eight rows in each table. */
 export function heightWithEightRows(): number {

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { requireSoundText } from '../../support/harness/broken-text';
 import { caughtUp } from '../../support/harness/caught-up';
+import { clutterIn } from './clutter';
 import { newCookieJar, parse, type Element } from './dom';
 import { submission } from './form';
 import { HttpLocator, type Tab } from './locator';
@@ -28,9 +29,13 @@ export class HttpPage implements Page, Tab {
   reload = () => this.goto(this.history.pop()!);
   goBack = () => this.goto(this.history.splice(-2)[0]!);
 
-  /** A page is parsed only if the test looks at it. */
+  /** A page is parsed only if the test looks at it. It has to be calm, so every stage that a spec reaches is checked. */
   get root(): Element {
-    return (this.parsed ??= parse(this.html));
+    if (this.parsed) return this.parsed;
+    const page = parse(this.html);
+    const clutter = clutterIn(this.url().replace(/^\w+:\/\/[^/]+/, ''), page);
+    if (clutter.length > 0) throw new Error(clutter.join('\n'));
+    return (this.parsed = page);
   }
 
   async follow(link: Element): Promise<void> {
