@@ -69,6 +69,8 @@ export interface Visit {
   readonly hasStyle?: boolean;
   /** Whether this is the installation's only server, which then gets the browser's next request too. */
   readonly isAlone?: boolean;
+  /** The form that was sent to this page, such as a list to check or a quantity whose price is asked for. */
+  readonly form?: FormData | undefined;
   readonly refused?: Refused | undefined;
   /** The parameters that were taken out of `address` because the page can't use them, with the reasons. */
   readonly wrongValues?: Refused | undefined;
@@ -88,8 +90,6 @@ export interface Visit {
 
 /** A request by a person who is signed in, for a page of an association. */
 export interface MemberVisit extends Visit {
-  /** The form that was sent to this page, such as a list to check or a quantity whose price is asked for. */
-  readonly form?: FormData | undefined;
   /** The secret of the key that this form has just made. */
   readonly secret?: string | undefined;
   /** The person with their roles and firms (`me`), and the association. */

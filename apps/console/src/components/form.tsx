@@ -8,7 +8,7 @@ import { leavesOutcomeOpen } from '../api/unavailable';
 import type { FirstValue } from '../forms/first-values';
 import { readText } from '../forms/form-text';
 import { carriesFirstValues, type Unguarded } from '../forms/guard';
-import { VisitContext, useMemberVisit, useVisit, type Visit } from '../visit';
+import { VisitContext, useVisit, type Visit } from '../visit';
 import { Button, LinkButton } from './button';
 import { Checkbox } from './choices';
 import { readCurrencyChange } from './currency-change';
@@ -62,7 +62,7 @@ export function MutationForm({
   buttons,
   ...props
 }: MutationFormProps) {
-  const visit = useMemberVisit();
+  const visit = useVisit();
   // A button named `ask` also shows the form again as it was typed.
   const askedForm = visit.form?.has('ask') && isSameForm(visit.form, { mutation, values }) ? visit.form : undefined;
   useAsCandidate({ mutation, values });

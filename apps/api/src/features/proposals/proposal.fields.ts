@@ -66,7 +66,7 @@ const recordFields = ['corrects', 'lotId', 'costId', 'grantId', 'bookingId', 'ru
 
 const recordOfEvent = defineQuery({
   waitsFor,
-  answer(_viewer, { since }: { readonly since: number }, models) {
+  async answer(_viewer, { since }: { readonly since: number }, models) {
     const { data } = eventAt(since, models).event;
     // If the event holds a command that waits, `said` has the input of that command.
     const input = (data['said'] ?? data) as JsonObject;
