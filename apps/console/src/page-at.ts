@@ -2,7 +2,7 @@
 import { goneFormPage } from './address/gone-form';
 import { notFoundPage } from './address/not-found';
 import { readChoice, readParameter } from './address/parameters';
-import { isMalformedId } from './address/refused-argument';
+import { namesNothing } from './address/refused-argument';
 import { listDownloadParameters, withoutWrongValues } from './address/wrong-values';
 import { downloadResponse, fileResponse, formats, type Format } from './downloads/download';
 import type { Sheet } from './downloads/sheet';
@@ -21,7 +21,7 @@ export async function renderPageAt(path: string[], member: MemberVisit, request:
   if (hasMistypedFirm(member) && request.method !== 'POST') return notFound();
   return withoutWrongValues(member, (visit) =>
     renderAsAsked(path, visit, request).catch((error: unknown) => {
-      if (isMalformedId(error)) return notFound();
+      if (namesNothing(error, path)) return notFound();
       throw error;
     }),
   );

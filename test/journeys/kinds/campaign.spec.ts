@@ -203,7 +203,7 @@ test('A campaign is funded by members and a grant, and refunds what is left over
     await treasurer.does('recordCampaignCost', cost);
     const url = `${server.url}/village/campaigns/${campaignId}`;
     const headers = await enters(treasurer);
-    const page = await (await fetch(url, { headers })).text();
+    const page = await (await fetch(`${url}?form=endCampaign`, { headers })).text();
     const ids = village.members.map(({ enterpriseId }) => enterpriseId);
     expect([...page.matchAll(/name="enterpriseIds" value="(\w+)"/g)].map(([, id]) => id).sort()).toEqual(ids.sort());
     const body = new FormData();

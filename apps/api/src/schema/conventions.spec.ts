@@ -58,7 +58,8 @@ describe('the conventions of the API', () => {
     const bare = fieldsWhere(things, (field) => named(field) === 'ID');
     // The advances only mark rows of `accountItems`, and can be thousands: too many to load for a summary.
     // The ids of editable texts are input for `correctEntry`, and can name things of many types.
-    const exceptions = ['BookSummary.advances', 'EditableTexts.entry', 'EditableTexts.part'];
+    // So can a proposal's record, and some of those types are no entities.
+    const exceptions = ['BookSummary.advances', 'EditableTexts.entry', 'EditableTexts.part', 'Proposal.recordId'];
     expect(bare.filter((field) => !within.test(field))).toEqual(exceptions);
   });
 

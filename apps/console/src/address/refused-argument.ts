@@ -16,9 +16,19 @@ function findDetails(error: unknown): Details | undefined {
   return isOnlyBadInput ? error.errors[0]?.extensions : undefined;
 }
 
-/** Whether the API was given a text that can't be an id, such as an id with a full stop at its end. */
-export const isMalformedId = (error: unknown): boolean =>
-  /^(id|book|\w+Ids?)$/.test(String(findDetails(error)?.['field']));
+/** Lists the values that the query has passed to this argument. */
+function listSentValues({ sent }: QueryFailed, argument: string): string[] {
+  const uses = [...(sent?.document.matchAll(/(\w+): \$(\w+)/g) ?? [])].filter(([, name]) => name === argument);
+  return uses.map(([, , variable = '']) => String(sent?.variables[variable]).trim());
+}
+
+/** Whether the API has refused an id or a part of the path, such as an id with a full stop at its end. */
+export function namesNothing(error: unknown, path: readonly string[]): boolean {
+  const field = findDetails(error)?.['field'];
+  if (typeof field !== 'string') return false;
+  const isId = /^(id|book|\w+Ids?)$/.test(field);
+  return isId || path.some((part) => listSentValues(error as QueryFailed, field).includes(part.trim()));
+}
 
 function findWrongDay(visit: Visit, { reason, maxDays }: Details): WrongValue | undefined {
   const name = dayParameters.find((parameter) => readParameter(visit, parameter));
@@ -28,9 +38,8 @@ function findWrongDay(visit: Visit, { reason, maxDays }: Details): WrongValue | 
 }
 
 /** Finds the parameter whose value the query has passed to this argument. */
-function findParameter(visit: Visit, { sent }: QueryFailed, argument: string): string | undefined {
-  const uses = [...(sent?.document.matchAll(/(\w+): \$(\w+)/g) ?? [])].filter(([, name]) => name === argument);
-  const values = uses.map(([, , variable = '']) => String(sent?.variables[variable]).trim());
+function findParameter(visit: Visit, error: QueryFailed, argument: string): string | undefined {
+  const values = listSentValues(error, argument);
   return [...visit.address.searchParams.keys()].find((name) => values.includes(readParameter(visit, name)));
 }
 

@@ -1,5 +1,6 @@
 // The header of a shared asset's pages. An asset is proposed, funded and acquired, and is then available until it is
 // retired. The phases before it is available are its set-up.
+import { withQuery } from '../../address/with-query';
 import { maySend } from '../../api/mutations';
 import { Badge, MenuFormWithReason, MenuLink, Notice, PageHeader, present, Steps, Tabs } from '../../components';
 import { isStaff, isViewer, useVisit } from '../../visit';
@@ -108,7 +109,7 @@ function CallOff({ asset }: AssetProps) {
 /** Leads to the steps about the whole asset whose forms are on another of its pages. */
 function StepsElsewhere({ asset, page }: HeaderProps) {
   const { t, linkTo } = useAssetVisit();
-  const linkToForm = (tab: string, form: string) => `${linkTo('equipment', asset.id, tab)}?form=${form}`;
+  const linkToForm = (tab: string, form: string) => withQuery(linkTo('equipment', asset.id, tab), { form });
   const showsPurchase = page === 'finances' || page === 'funding';
   return (
     <>

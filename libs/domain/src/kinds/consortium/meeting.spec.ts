@@ -165,7 +165,7 @@ describe('A meeting of a consortium', () => {
     const [item] = story.begins(called);
     expect(givesProxy()).toBeUndefined();
     story.ends(item!);
-    expect(givesProxy()?.message).toContain('a proxy until the meeting ends');
+    expect(givesProxy()?.message).toContain('changed until the meeting ends');
   });
 
   it('excludes the member that an item is about from its votes, proxies and quorum', () => {
