@@ -3,7 +3,8 @@ import { resolve } from 'node:path';
 import { readLanguageFile } from '@jointly/languages';
 
 const folder = resolve(__dirname, '../../docs/guides');
-const texts = new Set(Object.values(readLanguageFile('en')));
+const menuButton = '⋯';
+const texts = new Set([...Object.values(readLanguageFile('en')), menuButton]);
 
 it.each(readdirSync(folder))('Every bold phrase in the guide %s is a text of the console', (name) => {
   const guide = readFileSync(resolve(folder, name), 'utf8').replace(/\s+/g, ' ');
