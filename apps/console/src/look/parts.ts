@@ -37,7 +37,8 @@ export const parts = `
 .stat > p > a { display: inline-flex; align-items: center; color: inherit; text-decoration: none }
 .stat > p > a:hover { color: var(--link); text-decoration: underline }
 .strip { display: flex; flex-wrap: wrap; overflow: hidden }
-.strip .stat { flex: 1 1 9.5rem; min-inline-size: min-content; box-shadow: 0 0 0 1px var(--line); background: var(--card) }
+.strip .stat { flex: 1 1 9.5rem; grid-template-columns: auto; min-inline-size: min-content; box-shadow: 0 0 0 1px var(--line); background: var(--card) }
+.strip .stat :where(:not(.figure, .figure > b)) { overflow-wrap: anywhere }
 .strip .stat.saved { background: var(--gold-bg) }
 .strip .figure { font-size: 1.25rem }
 
