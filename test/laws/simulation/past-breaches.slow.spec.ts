@@ -75,6 +75,15 @@ const histories: Record<string, History> = {
     ],
   },
   'the cost of a completed run is withdrawn and stated again': { seed: 239867, steps: [] },
+  'the correction of a former member’s order waits': {
+    seed: 123765,
+    steps: [
+      ['purchase', 'freight is invoiced first', 426876, 'after a rejection'],
+      ['association', 'a member leaves', 377605, 'plainly'],
+      ['purchase', 'an approved invoice is voided', 627645, 'plainly'],
+      ['purchase', 'a member’s order is corrected after the bills', 216161, 'without approval'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {

@@ -87,6 +87,6 @@ export const EndPledgeOfLeaver = leaverFundingCommand({
     const hasOpenPledge = !funding.outcome && funding.contributions.has(enterpriseId);
     return hasOpenPledge ? [{ type: 'PledgeLapsed', data: { ...fundingIds(fund, funding), enterpriseId } }] : [];
   },
-  // All of the former member's papers that still wait for confirmation are rejected.
+  // The former member's pledges on paper that still wait for confirmation are rejected.
   rejects: () => true,
 });

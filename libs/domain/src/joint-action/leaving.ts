@@ -22,6 +22,9 @@ export interface Leaving<Action, E extends DomainEvent> {
   readonly rejects?: (paper: UnconfirmedCommand, action: Action) => boolean;
 }
 
+/** A binding commitment stays after its member has left, so it can still be corrected. */
+const correctionsOfCommitments = new Set(['CorrectCommitment', 'CorrectBasket', 'CorrectPledge']);
+
 /** Builds the events that end a former member's participation. There are none if it was admitted again meanwhile. */
 export function leavingEvents<Action, E extends DomainEvent>(
   { ends, rejects = () => false }: Leaving<Action, E>,
@@ -32,7 +35,8 @@ export function leavingEvents<Action, E extends DomainEvent>(
   if (state.status === 'ABSENT' || state.leftAt === undefined || isMember(state)) return [];
   const { enterpriseId, leftAt } = state;
   // The reason of a rejection is encrypted with the enterprise's key. An erased enterprise has no key any more.
-  const isRejected = (paper: UnconfirmedCommand): boolean => state.status !== 'ERASED' && rejects(paper, action);
+  const isRejected = (paper: UnconfirmedCommand): boolean =>
+    state.status !== 'ERASED' && !correctionsOfCommitments.has(paper.command) && rejects(paper, action);
   return [
     ...ends(action, { enterpriseId, leftAt, id: command.id, now: command.now }),
     ...rejectPapersOfLeaver(action, enterpriseId, isRejected),

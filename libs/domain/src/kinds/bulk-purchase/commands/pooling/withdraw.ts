@@ -73,6 +73,6 @@ export const EndPurchasePartOfLeaver = leaverPurchaseCommand({
     const lapseEvent: BulkPurchaseEvent = { type: 'PurchasePartLapsed', data: { purchaseId, enterpriseId } };
     return [lapseEvent, ...prepaymentReturnEvents(purchase, id, [enterpriseId])];
   },
-  // The leaver's unconfirmed papers are rejected. Only a withdrawal can still be confirmed once commitments are closed.
+  // The leaver's unconfirmed papers are rejected. A withdrawal can still be confirmed once commitments are closed.
   rejects: (paper, purchase) => bindsNobody(purchase) || !isWithdrawal(paper),
 });
