@@ -66,7 +66,8 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     const { bookingId } = await quicker.does('requestBooking', request, 'bookingId');
     await friday.getByRole('button').click();
     expect(await second.getByRole('alert').count()).toBe(1);
-    expect((await times(friday, 'From'))[0]).toBe('10:00');
+    // No other time is chosen in place of the one that is gone.
+    expect((await times(friday, 'From')).slice(0, 2)).toEqual(['', '10:00']);
     await quicker.does('releaseBooking', { bookingId });
   });
 

@@ -1,5 +1,6 @@
 // A member: its figures, its record, its contact persons and its plots.
 import { compact, uniqBy } from 'es-toolkit';
+import { withQuery } from '../../address/with-query';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, Facts, LinkButton, Notice, Stack, Stat, Stats } from '../../components';
 import type { PageContent } from '../../frame';
@@ -89,7 +90,9 @@ function DoubledContact({ enterprise }: EnterpriseProps) {
   return (
     <Notice>
       {t('people.join.doubledContact')}{' '}
-      <a href={`${linkTo('members', 'duplicate')}?member=${enterprise.id}#person`}>{t('people.join.submitPeople')}</a>
+      <a href={`${withQuery(linkTo('members', 'duplicate'), { member: enterprise.id })}#person`}>
+        {t('people.join.submitPeople')}
+      </a>
     </Notice>
   );
 }
