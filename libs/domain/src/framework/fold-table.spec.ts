@@ -35,3 +35,11 @@ describe('evolveByType', () => {
     expect(Object.keys(rest)).toHaveLength(2);
   });
 });
+
+it('A waiting change stays when the event that created its stream comes again', () => {
+  const evolveOpening = evolveByType<object, { type: 'Opened'; data: Record<string, never> }>({
+    Opened: { creates: () => ({ status: 'OPEN' }) },
+  });
+  const state = { status: 'OPEN', changes: { change_1: { command: 'AddLateGrant' } } };
+  expect(evolveOpening(state, { type: 'Opened' } as never)).toEqual(state);
+});

@@ -1,6 +1,6 @@
 import { orThrow, type DomainEvent, type RecordedEvent, type RecordedEventOfType } from '@jointly/kernel';
 import { requireExisting, type Existing } from './existing';
-import { changeFolds } from './proposed-changes';
+import { changeFolds, type HasChanges } from './proposed-changes';
 
 /** How each event type changes a state. A missing or unknown event type does not compile. */
 export type FoldTable<State, E extends DomainEvent> = {
@@ -15,6 +15,10 @@ type Fold<State, Event> =
 /** For an event type that does not change the state. */
 export const unchanged = <State>(state: State): State => state;
 
+/** An event that may come first can also come again, as for a second funding. The commands that wait then stay. */
+const withWaitingChanges = <State>(created: State, { changes }: HasChanges): State =>
+  changes ? { ...created, changes } : created;
+
 /** Makes the fold of a table. It throws `ImpossibleHistory` for an event about something that was never created. */
 export function evolveByType<State extends object, E extends DomainEvent>(table: FoldTable<State, E>) {
   // `changeFolds` handles the events of commands that wait for a second person, which can occur in any stream.
@@ -24,6 +28,6 @@ export function evolveByType<State extends object, E extends DomainEvent>(table:
     const fold = orThrow(folds.get(event.type), 'the fold of the event type');
     return typeof fold === 'function'
       ? fold(requireExisting(state), event as never)
-      : fold.creates(event as never, state);
+      : withWaitingChanges(fold.creates(event as never, state), state);
   };
 }
