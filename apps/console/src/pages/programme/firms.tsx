@@ -174,7 +174,7 @@ function Reports({ values, reports, mayCorrect }: YearProps & { readonly mayCorr
 
 interface PublishTotalsProps extends Pick<YearProps, 'values'> {
   /** The members whose report the viewer can enter from a paper. */
-  readonly members: readonly Named[] | undefined;
+  readonly members: readonly Named[];
 }
 
 function PublishTotals({ values, members }: PublishTotalsProps) {
@@ -193,7 +193,7 @@ function PublishTotals({ values, members }: PublishTotalsProps) {
         >
           <Notice>{t('programme.firms.once')}</Notice>
         </MenuForm>
-        {members && (
+        {members.length > 0 && (
           <MenuForm
             title={t('programme.firms.fromPaper')}
             note={String(values.year)}
@@ -225,7 +225,9 @@ export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Pro
   const totals = firmTotals.find((firmTotal) => firmTotal.year === year);
   const isPublished = totals !== undefined;
   const mayEnterFromPaper = !isPublished && isCoordinator(visit);
-  const members = mayEnterFromPaper ? await membersByName(visit, cluster.id) : undefined;
+  // A report that exists is corrected in its row.
+  const hasNoReport = ({ id }: Named) => !reports.some(({ enterprise }) => enterprise?.id === id);
+  const members = mayEnterFromPaper ? (await membersByName(visit, cluster.id)).filter(hasNoReport) : [];
   const mayPublish = !isPublished && seesTotals && mayPlan(visit);
   const actsForMember = firm !== undefined;
   const showsReportsTable = !actsForMember || mayEnterFromPaper;

@@ -96,7 +96,10 @@ export function Apply({ mark }: OfMark) {
 /** The form by which a coordinator applies for one of `members`, with that member's signed paper. */
 export function ApplyOnPaper({ mark, members }: OfMark & { readonly members: readonly Named[] }) {
   const { t } = useVisit();
-  if (members.length === 0) return null;
+  // An application that exists is edited in its row.
+  const applicantIds = mark.holders.filter(({ application }) => application).map(({ enterprise }) => enterprise?.id);
+  const candidates = members.filter(({ id }) => !applicantIds.includes(id));
+  if (candidates.length === 0) return null;
   return (
     <MenuForm
       title={t('qualityMark.apply.onPaper')}
@@ -107,7 +110,7 @@ export function ApplyOnPaper({ mark, members }: OfMark & { readonly members: rea
     >
       <p>{mark.criteria.at(-1)?.requirements}</p>
       <small>{t('qualityMark.apply.help')}</small>
-      <Input name="enterpriseId" options={members} />
+      <Input name="enterpriseId" options={candidates} />
       <ProductFields />
       <SignedPaperInput />
     </MenuForm>
