@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { openTask, send, signIn } from '../driver';
+import { choose, openTask, send, signIn } from '../driver';
 
 test('Two officers and a member set up a shared machine and found a consortium in the pages', async () => {
   let company: string;
@@ -35,15 +35,15 @@ test('Two officers and a member set up a shared machine and found a consortium i
   });
 
   await step('changes when members can use the machine', async () => {
-    await coordinator.getByRole('main').getByRole('link', { name: 'Settings' }).click();
-    const change = coordinator.locator('details', { hasText: 'Edit booking rules' });
-    await change.locator('summary').click();
+    await choose(coordinator, 'Prices, rules and settings');
+    await coordinator.getByRole('link', { name: 'Edit booking rules' }).click();
+    const change = coordinator.getByRole('main');
     await change.getByLabel('Monday').first().uncheck();
     await change.getByRole('group', { name: 'Tuesday' }).getByLabel('Until').fill('12:30');
     await change.getByRole('button', { name: 'Save' }).click();
     await treasurer.goto(coordinator.url());
     await send(treasurer, 'Approve');
-    await coordinator.getByRole('link', { name: 'Bookings' }).click();
+    await coordinator.getByRole('link', { name: 'Filter press' }).click();
     const times = await coordinator.locator('section', { hasText: 'Available times' }).innerText();
     expect(times).toMatch(/Tuesday 6 January\s*8:00 – 12:30/);
     expect(times).not.toContain('Monday');

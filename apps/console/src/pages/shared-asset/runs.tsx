@@ -88,7 +88,7 @@ export async function runsPage(visit: MemberVisit, asset: Asset) {
 export async function runsSection(visit: MemberVisit, asset: Asset) {
   const id = 'runs';
   const rows = await loadRuns(visit, asset, id);
-  const outcome = !rows.nodes.some(isComing) && visit.t('equipment.runs.coming', { count: 0 });
+  const outcome = !rows.nodes.some(isComing) && visit.t('equipment.comingRuns', { count: 0 });
   return [<ScheduleRun asset={asset} />, await runsTable(visit, asset, { id, rows, outcome, empty: false })];
 }
 
@@ -100,7 +100,7 @@ export async function comingRuns(visit: MemberVisit, asset: Asset) {
   if (count === 0) return null;
   return (
     <TaskCard>
-      <Task icon="people" title={t('equipment.runs.coming', { count })} href={linkTo('equipment', asset.id, 'runs')} />
+      <Task icon="people" title={t('equipment.comingRuns', { count })} href={linkTo('equipment', asset.id, 'runs')} />
     </TaskCard>
   );
 }
