@@ -91,7 +91,6 @@ h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
 }
 @media print, (min-width: 48rem) {
   .table :is(th, td) { padding: .625rem .625rem }
-  .table:has(td.full details[open] [type=datetime-local]) :is(.key, .num) { display: none }
   .table thead th { padding-block: .375rem }
   .table tr > :first-child { padding-inline-start: var(--pad) }
   .table tr > :last-child { padding-inline-end: var(--pad) }
