@@ -29,21 +29,6 @@ const withEveryBasket: Episode = {
   catchUp: billMembers,
 };
 
-/** Baskets are numbered as they arrive, and their numbers break ties. So each member gets its number before the mistake. */
-const withNumberedBaskets: Episode = {
-  act(play) {
-    const roundId = round.open(play);
-    const { interception } = play;
-    play.interception = undefined;
-    for (const enterpriseId of members)
-      for (const lines of [basketLines({ FLOUR: 1 }), []])
-        play.member(domain.SetBasket, { roundId, enterpriseId, lines });
-    play.interception = interception;
-    return advance(play, round, roundId);
-  },
-  catchUp: billMembers,
-};
-
 const rejectTenMore = ({ accepted, rejected }: Record<'accepted' | 'rejected', Quantity>) => ({
   accepted: kg(Number(accepted.value) - 10),
   rejected: kg(Number(rejected.value) + 10),
@@ -154,7 +139,7 @@ export const roundMistakes: Mistakes = {
     isReliedOn: true,
   }),
   'a basket is filled for the wrong member': mistakeIn(domain.SetBasket, {
-    episode: withNumberedBaskets,
+    episode: inRound(),
     spoil: wrongMember,
     withdraw: ({ play, wrong }) => play.member(domain.SetBasket, { ...wrong, lines: [] }),
     isReliedOn: true,
