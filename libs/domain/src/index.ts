@@ -110,4 +110,5 @@ export { systemOnly } from './framework/system-only';
 export * from './parties/supplier/commands';
 export * from './party-states/supplier/state';
 export * from './framework/who-may-ask';
-export { isAboutChange, personalInput, type HasChanges } from './framework/proposed-changes';
+export { isAboutChange, personalInput, type HasChanges, type PersonalValue } from './framework/proposed-changes';
+export { joinInput } from './framework/personal-input';

@@ -182,7 +182,7 @@ export class Play {
     const needsReason = 'reason' in definition.input.properties && !('said' in input);
     const reason = needsReason && { reason: 'I have checked it.' };
     // The API opens the personal fields of a waiting change for its approval.
-    const proposed = this.world.log.findLast(({ data }) => data['changeId'] === proposal.id && 'grantor' in data);
+    const proposed = this.world.log.findLast(({ data }) => data['changeId'] === proposal.id && 'command' in data);
     const opened = proposed && 'opened' in definition.input.properties && { opened: proposed.data };
     return this.send(definition, { ...reason, ...input, ...opened }, people);
   }

@@ -2,14 +2,14 @@
 // commands, its "steps": `Approve…` decides the stored command, and `Reject…` drops it.
 // Personal fields of the input, such as a reason, are stored sealed: encrypted with the key of the person or firm that
 // they are about (the "subject"). Decisions can't decrypt, so the approving command carries these fields in plain text.
-import { isEqual, omit, pick, pickBy } from 'es-toolkit';
+import { isEqual, omit, pickBy } from 'es-toolkit';
 import {
   accept,
   firstRefusal,
   ifSet,
-  defineIdKind,
   optional,
   orThrow,
+  parseStreamId,
   recordAs,
   type AnyCommandDefinition,
   type Command,
@@ -26,8 +26,10 @@ import { withAssociation, withEnterprise } from '../framework/lookups';
 import { changeFields, findSubjectOfText, requireWaitingChange, type HasChanges } from '../framework/proposed-changes';
 import { noSuch, refusal } from '../framework/refusals';
 import { reasonSchema } from '../framework/schemas';
+import { restoreInput } from '../framework/personal-input';
 import { everMandated } from '../party-states/enterprise/state';
 import type { AssociationLookups, MemberLookups } from './parties';
+import { proposeChange } from './proposing';
 import { requiresBookkeeperRole } from './roles';
 
 /** The input of the approving and of the rejecting command. */
@@ -54,62 +56,20 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
   steps: defineSteps(definition, mayDecide),
   decide: (command, state, known) =>
     isNeeded(state, command, known)
-      ? propose(command as Command, state as HasChanges, () => definition.decide(command, state, known))
+      ? propose(definition, command as Command, state as HasChanges, () => definition.decide(command, state, known))
       : definition.decide(command, state, known),
 });
 
-/**
- * Picks the fields that say what a change is about: all ids, and `article`, `role`, `startsAt` and `shares`. Prices
- * that begin at different times are different matters. So are different numbers of shares, since shares add up.
- */
-const pickMatter = (input: JsonObject) =>
-  pickBy(input, (_value, field) => /Id$|^(article|role|startsAt|shares)$/.test(`${field}`));
-
-/**
- * Finds the id of the person, firm or asset that an input is about. If the input names none but has a personal text,
- * the first id in the input is returned, because the text needs some key to be sealed with.
- */
-function findSubjectInInput(input: JsonObject, personalText: unknown) {
-  const partyId = (input['party'] as JsonObject | undefined)?.['id'];
-  const namedId = input['personId'] ?? input['enterpriseId'] ?? input['assetId'] ?? partyId;
-  if (personalText === undefined) return namedId;
-  const [firstId] = Object.values(pickBy(input, (_value, field) => `${field}`.endsWith('Id')));
-  return namedId ?? firstId;
-}
-
-/** Picks a grantor's name and letter from an input. They are sealed like a reason, since a grantor may be a person. */
-const pickGrantorFields = (data: JsonObject = {}): JsonObject =>
-  'grantor' in data ? pick(data, ['grantor', 'evidence']) : {};
-
-/** Proposes the command. It replaces the waiting changes about the same matter that its proposer entered before. */
-function propose(sentCommand: Command, { changes = {} }: HasChanges, decide: () => Decision) {
-  const { id, actor, type: command, data } = sentCommand;
-  const { reason } = data;
-  const personalFields = { ...ifSet({ reason }), ...pickGrantorFields(data) };
-  const plainInput: JsonObject = omit(data, Object.keys(personalFields));
-
-  // The personal fields are sealed with the key of the subject.
-  const subjectOfReason = reason === undefined ? undefined : findSubjectOfText(decide().events);
-  const personalText = reason ?? data['grantor'];
-  const subjectId = plainInput['personId'] ?? subjectOfReason ?? findSubjectInInput(plainInput, personalText);
-
-  const isAboutSameMatter = (earlierInput: JsonObject) => isEqual(pickMatter(earlierInput), pickMatter(plainInput));
-  const replacedChanges = Object.entries(changes).filter(
-    ([, change]) => change.by === actor && change.command === command && isAboutSameMatter(change.said),
-  );
-  const rejections = replacedChanges.map(([changeId, change]) => ({
-    type: 'ChangeRejected',
-    data: { changeId, said: change.said },
-  }));
-  return accept<DomainEvent>(...rejections, {
-    type: 'ChangeProposed',
-    data: {
-      changeId: defineIdKind('change')(id),
-      command,
-      said: plainInput,
-      ...ifSet({ subjectId }),
-      ...personalFields,
-    },
+/** Proposes the command. Its personal texts are sealed with the key that would seal them in its own events. */
+function propose(definition: AnyCommandDefinition, command: Command, state: HasChanges, decide: () => Decision) {
+  const { personId, enterpriseId, assetId, party } = command.data;
+  const namedId = personId ?? enterpriseId ?? assetId ?? (party as JsonObject | undefined)?.['id'];
+  // A text needs some key to be sealed with, even if the input names no person, firm or asset.
+  const [firstId] = Object.values(pickBy(command.data, (_value, field) => `${field}`.endsWith('Id')));
+  const fallbackId = namedId ?? firstId ?? parseStreamId(definition.stream(command)).id;
+  return proposeChange(definition, command, state, {
+    findSubject: () => personId ?? findSubjectOfText(decide().events) ?? fallbackId,
+    fields: ifSet({ subjectId: namedId }),
   });
 }
 
@@ -129,7 +89,7 @@ function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefi
   /** Returns the step with the input of the proposed command in place of the step's own input. */
   const withProposedInput = ({ data, ...step }: Command<StepInput>) => {
     const { said, reason = fallbackReason, opened } = data;
-    return { ...step, data: { ...said, ...ifSet({ reason }), ...pickGrantorFields(opened) } };
+    return { ...step, data: restoreInput(input, { ...said }, { ...opened, ...ifSet({ reason }) }) };
   };
   const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, StepInput>({
     stream: (command) => definition.stream(withProposedInput(command)),

@@ -21,6 +21,7 @@ import {
 import { evidenceAbout, type Consent } from '../parts/evidence';
 import { refusal } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
+import { erasePersonalTexts } from '../framework/personal-input';
 
 export const WordRecorded = defineEvent(
   'WordRecorded',
@@ -65,9 +66,12 @@ export const paperRecordedEvent = (
 /**
  * Removes the fields with free text from an input. Free text may name a person, and an unconfirmed command is stored
  * unencrypted. Such fields are recognised by their schemas, which all have the format `visible`.
+ * Personal texts within lists and inner objects are replaced by placeholders.
  */
-export const withoutFreeText = (input: object, fields: TProperties = {}): JsonObject =>
-  Object.fromEntries<JsonValue>(Object.entries(input).filter(([name]) => fields[name]?.format !== 'visible'));
+export function withoutFreeText(input: object, fields: TProperties = {}): JsonObject {
+  const keptFields = Object.entries(input).filter(([name]) => fields[name]?.format !== 'visible');
+  return erasePersonalTexts(Type.Object(fields), Object.fromEntries<JsonValue>(keptFields));
+}
 
 /** A member's command from a signed paper that nobody has confirmed yet. */
 export interface UnconfirmedCommand {

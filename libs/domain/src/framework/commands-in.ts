@@ -38,7 +38,7 @@ export function commandsIn<
 
   interface Options<Fields, Input, Known extends Lookups = Lookups> extends Pick<
     CommandDefinition<Input, State, Known, E>,
-    'type' | 'decide' | 'isStep' | 'foundByServer' | 'findProposer'
+    'type' | 'decide' | 'isStep' | 'foundByServer' | 'findProposer' | 'replacesWaiting'
   > {
     readonly description: CommandDescription;
     readonly fields?: Fields;

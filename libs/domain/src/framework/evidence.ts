@@ -1,13 +1,17 @@
 // Documents as evidence.
 import { Type, type Static } from '@sinclair/typebox';
 import { named, personal } from '@jointly/kernel';
-import { objectSchema } from './schemas';
+import { objectSchema, personalText } from './schemas';
+
+/** Stands in for the address of a document that was erased while its command waited. */
+export const erasedUri = 'erased:document';
 
 const uri = Type.String({
   minLength: 1,
   maxLength: 2000,
   pattern: '^[a-z][a-z0-9+.-]*:\\S+$',
   must: 'be a URI of 2000 characters at most, such as https://example.org/quote.pdf',
+  whenErased: erasedUri,
 });
 const sha256 = Type.String({
   pattern: '^[0-9a-f]{64}$',
@@ -21,7 +25,7 @@ const description = 'A document that serves as evidence.';
  * A document that supports a claim, as commands contain it: its address and its SHA-256, which reveals any later
  * change.
  */
-export const evidenceSchema = named(title, description, objectSchema({ uri, sha256 }));
+export const evidenceSchema = named(title, description, objectSchema({ uri: personalText(uri), sha256 }));
 
 export type Evidence = Static<typeof evidenceSchema>;
 

@@ -1,6 +1,6 @@
 // Commands that wait for a second person. Such a command is kept in the stream that it is meant for, and is decided
 // only when it is approved. `needsSecondPerson` makes any command wait in this way.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { mapValues, omit, pick } from 'es-toolkit';
 import {
   defineEvent,
@@ -14,7 +14,7 @@ import {
   type JsonObject,
   type RecordedEventOfType,
 } from '@jointly/kernel';
-import { evidenceAbout } from './evidence';
+import { erasedUri, evidenceAbout } from './evidence';
 import {
   enterpriseIdSchema,
   idSchema,
@@ -33,8 +33,8 @@ export const changeFields = {
 
 export const commandNameSchema = Type.String({ pattern: '^[A-Z][A-Za-z]{1,79}$' });
 
-/** The fields of an input that may name a person. They are stored outside `said`, sealed with the subject's key. */
-const personalFields = {
+/** The most common personal fields of inputs. They are stored outside `said`, sealed with the subject's key. */
+export const personalFields = {
   reason: optional(personal(reasonSchema, 'subjectId')),
   note: optional(personal(reasonSchema, 'subjectId')),
   remark: optional(personal(reasonSchema, 'subjectId')),
@@ -44,6 +44,16 @@ const personalFields = {
   evidence: optional(evidenceAbout('subjectId')),
 };
 export const personalInput = Object.keys(personalFields) as (keyof typeof personalFields)[];
+
+/** Any other personal text of an input. `said` has null at its `path`, such as "/lines/0/note". */
+const personalValueSchema = objectSchema({
+  path: Type.String(),
+  subjectId: idSchema,
+  text: personal(Type.String(), 'subjectId'),
+});
+export type PersonalValue = Static<typeof personalValueSchema>;
+
+export const erasedText = 'This was erased.';
 
 const hasText = ({ data }: DomainEvent): boolean => personalInput.some((field) => field in data);
 
@@ -92,6 +102,7 @@ export const changeEvents = [
     /** The person or the enterprise that the reason is about. */
     subjectId: optional(idSchema),
     ...personalFields,
+    personalValues: optional(Type.Array(personalValueSchema)),
     ...ownFirmFields,
   }),
   defineEvent('ChangeApproved', 'Another person approved a change. The next events carry it out.', changeFields),
@@ -107,7 +118,7 @@ type Proposed = RecordedEventOfType<ChangeEvent, 'ChangeProposed'>;
  */
 const placeholdersFor = (data: Proposed['data']): JsonObject =>
   mapValues(pick(data, personalInput), (_value, field) =>
-    field === 'evidence' ? { uri: 'erased:document', sha256: data.evidence?.sha256 ?? '' } : 'This was erased.',
+    field === 'evidence' ? { uri: erasedUri, sha256: data.evidence?.sha256 ?? '' } : erasedText,
   );
 
 /** A change that waits, with the sender, the time and the id of its command. */

@@ -1,6 +1,14 @@
 // Schemas of single fields, which commands and events of all kinds share.
 // The option `must` completes the message for an invalid value: the field "must be an e-mail address".
-import { FormatRegistry, Type, type TProperties, type Static, type TObject, type TSchema } from '@sinclair/typebox';
+import {
+  FormatRegistry,
+  Type,
+  type TProperties,
+  type Static,
+  type TObject,
+  type TSchema,
+  type TString,
+} from '@sinclair/typebox';
 import {
   described,
   emailPattern,
@@ -90,8 +98,11 @@ export const textSchema = (maxLength: number) =>
     must: `have 1 to ${maxLength} characters and not be blank`,
   });
 
-/** A sentence or a paragraph that somebody writes, such as a reason or a remark. */
-export const reasonSchema = textSchema(1000);
+/** Marks a text in a command's input that may name a person. It is stored encrypted while the command waits. */
+export const personalText = (schema: TString): TString => ({ ...schema, isPersonal: true });
+
+/** A sentence or a paragraph that somebody writes and that may name a person, such as a reason or a remark. */
+export const reasonSchema = personalText(textSchema(1000));
 
 /** The code of a plot in the group's own register. */
 export const plotSchema = Type.String({

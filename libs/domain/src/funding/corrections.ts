@@ -3,7 +3,8 @@
 import { accept, daysAfter, described, ifSet, newId, optional, subtractMoney } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, coordinatorsOnly, needsSecondPerson } from '../authority';
 import { noSuch } from '../framework/refusals';
-import { amountSchema, idSchema, nameSchema } from '../framework/schemas';
+import { amountSchema, idSchema, nameSchema, personalText } from '../framework/schemas';
+import { withAnyInput, withSame } from '../framework/replacing';
 import { isFundedByMotion } from '../parts/kinds';
 import { FundingOpened, GrantCorrected, type FundingEvent } from './events';
 import { fundingCommand, isAnAmount, type FundRule } from './funding-command';
@@ -37,6 +38,7 @@ export const CorrectFundingTarget = needsSecondPerson(
     allowed: coordinatorsOnly,
     rules: [isNotSetByMotion, targetCanChange, isAnAmount('target')],
     allowedWhenClosed: true,
+    replacesWaiting: withAnyInput,
     decide: (command, fund) => {
       const { target } = command.data;
       const funding = currentFunding(fund);
@@ -77,12 +79,16 @@ export const CorrectGrant = needsSecondPerson(
     fields: {
       grantId: described(idSchema, 'The grant, by the id that it got when it was recorded.'),
       amount: described(amountSchema, 'What the grantor really gives in all.'),
-      grantor: optional(nameSchema, 'The grantor’s name. Absent to keep it. The account that owes the grant stays.'),
+      grantor: optional(
+        personalText(nameSchema),
+        'The grantor’s name. Absent to keep it. The account that owes the grant stays.',
+      ),
       goesBack: optional(GrantCorrected.schema.properties.goesBack, 'The order of repayment. Absent to keep it.'),
     },
     allowed: coordinatorsAndTreasurers,
     rules: [grantCanChange, isAnAmount('amount')],
     allowedWhenClosed: true,
+    replacesWaiting: withSame('grantId'),
     decide: (command, fund) => {
       const { grantId, amount, grantor } = command.data;
       const { funding, grant } = getGrant(fund, grantId);

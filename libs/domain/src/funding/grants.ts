@@ -33,7 +33,7 @@ import {
 import { getOrThrow } from '../framework/get-or-throw';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { amountSchema, idSchema, nameSchema, reasonSchema, type FieldValues } from '../framework/schemas';
+import { amountSchema, idSchema, nameSchema, reasonSchema, type FieldValues, personalText } from '../framework/schemas';
 import { bookOf, enterpriseStream, ownAccountStream, supplierStream } from '../framework/streams';
 import { mandateFor, type EnterpriseState } from '../party-states/enterprise/state';
 import { evidenceSchema } from '../parts/evidence';
@@ -64,7 +64,7 @@ const hasRoomForGrant: FundRule = (fund) =>
     : refusal('TOO_MANY_PLEDGES', { most: maxContributions });
 
 const fields = {
-  grantor: described(nameSchema, 'The grantor, such as a donor or a ministry.'),
+  grantor: described(personalText(nameSchema), 'The grantor, such as a donor or a ministry.'),
   grantorId: optional(
     idSchema,
     'The grantor, if it is entered as a supplier. It then owes the grant on its account. Members pledge instead.',
@@ -114,6 +114,8 @@ export const AddLateGrant = needsSecondPerson(
     allowed: coordinatorsAndTreasurers,
     rules: [pledgesWereCalled, isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
     allowedWhenClosed: true,
+    // Names are encrypted, so only an account shows that two grants have the same grantor.
+    replacesWaiting: (waiting, { grantorId }) => grantorId !== undefined && waiting['grantorId'] === grantorId,
     decide: (command, fund) => {
       const grantEvent = buildGrantEvent(command, fund);
       const funding = withNewGrant(currentFunding(fund), grantEvent.data);

@@ -92,6 +92,7 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   readonly foundByServer?: readonly string[];
   /** For a command that rejects a proposal: the type of the approving command. */
   readonly approvedBy?: string;
+  readonly replacesWaiting?: CommandDefinition['replacesWaiting'];
   readonly findProposer?: (action: Action, data: Data) => PersonId | undefined;
   /** For commands that are still possible after the joint action has ended, such as bills and payments. */
   readonly allowedWhenClosed?: true;
@@ -162,6 +163,7 @@ export function commandsOn<
       mayBeRecordedLater,
       isStep,
       foundByServer: options.foundByServer,
+      replacesWaiting: options.replacesWaiting,
       approvedBy: options.approvedBy,
       findProposer: options.findProposer && ((state, data) => options.findProposer?.(state as Action, data)),
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),

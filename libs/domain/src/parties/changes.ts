@@ -16,6 +16,7 @@ import type { EnterpriseEvent } from '../party-states/enterprise/events';
 import type { NetworkEvent } from './network/events';
 import type { PersonEvent } from '../party-states/person/events';
 import { type ChangeEvent } from '../framework/proposed-changes';
+import { joinInput } from '../framework/personal-input';
 
 /** The present values of the fields that a proposal has. */
 const presentValues = (proposed: Values, present: Values): Values =>
@@ -124,10 +125,12 @@ const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | 
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
   // This event and the next hold a whole command that waits. The fields of its input (`said`) are shown.
   ChangeProposed: {
-    leftOut: ['said', 'subjectId', 'accountsDigest', ...ownFirmGains],
+    leftOut: ['said', 'subjectId', 'personalValues', 'accountsDigest', ...ownFirmGains],
     adds: (change) => ({
       ...pick(change, ownFirmGains),
-      ...change.said,
+      ...joinInput(change.said, change),
+      // The proposal shows this paper beside its changes.
+      ...(change.evidence && { evidence: undefined }),
       rulesVersion: undefined,
       former: undefined,
       id: undefined,

@@ -1,6 +1,6 @@
 import { Type } from '@sinclair/typebox';
 import { described, named, optional, personal } from '@jointly/kernel';
-import { listSchema, objectSchema, textSchema } from '../framework/schemas';
+import { listSchema, objectSchema, textSchema, personalText } from '../framework/schemas';
 
 // A person who imports a list from a file can correct its rows or leave some out. These edits are recorded, so that the
 // person who approves the import sees where it differs from the file.
@@ -28,7 +28,7 @@ export function editedRowsAbout(subject: string) {
 }
 
 export const listedAsSchema = described(
-  textSchema(1_000),
+  personalText(textSchema(1_000)),
   'What the member’s row says in the file, if somebody corrected it. Whoever approves a change from this row sees it.',
 );
 

@@ -1,4 +1,3 @@
-import { pick } from 'es-toolkit';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { commandId, deadlineEventId, EventRegistry, inputRefusals, instant } from '@jointly/kernel';
@@ -134,9 +133,8 @@ export class World {
     const { command, changeId, said, reason, ownFirmId } = proposed.data;
     const step = `Approve${ownFirmId ? 'OwnFirmChange' : (command as string)}`;
     const approval = allCommands.find(({ type }) => type === step)!;
-    const opened = pick(proposed.data, ['grantor', 'evidence']);
     const details = ownFirmId ? { command } : reason && { reason };
-    const input = { changeId, said, opened, ...details };
+    const input = { changeId, said, opened: proposed.data, ...details };
     for (const actor of ['person_treasurer', 'person_treasurer2'] as PersonId[]) {
       const { refusal, events } = this.ask(approval, input, actor);
       if (!refusal) return { refusal, events: events.filter(({ type }) => type !== 'ChangeApproved') };

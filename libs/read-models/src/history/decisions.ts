@@ -1,6 +1,6 @@
 // Finds the papers and the decisions in an event of any type, from its data and the declared proposals.
-import { allProposals, confirmedPaperCommandId, lookUp } from '@jointly/domain';
-import { isSealed, type JsonValue, type RecordedEvent, type SealedField } from '@jointly/kernel';
+import { allProposals, confirmedPaperCommandId, lookUp, joinInput } from '@jointly/domain';
+import { isSealed, type JsonValue, type RecordedEvent, type SealedField, type JsonObject } from '@jointly/kernel';
 import type { DecisionStep } from './documents';
 
 interface Paper {
@@ -13,11 +13,13 @@ export function findCitedPapers(data: JsonValue | undefined): Paper[] {
   const papers: Paper[] = [];
   const search = (value: JsonValue | undefined): void => {
     if (typeof value !== 'object' || value === null || isSealed(value)) return;
-    if ('sha256' in value && 'uri' in value) papers.push(value as unknown as Paper);
+    if ('personalValues' in value) search(joinInput(value['said'] as JsonObject, value));
+    else if ('sha256' in value && 'uri' in value) papers.push(value as unknown as Paper);
     else Object.values(value).forEach(search);
   };
   search(data);
-  return papers;
+  // The input of a waiting command has only the hash of a paper. The address is sealed beside that input.
+  return papers.filter(({ uri }) => uri !== null);
 }
 
 /** The ways in which a proposal ends. Each has a table that tells, by event type, which proposals an event ends. */

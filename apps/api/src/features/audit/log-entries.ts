@@ -16,6 +16,7 @@ import {
   systemActor,
   type RecordedEvent,
   type SealedField,
+  isSealed,
 } from '@jointly/kernel';
 import { chooseListedTopic, findCitedPapers, topicOf, writeSentence } from '@jointly/read-models';
 import { fieldLabel, showValues } from '../proposals/change-shapes';
@@ -227,9 +228,14 @@ const describeStep = ({ as, sequence, event }: Step) => ({
   recordedAt: event.recordedAt,
 });
 
+/** Earlier releases left the address in a waiting correction of an offer unsealed. Its approval cites the paper again. */
 function listPapers(events: readonly RecordedEvent[]) {
   const papers = events
     .filter((event) => !isConfidential(event))
-    .flatMap((event) => findCitedPapers(event.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, event), sha256 })));
+    .flatMap((event) =>
+      findCitedPapers(event.data)
+        .filter(({ uri }) => isSealed(uri))
+        .map(({ uri, sha256 }) => ({ uri: sealedAt(uri, event), sha256 })),
+    );
   return [...indexBy(papers, 'sha256').values()];
 }

@@ -1,7 +1,7 @@
 // Queries and fields that lead to proposals: by their ids, from a joint action, and from the payload of a mutation. A
 // proposal is an entry that waits for a second person's approval.
 import { ID } from '@nestjs/graphql';
-import { personalInput } from '@jointly/domain';
+import { personalInput, type PersonalValue } from '@jointly/domain';
 import { ifSet, indexBy, isSealed, sealedAt, type CommandId, type JsonObject } from '@jointly/kernel';
 import {
   associationShape,
@@ -57,8 +57,10 @@ function withOpenedInput(change: ProposalDocument, models: ReadModels): Proposal
   const uri = decrypt(paper?.uri);
   const texts = Object.fromEntries(personalInput.map((field) => [field, decrypt(event.data[field])]));
   const decryptedPaper = paper && uri ? { ...paper, uri } : undefined;
+  const sealedValues = event.data['personalValues'] as readonly PersonalValue[] | undefined;
+  const personalValues = sealedValues?.map(({ path, text }) => ifSet({ path, text: decrypt(text) }));
   // `ifSet` leaves out the fields that have no value.
-  const opened = ifSet({ ...texts, evidence: decryptedPaper });
+  const opened = ifSet({ ...texts, evidence: decryptedPaper, personalValues });
   return { ...change, data: { ...change.data, ...ifSet({ reason: texts['reason'] }), opened } };
 }
 

@@ -16,6 +16,7 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
+import { withSame } from '../../framework/replacing';
 import { actsFor } from '../../party-states/enterprise/state';
 import { evidenceSchema } from '../../parts/evidence';
 import {
@@ -138,6 +139,7 @@ const dismissPaymentNotice = accountCommand({
     reason: described(reasonSchema, 'What the officer checked, or what is wrong. The member reads it.'),
   },
   rules: [hasOpenNotice, wasGivenBefore],
+  replacesWaiting: withSame('itemId'),
   decide: ({ data }) => accept({ type: 'PaymentNoticeDismissed', data: { ...data, partyId: data.party.id } }),
 });
 

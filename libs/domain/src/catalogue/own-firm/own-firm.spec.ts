@@ -1,12 +1,10 @@
 import { days, later, type PersonId } from '@jointly/kernel';
-import { personalInput } from '../../framework/proposed-changes';
 import { associationStream } from '../../framework/streams';
 import { RecordHandOut, RecordInvoice } from '../../kinds/bulk-purchase';
 import { CancelJointSale, MoveSaleDate } from '../../kinds/joint-sale/commands';
 import { IssueShare, SetTariff, WithdrawShare } from '../../kinds/shared-asset';
 import * as cast from '../../testing';
 import { committee, coordinator, delegateOf, memberId, secondTreasurer, treasurer, type Answer } from '../../testing';
-import { allEvents } from '../catalogue';
 import { appoint, decides, type AnyStory } from './officers.fixture';
 
 const first = memberId(1);
@@ -151,17 +149,4 @@ it('An officer whose firm is a seller can approve a later delivery deadline for 
   appoint(story, committee, first);
   const waiting = story.does(MoveSaleDate, { deliveryDueAt: later(story.world.now, days(40)) });
   expect(decides(story, waiting, committee)).toBeUndefined();
-});
-
-it('A change that awaits approval encrypts every field that the events of joint actions encrypt', () => {
-  const ofJointActions = allEvents.filter(({ schema }) =>
-    ['purchaseId', 'roundId', 'assetId', 'saleId', 'campaignId', 'fundingId'].some((id) => id in schema.properties),
-  );
-  const sealed = ofJointActions.flatMap(({ schema }) =>
-    Object.entries(schema.properties as object).flatMap(([field, fieldSchema]) =>
-      'sealed' in fieldSchema ? field : [],
-    ),
-  );
-  // The source of a hire rate is part of a baseline, which changes no bill.
-  expect([...new Set(sealed)].filter((field) => !personalInput.includes(field as never))).toEqual(['source']);
 });

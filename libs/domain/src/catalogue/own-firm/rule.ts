@@ -15,6 +15,7 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import { listOfficers, type AssociationLookups } from '../../authority';
+import { proposeChange } from '../../authority/proposing';
 import { absoluteAmount } from '../../framework/proposals';
 import { findSubjectOfText } from '../../framework/proposed-changes';
 import { refusal } from '../../framework/refusals';
@@ -23,7 +24,7 @@ import { actsFor, everMandated, type EnterpriseState } from '../../party-states/
 import { describeAccounts } from './accounts';
 import { isShared, tryOut, type Effect, type Effects } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
-import { ApproveOwnFirmChange, proposeOwnFirmChange, RejectOwnFirmChange } from './waiting';
+import { ApproveOwnFirmChange, RejectOwnFirmChange } from './waiting';
 
 type People = { has(person: PersonId): boolean };
 /** A consortium has `officers`, and is itself the enterprise `enterpriseId`. */
@@ -70,9 +71,10 @@ const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefiniti
     if (!largestGain) return decision;
     const [ownFirmId, effect] = largestGain;
     const subjectId = findSubjectOfText(decision.events) ?? ownFirmId;
-    return proposeOwnFirmChange(definition, command, state as object, {
-      subjectId,
-      ...describeGain(ownFirmId, effect, effects),
+    const time = definition.mayBeRecordedLater && { happenedAt: command.occurredAt };
+    return proposeChange(definition, command, state as object, {
+      findSubject: () => subjectId,
+      fields: { subjectId, ...describeGain(ownFirmId, effect, effects), ...time },
     });
   },
 });

@@ -1,51 +1,27 @@
 // A command that favours its sender's firm waits as a proposed change. One pair of commands approves and rejects all
 // such changes. In their events, `said` is the input of the waiting command without its personal fields.
 // The personal fields are stored encrypted. Decisions can't decrypt, so the approval carries these fields in `opened`.
-import { isEqual, omit, pick } from 'es-toolkit';
+import { isEqual } from 'es-toolkit';
 import {
   accept,
   firstRefusal,
   ifSet,
-  defineIdKind,
   optional,
   orThrow,
   type AnyCommandDefinition,
   type Command,
-  type Decision,
   type DomainEvent,
   type JsonObject,
 } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
-import { changeFields, commandNameSchema, personalInput, type HasChanges } from '../../framework/proposed-changes';
+import { changeFields, commandNameSchema, type HasChanges } from '../../framework/proposed-changes';
 import { noSuch, refusal } from '../../framework/refusals';
+import { restoreInput } from '../../framework/personal-input';
 import { digestOfAccounts } from './accounts';
 import { tryOut } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
-
-/**
- * Records a command as a proposed change. If the same person proposed the same command with the same input before,
- * that earlier change is rejected.
- * @param effects further fields of the event, which tell the approver who would gain how much
- */
-export function proposeOwnFirmChange(
-  { mayBeRecordedLater }: AnyCommandDefinition,
-  { id, actor, type: command, data, occurredAt }: Command,
-  { changes = {} }: HasChanges,
-  effects: JsonObject,
-): Decision {
-  const said = omit(data, personalInput);
-  const replacedChanges = Object.entries(changes).filter(
-    ([, change]) => change.by === actor && change.command === command && isEqual(change.said, said),
-  );
-  const details = { ...pick(data, personalInput), ...effects, ...(mayBeRecordedLater && { happenedAt: occurredAt }) };
-  const rejections = replacedChanges.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } }));
-  return accept<DomainEvent>(...rejections, {
-    type: 'ChangeProposed',
-    data: { changeId: defineIdKind('change')(id), command, said, ...details },
-  });
-}
 
 type StepInput = {
   readonly changeId: string;
@@ -78,8 +54,8 @@ function restoreProposedCommand(approval: Command<StepInput>, state: HasChanges,
   const { by: actor, command: type, said, withheld, happenedAt: occurredAt = approval.occurredAt } = change;
   const id = orThrow(change.id, 'the id of the proposed command');
   const definition = getDefinition(type);
-  const decryptedFields = pick(approval.data.opened ?? {}, Object.keys(withheld ?? {}));
-  const command = { ...approval, type, id, actor, occurredAt, data: { ...said, ...withheld, ...decryptedFields } };
+  const data = restoreInput(definition.input, said, { ...withheld, ...approval.data.opened });
+  const command = { ...approval, type, id, actor, occurredAt, data };
   return { definition, command, change, lookups: lookUpFor(definition, command, state, known) };
 }
 

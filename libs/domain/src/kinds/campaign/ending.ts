@@ -21,6 +21,7 @@ import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
 import { unsharedSurplus, type PoolTotalsState } from '../../accounts/pool';
 import { sharingOutStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
+import { withAnyInput } from '../../framework/replacing';
 import { campaignCommand, type CampaignRule } from './budget';
 import type { CampaignData } from './events';
 import { refusal } from './refusals';
@@ -91,6 +92,7 @@ export const EndCampaign = needsSecondPerson(
     }),
     allowed: coordinatorsAndTreasurers,
     rules: [nothingWaits, repeatsTheReason, haveContributed],
+    replacesWaiting: withAnyInput,
     decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
       // The larger of two totals counts as spent. The total in the accounts (`pool`) also includes losses, such as a
       // lost advance. But a new cost reaches the accounts later than the campaign's own total.

@@ -38,7 +38,7 @@ export const campaignFields = {
   title: titleSchema,
   purpose: described(textSchema(2000), 'The goal.'),
   salesRule: described(
-    reasonSchema,
+    textSchema(1000),
     'The rule for which sales count as a result, such as those agreed at the fair or, within two months, with contacts from it.',
   ),
 };

@@ -7,6 +7,7 @@ import { isNotClusterAgent, needsSecondPerson, requiresRole } from '../../author
 import { withEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, instantSchema } from '../../framework/schemas';
+import { withAnyInput, withSame } from '../../framework/replacing';
 import { notInOwnMatter } from '../../joint-action/another-person';
 import { markCommand, type MarkRule } from './applying';
 import { criteriaFields, licenceFields } from './events';
@@ -51,6 +52,7 @@ export const EditMarkProducts = needsSecondPerson(
     lookups: withEnterprise,
     allowed: certifiers,
     rules: [notInOwnMatter, editsRunningLicence, endsInGrantedTime],
+    replacesWaiting: withSame('enterpriseId'),
     decide: ({ data }, mark) => {
       const { products, endsAt } = getMarkHolder(mark, data.enterpriseId).licences.at(-1) ?? {};
       const keepsEnd = data.endsAt === undefined || data.endsAt === endsAt;
@@ -74,6 +76,7 @@ export const EditMarkRequirements = needsSecondPerson(
     fields: { criteriaVersion: licenceFields.criteriaVersion, requirements: criteriaFields.requirements },
     allowed: certifiers,
     rules: [namesAVersion],
+    replacesWaiting: withAnyInput,
     decide: ({ data }) => accept({ type: 'MarkRequirementsEdited', data }),
   }),
   () => true,

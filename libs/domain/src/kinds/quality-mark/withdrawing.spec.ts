@@ -37,7 +37,7 @@ describe('The withdrawal of a quality mark’s licence that was given by mistake
   it('needs a document signed by the member, which is stored as evidence', () => {
     const story = licensed();
     const { data } = story.does(WithdrawMarkLicence, input).events[0] ?? {};
-    expect(data?.['said']).toEqual({ markId: story.id, enterpriseId: memberId(1) });
+    expect(data?.['said']).toEqual({ markId: story.id, enterpriseId: memberId(1), evidence: { ...paper, uri: null } });
     expect(data?.['evidence']).toMatchObject({ sha256: paper.sha256 });
     expect(WithdrawMarkLicence.input.required).toContain('evidence');
   });

@@ -5,6 +5,7 @@ import { accept, described, firstRefusal } from '@jointly/kernel';
 import { needsSecondPerson } from '../../authority';
 import { withEnterprise, type ByEnterprise } from '../../framework/lookups';
 import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
+import { withSame } from '../../framework/replacing';
 import { notInOwnMatter } from '../../joint-action/another-person';
 import { evidenceSchema } from '../../parts/evidence';
 import { markCommand, type MarkRule } from './applying';
@@ -32,7 +33,7 @@ const isWithdrawable: MarkRule<ByEnterprise> = (mark, { data, now }) => {
   return canWithdrawLicence(holder) ? undefined : refusal('LICENCE_HAS_FINDINGS');
 };
 
-const withdrawal = needsSecondPerson(
+export const WithdrawMarkLicence = needsSecondPerson(
   markCommand({
     type: 'WithdrawMarkLicence',
     description:
@@ -45,26 +46,10 @@ const withdrawal = needsSecondPerson(
     lookups: withEnterprise,
     allowed: certifiers,
     rules: [notInOwnMatter, isWithdrawable],
+    replacesWaiting: withSame('enterpriseId'),
     decide: ({ data }) => accept({ type: 'MarkLicenceWithdrawn', data: omit(data, ['evidence']) }),
   }),
   // A second person is always needed, and must be a certifier too.
   () => true,
   (command, mark, known) => firstRefusal(certifiers, command, mark, known),
 );
-
-/**
- * The command above, except that its proposal stores `evidence` in a field of its own, beside the rest of the input.
- * The evidence may name a person, and only in that field is it encrypted.
- */
-export const WithdrawMarkLicence: typeof withdrawal = {
-  ...withdrawal,
-  decide(command, mark, known) {
-    const events = withdrawal.decide(command, mark, known).events.map((event) => {
-      if (event.type !== 'ChangeProposed') return event;
-      // `said` holds the input of the proposed command.
-      const { evidence, ...otherInput } = event.data['said'] as typeof command.data;
-      return { ...event, data: { ...event.data, said: otherInput, evidence } };
-    });
-    return accept(...events);
-  },
-};

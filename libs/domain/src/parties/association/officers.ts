@@ -19,6 +19,7 @@ import { lookUpPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { instantSchema, personIdSchema, reasonSchema, type FieldValues } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
+import { withSame } from '../../framework/replacing';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import {
   auditScopeSchema,
@@ -245,6 +246,7 @@ export const RevokeRole = needsSecondPerson(
     lookups: lookUpPerson,
     fields: revokeRoleFields,
     rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],
+    replacesWaiting: withSame('personId', 'role'),
     decide: recordAs('RoleRevoked'),
   }),
   // A second person is needed to end another person's role that is in force. The next argument says who that can be.

@@ -28,6 +28,7 @@ import {
 } from '../../party-states/enterprise/events';
 import { enterpriseCommand } from './define';
 import { withCluster } from '../../framework/lookups';
+import { withAnyInput } from '../../framework/replacing';
 
 const registerEnterpriseFields = {
   enterpriseId: described(enterpriseIdSchema, 'The enterprise record that owns the reserved registration number.'),
@@ -146,6 +147,7 @@ export const ReclassifyEnterprise = needsSecondPerson(
       ),
     },
     rules: [requiresRole('COORDINATOR'), isRegistered, isKnownCluster, keepsConsortiumApart],
+    replacesWaiting: withAnyInput,
     decide: recordAs('EnterpriseReclassified'),
   }),
 );

@@ -13,6 +13,7 @@ import { withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { campaignStream } from '../../framework/streams';
+import { withAnyInput } from '../../framework/replacing';
 import type { Role } from '../../party-states/association/roles';
 import type { ClusterCorrected } from '../../party-states/entry/events';
 import { titledStream, type EntryCommand } from './texts';
@@ -65,6 +66,7 @@ export const CorrectCluster = needsSecondPerson(
     lookups: withCluster,
     input,
     policies: [requiresRoleOrOffice('COORDINATOR'), actionExists, clusterExists, coordinatesNewCluster],
+    replacesWaiting: withAnyInput,
     decide: ({ data }, { clusterId: formerClusterId = data.clusterId }) =>
       formerClusterId === data.clusterId
         ? accept()

@@ -40,6 +40,7 @@ import {
   associationBook,
   platformStream,
 } from '../../framework/streams';
+import { withSame } from '../../framework/replacing';
 import { listedAsSchema } from '../../parts/edited-rows';
 import { isInForce } from '../../party-states/association/roles';
 import { isMember, type EnterpriseState } from '../../party-states/enterprise/state';
@@ -201,6 +202,7 @@ const correctEntry = defineCommand<
     loginIsFree,
     numberIsFree,
   ],
+  replacesWaiting: withSame('partId', 'itemId'),
   decide: (sentCommand, state, known) => {
     const command = { ...sentCommand, data: omit(sentCommand.data, ['listedAs']) };
     const hasOnlyTexts = textStream(command) !== undefined;

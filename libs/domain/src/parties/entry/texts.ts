@@ -4,14 +4,7 @@ import { mapValues, partition, pick } from 'es-toolkit';
 import { ifSet, optional, streamId, type Command, type Policy, type StreamId } from '@jointly/kernel';
 import { hasRoleOrOffice, officeIn, roleRefusal, determinePlace, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';
-import {
-  idSchema,
-  nameSchema,
-  objectSchema,
-  reasonSchema,
-  textSchema,
-  type FieldValues,
-} from '../../framework/schemas';
+import { idSchema, nameSchema, objectSchema, textSchema, type FieldValues } from '../../framework/schemas';
 import { associationStream, supplyAgreementStream } from '../../framework/streams';
 import type { Item } from '../../parts/item';
 import type { EditedText, TitleEvent } from '../../party-states/entry/events';
@@ -52,7 +45,7 @@ const otherTexts = {
   specification: optional(textSchema(2000), 'The correct wording of their required quality.'),
   collection: optional(nameSchema, 'Where and when members collect the goods of a purchase.'),
   purpose: optional(textSchema(2000), 'The correct wording of a campaign’s goal.'),
-  salesRule: optional(reasonSchema, 'The correct wording of which sales count for a campaign.'),
+  salesRule: optional(textSchema(1000), 'The correct wording of which sales count for a campaign.'),
   sector: optional(nameSchema, 'The correct trade of a cluster or an enterprise.'),
   territory: optional(nameSchema, 'The correct territory of a cluster.'),
   question: optional(nameSchema, 'The correct wording of the resolution that `partId` and `itemId` name.'),

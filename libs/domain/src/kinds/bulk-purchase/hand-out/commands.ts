@@ -15,6 +15,7 @@ import { isNotClusterAgent, requiresRole, mayKeepBooks } from '../../../authorit
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, objectionSchema } from '../../../framework/schemas';
+import { withSameFigures } from '../../../framework/replacing';
 import { appendCount, maxMembersPerAppend } from '../../../parts/appends';
 import { evidenceSchema } from '../../../parts/evidence';
 import { quantityRefusal } from '../../../parts/item';
@@ -79,6 +80,7 @@ export const RecordHandOut = purchaseCommand({
     changesSomething,
   ],
   allowedWhenClosed: true,
+  replacesWaiting: withSameFigures,
   decide: recordWithId('HandOutRecorded', 'handOutId', newHandOutId),
 });
 

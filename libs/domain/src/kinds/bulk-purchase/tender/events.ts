@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, described } from '@jointly/kernel';
 import { foreignCurrencySchema } from '../../../parts/exchange';
-import { idSchema, instantSchema, listSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
+import { idSchema, instantSchema, listSchema, nameSchema, reasonSchema, textSchema } from '../../../framework/schemas';
 
 export const mostSuppliers = 20;
 
@@ -13,7 +13,7 @@ export const invitationFields = {
     `The suppliers that are invited, ${mostSuppliers} at most.`,
   ),
   closesAt: described(instantSchema, 'Suppliers can bid until this time.'),
-  specification: optional(reasonSchema, 'What exactly is wanted, such as quality and packing.'),
+  specification: optional(textSchema(1000), 'What exactly is wanted, such as quality and packing.'),
   delivery: described(nameSchema, 'Where and when to deliver.'),
   currencies: optional(
     listSchema(foreignCurrencySchema, 5),
@@ -23,8 +23,8 @@ export const invitationFields = {
 };
 
 export const answerFields = {
-  question: described(reasonSchema, 'The question, without the name of the supplier.'),
-  answer: described(reasonSchema, 'The reply to the bidder’s question, as plain text.'),
+  question: described(textSchema(1000), 'The question, without the name of the supplier.'),
+  answer: described(textSchema(1000), 'The reply to the bidder’s question, as plain text.'),
 };
 
 const tender = { purchaseId: idSchema, tenderId: idSchema };

@@ -11,6 +11,7 @@ import { takesBids } from './commands';
 import { closesInTime, officers, officersOrSystem, recordForTender, tenderNotFound } from './rules';
 import { invitationFields } from './events';
 import type { Tender } from './tender';
+import { withAnyInput } from '../../../framework/replacing';
 
 const isBeforeDeadline = ({ tender }: Purchase, { now }: Pick<Command, 'now'>) =>
   takesBids(tender, now) ? undefined : refusal('BIDS_CLOSED');
@@ -39,6 +40,7 @@ export const MoveBidDeadline = needsSecondPerson(
     fields: { closesAt: invitationFields.closesAt },
     allowed: [requiresRole('COORDINATOR')],
     rules: [hasNoConflict, isBeforeDeadline, leavesTimeToBid, closesInTime],
+    replacesWaiting: withAnyInput,
     decide: recordForTender('BidDeadlineMoved'),
   }),
   // Every move needs a second person. The next function says who may approve or reject it.

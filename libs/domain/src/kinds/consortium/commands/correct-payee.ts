@@ -11,6 +11,7 @@ import { sharesIssuedEvent } from '../rules/decisions';
 import type { Consortium } from '../state/consortium';
 import { consortiumCommand, type ConsortiumRule } from './consortium-command';
 import { billLoweredEvent } from './correct-shares';
+import { withAnyInput } from '../../../framework/replacing';
 
 interface Payee {
   readonly isPaidDirectly: boolean;
@@ -48,6 +49,7 @@ export const CorrectFoundersPayee = needsSecondPerson(
     },
     allowed: coordinatorsOnly,
     rules: [awaitsRegistration, hasUnpaidWrongCharges],
+    replacesWaiting: withAnyInput,
     decide: ({ id, now, data }, consortium) => {
       const decisionId = newId('correction', id);
       const charges = findWrongCharges(consortium, data).sortBy((_charge, chargeId) => chargeId);

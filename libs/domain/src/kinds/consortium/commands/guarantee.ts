@@ -27,6 +27,7 @@ import { evidenceSchema } from '../../../parts/evidence';
 import { moneyRefusal } from '../../../joint-action/amounts';
 import { amountSchema, countSchema, idSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
+import { withSame } from '../../../framework/replacing';
 import { guaranteeFields, type ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { sharesRedeemedEvent } from '../rules/decisions';
@@ -96,6 +97,7 @@ const correctGuaranteedDebt = consortiumCommand({
   },
   allowed: [isNotClusterAgent],
   rules: [isOfficerOrCoordinator, fitsTheEarlierDebt],
+  replacesWaiting: withSame('guaranteeId', 'enterpriseId'),
   decide: ({ data: { enterpriseId: _, ...data } }) => accept({ type: 'GuaranteedDebtCorrected', data }),
 });
 

@@ -5,6 +5,7 @@ import { coordinatorsOnly } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import type { ByEnterprise } from '../../../framework/lookups';
 import { instantSchema } from '../../../framework/schemas';
+import { withAnyInput } from '../../../framework/replacing';
 import { dateAnswerFields } from '../events';
 import { refusal } from '../refusals';
 import { findShortMembers, isContracted, isNotShared, movesDeadline, noContractWaits, type SaleRule } from '../rules';
@@ -20,6 +21,7 @@ const moveSaleDate = saleCommand({
   fields: { deliveryDueAt: described(instantSchema, 'The new deadline, as agreed with the buyer.') },
   allowed: coordinatorsOnly,
   rules: [isContracted, noContractWaits, isNotShared, isInTheFuture],
+  replacesWaiting: withAnyInput,
   decide: ({ data }, sale) => {
     const askedIds = movesDeadline(sale, data.deliveryDueAt) ? findShortMembers(sale) : [];
     return accept({ type: 'SaleDateMoved', data: { ...data, askedIds } });

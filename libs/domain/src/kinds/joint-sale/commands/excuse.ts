@@ -4,6 +4,7 @@ import { notInOwnMatter } from '../../../joint-action/another-person';
 import { SalePromiseExcused } from '../events';
 import { isContracted } from '../rules';
 import { memberSaleCommand } from './sale-command';
+import { withSameFigures } from '../../../framework/replacing';
 
 const { isExcused, cause } = SalePromiseExcused.schema.properties;
 
@@ -20,5 +21,6 @@ export const ExcuseSalePromise = memberSaleCommand({
   binds: true,
   witnesses: ['COORDINATOR', 'MEDIATOR'],
   rules: [notInOwnMatter, isContracted],
+  replacesWaiting: withSameFigures,
   decide: recordAs('SalePromiseExcused'),
 });

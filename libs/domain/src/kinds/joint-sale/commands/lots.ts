@@ -20,6 +20,7 @@ import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
 import { listSchema, objectSchema, idSchema, nameSchema } from '../../../framework/schemas';
+import { withSameFigures } from '../../../framework/replacing';
 import { moneyRefusal, amountRefusal, inMinor } from '../../../joint-action/amounts';
 import { isNoDelegate } from '../../../joint-action/another-person';
 import { evidenceSchema } from '../../../parts/evidence';
@@ -151,6 +152,7 @@ export const RecordSaleLotResult = saleCommand({
   },
   allowed: [mayRecordResults],
   rules: [isSentByAnother, resultFitsTheLot],
+  replacesWaiting: withSameFigures,
   decide: ({ id, now, data }, sale, { association }) => {
     const lot = getOrThrow(sale.lots, data.lotId);
     const { owed, buyerId } = calculateBill(sale, data);

@@ -15,6 +15,7 @@ import { isDelegate } from '../../../authority/delegates';
 import { withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, instantSchema } from '../../../framework/schemas';
+import { withSameFigures } from '../../../framework/replacing';
 import { amountRefusal } from '../../../joint-action/amounts';
 import { isNoDelegate } from '../../../joint-action/another-person';
 import { isPast } from '../../../joint-action/baseline';
@@ -169,6 +170,7 @@ export const NoteGatePrices = saleCommand({
   },
   allowed: [requiresRole('VERIFIER')],
   rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ needsEveryGrade: true }), correctsNotedPrices],
+  replacesWaiting: withSameFigures,
   decide: ({ data: { wrongNotedAt: corrects, ...data } }, sale) => {
     const { gatePrices, offers, proposed, contract } = sale;
     const replacedDate = corrects ?? data.notedAt;

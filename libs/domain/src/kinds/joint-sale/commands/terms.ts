@@ -4,6 +4,7 @@ import { accept, inputRefusal } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import { requireExisting } from '../../../framework/existing';
+import { withAnyInput } from '../../../framework/replacing';
 import { quantityRefusal } from '../../../parts/item';
 import { progressPublished } from '../../../parts/progress';
 import { correctAdvances, correctedAdvancesRefusal } from '../advances';
@@ -94,6 +95,7 @@ const correctSaleTerms = saleCommand({
   fields: correctedTermsFields,
   allowed: [requiresRole('COORDINATOR', 'COMMISSION')],
   rules: [hasValidMeasure, hasValidGrades, nothingWaits, keepsWhatWasReliedOn, ownerMayAdvance],
+  replacesWaiting: withAnyInput,
   decide: ({ id, data }, sale) => {
     const correctedSale = withCorrectedTerms(sale, data);
     if (isEqual([correctedSale.terms, correctedSale.item], [sale.terms, sale.item])) return accept();

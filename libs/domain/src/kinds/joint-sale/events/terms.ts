@@ -7,9 +7,9 @@ import {
   enterpriseIdSchema,
   idSchema,
   listSchema,
-  reasonSchema,
   objectSchema,
   shareSchema,
+  textSchema,
 } from '../../../framework/schemas';
 
 export const saleIdField = { saleId: idSchema };
@@ -82,7 +82,7 @@ export const saleTermsSchema = named(
       'The names of the classes of quality in which members deliver.',
     ),
     priceAlone: described(
-      reasonSchema,
+      textSchema(1000),
       'The rule for the price of selling alone: whose prices, where and when. A person who sells nothing in this sale records them.',
     ),
     advance: optional(shareSchema, 'The share of the price that members receive when they hand over, such as "0.6".'),

@@ -10,6 +10,7 @@ import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema, type FieldValues } from '../../../framework/schemas';
 import { priceListStream } from '../../../framework/streams';
+import { withSame } from '../../../framework/replacing';
 import type { ActionRule } from '../../../joint-action/commands-on';
 import { hasNoConflict } from '../../../joint-action/conflict';
 import { moneyRefusal } from '../../../joint-action/amounts';
@@ -70,6 +71,7 @@ const correctPriceAlone = command<Lookups, typeof fields>({
   allowed: coordinatorsOnly,
   allowedWhenClosed: true,
   rules: [hasNoConflict, namesListOfRange, replacesPresentPrice],
+  replacesWaiting: withSame('priceListId', 'article'),
   decide: ({ data }, agreement, known) => {
     const { name } = getOrThrow(articlesOf(known), data.article);
     const prices = omit(data, ['priceListId', 'fromVersion', 'untilVersion']);

@@ -6,6 +6,7 @@ import { Map } from 'immutable';
 import { accept, Decimal, described, optional } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
+import { withSameFigures } from '../../../framework/replacing';
 import { amountRefusal } from '../../../joint-action/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
 import { isNotBefore } from '../../../joint-action/in-order';
@@ -91,6 +92,7 @@ export const RecordRoundReceipt = roundCommand({
     didNotRecordInvoice,
     hasValidReceiptLines,
   ],
+  replacesWaiting: withSameFigures,
   decide: ({ data: { isCorrection, ...data }, actor: recordedBy, occurredAt: receivedAt }, round, known) => {
     const lines = data.lines.filter(({ article, quantity }) => quantity !== getOrderedQuantity(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));

@@ -9,6 +9,7 @@ import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import { enterpriseStream } from '../../../framework/streams';
+import { withSameFigures } from '../../../framework/replacing';
 import { isMember, type EnterpriseState } from '../../../party-states/enterprise/state';
 import { evidenceSchema } from '../../../parts/evidence';
 import { largeQuantityRefusal } from '../../../parts/item';
@@ -189,5 +190,6 @@ export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeo
   }),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isReceived, isNotBusy, areMembers, isWithinLimits, hasValidLines, addsOnlyWhatIsLeft, hasSlips],
+  replacesWaiting: withSameFigures,
   decide: ({ data }, round, known) => accept(...handOutEvents(round, data, known)),
 });

@@ -7,6 +7,7 @@ import { getRules, isNotClusterAgent, requiresRole } from '../../../authority';
 import { replacedReason } from '../../../framework/approval';
 import { requireExisting } from '../../../framework/existing';
 import { accountStream, bookOf, supplierStream, supplyAgreementStream } from '../../../framework/streams';
+import { withSameFigures } from '../../../framework/replacing';
 import { orderedInLastYear, type AgreementLookups } from '../agreement/state';
 import type { RoundData, RoundEvent } from '../events';
 import type { Owed } from '../events/billing';
@@ -103,6 +104,7 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
   }),
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],
   rules: newPaperRules,
+  replacesWaiting: withSameFigures,
   decide: (command, presentRound, known) => {
     const { now, actor: recorder, data } = command;
     const replacedPapers = findReplaced(presentRound, data);

@@ -37,6 +37,7 @@ import {
 } from './award';
 import { areBidsSealed } from '../../tender/tender';
 import { replacedReason } from '../../../../framework/approval';
+import { withSame } from '../../../../framework/replacing';
 
 /**
  * A cluster development agent (CDA) may record offers. It has to be impartial, so it neither proposes nor approves
@@ -110,6 +111,7 @@ const recordOffer = purchaseCommand({
     // Above the association's limit, an offer has to be a sealed bid.
     needsNoSealedBid,
   ],
+  replacesWaiting: withSame('corrects'),
   decide: (command, purchase, known) => {
     const { id, actor, data, now } = command;
     const { termsVersion, tender, award } = purchase;

@@ -64,6 +64,7 @@ import { withInvoice } from '../../state/evolve/settlement';
 import { findReplacedInvoices, findWaitingCorrection, isWaiting, tookTwoPeople } from '../../rules/waiting-invoices';
 import { canBeVoided, invoiceVoidedEvent, isUndoneByTwo } from './deciding-invoices';
 import { replacedReason } from '../../../../framework/approval';
+import { withSameFigures } from '../../../../framework/replacing';
 
 const invoiceFields = {
   supplierId: described(
@@ -228,6 +229,7 @@ export const RecordInvoice = purchaseCommand({
     fitsCreditedInvoice,
   ],
   allowedWhenClosed: true,
+  replacesWaiting: withSameFigures,
   decide: ({ id, now, data }, currentPurchase, { association }) => {
     const rules = getRules(association);
     const purchase = withoutCorrected(currentPurchase, data);

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { accept, ifSet, newId, optional, type Command, type CommandId, type EnterpriseId } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
-import { idSchema, nameSchema } from '../../../../framework/schemas';
+import { idSchema, nameSchema, personalText } from '../../../../framework/schemas';
 import {
   bookingTerms,
   decideBy,
@@ -31,7 +31,10 @@ export const newBookingId = (command: CommandId, part = ''): string => newId('bo
 /** The input fields of every command that asks for a period of use. */
 export const requestFields = {
   ...slotSchema.properties,
-  purpose: optional(nameSchema, 'The purpose. Only the enterprise and the people who keep the asset see it.'),
+  purpose: optional(
+    personalText(nameSchema),
+    'The purpose. Only the enterprise and the people who keep the asset see it.',
+  ),
 };
 
 export const slotOf = ({ start, end }: Slot): Slot => ({ start, end });

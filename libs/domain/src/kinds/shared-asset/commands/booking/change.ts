@@ -1,7 +1,7 @@
 // An enterprise shortens a booking, or moves it to another time.
 import { omit } from 'es-toolkit';
 import { accept, earliest, ifSet, latest, orThrow, type Command, type Instant } from '@jointly/kernel';
-import { paperRecordedEvent, type MemberLookups } from '../../../../authority';
+import { paperRecordedEvent, withoutFreeText, type MemberLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { SharedAssetEvent } from '../../events';
 import { bookingIdField, type Slot } from '../../events/schemas';
@@ -64,7 +64,9 @@ export const ChangeBooking = memberAssetCommand({
     // A new time binds the member, as a new booking does. So a move from a signed paper is only recorded here, and
     // waits until another person confirms it.
     if (isMoved && consent.how === 'RECORDED_ON_BEHALF')
-      return accept(paperRecordedEvent(command, omit(data, ['consent', 'purpose']), consent.evidence));
+      return accept(
+        paperRecordedEvent(command, withoutFreeText(omit(data, ['consent']), requestFields), consent.evidence),
+      );
     const keptTime = findKeptTime(formerBooking, data);
     const releaseEvents = bookingReleaseEvents(asset, formerBooking, { consent }, now, keptTime);
     const replacement = isMoved

@@ -5,6 +5,7 @@ import { accept, ifSet, optional, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { Consent } from '../../../../parts/evidence';
 import { reasonSchema } from '../../../../framework/schemas';
+import { withSameFigures } from '../../../../framework/replacing';
 import { bookingFeeEvents } from '../../rules/billing';
 import { currentUse, isUpcoming, bookingIds, partReleased } from '../../state/bookings';
 import { allActForEnterprise } from '../../state/downtimes';
@@ -40,6 +41,7 @@ export const ReleaseBooking = memberAssetCommand({
   },
   mandate: 'BOOK',
   rules: [isOwnBooking, isReleasable],
+  replacesWaiting: withSameFigures,
   decide: ({ now, data: { andFollowing, ...data } }, asset) => {
     const booking = getOrThrow(asset.bookings, data.bookingId);
     if (booking.status === 'WAITLISTED') return accept({ type: 'WaitlistLeft', data: { ...data, cause: 'LEFT' } });

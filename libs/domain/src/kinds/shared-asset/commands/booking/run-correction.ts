@@ -4,6 +4,7 @@ import { accept, ifSet } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, needsSecondPerson } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FieldValues } from '../../../../framework/schemas';
+import { withSame } from '../../../../framework/replacing';
 import { creditorFields, supplierDebt, supplierIsKnown, withCreditor } from '../../../../joint-action/creditor';
 import type { SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
@@ -36,6 +37,7 @@ export const CorrectCompletedRun = needsSecondPerson(
     allowed: [...coordinatorsAndTreasurers, supplierIsKnown],
     rules: [runExists, isCompleted, absenteesHadJoined, changesSettledRun],
     allowedWhenClosed: true,
+    replacesWaiting: withSame('runId'),
     decide: (command, asset, known) => {
       const { id, now, data } = command;
       const { assetId, runId, supplierId } = data;

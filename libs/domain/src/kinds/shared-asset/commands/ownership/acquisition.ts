@@ -3,6 +3,7 @@ import { accept, ifSet, optional, orThrow, recordAs, type Instant, type Money } 
 import { bookOwnerCanAct, requiresRole, getRules, mayKeepBooks, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { noSuch } from '../../../../framework/refusals';
+import { withSameFigures } from '../../../../framework/replacing';
 import { areValidAmounts } from '../../../../joint-action/amounts';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../joint-action/creditor';
 import { evidenceSchema } from '../../../../parts/evidence';
@@ -51,6 +52,7 @@ export const RecordAcquisition = assetCommand({
   lookups: withCreditor,
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, supplierIsKnown],
   rules: [areValidAmounts('price', 'salvage', 'granted', 'donated'), isPlausiblePrice, isApprovedByOwner],
+  replacesWaiting: withSameFigures,
   decide: (command, asset, known) => {
     const { owner, acquisition: earlierAcquisition } = asset;
     // The association does not pay for somebody else's asset. So the price is not in its book and needs no approval.

@@ -2,6 +2,7 @@
 import { inputRefusal, recordAs } from '@jointly/kernel';
 import { needsSecondPerson, requiresRole } from '../../../../authority';
 import type { FieldValues } from '../../../../framework/schemas';
+import { withAnyInput } from '../../../../framework/replacing';
 import { detailFields } from '../../events';
 import type { Owner } from '../../events/schemas';
 import { refusal } from '../../refusals';
@@ -75,6 +76,7 @@ export const CorrectAssetDetails = needsSecondPerson(
     fields: detailFields,
     allowed: [requiresRole('COORDINATOR')],
     rules: [keepsSeparateOwner, keepsPriceInItsBook, keepsNeededMeter, holdsIssuedShares],
+    replacesWaiting: withAnyInput,
     decide: recordAs('AssetDetailsCorrected'),
   }),
   // This says when a second person is needed.

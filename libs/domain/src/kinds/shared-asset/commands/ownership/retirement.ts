@@ -18,6 +18,7 @@ import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
 import { reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { fundingStream } from '../../../../framework/streams';
+import { withAnyInput } from '../../../../framework/replacing';
 import { fundsHeldRefusal } from '../../../../funding/holds';
 import type { FundingLookups } from '../../../../funding/state';
 import { areValidAmounts } from '../../../../joint-action/amounts';
@@ -120,6 +121,7 @@ export const RetireAsset = needsSecondPerson(
     allowed: [requiresRole('COORDINATOR')],
     allowedWhenClosed: true,
     rules: [isSharedOrSold, areValidAmounts('salePrice'), isValidSale, canBeRetired, displacesNotTooMany],
+    replacesWaiting: withAnyInput,
     decide: (command, asset, known) =>
       accept(
         ...(asset.retiredAt ? [] : retirementEvents(asset, command.data.reason, command.now)),

@@ -2,6 +2,7 @@
 import { accept, described, recordAs } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { withAssociation } from '../../../../framework/lookups';
+import { withAnyInput } from '../../../../framework/replacing';
 import { accessRulesRefusal } from '../../rules/access-rules';
 import { CustodiansNamed } from '../../events';
 import { refusal } from '../../refusals';
@@ -32,6 +33,7 @@ export const ChangeAccessRules = needsSecondPerson(
     },
     allowed: [requiresRole('COORDINATOR')],
     rules: [changesTheRulesInForce, (_asset, { data }) => accessRulesRefusal(data.rules)],
+    replacesWaiting: withAnyInput,
     decide: ({ data }) =>
       accept({ type: 'AccessRulesChanged', data: { ...data, rulesVersion: data.rulesVersion + 1 } }),
   }),

@@ -7,6 +7,7 @@ import { useRefusal } from '../../rules/billing';
 import { billedAgainEvents, findTariff, listUsesUnder, withTariffReplaced } from '../../rules/billing-again';
 import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { idSchema, instantSchema, type FieldValues } from '../../../../framework/schemas';
+import { withSameRecord } from '../../../../framework/replacing';
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
 import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
@@ -101,6 +102,7 @@ export const SetTariff = needsSecondPerson(
       unlessCorrecting(leavesTimeToRelease),
       canBeCorrected,
     ],
+    replacesWaiting: withSameRecord('startsAt'),
     // The start is calculated again when the second person approves, so a late approval can delay it.
     decide: ({ id, now, data }, asset) => {
       const wrongTariff = findTariff(asset, data.corrects);

@@ -1,7 +1,7 @@
 // Reports of damage to an asset.
 import { accept, defineIdKind, optional, described, recordAs } from '@jointly/kernel';
 import { evidenceSchema } from '../../../../parts/evidence';
-import { idSchema, nameSchema } from '../../../../framework/schemas';
+import { idSchema, nameSchema, personalText } from '../../../../framework/schemas';
 import { isCustodianOrCoordinator, noSuchBooking, type AssetRule } from '../../rules/asset';
 import { assetCommand } from '../asset-command';
 import { noSuch } from '../../../../framework/refusals';
@@ -20,7 +20,7 @@ export const ReportDamage = assetCommand({
     'A custodian or coordinator reports that the asset is damaged. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: {
     bookingId: optional(idSchema, 'The booking during or after which the damage was found.'),
-    summary: described(nameSchema, 'A short description of the damage, as plain text.'),
+    summary: described(personalText(nameSchema), 'A short description of the damage, as plain text.'),
     evidence: optional(evidenceSchema, 'Evidence, such as a photograph or a mechanic’s report.'),
   },
   rules: [isCustodianOrCoordinator, namedBookingWasUsed],

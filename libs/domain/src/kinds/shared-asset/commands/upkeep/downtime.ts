@@ -10,7 +10,7 @@ import {
   type PersonId,
   type Refusal,
 } from '@jointly/kernel';
-import { instantSchema, reasonSchema, nameSchema } from '../../../../framework/schemas';
+import { instantSchema, reasonSchema, nameSchema, personalText } from '../../../../framework/schemas';
 import type { SharedAssetEvent } from '../../events';
 import { isNotBefore } from '../../../../joint-action/in-order';
 import { displaceBookings, withPromotions, stateAfter } from '../../rules/freeing';
@@ -155,7 +155,7 @@ export const ReportBreakdown = memberAssetCommand({
   type: 'ReportBreakdown',
   description:
     'An enterprise reports that the asset broke down during its booking. One person is enough: it lowers no bill until `reportDowntime` confirms it.',
-  fields: { ...bookingIdField, summary: described(nameSchema, 'What is broken.') },
+  fields: { ...bookingIdField, summary: described(personalText(nameSchema), 'What is broken.') },
   mandate: 'BOOK',
   rules: [isOwnBooking, hasTheAsset],
   decide: ({ id, data }) => accept({ type: 'BreakdownReported', data: { ...data, downtimeId: newId('downtime', id) } }),

@@ -3,6 +3,7 @@ import { accept, described, orThrow, type Command } from '@jointly/kernel';
 import { requiresBookkeeperRole, needsSecondPerson } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { withSame } from '../../../../framework/replacing';
 import { billEvents, useRefusal } from '../../rules/billing';
 import type { SharedAssetEvent } from '../../events';
 import { correctionRefusal, fitsTheMeter } from '../../rules/meter';
@@ -95,6 +96,7 @@ export const CorrectMeterReading = needsSecondPerson(
       staysPlausible,
     ],
     allowedWhenClosed: true,
+    replacesWaiting: withSame('readingId'),
     decide: ({ now, actor, data }, asset) => {
       const wrongReading = asset.readings.find(({ readingId }) => readingId === data.readingId);
       const wrongValue = orThrow(wrongReading, 'the meter reading to correct').value;

@@ -18,6 +18,7 @@ import { noSuch } from '../../../../framework/refusals';
 import { enterpriseIdSchema, idSchema, instantSchema, reasonSchema } from '../../../../framework/schemas';
 import type { FieldValues } from '../../../../framework/schemas';
 import { enterpriseStream } from '../../../../framework/streams';
+import { withSameRecord } from '../../../../framework/replacing';
 import { isPast } from '../../../../joint-action/baseline';
 import { everMandated, isMember, type EnterpriseState } from '../../../../party-states/enterprise/state';
 import type { SharedAssetEvent } from '../../events';
@@ -153,6 +154,7 @@ export const RecordPastUse = needsSecondPerson(
     lookupsOf: lookUpBeneficiaries,
     rules: [isCustodianOrCoordinator, isCommissioned, correctsPastUse, mayHaveUsed, isPast('endsAt'), fitsTheRecord],
     allowedWhenClosed: true,
+    replacesWaiting: withSameRecord('enterpriseId', 'startsAt'),
     decide: (command, asset, known: MemberLookups) => {
       const { id, now } = command;
       // If the entry changes only the times or readings of a booked use, that booking is corrected and not withdrawn.

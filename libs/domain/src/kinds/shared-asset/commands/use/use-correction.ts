@@ -1,6 +1,7 @@
 // Corrects when an asset was handed over and returned, also after the use was billed.
 import { accept, earliest, type Instant, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
+import { withSameFigures } from '../../../../framework/replacing';
 import { notInOwnMatter } from '../../../../joint-action/another-person';
 import { isPast } from '../../../../joint-action/baseline';
 import { timesOfUse, type RecordedSharedAssetEvent, type SharedAssetEvent } from '../../events';
@@ -88,6 +89,7 @@ export const CorrectUse = memberAssetCommand({
   witnesses: ['COORDINATOR'],
   rules: [notInOwnMatter, isOwnBooking, useIsOver, isPast('end'), timesArePossible],
   allowedWhenClosed: true,
+  replacesWaiting: withSameFigures,
   decide: ({ now, data }, asset) => accept(...useCorrectionEvents(asset, data, now)),
 });
 
