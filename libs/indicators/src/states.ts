@@ -86,5 +86,12 @@ export function foldFacts<State>(fold: Fold<State>, facts: Iterable<Fact>): Stat
 export const factsOfFigure = {
   PARTICIPATION: ['invited', 'responded', 'intended', 'committed', 'membership', 'duplicate'],
   SAVINGS: ['baselineLocked', 'saving'],
-  RELIABILITY: ['obligationDue', 'obligationDischarged', 'obligationSetAside', 'obligationInvoiced', 'otherDebt'],
+  RELIABILITY: [
+    'obligationDue',
+    'obligationDischarged',
+    'obligationSetAside',
+    'obligationInvoiced',
+    'obligationRevalued',
+    'otherDebt',
+  ],
 } as const;

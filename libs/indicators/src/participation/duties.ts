@@ -33,7 +33,7 @@ export type Duties = Readonly<Record<string, Duty>>;
 /** Returns the duties after a fact. A discharge of an unknown obligation is ignored. */
 export function noteDuty(
   duties: Duties,
-  fact: Exclude<ObligationFact, { fact: 'otherDebt' | 'obligationInvoiced' }>,
+  fact: Exclude<ObligationFact, { fact: 'otherDebt' | 'obligationInvoiced' | 'obligationRevalued' }>,
 ): Duties {
   if (fact.fact === 'obligationSetAside') return withMarks(duties, fact.obligation, { aside: fact.aside });
   const existingDuty = duties[fact.obligation];

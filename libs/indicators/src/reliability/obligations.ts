@@ -81,6 +81,10 @@ export function noteObligation(obligations: Obligations, fact: ObligationFact): 
   if (fact.fact === 'obligationInvoiced')
     return withMarks(obligations, fact.obligation, pick(fact, ['invoice', 'billed']));
   const existingObligation = obligations[fact.obligation];
+  if (fact.fact === 'obligationRevalued') {
+    if (!existingObligation) return obligations;
+    return { ...obligations, [fact.obligation]: { ...existingObligation, value: fact.value } };
+  }
   if (fact.fact === 'obligationDischarged') {
     if (!existingObligation) return obligations;
     const discharges = addDischarge(existingObligation.discharges, fact);

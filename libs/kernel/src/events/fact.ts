@@ -92,6 +92,13 @@ export type FactBody =
       /** The amount of the bill, in minor units. */
       readonly billed?: number;
     }
+  /** Corrects the value of an obligation. How it was kept stays as it is. */
+  | {
+      readonly fact: 'obligationRevalued';
+      readonly obligation: string;
+      readonly enterprise: EnterpriseId;
+      readonly value: Money | null;
+    }
   /** A debt that no indicator counts, such as dues. While it is overdue, the enterprise has no good record. */
   | {
       readonly fact: 'otherDebt';

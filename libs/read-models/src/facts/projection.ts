@@ -125,7 +125,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 29,
+  foldVersion: 30,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

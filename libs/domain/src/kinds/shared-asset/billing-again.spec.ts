@@ -1,3 +1,4 @@
+import { noteObligation } from '@jointly/indicators';
 import { AssetStory, delegateOf, etb, hourlyTariff, idIn, kg, memberId, price, tomorrow } from '../../testing';
 import { CompleteRun, CorrectCompletedRun, JoinRun, ReleaseBooking, ScheduleRun, SetTariff } from './commands';
 import { listBillDifferences } from './rules/billing-again';
@@ -20,6 +21,26 @@ describe('A corrected tariff', () => {
     ]);
     story.does(SetTariff, { ...right, corrects });
     expect([story.owes(first), story.owes(second), story.asset.tariffs.size]).toEqual([500_00, 200_00, 2]);
+  });
+
+  it('changes the weight of a use, an old no-show and a coming booking, and not how they were kept', () => {
+    const story = new AssetStory();
+    story.uses(1, tomorrow(8), tomorrow(10));
+    story.book(1, tomorrow(12), tomorrow(13));
+    const later = (hour: number) => tomorrow(70 * 24 + hour);
+    const coming = story.at(tomorrow(20)).at(later(0)).book(1, later(8), later(11));
+    story.does(SetTariff, { ...right, member: price('520'), corrects: idOfTariff(story) });
+    story.does(SetTariff, { ...right, corrects: idOfTariff(story) });
+    story.handsOver(coming, later(8));
+    const facts = story.facts('obligationDue', 'obligationDischarged', 'obligationRevalued');
+    const duties = Object.values(facts.reduce(noteObligation, {})).filter((duty) => duty.of !== 'PAYMENT');
+    expect(duties.map((duty) => [duty.of, duty.value, duty.discharges[0]?.outcome])).toEqual([
+      ['BOOKING', etb(500), '1'],
+      ['RETURN', etb(500), '1'],
+      ['BOOKING', etb(250), '0'],
+      ['BOOKING', etb(750), '1'],
+      ['RETURN', etb(750), undefined],
+    ]);
   });
 
   it('lets whoever booked at the lower price cancel for free', () => {

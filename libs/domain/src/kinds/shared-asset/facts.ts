@@ -1,6 +1,6 @@
 import { noFacts, type FactTable } from '../../framework/fact-table';
 import type { SharedAssetEvent } from './events';
-import { requested, confirmed, displaced, excused, extended, missed, released } from './facts/bookings';
+import { requested, confirmed, displaced, excused, extended, missed, released, revalued } from './facts/bookings';
 import { attendanceCounted, joiningClosed, runCancelled, runCompleted, runJoined, runLeft } from './facts/runs';
 import {
   handedOver,
@@ -35,7 +35,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetCommissioned: noFacts,
   AssetRetired: noFacts,
   AssetSold: noFacts,
-  TariffSet: noFacts,
+  TariffSet: revalued,
   HireBaselineDeclared: noFacts,
   HireBaselineRejected: noFacts,
   // A verified baseline can't be changed any more.

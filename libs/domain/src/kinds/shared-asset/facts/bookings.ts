@@ -1,6 +1,7 @@
 // Facts about bookings: an enterprise commits itself to use the asset, and to return it in time. Its reliability
 // is computed from how it keeps these two duties. An outcome is from "0" (missed) to "1" (kept), or `neutral` if it
 // does not count. Most functions here are named after the event whose facts they return.
+import { sortBy } from 'es-toolkit';
 import {
   Decimal,
   millisecondsBetween,
@@ -18,7 +19,8 @@ import type { Asset, Booking } from '../state/asset';
 import { partReleased, minutesOf } from '../state/bookings';
 import { assetFact, commitmentFacts, joinedFacts, commitmentEndedFacts, type Commitment } from './about';
 import { factIds } from '../../../parts/fact-ids';
-import { hours } from '../rules/tariffs';
+import { pricedByField } from '../state/tariffs';
+import { hours, valueBooking } from '../rules/tariffs';
 
 /**
  * A request, or a place on the waiting list, is only an intention. The enterprise is committed once the booking is
@@ -51,7 +53,8 @@ export function confirmed(
  */
 export function extended(asset: Asset, event: RecordedSharedAssetEvent<'BookingExtended'>): NewFact[] {
   const { end, expectedCharge, joins } = event.data;
-  const booking = { ...requireBookingOfEvent(asset, event), end, expectedCharge };
+  const shorterBooking = requireBookingOfEvent(asset, event);
+  const booking = { ...shorterBooking, end, expectedCharge, ...pricedByField(asset, shorterBooking) };
   const absorbedBooking = joins === undefined ? undefined : asset.bookings.get(joins);
   const openDuty = booking.usage ? 'RETURN' : 'BOOKING';
   return [
@@ -164,13 +167,29 @@ function findCounterparty({ owner }: Asset, enterprise: EnterpriseId, associatio
 
 /** States that the enterprise has this duty from now on. */
 export function obligationDueFacts(asset: Asset, booking: Booking, duty: Duty, association: AssociationId): NewFact[] {
-  const { enterpriseId: enterprise, expectedCharge: value, bookingId } = booking;
+  const { enterpriseId: enterprise, bookingId } = booking;
   const counterparty = findCounterparty(asset, enterprise, association);
   if (!counterparty) return [];
   const { obligation, dueAt } = obligationTerms(booking, duty);
+  const value = valueBooking(asset, booking);
   // The grace period is not in whole days. `dutyResultFacts` takes it into account.
   const dueFields = { obligation, of: duty, enterprise, ...counterparty, dueAt, graceDays: 0, value };
   return [assetFact(asset, { fact: 'obligationDue', ...dueFields }, bookingId)];
+}
+
+/** A corrected tariff changes what the duties of its bookings weigh. A new tariff has priced no booking yet. */
+export function revalued(_before: Asset, { data }: RecordedSharedAssetEvent<'TariffSet'>, asset: Asset): NewFact[] {
+  const bookings = asset.bookings.filter(({ pricedBy, confirmedBy }) => pricedBy === data.tariffId && confirmedBy);
+  return sortBy([...bookings.values()], ['bookingId']).flatMap((booking) => {
+    const { enterpriseId: enterprise, bookingId, usage } = booking;
+    if (asset.owner.enterpriseId === enterprise) return [];
+    const value = valueBooking(asset, booking);
+    const duties: Duty[] = usage ? ['BOOKING', 'RETURN'] : ['BOOKING'];
+    return duties.map((duty) => {
+      const { obligation } = obligationTerms(booking, duty);
+      return assetFact(asset, { fact: 'obligationRevalued', obligation, enterprise, value }, bookingId);
+    });
+  });
 }
 
 /** The result of an obligation. It has an id if a later fact may supersede it. */

@@ -14,7 +14,7 @@ import {
 import { priceTimes, type UnitPrice } from '../../../framework/price';
 import { isUpcoming } from '../state/bookings';
 import type { Slot, TariffTerms } from '../events/schemas';
-import type { Asset, Tariff } from '../state/asset';
+import type { Asset, Booking, Tariff } from '../state/asset';
 import { feesByCause, tariffAt } from '../state/tariffs';
 
 /** The price of a use by a tariff. */
@@ -80,6 +80,12 @@ export function expectedCharge(asset: Priceable, slot: Slot, member: boolean): M
   if (basis === 'METER' && asset.meterUnit !== hourUnit) return minimumCharge?.minor ? minimumCharge : null;
   const quantity = basis === 'BOOKING' ? oneBooking : hours(minutesBetween(slot.start, slot.end));
   return priceQuantity(tariff, member, quantity).amount;
+}
+
+/** Returns the charge that was expected for a booking, or would have been if its tariff had been typed correctly. */
+export function valueBooking(asset: Priceable, booking: Booking): Money | null {
+  const tariffs = asset.tariffs.filter(({ tariffId, corrects }) => tariffId === booking.pricedBy && corrects);
+  return tariffs.isEmpty() ? booking.expectedCharge : expectedCharge({ ...asset, tariffs }, booking, booking.member);
 }
 
 const hourUnit = 'h';

@@ -56,6 +56,8 @@ export interface Booking extends BookingTerms {
   readonly requestedBy?: PersonId;
   /** Whether a release counts as late from now on. */
   readonly cutOffPassed: boolean;
+  /** The tariff that priced it at its request or extension, or the latest correction of that tariff. */
+  readonly pricedBy?: string;
   readonly usage?: Usage;
   readonly bill?: Bill;
   /** The id of the first monthly invoice that lists the use. */

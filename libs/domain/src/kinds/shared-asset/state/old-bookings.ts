@@ -55,7 +55,8 @@ function listIdsInUse({ changes = {}, words, readings }: Asset & HasChanges, eve
 function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonly unknown[]): Asset {
   const keepFrom = keptSince(now);
   const olderBookings = [...asset.bookings.values()].filter(
-    (booking) => !isRecentBooking(booking, now) && !idsInUse.includes(booking.bookingId),
+    (booking) =>
+      !isRecentBooking(booking, now) && !canBeRevalued(booking, now) && !idsInUse.includes(booking.bookingId),
   );
   const [correctableUses, expiredBookings] = partition(olderBookings, (booking) => isCorrectable(booking, now));
   const usesOldestFirst = sortBy(correctableUses, ['start', 'bookingId']);
@@ -69,6 +70,12 @@ function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonl
     calendar: { byDay: trimmedAsset.calendar.byDay.filter((_, day) => day >= firstDay) },
     runs: trimmedAsset.runs.filter((run) => isRunNeeded(run, keepFrom) || idsInUse.includes(run.runId)),
   };
+}
+
+/** A no-show or a late release is kept as long as a use, since a corrected tariff changes its weight in reliability. */
+function canBeRevalued(booking: Booking, now: Instant): boolean {
+  const isBroken = booking.blamedBy !== undefined && !booking.excused && !booking.usage;
+  return isBroken && !isTooOld(booking, usesKeptSince(now));
 }
 
 /** A run is needed while it is open or recent, or has a cost that waits for approval or was rejected (`stated`). */

@@ -1,5 +1,5 @@
-import { latest, type Instant } from '@jointly/kernel';
-import type { TariffTerms } from '../events/schemas';
+import { ifSet, latest, type Instant } from '@jointly/kernel';
+import type { Slot, TariffTerms } from '../events/schemas';
 import type { FeeCause } from '../events/enums';
 import type { Asset, Tariff } from './asset';
 
@@ -17,3 +17,12 @@ export const feesByCause = ({ noShowFee, lateReleaseFee }: TariffTerms): Readonl
   NO_SHOW: noShowFee?.minor ?? 0,
   LATE_RELEASE: lateReleaseFee?.minor ?? 0,
 });
+
+/** The field by which a booking remembers the tariff that prices it. */
+export const pricedByField = (asset: Asset, { start }: Slot) => ifSet({ pricedBy: tariffAt(asset, start)?.tariffId });
+
+/** Links the bookings that a wrong tariff priced with the tariff that corrects it. */
+export function repriceBookings({ bookings }: Asset, { tariffId, corrects }: Tariff): Asset['bookings'] {
+  if (corrects === undefined) return bookings;
+  return bookings.map((booking) => (booking.pricedBy === corrects ? { ...booking, pricedBy: tariffId } : booking));
+}

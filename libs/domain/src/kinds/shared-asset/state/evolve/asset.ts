@@ -9,6 +9,7 @@ import { buildPriceItemId } from '../../events/asset';
 import { dayOf, emptyCalendar } from '../calendar';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, MeterReading, SharedAssetState, Tariff } from '../asset';
+import { repriceBookings } from '../tariffs';
 import { monthOf, sumByMonth } from '../write-downs';
 
 export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>> = {
@@ -54,6 +55,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   TariffSet: (asset, { data: { assetId: _, ...tariff } }) => ({
     ...asset,
     tariffs: withTariff(asset.tariffs, tariff),
+    bookings: repriceBookings(asset, tariff),
   }),
   HireBaselineDeclared: (asset, { data }) => {
     const { baselineId, basis, per, rate, declaredBy, corrects } = data;

@@ -7,13 +7,14 @@ import { amendedBooking, withBooking, withoutBooking } from '../bookings';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type { Asset, BookingTerms, SharedAssetState } from '../asset';
 import type { BookingStatus } from '../../events/enums';
-import { feesByCause, tariffAt } from '../tariffs';
+import { feesByCause, pricedByField, tariffAt } from '../tariffs';
 import type * as bookingEvents from '../../events/booking';
 
 export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEvents>> = {
   BookingRequested: (asset, { data }) =>
     withBooking(asset, {
       ...storedTerms(data),
+      ...pricedByField(asset, data),
       status: 'REQUESTED',
       cutOffPassed: false,
       ...ifSet({ expiresAt: data.decideBy }),
@@ -33,7 +34,7 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
     const assetWithoutNextBooking =
       joins === undefined ? asset : endBookingAs('RELEASED')(asset, { ...event, data: { bookingId: joins } });
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['quotaPeriod', 'quotaParts']);
-    const terms = omit(event.data, ['assetId', 'joins', 'consent']);
+    const terms = { ...omit(event.data, ['assetId', 'joins', 'consent']), ...pricedByField(asset, booking) };
     return withBooking(assetWithoutNextBooking, { ...booking, ...terms, confirmedBy: event.eventId });
   },
   ReleaseCutOffPassed: (asset, { data }) => amendedBooking(asset, data, { cutOffPassed: true }),
@@ -53,6 +54,7 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
     const requestedBy = event.metadata.actor;
     return withBooking(withWaitlist, {
       ...storedTerms(event.data),
+      ...pricedByField(asset, event.data),
       status: 'WAITLISTED',
       cutOffPassed: false,
       requestedBy,
