@@ -82,5 +82,5 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   deadlines,
   passDeadline,
   // The state can be stored as plain JSON. The 5 is the version of that form, which must rise when the state changes.
-  snapshot: plainSnapshot(6),
+  snapshot: plainSnapshot(7),
 };

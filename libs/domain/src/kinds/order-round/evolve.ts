@@ -38,6 +38,7 @@ import { withComparisons } from './rules/comparing-again';
 import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { forgetWeights } from './rules/freight';
 import { withMovedBasket } from './rules/moved-basket';
+import { dropEmptyPlaces, placeBasket } from './rules/ties';
 import {
   withLeftOut,
   withPaper,
@@ -65,6 +66,7 @@ function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: Event
     ...withoutPendingRepricing(round, basket.enterpriseId),
     baskets,
     numbered: Math.max(number, round.numbered),
+    tieOrder: placeBasket(round, { number, lines: basket.lines }),
   };
 }
 
@@ -75,6 +77,7 @@ const pendingAllotment = (stage: 'ORDER' | 'RECEIPT', articles: readonly string[
 export const withOrder = (round: Round, { lines, goods, freight, total }: OrderFigures, orderedAt: Instant): Round => ({
   ...round,
   status: 'ORDERED',
+  tieOrder: dropEmptyPlaces(round),
   order: { orderedAt, lines: byArticle(lines), goods, freight, total },
   allotting: pendingAllotment(
     'ORDER',

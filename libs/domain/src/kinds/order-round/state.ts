@@ -20,7 +20,7 @@ export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' |
 
 export interface Basket {
   readonly enterpriseId: EnterpriseId;
-  /** Baskets are numbered from 1 when they first get lines or a hand-out, and have 0 until then. It breaks ties. */
+  /** Baskets are numbered from 1 when they first get lines or a hand-out, and have 0 until then. */
   readonly number: number;
   readonly lines: readonly BasketLine[];
   /** The value of its lines at list prices. */
@@ -122,6 +122,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly waivers?: Waivers;
   /** The highest number of a basket. */
   readonly numbered: number;
+  /** The numbers of the baskets in the order that decides ties. See `rules/ties.ts`. */
+  readonly tieOrder?: readonly number[];
   /** Present while a newer price list is being applied. It holds the baskets that still have the former prices. */
   readonly repricing?: { readonly formerListId: string; readonly baskets: OrderedMap<EnterpriseId, Basket> };
   readonly order?: Order;

@@ -100,7 +100,12 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
       ...(unprovenArticles && { unprovenArticles }),
     };
     const fromAssociation = { currency, disclosure, fee, ...(Number(salesTax) > 0 && { salesTax }) };
-    const round = { roundId: roundIdOf(data.agreementId, data.number), title: reference, ...data };
+    const round = {
+      roundId: roundIdOf(data.agreementId, data.number),
+      title: reference,
+      ...data,
+      roundsAlike: true as const,
+    };
     const places = inheritPlaces(known.previous.state);
     return accept({ type: 'OrderRoundOpened', data: { ...round, ...fromAgreement, ...fromAssociation, ...places } });
   },

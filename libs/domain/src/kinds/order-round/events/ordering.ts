@@ -76,6 +76,7 @@ export const OrderRoundOpened = defineEvent('OrderRoundOpened', 'An order round 
   ...roundFields,
   ...frozenFields,
   ...severalPlacesField,
+  roundsAlike: optionalFlag('A withdrawn basket has no effect on which member gets an odd cent or unit.'),
 });
 
 export const RoundDeadlineChanged = defineEvent('RoundDeadlineChanged', 'The deadline for baskets was moved.', {

@@ -15,6 +15,7 @@ import {
   sumTakenQuantities,
   getTakenQuantity,
 } from './quantities';
+import { createTieIds } from './ties';
 import { heaviestFor, isWeighed, lightestFor, countDeliveredSteps } from './weighing';
 
 /** One basket's line for an article: the quantity that the member wants, and the most that it accepts. */
@@ -35,15 +36,21 @@ interface Allotment {
   readonly quantity: Decimal;
 }
 
+function toShares(round: Round, parts: readonly BasketSteps[]) {
+  const sharingNumbers = parts.map(({ basket }) => basket.number);
+  const tieIdOf = createTieIds(round, sharingNumbers);
+  return parts.map(({ basket, steps }) => ({ id: tieIdOf(basket.number), weight: steps }));
+}
+
 /**
  * Shares whole steps in proportion to the requests, and returns the parts in their order. No basket gets more than it
- * asks for. Ties are decided by the round's number and the baskets' numbers, never by generated ids.
+ * asks for. Ties are decided by the round's number and the baskets' places, never by generated ids.
  */
 function shareSteps(round: Round, code: string, requests: readonly BasketSteps[], available: Decimal): Decimal[] {
   if (available.gte(sumDecimalsBy(requests, ({ steps }) => steps))) return requests.map(({ steps }) => steps);
   // Nothing is left, so every basket gets zero.
   if (available.isZero()) return requests.map(() => available);
-  const shares = requests.map(({ basket, steps }) => ({ id: String(basket.number), weight: steps }));
+  const shares = toShares(round, requests);
   const noDecimals = 0;
   const tieBreaker = { action: String(round.number), line: code };
   const stepsByBasket = allocateQuantity(available, shares, noDecimals, tieBreaker);
@@ -89,14 +96,12 @@ function allot(round: Round, article: Article, claims: readonly Claim[]): Allotm
   const total = Decimal.min(realQuantity, heaviestAccepted);
   const quantities = allocateQuantity(
     total.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN),
-    parts.map(({ basket, steps }) => ({ id: String(basket.number), weight: steps })),
+    toShares(round, parts),
     unitDecimals,
     { action: String(round.number), line: code },
   );
-  return parts.map(({ basket }) => ({
-    basket,
-    quantity: orThrow(quantities.get(String(basket.number)), 'a basket’s quantity of an article'),
-  }));
+  const quantitiesInOrder = [...quantities.values()];
+  return parts.map(({ basket }, index) => ({ basket, quantity: requirePart(quantitiesInOrder, index) }));
 }
 
 /**

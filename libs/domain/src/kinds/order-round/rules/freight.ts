@@ -6,6 +6,7 @@ import type { Articles } from '../price-list/price-list';
 import { requireBasket } from '../required-parts';
 import type { Basket, Round } from '../state';
 import type { GoodsLine } from './member-bill';
+import { createTieIds } from './ties';
 import { weightOf } from './weighing';
 
 type FreightWeights = RoundData<'RoundBilled'>['weights'];
@@ -60,8 +61,10 @@ export function shareFreight(
   invoicedFreight: number,
 ): Map<EnterpriseId, number> {
   if (weights.every(({ weight }) => weight === '0')) return new Map();
-  // The numbers of the baskets decide who gets a cent that is left over.
-  const shareId = (member: EnterpriseId) => String(requireBasket(round, member).number);
+  const numberOf = (member: EnterpriseId) => requireBasket(round, member).number;
+  const sharingNumbers = weights.map(({ enterpriseId }) => numberOf(enterpriseId));
+  const tieIdOf = createTieIds(round, sharingNumbers);
+  const shareId = (member: EnterpriseId) => tieIdOf(numberOf(member));
   const shares = weights.map(({ enterpriseId, weight }) => ({
     id: shareId(enterpriseId),
     weight: new Decimal(weight),

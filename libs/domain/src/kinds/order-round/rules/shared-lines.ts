@@ -1,7 +1,7 @@
 // A free line is a line of a supplier's invoice that is no article, such as packaging or a discount. Members share it
 // by the value of their goods on that invoice: of a discount of 30, members with goods for 600 and 400 get 18 and 12.
 import { pick, range, sumBy, xor } from 'es-toolkit';
-import { allocate, Decimal, orThrow, sumMinor, type Money } from '@jointly/kernel';
+import { allocate, Decimal, orThrow, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
@@ -10,6 +10,7 @@ import type { Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
 import { listSharedLines, standingPapers, type Invoiced } from './invoice';
 import type { GoodsLine } from './member-bill';
+import { createTieIds } from './ties';
 
 /** For each invoice, the value of each basket's goods on it. The basket with the number 1 has the index 0. */
 type InvoiceWeights = NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>;
@@ -63,7 +64,8 @@ export function calculateInvoiceWeights(
 interface DividedLine {
   readonly name: string;
   readonly taxRate: string;
-  readonly partsByBasketNumber: ReadonlyMap<string, Money>;
+  /** In minor units. A basket whose goods have no value is left out. */
+  readonly partsByBasketNumber: ReadonlyMap<number, number>;
   /** The value of each basket's goods when the line was first billed. */
   readonly firstValues: readonly number[];
   /** Values a member's present goods in the same way. */
@@ -81,9 +83,14 @@ function divideLines(
   // Billings of earlier releases have no `listValues`. They compare the billed values.
   const valueGoods = (goods: readonly GoodsLine[]): number =>
     listValues ? sumAtListPrices(pickGoods(goods), articles) : sumMinor(pickGoods(goods));
-  const shares = weights.map((weight, index) => ({ id: String(index + 1), weight: new Decimal(weight) }));
+  const baskets = weights.map((weight, index) => ({ number: index + 1, weight })).filter(({ weight }) => weight !== 0);
+  const sharingNumbers = baskets.map(({ number }) => number);
+  const tieIdOf = createTieIds(round, sharingNumbers);
+  const shares = baskets.map(({ number, weight }) => ({ number, id: tieIdOf(number), weight: new Decimal(weight) }));
   return listSharedLines(paper).map(({ name, amount, taxRate }) => {
-    const partsByBasketNumber = allocate(amount, shares, { action: String(round.number), line: name });
+    const parts = allocate(amount, shares, { action: String(round.number), line: name });
+    const partOf = (id: string) => orThrow(parts.get(id), 'a basket’s part of a shared line').minor;
+    const partsByBasketNumber = new Map(shares.map(({ number, id }) => [number, partOf(id)]));
     return { name, taxRate, partsByBasketNumber, firstValues: listValues ?? weights, valueGoods };
   });
 }
@@ -101,9 +108,9 @@ export function createLineSharer(round: Round, articles: Articles, invoiceWeight
     dividedLines.flatMap(({ name, taxRate, partsByBasketNumber, firstValues, valueGoods }) => {
       const firstValue = firstValues[basketNumber - 1];
       if (!firstValue) return [];
-      const fullPart = orThrow(partsByBasketNumber.get(String(basketNumber)), 'a basket’s part of a shared line');
+      const fullPart = partsByBasketNumber.get(basketNumber) ?? 0;
       const presentValue = Math.min(firstValue, valueGoods(goods));
-      const part = new Decimal(fullPart.minor).times(presentValue).div(firstValue);
+      const part = new Decimal(fullPart).times(presentValue).div(firstValue);
       return { kind: 'OTHER', name, minor: part.round().toNumber(), taxRate };
     });
 }
