@@ -35,3 +35,10 @@ export const sumTakings = (takings: Iterable<PoolTaking>, kinds: readonly Taking
  */
 export const unsharedSurplus = (pool: PoolTotals, covered: number, costs: 'cost' | 'spent' = 'cost'): number =>
   sumTakings(pool.takings.values(), ['use', 'income', costs]) + covered - pool.distributed;
+
+/** Advances and waivers are released when their joint action is over. */
+export const endsWithAction = (kind: TakingKind): boolean => kind === 'advance' || kind === 'waiver';
+
+/** Whether the end of the joint action would release an advance or a waiver. */
+export const hasSomethingToRelease = (pool: PoolTotalsState): boolean =>
+  pool.status === 'OPEN' && pool.takings.some(({ of: kind, minor }) => endsWithAction(kind) && minor !== 0);

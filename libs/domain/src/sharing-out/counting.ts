@@ -5,6 +5,7 @@ import { uniqBy, sumBy } from 'es-toolkit';
 import { described, moneySchema, money, accept, type StreamState } from '@jointly/kernel';
 import { wholeActionSchema, partySchema, takingSchema, type WholeAction } from '../accounts/events/schemas';
 import type { AccountState } from '../accounts/state/account';
+import { endsWithAction } from '../accounts/pool';
 import { calculateNetReceived } from '../accounts/state/takings';
 import { commandsIn } from '../framework/commands-in';
 import { objectSchema } from '../framework/schemas';
@@ -25,9 +26,6 @@ const { command: systemCommand } = commandsIn<
   input: (fields) => objectSchema({ action: wholeActionSchema, ...fields }),
   allowed: [systemOnly],
 });
-
-/** Advances and waivers are released when their joint action is over. */
-const endsWithAction = (takingKind: string): boolean => takingKind === 'advance' || takingKind === 'waiver';
 
 export const CountTakings = systemCommand({
   type: 'CountTakings',

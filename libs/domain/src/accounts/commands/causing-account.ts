@@ -1,6 +1,8 @@
 import type { Command, StreamState, StreamId } from '@jointly/kernel';
 import { findItem, type AccountState } from '../state/account';
+import { getMatches } from '../state/balances';
 import { partsOfBill } from '../state/continued-bills';
+import { isPrepayment } from '../state/item-ids';
 
 /** A process sends some commands because of an event on an account. Such a command can look up that account. */
 export interface CausingAccountLookups {
@@ -25,4 +27,19 @@ export function isStillTrue({ account }: CausingAccountLookups, itemId: string, 
   const { items, open: openItemIds } = account.state;
   const isSettled = !partsOfBill(items, itemId).some((id) => openItemIds.has(id));
   return 'settled' in status ? status.settled === isSettled : status.open === item.open + item.lost;
+}
+
+/**
+ * Whether the bill was settled with money that became free when a bill of another joint action was taken back. If that
+ * bill is issued again, it gets the money back.
+ */
+export function isSettledByCorrection({ account }: CausingAccountLookups, billId: string): boolean {
+  const state = account?.state;
+  if (state?.status !== 'OPEN') return false;
+  return partsOfBill(state.items, billId).some((id) => {
+    const lastMatch = getMatches(state, id).findLast(({ minor }) => minor > 0);
+    const cause = findItem(state, lastMatch?.by);
+    const isCorrection = cause?.kind === 'OBLIGATION' && cause.undoes !== undefined && !isPrepayment(cause.itemId);
+    return isCorrection && cause.action?.id !== findItem(state, id)?.action?.id;
+  });
 }

@@ -7,6 +7,7 @@ import { progressDeadline, progressDeadlines, progressPublished } from '../../pa
 import { purchaseFailedEvent } from './commands/confirmation';
 import { demandClosedEvent } from './commands/pooling/demand';
 import type { BulkPurchaseEvent } from './events';
+import { settlementEvents } from './rules/closing';
 import { calculatePurchaseOutlook } from './rules/outlook';
 import { expectedPool } from './rules/pool';
 import { restDueDates, prepaymentReturnEvents } from './rules/prepayment';
@@ -18,12 +19,22 @@ const confirmationDeadline = 'confirmation';
 const offerPrefix = 'offer:';
 /** After the end of a purchase, a member gets back what it paid before the order and no bill used. */
 const refundPrefix = 'rest:';
+/** A provisional settlement becomes final if no corrected bill has taken its money back. */
+const settlementPrefix = 'settlement:';
 
 /** The deadlines that will change a purchase without a command. */
 export function purchaseDeadlines(state: BulkPurchaseState): readonly Deadline[] {
   if (state.status === 'CLOSED')
     return restDueDates(state).map(([member, due]) => ({ name: `${refundPrefix}${member}`, due }));
-  if (state.status !== 'UNDERWAY' || state.confirmation) return [];
+  if (state.status !== 'UNDERWAY') return [];
+  return [...settlementDeadlines(state), ...deadlinesBeforeOrder(state)];
+}
+
+const settlementDeadlines = ({ provisional }: Purchase): Deadline[] =>
+  [...(provisional ?? [])].map(([itemId, due]) => ({ name: `${settlementPrefix}${itemId}`, due }));
+
+function deadlinesBeforeOrder(state: Purchase): Deadline[] {
+  if (state.confirmation) return [];
   const deadlines: Deadline[] = [];
   if (!state.demandClosed) deadlines.push({ name: demandDeadline, due: state.terms.demandClosesAt });
   // `thresholdMet` is set when commitments close. Until then, the members' view of how full the pool is gets updated.
@@ -57,6 +68,8 @@ export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: De
   if (name === commitmentDeadline) return closeCommitments(purchase);
   if (name === confirmationDeadline) return [purchaseFailedEvent(purchase, 'NOT_CONFIRMED_IN_TIME')];
 
+  if (name.startsWith(settlementPrefix))
+    return settlementEvents(purchase, { itemId: name.slice(settlementPrefix.length), settled: true });
   if (name.startsWith(refundPrefix)) {
     const member = name.slice(refundPrefix.length) as EnterpriseId;
     const seedOfRefundId = `${purchase.purchaseId} ${due}`;

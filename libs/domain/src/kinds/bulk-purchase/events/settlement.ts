@@ -255,6 +255,10 @@ export const SettlementRecorded = defineEvent(
     /** Present if a member's charge was settled. */
     enterpriseId: optional(enterpriseIdSchema),
     settled: Type.Boolean(),
+    provisionalUntil: optional(
+      instantSchema,
+      'Present if a corrected bill of another joint action may take the money back. The purchase stays open until then.',
+    ),
   },
 );
 

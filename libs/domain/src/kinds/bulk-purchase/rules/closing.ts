@@ -1,5 +1,7 @@
 // A purchase closes by itself once everything is shared and paid.
-import type { BulkPurchaseEvent } from '../events';
+import { ifSet } from '@jointly/kernel';
+import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from '../events';
+import { withSettlement } from '../state/evolve/settlement';
 import type { Purchase } from '../state/purchase';
 import { invoicesToShareAgain, unallocatedInvoices } from './allocation';
 
@@ -23,5 +25,15 @@ export function closingEvents(purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, status } = purchase;
   if (status === 'CLOSED' && !isSettled(purchase)) return [{ type: 'BulkPurchaseReopened', data: { purchaseId } }];
   if (status !== 'UNDERWAY' || !isSettled(purchase)) return [];
+  if (purchase.provisional?.size) return [];
   return [{ type: 'BulkPurchaseClosed', data: { purchaseId } }];
+}
+
+type Settlement = Omit<RecordedBulkPurchaseEvent<'SettlementRecorded'>['data'], 'purchaseId' | 'enterpriseId'>;
+
+/** Records that a charge or an invoice is settled or open again, and closes or reopens the purchase if that follows. */
+export function settlementEvents(purchase: Purchase, settlement: Settlement): BulkPurchaseEvent[] {
+  const enterpriseId = purchase.charges.get(settlement.itemId)?.enterpriseId;
+  const data = { purchaseId: purchase.purchaseId, ...settlement, ...ifSet({ enterpriseId }) };
+  return [{ type: 'SettlementRecorded', data }, ...closingEvents(withSettlement(purchase, data))];
 }

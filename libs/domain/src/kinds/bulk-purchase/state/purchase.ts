@@ -207,6 +207,8 @@ export interface Purchase extends Opened, Accepted {
   readonly wasClosed?: true;
   /** When it was closed. Absent while it is open. */
   readonly closedAt?: Instant;
+  /** The settled charges and invoices whose money a corrected bill may take back, and until when the purchase waits. */
+  readonly provisional?: Map<string, Instant>;
   /**
    * The time of the last event after which `ContinuePurchase` follows. That command uses the association's rules at
    * this time.

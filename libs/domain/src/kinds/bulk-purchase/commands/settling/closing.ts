@@ -1,22 +1,28 @@
 // How a purchase ends: when everything is paid, or because a coordinator cancels it.
 import { Type } from '@sinclair/typebox';
-import { accept, described, ifSet } from '@jointly/kernel';
+import { accept, daysAfter, described, ifSet } from '@jointly/kernel';
 import {
+  isSettledByCorrection,
   isStillTrue,
   withCausingAccount,
   type CausingAccountLookups,
 } from '../../../../accounts/commands/causing-account';
+import type { PoolLookups } from '../../../../accounts/commands/waiver';
+import { hasSomethingToRelease } from '../../../../accounts/pool';
 import { requiresRole, undoneByTwo, type AssociationLookups, type PolicyOn } from '../../../../authority';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { sharingOutStream } from '../../../../framework/streams';
 import { systemOnly } from '../../../../framework/system-only';
-import type { BulkPurchaseEvent } from '../../events';
-import { closingEvents } from '../../rules/closing';
+import { settlementEvents } from '../../rules/closing';
 import { refusal } from '../../refusals';
 import { awardedOffer } from '../../rules/pool';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
-import { withSettlement, hasAcceptedGoods } from '../../state/evolve/settlement';
+import { hasAcceptedGoods } from '../../state/evolve/settlement';
 import { purchaseCommand } from '../purchase-command';
 import { type Purchase } from '../../state/purchase';
+
+/** How long a purchase waits for the corrected bill of another joint action, whose money has settled one of its own. */
+const daysForCorrectedBill = 14;
 
 /** Ignores items that are neither a charge nor an invoice of the purchase. Repeating it changes nothing. */
 export const RecordSettlement = purchaseCommand({
@@ -24,20 +30,22 @@ export const RecordSettlement = purchaseCommand({
   description:
     'The system records that a charge or an invoice is paid in full, or is open again. The last payment closes the purchase.',
   fields: { itemId: described(idSchema, 'The charge or invoice.'), settled: Type.Boolean() },
-  lookups: withCausingAccount,
+  lookups: (command) => ({
+    ...withCausingAccount(command),
+    pool: sharingOutStream(command.association, command.data.purchaseId),
+  }),
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: ({ data }, purchase, known: CausingAccountLookups) => {
-    const charge = purchase.charges.get(data.itemId);
-    const item = charge ?? purchase.invoices.get(data.itemId);
+  decide: ({ data, now }, purchase, known: CausingAccountLookups & PoolLookups) => {
+    const item = purchase.charges.get(data.itemId) ?? purchase.invoices.get(data.itemId);
     // The account that caused this command may have changed since. Another command then reports its new status.
     const isUpToDate = isStillTrue(known, data.itemId, { settled: data.settled });
     if (!item || item.settled === data.settled || !isUpToDate) return accept();
-    const settlement = { ...data, ...ifSet({ enterpriseId: charge?.enterpriseId }) };
-    return accept<BulkPurchaseEvent>(
-      { type: 'SettlementRecorded', data: settlement },
-      ...closingEvents(withSettlement(purchase, settlement)),
-    );
+    // Closing releases deposits and waivers, and reopening does not bring them back.
+    const isProvisional =
+      data.settled && hasSomethingToRelease(known.pool.state) && isSettledByCorrection(known, data.itemId);
+    const provisionalUntil = isProvisional ? daysAfter(now, daysForCorrectedBill) : undefined;
+    return accept(...settlementEvents(purchase, { ...data, ...ifSet({ provisionalUntil }) }));
   },
 });
 

@@ -177,9 +177,19 @@ export const withInvoice = (purchase: Purchase, id: string, change: Partial<Invo
 
 /** Notes that an invoice or a member's charge was settled, or is open again. */
 export function withSettlement(
-  purchase: Purchase,
-  { itemId, enterpriseId, settled }: Omit<RecordedBulkPurchaseEvent<'SettlementRecorded'>['data'], 'purchaseId'>,
+  before: Purchase,
+  {
+    itemId,
+    enterpriseId,
+    settled,
+    provisionalUntil,
+  }: Omit<RecordedBulkPurchaseEvent<'SettlementRecorded'>['data'], 'purchaseId'>,
 ): Purchase {
+  const { provisional = Map<string, Instant>() } = before;
+  const purchase = {
+    ...before,
+    provisional: provisionalUntil ? provisional.set(itemId, provisionalUntil) : provisional.delete(itemId),
+  };
   const isMembersCharge = enterpriseId !== undefined;
   if (isMembersCharge) return { ...purchase, charges: updateOrThrow(purchase.charges, itemId, { settled }) };
   return withInvoice(purchase, itemId, { settled });
