@@ -90,3 +90,21 @@ describe.each([
     expect(story.openOn(member)).toEqual({ first: 200, second: 300 });
   });
 });
+
+it.each<[string, (story: Story) => unknown]>([
+  ['credit', (story) => owes(story, 'rent', -100, 1, { action: { kind: 'sharedAsset', id: 'asset_1' } })],
+  ['payment', (story) => story.pay(member, 100)],
+])('A %s that a late entry frees skips the bill that was in dispute on its day', (_money, getMoney) => {
+  const story = new Story();
+  owes(story, 'paid', 100, 10);
+  owes(story, 'disputed', 200, 20);
+  owes(story, 'last', 300, 90);
+  const mediation = new Disputes(story);
+  const opened = mediation.opens({ enterpriseId: member, lineId: 'disputed', action });
+  passDays(story, 2);
+  getMoney(story);
+  passDays(story, 2);
+  mediation.decides(opened);
+  story.pay(member, 100, { paidAt: morning, evidence: receipt, obligationId: 'paid' });
+  expect(story.openOn(member)).toEqual({ disputed: 200, last: 200 });
+});

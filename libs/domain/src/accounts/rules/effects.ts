@@ -20,9 +20,10 @@ import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
 import { Draft } from './draft';
+import { releaseLaterSetOffs, setOffAgain, type FreedCredit } from './later-set-offs';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
-import { matchUnnamedPayment, releaseLaterPayments, releaseLaterSetOffs } from './members-payments';
+import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
 import { returnUnneededCredit, settleAsBefore } from './taken-back';
 import { applyWriteOffs, returnPaymentsToDebt } from './write-offs';
 
@@ -82,12 +83,14 @@ export function computePosting(
 function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[]): void {
   const membersPayment = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
   const laterPaymentIds = membersPayment?.hasEvidence ? releaseLaterPayments(draft, membersPayment) : [];
+  const freedCredits: FreedCredit[] = [];
   for (const id of namedIds) {
-    if (membersPayment?.hasEvidence) releaseLaterSetOffs(draft, id, item.itemId);
+    if (membersPayment?.hasEvidence) freedCredits.push(...releaseLaterSetOffs(draft, id, item.itemId));
     matchWith(draft, item, id);
   }
   if (membersPayment && namedIds.length === 0) matchUnnamedPayment(draft, item.itemId);
   for (const id of laterPaymentIds) matchUnnamedPayment(draft, id);
+  for (const credit of freedCredits) setOffAgain(draft, credit);
 }
 
 /**

@@ -6,21 +6,26 @@ import { sortBy } from 'es-toolkit';
 import { days } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
-import { firstBill, ownCharges } from '../state/continued-bills';
-import { isExcused, isOnHold } from '../state/debts';
+import { firstBill } from '../state/continued-bills';
+import { findEndOfHold, isExcused, isOnHold } from '../state/debts';
 import { differenceId } from '../state/item-ids';
 import type { Draft } from './draft';
 
+/** Lists the open debts that the member's free credit can settle. */
+export const listPayableDebts = ({ account }: Draft): Item[] =>
+  openItems(account)
+    .filter(({ kind, minor, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !bound && !payer)
+    .filter((debt) => !isOnHold(account.items, debt));
+
 /**
  * Lists the open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a
- * payment, so all debts that were billed on that day count too.
+ * payment, so all debts that were billed on that day count too. Those that stayed in dispute all day don't.
  */
-function debtsKnownAt({ account }: Draft, { paidAt = '' }: { readonly paidAt?: string }): Item[] {
-  const { items } = account;
-  const debts = openItems(account)
-    .filter(({ kind, minor, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !bound && !payer)
-    .filter((debt) => !isOnHold(items, debt));
+function debtsKnownAt(draft: Draft, { paidAt = '' }: Item): Item[] {
+  const { items } = draft.account;
   const endOfPaymentDay = Date.parse(paidAt) + days(1);
+  const wasOnHold = (debt: Item) => Date.parse(findEndOfHold(items, debt, paidAt) ?? paidAt) >= endOfPaymentDay;
+  const debts = listPayableDebts(draft).filter((debt) => !wasOnHold(debt));
   const knownDebts = debts.filter((debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < endOfPaymentDay);
   return sortBy(knownDebts, [(debt) => currentDueDate(items, debt) ?? debt.paidAt]);
 }
@@ -78,30 +83,5 @@ export function releaseLaterPayments(draft: Draft, { paidAt = '' }: { readonly p
   return ids;
 }
 
-/**
- * Undoes the set-offs on a bill that came after a payment was made, so that the payment can settle the bill. A set-off
- * settles a bill with money that the book owed the member, such as rent or proceeds.
- */
-export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: string): void {
-  const { paidAt = '', open } = draft.item(paymentId);
-  for (const match of draft.getMatches(billId).slice(-mostReleasedMatches).toReversed()) {
-    const credit = draft.item(match.credit);
-    // The match also counts as later if a later credit caused it, as when a returned prepayment frees an old payment.
-    const cause = draft.account.items.get(match.by);
-    const isLater = isCreditAfter(credit, paidAt) || isCreditAfter(cause, paidAt);
-    const isLaterSetOff = match.debit === billId && isLater && !credit.guaranteed;
-    // What an owner earns by using its own asset stays set off against the bill for that use.
-    if (!isLaterSetOff || ownCharges(draft.account.items, match.credit).length > 0) continue;
-    const missingRoom = open - draft.item(billId).open;
-    draft.reduce(match, missingRoom);
-  }
-}
-
-/** Whether the item is an amount that the book owes the member, and is dated after this time. */
-function isCreditAfter(item: Item | undefined, time: string): boolean {
-  if (item?.kind !== 'OBLIGATION') return false;
-  return item.minor < 0 && (item.datedAt ?? '') > time;
-}
-
 /** The most matches that are undone for one payment. The limit leaves room in the event to make them all again. */
-const mostReleasedMatches = 100;
+export const mostReleasedMatches = 100;

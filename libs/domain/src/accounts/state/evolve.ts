@@ -62,7 +62,9 @@ function withDispute(
   const { decidedBy: earlierEndings = [] } = item;
   const decidedBy = disputeId === undefined ? [...earlierEndings, metadata.causationId] : earlierEndings;
   const disputedAt = disputeId === undefined ? undefined : (data.countsFrom ?? occurredAt);
-  let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, excused, decidedBy });
+  const endedHolds = (item.holds ?? []).map((hold) => ({ until: occurredAt, ...hold }));
+  const holds = disputeId === undefined ? endedHolds : [...endedHolds, { from: occurredAt }];
+  let account = withChangedItem(before, itemId, { disputed: disputeId, disputedAt, holds, excused, decidedBy });
   if (isDecided)
     for (const bill of billsOfDebt(before.items, item)) account = withChangedItem(account, bill.itemId, { isDecided });
   return withEffects(account, data);

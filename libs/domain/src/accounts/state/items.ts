@@ -38,6 +38,8 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly disputed?: string | undefined;
   /** When that dispute counts as opened. */
   readonly disputedAt?: Instant | undefined;
+  /** The times during which its disputes held it. The last has no end while a dispute is open. */
+  readonly holds?: readonly { readonly from: Instant; readonly until?: Instant }[];
   /** Set if its debt had this bill when mediators decided on it. */
   readonly isDecided?: true;
   /** For the first bill of a debt: the ids of its other bills, which name it in `debtId`. */
