@@ -17,7 +17,6 @@ import { purchase } from '../moves/purchase';
 import { purchaseOf } from '../moves/purchase-settling';
 import { round } from '../moves/round';
 import { Play } from '../play';
-import { exemptFreedCredit } from './lasting-effects';
 import { allExcept, requireSame, type Law } from './law';
 
 /** Matches the last space of a line of results, which stands between the figure's name and its value. */
@@ -95,11 +94,7 @@ const enteredLater: Law = {
     const wait = (fork: Play) => fork.wait(dayCount);
     const atOnce = play.fork().step('the payment is entered', enter).step('days pass', wait);
     const late = play.fork().step('days pass', wait).step('the payment is entered', enter);
-    const exempt = [
-      ...exemptHeldPrepayments(late, atOnce, bill.action?.id),
-      ...exemptLeaversShares(play, bill),
-      ...exemptFreedCredit(play, late, bill),
-    ];
+    const exempt = [...exemptHeldPrepayments(late, atOnce, bill.action?.id), ...exemptLeaversShares(play, bill)];
     await requireSameFigures(late, atOnce, allExcept(exempt));
   },
 };

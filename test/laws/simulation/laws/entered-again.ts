@@ -1,7 +1,6 @@
 // Law 3. No figure moves if a supplier's invoice is voided and entered again. Two plays are compared: `changed`, in
 // which that happens, and `plain`, in which it does not.
-import { BillRound, type AccountEvent } from '@jointly/domain';
-import type { RecordedEvent } from '@jointly/kernel';
+import { BillRound } from '@jointly/domain';
 import { billRound } from '../moves/round-billing';
 import { Dice } from '../dice';
 import { listActions } from '../moves/course';
@@ -20,26 +19,10 @@ export const enteredAgain: Law = {
     const actionId = new Dice(seed).pick(invoiced);
     const plain = play.fork().step('officers catch up, and days pass', (fork) => catchUp(fork, actionId), seed);
     const changed = plain.fork().step('the invoice is entered again', (fork) => enterAgain(fork, actionId), seed);
-    const exempt = [
-      ...exemptHeldPrepayments(plain, changed, actionId),
-      ...exemptFreedDeposits(plain, changed, actionId),
-    ];
+    const exempt = exemptHeldPrepayments(plain, changed, actionId);
     await requireSameFigures(changed, plain, allExcept(exempt));
   },
 };
-
-/**
- * The exception for held prepayments also reaches another purchase. The payment that the voiding frees can settle its
- * last bill, and what members paid ahead for it is then free.
- */
-function exemptFreedDeposits(plain: Play, changed: Play, actionId: string): RegExp[] {
-  const events = changed.world.log.slice(plain.world.log.length) as RecordedEvent<AccountEvent>[];
-  return events.flatMap(({ type, data }) =>
-    type === 'AdvancesFreed' && data.action.id !== actionId && data.matches.length > 0
-      ? new RegExp(`${data.party.id} (.* (unpaid|due|kept)|reliability)$`)
-      : [],
-  );
-}
 
 function catchUp(play: Play, actionId: string): void {
   for (const proposal of play.waiting) play.decide(proposal, 'approve');

@@ -3,7 +3,7 @@
 import { sumBy, xorBy } from 'es-toolkit';
 import { bookOf, type AccountEvent, type BulkPurchaseEvent } from '@jointly/domain';
 import { indexBy, systemActor, type RecordedEvent } from '@jointly/kernel';
-import { isMembersBill, listItems, listPostings, type AccountItem } from '../books';
+import { isMembersBill, listItems, type AccountItem } from '../books';
 import type { Erring } from '../mistakes/erring';
 import type { Play } from '../play';
 
@@ -25,20 +25,9 @@ const isForSame = (bill: AccountItem, otherBill: AccountItem): boolean =>
   bill.whose.party.id === otherBill.whose.party.id && bill.action?.id === otherBill.action?.id;
 
 /**
- * Exception: reliability weighs a commitment by the terms that the member was given. What only the correction bills is
- * weighed by its later due day, and a booking by the price at its request. The counts of commitments stay the same.
+ * Exception: what only the correction bills is due later, and reliability weighs it by that day. The counts of
+ * commitments stay the same.
  */
-const exemptGivenTerms = (mended: Play, plain: Play, { mistake }: Erring): RegExp[] => [
-  ...exemptLaterDueDates(mended, plain),
-  ...(mistake.command.type === 'SetTariff' ? listBookersOfLastTariff(plain).map(matchReliability) : []),
-];
-
-function listBookersOfLastTariff({ world: { log } }: Play): string[] {
-  const stream = log.findLast(({ metadata }) => metadata.command === 'SetTariff')?.stream;
-  const requests = log.filter((event) => event.stream === stream && event.metadata.command === 'RequestBooking');
-  return requests.map(({ data }) => data['enterpriseId'] as string);
-}
-
 function exemptLaterDueDates(mended: Play, plain: Play): RegExp[] {
   const rightBills = listStandingBills(plain);
   const dueDateOf = ({ dues }: AccountItem) => dues[0]?.dueAt;
@@ -89,18 +78,6 @@ export const exemptSetOffs = (mended: Play, plain: Play): RegExp[] =>
     matchUnpaid(bill.whose.party.id, creditFrom?.id),
   ]);
 
-/**
- * The same holds for credit that a payment frees when it is entered late. That credit also finds a bill whose dispute
- * has ended meanwhile. The bill that was paid is still compared.
- */
-export function exemptFreedCredit(start: Play, late: Play, { action, whose: { party } }: AccountItem): RegExp[] {
-  const wasDisputing = listStandingBills(start).some(({ whose, disputed }) => whose.party.id === party.id && disputed);
-  const payment = listPostings(late.world).findLast(({ kind }) => kind === 'PAYMENT');
-  const freesCredit = payment?.matches.some(({ minor }) => minor < 0);
-  const otherBills = new RegExp(`^(?!${action?.id} )\\S+ ${party.id} .* (unpaid|due|kept)$`);
-  return wasDisputing && freesCredit ? [otherBills, matchReliability(party.id)] : [];
-}
-
 /** Lists the purchases whose cost above members' maximum prices an officer has decided on, with that cost. */
 const listAbsorbedCosts = ({ world }: Play) =>
   (world.log as RecordedEvent<BulkPurchaseEvent>[]).flatMap(({ type, data, metadata }) =>
@@ -118,6 +95,6 @@ const exemptCoverOfLosses = (mended: Play, plain: Play): RegExp[] =>
 /** Lists patterns for the names of the figures that may differ. A mistake that is mended at once has none. */
 export function listLastingEffects(erring: Erring, mended: Play, plain: Play): RegExp[] {
   if (erring.variant !== 'mended late') return [];
-  const exceptions = [exemptGivenTerms, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
-  return exceptions.flatMap((exempt) => exempt(mended, plain, erring));
+  const exceptions = [exemptLaterDueDates, exemptPrepayments, exemptRepayments, exemptSetOffs, exemptCoverOfLosses];
+  return exceptions.flatMap((exempt) => exempt(mended, plain));
 }
