@@ -102,6 +102,18 @@ describe('correcting a supplier’s offer', () => {
     expect([...story.purchase.offers.filter(({ expired }) => !expired).keys()]).toEqual([offerId]);
   });
 
+  it('stores the address of its evidence as the supplier’s personal data while it waits', () => {
+    const story = new PurchaseStory().commit();
+    correct(story, '80');
+    const findData = (type: string) => story.world.log.findLast((event) => event.type === type)?.data;
+    expect(findData('ChangeProposed')).toMatchObject({
+      subjectId: supplierId,
+      evidence: paper,
+      said: { evidence: { uri: null } },
+    });
+    expect(findData('OfferRecorded')).toMatchObject({ corrects: expect.any(String), evidence: paper });
+  });
+
   it('makes the award need a new approval, and keeps the members’ commitments', () => {
     const story = new PurchaseStory().commit();
     correct(story, '80');
