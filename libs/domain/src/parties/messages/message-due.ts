@@ -22,7 +22,8 @@ const millisecondsBetweenMessages = 3_600_000;
  */
 export function isTimeForMessage({ last }: MessagesState, now: Instant, hour: number): boolean {
   if (hour < firstHour || hour > lastHour) return false;
-  if (!last) return true;
+  // A message that `isOld` was never sent, so it does not use up the hour.
+  if (!last || last.isOld) return true;
   const earliestTime = isStillToBeSent(last, now) ? nextTry(last) : later(last.triedAt, millisecondsBetweenMessages);
   return now >= earliestTime;
 }

@@ -67,7 +67,8 @@ describe('A message to a person', () => {
     .state<MessagesState>();
   const afterMessage = (about: string, at = morning): MessagesState =>
     given()
-      .when(ClaimMessage, { personId: hawi, about: [about], isOld: true }, by(at))
+      .when(ClaimMessage, { personId: hawi, about: [about] }, by(at))
+      .next.when(RecordMessageSent, { personId: hawi, messageId, channel: 'EMAIL' }, by(at))
       .state<MessagesState>();
   const noon = minutes(240);
 
@@ -75,6 +76,11 @@ describe('A message to a person', () => {
     expect(isMessageDue(nothing, [task(later(noon, days(1) - 1))], noon, 12)).toBe(true);
     expect(isMessageDue(nothing, [task(null)], noon, 12)).toBe(true);
     expect(isMessageDue(nothing, [task(later(noon, days(1)))], noon, 12)).toBe(false);
+  });
+
+  it('does not wait an hour after a message that had nothing left to say and was never sent', () => {
+    expect(isMessageDue(nothing, [task(null)], morning, 12)).toBe(true);
+    expect(isMessageDue(afterMessage('another task'), [task(null)], morning, 12)).toBe(false);
   });
 
   it('is sent for other tasks at the daily hour, which the person can choose', () => {

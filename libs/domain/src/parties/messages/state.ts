@@ -18,7 +18,7 @@ export interface Message {
   readonly isDone: boolean;
   /** Set if the address does not exist. */
   readonly isRefused?: true;
-  /** Set if nothing had to be sent, because the tasks waited before messages began. */
+  /** Set if nothing had to be sent, because the tasks waited before messages began, or were done meanwhile. */
   readonly isOld: boolean;
 }
 
