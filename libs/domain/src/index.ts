@@ -97,6 +97,7 @@ export * from './framework/changes';
 export { listProposalChanges } from './catalogue/changes';
 export { confirmedPaperCommandId } from './parties/proposals';
 export * from './kinds/campaign';
+export * from './kinds/recorded-action';
 export * from './kinds/quality-mark';
 export { refusal } from './framework/refusals';
 export * from './framework/schemas';
@@ -110,5 +111,11 @@ export { systemOnly } from './framework/system-only';
 export * from './parties/supplier/commands';
 export * from './party-states/supplier/state';
 export * from './framework/who-may-ask';
-export { isAboutChange, personalInput, type HasChanges, type PersonalValue } from './framework/proposed-changes';
+export {
+  isAboutChange,
+  personalInput,
+  type ChangeEvent,
+  type HasChanges,
+  type PersonalValue,
+} from './framework/proposed-changes';
 export { joinInput } from './framework/personal-input';

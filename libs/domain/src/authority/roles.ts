@@ -116,8 +116,8 @@ export function determinePlace(state: unknown, data: unknown): Place {
   if (isEnterprise) return [];
   const stateFields = (state ?? {}) as Located;
   if (stateFields.status !== 'ABSENT') {
-    const { clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action } = stateFields;
-    const ids = [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, action?.id];
+    const { clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, recordId, action } = stateFields;
+    const ids = [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, recordId, action?.id];
     return ids.flatMap((id) => id ?? []);
   }
   // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that throws when

@@ -5,6 +5,7 @@ import { consortiumKind, rulePackKind } from '../kinds/consortium/kind';
 import { jointSaleKind } from '../kinds/joint-sale/kind';
 import { qualityMarkKind } from '../kinds/quality-mark/kind';
 import { campaignKind } from '../kinds/campaign/kind';
+import { recordedActionKind } from '../kinds/recorded-action/kind';
 import { fundingKind } from '../funding/kind';
 import { sharingOutKind } from '../sharing-out/kind';
 import { disputeKind } from '../dispute/kind';
@@ -41,4 +42,5 @@ export const kinds = [
   programmeKind,
   joinKind,
   programKeyKind,
+  recordedActionKind,
 ];

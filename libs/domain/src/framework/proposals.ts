@@ -93,6 +93,7 @@ export interface Proposal {
   readonly roundId?: string;
   readonly markId?: string;
   readonly campaignId?: string;
+  readonly recordedActionId?: string;
   readonly networkId?: string;
   readonly enterpriseId?: EnterpriseId;
   readonly supplierId?: string;

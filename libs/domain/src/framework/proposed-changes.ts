@@ -66,7 +66,7 @@ export function findSubjectOfText(events: readonly DomainEvent[]): string | unde
   const supplierFields = 'purchaseId' in data || 'roundId' in data ? ['supplierId'] : [];
   // The first of these fields that the event has names the subject.
   const fields = ['voidedBy', 'correctedBy', 'reportedBy', 'doneBy', 'enterpriseId', 'buyerId', ...supplierFields];
-  return fields.map((field) => data[field]).find((id) => typeof id === 'string');
+  return [...fields, 'recordId'].map((field) => data[field]).find((id) => typeof id === 'string');
 }
 
 export const mostAccountsShown = 300;

@@ -34,6 +34,7 @@ export const consortiumStream = streamsOfCategory('consortium');
 export const jointSaleStream = streamsOfCategory('jointSale');
 export const qualityMarkStream = streamsOfCategory('qualityMark');
 export const campaignStream = streamsOfCategory('campaign');
+export const recordedActionStream = streamsOfCategory('recordedAction');
 export const rulePackStream = streamsOfCategory('rulePack');
 /** The funding of one joint action, under the joint action's id. */
 export const fundingStream = streamsOfCategory('funding');

@@ -33,7 +33,11 @@ const subjectFields = [
 ];
 
 /** Describes a command that waits because it takes two people, or because it favours its sender's firm. */
-export function describeProposedChange({ changeId, command, said: input, ownFirmId }: ProposedChange): Proposal {
+export function describeProposedChange(
+  { changeId, command, said: input, ownFirmId }: ProposedChange,
+  { stream }: Pick<RecordedEvent, 'stream'>,
+): Proposal {
+  const { category, id: streamId } = parseStreamId(stream);
   const subjectId = (input['actionId'] ?? input['roundId'] ?? input['agreementId']) as string | undefined;
   const party = input['party'] as { readonly id: EnterpriseId } | undefined;
   // All commands that favour their sender's firm share one pair of deciding commands.
@@ -47,6 +51,8 @@ export function describeProposedChange({ changeId, command, said: input, ownFirm
     kind: 'CHANGE',
     ...(pick(input, subjectFields) as object),
     ...ifSet({ subjectId, enterpriseId: party?.id }),
+    // The input of a new record does not name it yet.
+    ...(category === 'recordedAction' && { recordedActionId: streamId }),
     ...actionOfEdit(input),
     ...(command === 'CorrectCluster' && asNamedId(input['actionId'] as string)),
     terms: toTerms({ command }),

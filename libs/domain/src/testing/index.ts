@@ -16,3 +16,4 @@ export * from './story';
 export * from './world';
 export * from './approvals';
 export * from './good-record';
+export * from './record-story';

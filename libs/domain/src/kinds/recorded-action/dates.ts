@@ -1,0 +1,55 @@
+// The days of a record: which ones are allowed, and whether the price alone is recent enough to be proof.
+import { inputRefusal, instant, type Instant, type Refusal } from '@jointly/kernel';
+import { findFirstRefusal } from '../../framework/first-refusal';
+import { oldestDays } from '../../joint-action/baseline';
+import { calendarLater, localTime } from '../../parts/time-zone';
+import { refusal } from './refusals';
+import type { RecordStatement } from './statement';
+
+type Dated = Pick<RecordStatement, 'happenedAt' | 'comparedAt' | 'rows'>;
+
+const oldestMonths = 5 * 12;
+
+const startOfDay = (at: Instant, timeZone: string): Instant =>
+  instant(localTime(at, timeZone).startOfDay().epochMilliseconds);
+
+/** Moves each time to the start of its local day, since a record knows only days. */
+export const withWholeDays = <Statement extends Dated>(statement: Statement, timeZone: string): Statement => ({
+  ...statement,
+  happenedAt: startOfDay(statement.happenedAt, timeZone),
+  ...(statement.comparedAt && { comparedAt: startOfDay(statement.comparedAt, timeZone) }),
+  rows: statement.rows.map((row) => (row.usedAt ? { ...row, usedAt: startOfDay(row.usedAt, timeZone) } : row)),
+});
+
+export function datesRefusal({ happenedAt, comparedAt, rows }: Dated, now: Instant, timeZone: string) {
+  const futureRefusal = (at: Instant | undefined, field: string) =>
+    at && at > now ? refusal('OCCURRED_IN_THE_FUTURE', { field }) : undefined;
+  const monthOf = (at: Instant) => localTime(at, timeZone).toPlainDate().toPlainYearMonth().toString();
+  const useRefusal = (usedAt: Instant, field: string) =>
+    monthOf(usedAt) === monthOf(happenedAt)
+      ? futureRefusal(usedAt, field)
+      : inputRefusal(field, 'must be in the month of the record. Record each month by itself');
+  return (
+    futureRefusal(happenedAt, 'happenedAt') ??
+    futureRefusal(comparedAt, 'comparedAt') ??
+    findFirstRefusal(rows, ({ usedAt }, index) => usedAt && useRefusal(usedAt, `rows.${index}.usedAt`))
+  );
+}
+
+export function ageRefusal(happenedAt: Instant, now: Instant, timeZone: string): Refusal | undefined {
+  const firstDay = startOfDay(calendarLater(now, { months: -oldestMonths }, timeZone), timeZone);
+  return happenedAt < firstDay ? inputRefusal('happenedAt', 'must be within the last five years') : undefined;
+}
+
+interface Papers {
+  readonly evidence?: { readonly sha256: string } | undefined;
+  readonly comparisonEvidence?: { readonly sha256: string } | undefined;
+}
+
+/** Whether the record has the bill and a separate paper with the price alone, from shortly before the action. */
+export function hasProofOfSaving(record: Dated & Papers, timeZone: string): boolean {
+  const { evidence, comparisonEvidence, comparedAt, happenedAt } = record;
+  if (!evidence || !comparisonEvidence || !comparedAt) return false;
+  const firstDay = calendarLater(happenedAt, { days: -(oldestDays.STANDALONE ?? 0) }, timeZone);
+  return evidence.sha256 !== comparisonEvidence.sha256 && firstDay <= comparedAt && comparedAt <= happenedAt;
+}

@@ -1,0 +1,97 @@
+// The events of a joint action that was recorded afterwards. Until its approval, a record is a `ChangeProposed` event.
+import { Type, type Static } from '@sinclair/typebox';
+import {
+  defineEvent,
+  described,
+  enumSchema,
+  moneySchema,
+  optional,
+  personal,
+  type DataOfType,
+  type EventOf,
+} from '@jointly/kernel';
+import { partySchema } from '../../accounts/events/schemas';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  objectSchema,
+  personIdSchema,
+  positiveIntegerSchema,
+  reasonSchema,
+} from '../../framework/schemas';
+import { consentSchema, evidenceAbout } from '../../parts/evidence';
+import { recordShareFields } from './shares';
+import { recordStatementFields } from './statement';
+
+export const recordAnswerFields = {
+  answer: enumSchema('RecordAnswer', 'What a member has said about its part in a recorded action.', {
+    NONE: 'It has said nothing.',
+    CONFIRMED: 'It has confirmed it.',
+    OBJECTED: 'It has objected. Its part is left out of the results.',
+    UPHELD: 'It had objected, and two officers upheld the record.',
+  }),
+  objectUntil: described(instantSchema, 'Until when it may object.'),
+};
+
+const partSchema = objectSchema({ ...recordShareFields, ...recordAnswerFields });
+/** A member's share with its answer. */
+export type RecordPart = Static<typeof partSchema>;
+
+const postingSchema = objectSchema({ itemId: idSchema, party: partySchema, amount: moneySchema });
+/** A change of what a party owes. It is negative if the party owes less, or is owed more. */
+export type RecordPosting = Static<typeof postingSchema>;
+
+const decisionFields = {
+  recordId: idSchema,
+  enteredBy: personIdSchema,
+  approvedBy: Type.Array(personIdSchema),
+  postings: Type.Array(postingSchema),
+  dueAt: instantSchema,
+};
+
+export const JointActionRecorded = defineEvent(
+  'JointActionRecorded',
+  'Two officers stated that a joint action has happened. A later event of this type replaces the earlier one.',
+  {
+    ...decisionFields,
+    ...recordStatementFields,
+    version: positiveIntegerSchema,
+    total: moneySchema,
+    isHard: Type.Boolean(),
+    parts: Type.Array(partSchema),
+    evidence: optional(evidenceAbout('recordId')),
+    comparisonEvidence: optional(evidenceAbout('recordId')),
+  },
+);
+
+export const RecordedActionWithdrawn = defineEvent(
+  'RecordedActionWithdrawn',
+  'Two officers withdrew a record. It no longer counts, and its bills are taken back.',
+  { ...decisionFields, reason: personal(reasonSchema, 'recordId') },
+);
+
+export const RecordPartlyApproved = defineEvent(
+  'RecordPartlyApproved',
+  'Somebody approved a record, its correction or its withdrawal. It waits for a further approval.',
+  { recordId: idSchema, changeId: idSchema },
+);
+
+const answerFields = { recordId: idSchema, enterpriseId: enterpriseIdSchema, consent: consentSchema };
+
+export const RecordedActionObjectedTo = defineEvent(
+  'RecordedActionObjectedTo',
+  'A member objected to its part in a record. That part is left out of the results.',
+  { ...answerFields, reason: personal(reasonSchema, 'enterpriseId') },
+);
+
+export const RecordedActionConfirmed = defineEvent(
+  'RecordedActionConfirmed',
+  'A member confirmed its part in a record. This takes back its objection.',
+  answerFields,
+);
+
+export type RecordedActionEvent = EventOf<typeof import('./events')>;
+
+/** An approved version of a record. */
+export type RecordVersion = DataOfType<RecordedActionEvent, 'JointActionRecorded'>;

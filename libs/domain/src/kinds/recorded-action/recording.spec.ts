@@ -1,0 +1,104 @@
+import { daysAfter, daysBefore } from '@jointly/kernel';
+import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction } from '.';
+import { passDays } from '../../accounts/trust.fixture';
+import { delegateOf, etb, memberId, RecordStory, secondTreasurer, supplierId, treasurer } from '../../testing';
+
+const rowsOf = (...quantities: number[]) =>
+  quantities.map((quantity, index) => ({ enterpriseId: memberId(index + 1), quantity: String(quantity) }));
+const debts = (story: RecordStory) => [...story.members, supplierId].map((id) => story.owes(id) / 100);
+
+describe('A recorded purchase', () => {
+  it('counts only after its approval, and posts nothing if it was settled outside the books', () => {
+    const story = new RecordStory();
+    story.enters();
+    expect(story.record.current).toBeUndefined();
+    story.approves();
+    expect(story.record.current).toMatchObject({
+      isHard: true,
+      total: etb(510),
+      parts: [
+        { amount: etb(255), alone: etb(330), saved: etb(75) },
+        { amount: etb(170), alone: etb(220), saved: etb(50) },
+        { amount: etb(85), alone: etb(110), saved: etb(25) },
+      ],
+    });
+    expect(story.entries).toEqual([]);
+  });
+
+  it('bills only the differences of a correction, and leaves payments as credit after a withdrawal', () => {
+    const story = new RecordStory().records({ settlement: 'BILLED' });
+    expect(debts(story)).toEqual([255, 170, 85, -510]);
+    story.pay(memberId(1), 255_00);
+    story.corrects({ settlement: 'BILLED', rows: rowsOf(300, 100, 200) });
+    expect(story.record.current!.postings.map(({ amount }) => amount)).toEqual([etb(-85), etb(85)]);
+    story.does(WithdrawRecordedAction, { reason: 'Entered twice.' });
+    expect(debts(story)).toEqual([0, 85, 170, -510]);
+    story.approves();
+    expect(debts(story)).toEqual([-255, 0, 0, 0]);
+  });
+
+  it('is only an estimate without two separate papers from the 30 days before', () => {
+    const { flour } = new RecordStory();
+    const isHardWith = (changes: object) => new RecordStory().records(changes).record.current!.isHard;
+    const doubts = [
+      { evidence: undefined },
+      { comparisonEvidence: undefined },
+      { comparisonEvidence: flour.evidence },
+      { comparedAt: undefined },
+      { comparedAt: daysBefore(flour.happenedAt, 31) },
+      { comparedAt: daysAfter(flour.happenedAt, 1) },
+    ];
+    expect(doubts.filter(isHardWith)).toEqual([]);
+    expect(isHardWith({ comparedAt: daysBefore(flour.happenedAt, 30) })).toBe(true);
+  });
+
+  it('can’t be entered twice, unless it was withdrawn', () => {
+    const story = new RecordStory();
+    story.enters();
+    expect(story.enters({}, treasurer).refusal?.code).toBe('ALREADY_RECORDED');
+    story.approves();
+    expect(story.enters({ title: 'FLOUR ' }).refusal?.code).toBe('ALREADY_RECORDED');
+    story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+    story.approves();
+    expect(story.records().record.current?.version).toBe(2);
+  });
+
+  it('waits for the number of approvals of an award if it is billed', () => {
+    const story = new RecordStory({ rules: { awardApprovals: 2 } }).records({ settlement: 'BILLED' });
+    expect([story.record.current, story.approves().refusal?.code]).toEqual([undefined, 'ALREADY_APPROVED']);
+    story.approves(secondTreasurer);
+    expect(story.record.current?.approvedBy).toEqual([treasurer, secondTreasurer]);
+  });
+});
+
+describe('A member’s objection to a record', () => {
+  const enterpriseId = memberId(3);
+  const objects = (story: RecordStory) =>
+    story.tries(ObjectToRecordedAction, { enterpriseId, reason: 'We took less.' }, delegateOf(enterpriseId));
+  const answerIn = ({ record }: RecordStory) => record.current!.parts[2]!.answer;
+
+  it.each([
+    ['stays if only the price is corrected', { amount: etb(490) }, 'OBJECTED'],
+    ['ends if its row is corrected', { rows: rowsOf(300, 250, 50) }, 'NONE'],
+    ['ends if the officers uphold its row', { upholds: [enterpriseId] }, 'UPHELD'],
+  ])('%s', (_title, changes, answer) => {
+    const story = new RecordStory().records();
+    objects(story);
+    expect(answerIn(story.corrects(changes))).toBe(answer);
+  });
+
+  it('is taken back by its own delegate, and by no officer', () => {
+    const story = new RecordStory().records();
+    objects(story);
+    const onPaper = { enterpriseId, evidence: story.flour.evidence! };
+    expect(story.tries(ConfirmRecordedAction, onPaper).refusal?.code).toBe('NO_MANDATE');
+    story.does(ConfirmRecordedAction, { enterpriseId }, delegateOf(enterpriseId));
+    expect(answerIn(story)).toBe('CONFIRMED');
+  });
+
+  it('is refused after 90 days', () => {
+    const story = new RecordStory().records();
+    passDays(story, 91);
+    expect(objects(story).refusal?.code).toBe('TOO_LATE_TO_OBJECT');
+  });
+});

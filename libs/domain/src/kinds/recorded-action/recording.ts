@@ -1,0 +1,170 @@
+// Records a joint action that has happened, corrects the record, or withdraws it. Only one change waits at a time, so
+// the approver sees the differences that will be posted.
+import { isEqual, omit, pick } from 'es-toolkit';
+import {
+  accept,
+  daysAfter,
+  defineCommand,
+  inputRefusal,
+  optional,
+  type Command,
+  type PersonId,
+  type Policy,
+} from '@jointly/kernel';
+import { coordinatorsAndTreasurers, getRules, type AssociationLookups } from '../../authority';
+import { requireExisting } from '../../framework/existing';
+import { findFirstRefusal } from '../../framework/first-refusal';
+import { withCluster } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  listSchema,
+  objectionSchema,
+  objectSchema,
+  type FieldValues,
+} from '../../framework/schemas';
+import { recordedActionStream } from '../../framework/streams';
+import { supplierIsKnown, withCreditor, type CreditorLookups } from '../../joint-action/creditor';
+import { evidenceSchema } from '../../parts/evidence';
+import { clusterExists, type ClusterLookups } from '../../programme/lookups';
+import { toPart } from './answers';
+import { lookUpFirms, lookUpMembers, needsApprovals } from './approvals';
+import { billingRefusal, buildPostings } from './billing';
+import { ageRefusal, datesRefusal, hasProofOfSaving } from './dates';
+import type { RecordedActionEvent } from './events';
+import { recordFiguresRefusal } from './figures';
+import { listConcernedMembers } from './interests';
+import { recordCommand } from './record-command';
+import { refusal } from './refusals';
+import { calculateRecordShares, calculateRecordTotal } from './shares';
+import { findCurrentVersion, findPart, newRecord, type RecordedAction, type RecordedActionState } from './state';
+import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatement } from './statement';
+
+const fields = {
+  ...recordStatementFields,
+  evidence: optional(evidenceSchema, 'The invoice or receipt. A billed record needs it.'),
+  comparisonEvidence: optional(evidenceSchema, 'A separate paper with the price alone, such as a shop’s receipt.'),
+  corrects: optional(idSchema, 'The record that this one replaces wholly. The old version counts until the approval.'),
+  upholds: optional(listSchema(enterpriseIdSchema, maxRecordRows), 'The members whose objection this correction ends.'),
+};
+export type RecordInput = FieldValues<typeof fields>;
+type Lookups = CreditorLookups & ClusterLookups;
+type RecordPolicy = Policy<RecordInput, RecordedActionState, Lookups>;
+
+const noOtherChangeWaits = ({ changes = {} }: RecordedAction, type: string, actor: PersonId) =>
+  Object.values(changes).every(({ command, by }) => command === type && by === actor)
+    ? undefined
+    : refusal('CORRECTION_WAITS');
+
+/** A record that was rejected or withdrawn can be entered again. */
+const isNewOrCorrection: RecordPolicy = ({ data, actor }, state) => {
+  if (state.status === 'ABSENT') return data.corrects ? noSuch('record', 'corrects') : undefined;
+  if (data.corrects) {
+    const keepsKind = data.corrects.startsWith(`recorded_${data.kind.toLowerCase()}_`);
+    if (!keepsKind) return inputRefusal('kind', 'must stay the same. Withdraw the record, and enter the right one');
+    return noOtherChangeWaits(state, 'RecordJointAction', actor);
+  }
+  const statementIn = (input: object) => pick(input as Record<string, unknown>, Object.keys(recordStatementFields));
+  const isOnlyEntry = Object.values(state.changes ?? {}).every(
+    ({ by, said }) => by === actor && isEqual(statementIn(said), statementIn(data)),
+  );
+  return isOnlyEntry && !state.current ? undefined : refusal('ALREADY_RECORDED');
+};
+
+/** The day of admission does not matter, since imported members count as admitted on the day of their import. */
+const namesMembers: RecordPolicy = ({ association, data }, state, known) => {
+  const members = lookUpMembers(association, listConcernedMembers({ before: undefined, after: data }), known);
+  if (data.partyMemberId && members[data.partyMemberId]?.state.status === 'ABSENT')
+    return noSuch('enterprise', 'partyMemberId');
+  return findFirstRefusal(data.rows, ({ enterpriseId }, index) => {
+    const field = `rows.${index}.enterpriseId`;
+    const member = members[enterpriseId]?.state;
+    if (!member || member.status === 'ABSENT') return noSuch('enterprise', field);
+    if (findPart(findCurrentVersion(state), enterpriseId)) return undefined;
+    if (member.status === 'ERASED') return refusal('ENTERPRISE_ERASED', { field });
+    return member.membership === 'NONE' ? refusal('NOT_A_MEMBER', { field }) : undefined;
+  });
+};
+
+const isValidStatement: RecordPolicy = ({ data, now }, state, known) => {
+  const { currency, timeZone } = requireExisting(known.association.state);
+  if (data.supplierId && data.partyName) return inputRefusal('partyName', 'must be left out for a registered party');
+  const keepsItsDay = findCurrentVersion(state)?.happenedAt === data.happenedAt;
+  return (
+    (keepsItsDay ? undefined : ageRefusal(data.happenedAt, now, timeZone)) ??
+    recordFiguresRefusal(data, currency) ??
+    datesRefusal(data, now, timeZone) ??
+    billingRefusal(data, known)
+  );
+};
+
+/** The fields that say who decided on a change, and what it posts. The term of a bill starts with the approval. */
+function describeDecision(
+  { id, actor: enteredBy, now }: Command<unknown>,
+  { recordId, approvedBy, current: before }: RecordedAction,
+  { association }: AssociationLookups,
+  after?: RecordStatement,
+) {
+  const postings = buildPostings(id, { before, after, currency: requireExisting(association.state).currency });
+  const dueAt = daysAfter(now, getRules(association).paymentDueDays);
+  return { recordId, enteredBy, approvedBy: [...approvedBy], postings, dueAt };
+}
+
+function recordedEvent(command: Command<RecordInput>, record: RecordedAction, known: Lookups): RecordedActionEvent {
+  const { association, data, now } = command;
+  const { currency, timeZone } = requireExisting(known.association.state);
+  const firmsOf = lookUpFirms(association, { before: undefined, after: data, currency }, known);
+  const isJudgedBySellers = data.kind === 'SALE' && record.approvedBy.every((person) => firmsOf(person).length > 0);
+  const parts = calculateRecordShares(data, currency).map((share) => toPart(share, record.current, data, now));
+  return {
+    type: 'JointActionRecorded',
+    data: {
+      ...omit(data, ['corrects', 'upholds']),
+      ...describeDecision(command, record, known, data),
+      version: record.versionCount + 1,
+      total: calculateRecordTotal(data, currency),
+      isHard: parts.some(({ alone }) => alone) && hasProofOfSaving(data, timeZone) && !isJudgedBySellers,
+      parts,
+    },
+  };
+}
+
+export const RecordJointAction = needsApprovals(
+  defineCommand<RecordInput, RecordedActionState, Lookups, RecordedActionEvent>({
+    type: 'RecordJointAction',
+    description:
+      'A coordinator or treasurer records a purchase, a sale, a campaign or a month of a machine that has happened, or corrects such a record. Once another person has approved it, it counts in the results of its own day. It adds nothing to reliability.',
+    input: objectSchema(fields),
+    stream: ({ association, data }) => recordedActionStream(association, data.corrects ?? deriveRecordId(data)),
+    lookups: (command) => ({ ...withCluster(command), ...withCreditor(command) }),
+    policies: [
+      ...coordinatorsAndTreasurers,
+      clusterExists,
+      supplierIsKnown,
+      isNewOrCorrection,
+      namesMembers,
+      isValidStatement,
+    ],
+    decide(command, state, known) {
+      const record = state.status === 'ABSENT' ? newRecord(deriveRecordId(command.data), command.data) : state;
+      return accept(recordedEvent(command, record, known));
+    },
+  }),
+);
+
+export const WithdrawRecordedAction = needsApprovals(
+  recordCommand<AssociationLookups, { reason: typeof objectionSchema }>({
+    type: 'WithdrawRecordedAction',
+    description:
+      'A coordinator or treasurer withdraws a record. Its bills are taken back, and what was paid for them becomes credit. It takes two people.',
+    fields: { reason: objectionSchema },
+    allowed: coordinatorsAndTreasurers,
+    rules: [(record, { actor }) => noOtherChangeWaits(record, 'WithdrawRecordedAction', actor)],
+    decide: (command, record, known) =>
+      accept({
+        type: 'RecordedActionWithdrawn',
+        data: { ...describeDecision(command, record, known), reason: command.data.reason },
+      }),
+  }),
+);

@@ -1,0 +1,90 @@
+// What an officer states about a joint action that has happened. All amounts are without tax, except `tax` itself.
+import type { Static } from '@sinclair/typebox';
+import { described, enumSchema, named, optional, partId, quantityValueSchema } from '@jointly/kernel';
+import { unitPriceSchema } from '../../framework/price';
+import {
+  actionFields,
+  amountSchema,
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  memberIdSchema,
+  nameSchema,
+  nonEmptyListSchema,
+  objectSchema,
+  textSchema,
+  type FieldValues,
+} from '../../framework/schemas';
+
+export const maxRecordRows = 300;
+
+const kindSchema = enumSchema('RecordedActionKind', 'What the members did together.', {
+  PURCHASE: 'They bought goods. This is compared with the shop price.',
+  SALE: 'They sold goods. This is compared with the traders’ price.',
+  CAMPAIGN: 'They paid for a fair or another campaign. This is compared with a stand alone.',
+  MACHINE: 'They used a machine. This is compared with the hire rate.',
+});
+
+const settlementSchema = enumSchema('RecordSettlement', 'What a record does to the books.', {
+  OUTSIDE: 'Nothing is posted. The money was paid directly, or is in the books already.',
+  BILLED: 'The invoice and the members’ bills or proceeds are posted. Payments are entered separately.',
+});
+
+const rowSchema = named(
+  'RecordedRow',
+  'A member’s part in a recorded action, as it was entered.',
+  objectSchema({
+    enterpriseId: memberIdSchema,
+    quantity: optional(
+      quantityValueSchema,
+      'How much it bought or sold, its hours on the machine, or its number of stands. Absent in all rows for mixed goods.',
+    ),
+    amount: optional(
+      amountSchema,
+      'Its own part of the record’s `amount`, such as the value of its goods or its contribution. Rows without one share the rest by quantity.',
+    ),
+    alone: optional(amountSchema, 'What it would have paid or earned alone. Absent to use `priceAlone`.'),
+    usedAt: optional(instantSchema, 'For a machine: the day of this use, in the month of the record.'),
+  }),
+);
+export type RecordRow = Static<typeof rowSchema>;
+
+export const recordStatementFields = {
+  ...actionFields,
+  kind: kindSchema,
+  happenedAt: described(instantSchema, 'The day on which it happened, within the last five years. Results use it.'),
+  supplierId: optional(idSchema, 'The registered supplier or buyer. A billed record needs one.'),
+  partyName: optional(nameSchema, 'The name of a supplier or buyer who is not registered. It can’t be erased later.'),
+  partyMemberId: optional(enterpriseIdSchema, 'The member that was itself the supplier or the buyer.'),
+  machineId: optional(idSchema, 'The machine, if it is registered here. Such a record can’t be billed.'),
+  reference: optional(nameSchema, 'The number of the invoice.'),
+  unit: optional(textSchema(20), 'The unit of the quantities, such as kg or h.'),
+  amount: optional(
+    amountSchema,
+    'What the goods, the campaign or the machine cost, or what the buyer paid. Absent if every row has its own amount.',
+  ),
+  costs: optional(amountSchema, 'Freight and other costs beside `amount`. In a sale, they lower the proceeds.'),
+  tax: optional(amountSchema, 'The supplier’s tax, which members pay on top. Savings compare prices without it.'),
+  grant: optional(amountSchema, 'For a campaign: the part of `amount` that a grant paid. It is no saving.'),
+  priceAlone: optional(unitPriceSchema, 'What a member would have paid or earned alone for one unit, without tax.'),
+  comparedAt: optional(instantSchema, 'The date of the paper with the price alone.'),
+  settlement: settlementSchema,
+  rows: described(
+    nonEmptyListSchema(rowSchema, maxRecordRows),
+    'One row for each member that took part. For a machine, a member can have one for each day.',
+  ),
+};
+export type RecordStatement = FieldValues<typeof recordStatementFields>;
+
+type Identity = Pick<RecordStatement, 'kind' | 'happenedAt' | 'title' | 'supplierId' | 'partyName' | 'reference'>;
+
+const withoutSpelling = (text = ''): string => text.normalize('NFKC').toLowerCase().replaceAll(/\s+/g, '');
+
+/**
+ * Derives the id of a new record, such as "recorded_sale_4f2a". So an action that is entered twice, by form or from a
+ * list, meets its first entry. `happenedAt` must be the start of its local day.
+ */
+export function deriveRecordId({ kind, happenedAt, title, supplierId, partyName, reference }: Identity): string {
+  const texts = [title, supplierId ?? partyName, reference].map((text) => withoutSpelling(text));
+  return partId(`recorded_${kind.toLowerCase()}`, happenedAt, JSON.stringify(texts));
+}
