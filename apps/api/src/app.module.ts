@@ -29,6 +29,7 @@ import { SharedAssetModule } from './features/shared-asset/shared-asset.module';
 import { ConsortiumModule } from './features/consortium/consortium.module';
 import { JointSaleModule } from './features/joint-sale/joint-sale.module';
 import { OrderRoundModule } from './features/order-round/order-round.module';
+import { RecordedActionModule } from './features/recorded-action/recorded-action.module';
 import { CampaignModule } from './features/campaign/campaign.module';
 import { QualityMarkModule } from './features/quality-mark/quality-mark.module';
 import { IndicatorsModule } from './features/indicators/indicators.module';
@@ -86,6 +87,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     ConsortiumModule,
     JointSaleModule,
     CampaignModule,
+    RecordedActionModule,
     OrderRoundModule,
     QualityMarkModule,
 

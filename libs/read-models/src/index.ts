@@ -3,6 +3,7 @@ export * from './accounts';
 export * from './batches';
 export * from './bulk-purchase';
 export * from './campaign';
+export * from './recorded-action';
 export { firstBookmark, type Bookmark } from './changes';
 export * from './consortium';
 export * from './parties';

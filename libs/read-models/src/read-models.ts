@@ -13,6 +13,7 @@ import { accounts, AccountQueries, PromptnessQueries } from './accounts';
 import { batches, BatchQueries } from './batches';
 import { bulkPurchases, BulkPurchaseQueries } from './bulk-purchase';
 import { CampaignQueries, campaigns } from './campaign';
+import { RecordedActionQueries, recordedActions } from './recorded-action';
 import { InvoiceChanges, ItemChanges } from './changes';
 import { consortia, ConsortiumQueries } from './consortium';
 import { directory, DirectoryQueries } from './parties';
@@ -50,6 +51,7 @@ const queries = {
   jointSales: [jointSales, JointSaleQueries],
   qualityMarks: [qualityMarks, QualityMarkQueries],
   campaigns: [campaigns, CampaignQueries],
+  recordedActions: [recordedActions, RecordedActionQueries],
   fundings: [fundings, FundingQueries],
   networks: [networks, NetworkQueries],
   distributions: [distributions, DistributionQueries],
@@ -89,6 +91,7 @@ const modelsOfActions: readonly AnyProjection[] = [
   jointSales,
   qualityMarks,
   campaigns,
+  recordedActions,
   fundings,
 ];
 

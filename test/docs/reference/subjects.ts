@@ -16,6 +16,7 @@ const contents: Readonly<Record<string, string>> = {
   Consortia: 'consortium meeting rulePack',
   'Joint sales': 'jointSale',
   Campaigns: 'campaign',
+  'Past actions': 'recordedAction',
   'Quality marks': 'qualityMark',
   'Cluster programmes': 'programme cluster',
   'Savings and reliability': 'indicators lenderRecord paymentRecord',

@@ -49,6 +49,7 @@ export const proposalShape = defineDocument(
     saleId: optional(idSchema, 'The sale, where it is about one.'),
     markId: optional(idSchema, 'The quality mark, where it is about one.'),
     campaignId: optional(idSchema, 'The campaign, where it is about one.'),
+    recordedActionId: optional(idSchema, 'The recorded action, where it is about one.'),
     enterpriseId: optional(enterpriseIdSchema, 'Whose booking or payment it is.'),
     supplierId: optional(idSchema, 'The supplier who is paid, or pays.'),
     personId: optional(personIdSchema, 'The person who gets the role, the mandate or the login.'),

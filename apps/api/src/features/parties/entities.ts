@@ -36,7 +36,7 @@ export const partyEntities: readonly Entity[] = [
     shape: enterpriseShape,
     is: Party,
     idPrefix: 'enterprise',
-    linkedAs: ['enterprise', 'electedEnterprise', 'fromEnterprise', 'proxy', 'seller', 'related'],
+    linkedAs: ['enterprise', 'electedEnterprise', 'fromEnterprise', 'proxy', 'seller', 'related', 'partyMember'],
     query: enterprises,
     description: 'The enterprise with this id. Null if there is none that the viewer may see.',
   },
@@ -57,7 +57,7 @@ export const partyEntities: readonly Entity[] = [
   {
     shape: personShape,
     idPrefix: 'person',
-    linkedAs: ['person', 'custodian', 'leader', 'reporter', 'guest', 'trainer', 'similarOfficer'],
+    linkedAs: ['person', 'custodian', 'leader', 'reporter', 'guest', 'trainer', 'similarOfficer', 'approver'],
     query: people,
   },
   {

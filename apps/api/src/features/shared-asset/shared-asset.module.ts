@@ -41,6 +41,7 @@ import * as retirementFields from './retirement.fields';
     shape: assetShape,
     is: JointAction,
     idPrefix: 'asset',
+    linkedAs: ['asset', 'machine'],
     query: entityQuery([sharedAssets, directory], assetsShownTo),
     description: 'The shared asset with this id. Null if there is none that the viewer may see.',
   },

@@ -4,6 +4,7 @@ export const folders = {
   OrderRound: 'rounds',
   JointSale: 'sales',
   Campaign: 'campaigns',
+  RecordedAction: 'records',
   SharedAsset: 'equipment',
   Consortium: 'consortia',
   QualityMark: 'marks',

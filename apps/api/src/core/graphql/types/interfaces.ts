@@ -26,7 +26,7 @@ export abstract class Party extends Node {
 
 @InterfaceType({
   description:
-    'A joint action of any kind: a bulk purchase, an order round, a shared asset, a consortium, a joint sale or a campaign.',
+    'A joint action of any kind: a bulk purchase, an order round, a shared asset, a consortium, a joint sale, a campaign, or an action that was recorded afterwards.',
   implements: () => [Node],
   resolveType,
 })

@@ -1,0 +1,26 @@
+import { Module } from '@nestjs/common';
+import { recordedAction } from '@jointly/domain';
+import { directory, recordedActions, recordedActionShape } from '@jointly/read-models';
+import { RegisterCommands } from '../../core/commands/register-commands';
+import { entityQuery } from '../../core/entities/entity-registry';
+import { RegisterEntities } from '../../core/entities/register-entities';
+import { collectFields } from '../../core/fields/define-field';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { RegisterKind } from '../joint-actions/kinds';
+import { recordedActionKind } from './kind';
+import * as recordFields from './record.fields';
+import { recordMutation, returns } from './record.mutations';
+
+/** Two officers record a joint action that has happened. */
+@Module({ providers: [recordMutation, ...collectFields(recordFields)] })
+@RegisterCommands(recordedAction, returns)
+@RegisterKind(recordedActionKind)
+@RegisterEntities({
+  shape: recordedActionShape,
+  is: JointAction,
+  idPrefix: 'recorded',
+  linkedAs: ['recordedAction'],
+  query: entityQuery([recordedActions, directory], recordFields.recordsShownTo),
+  description: 'The recorded action with this id. Null if there is none that the viewer may see.',
+})
+export class RecordedActionModule {}

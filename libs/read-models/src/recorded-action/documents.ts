@@ -1,0 +1,80 @@
+// What the read model of recorded actions stores and the API shows. A member sees only its own rows and part.
+import { Type, type Static } from '@sinclair/typebox';
+import { personIdSchema, recordAnswerFields, recordShareFields, recordStatementFields } from '@jointly/domain';
+import {
+  described,
+  enumSchema,
+  instantSchema,
+  managersOnly,
+  memberTotal,
+  moneySchema,
+  nullable,
+  optional,
+  perEnterprise,
+} from '@jointly/kernel';
+import {
+  currency,
+  defineDocument,
+  evidence,
+  id,
+  openedAt,
+  sealedText,
+  type DocumentOf,
+  type ListedDocumentOf,
+} from '../document';
+
+const phases = enumSchema('RecordedActionPhase', 'Whether a record counts.', {
+  WAITING: 'It waits for its approval.',
+  RECORDED: 'It is approved, and counts.',
+  REJECTED: 'It was rejected or taken back before its approval.',
+  WITHDRAWN: 'It was approved, and withdrawn later.',
+});
+export type RecordedActionPhase = Static<typeof phases>;
+
+const part = defineDocument('RecordedPart', 'What a recorded action cost or earned a member, and what it saved.', {
+  ...recordShareFields,
+  answer: recordAnswerFields.answer,
+  objectUntil: optional(instantSchema, 'Until when it may object. Null before the approval.'),
+  objection: optional(sealedText, 'Why it objected. Null if it did not, or if that was erased.'),
+});
+
+const optionalTotal = (sentence: string) => memberTotal(optional(moneySchema), sentence);
+const paper = (sentence: string) => managersOnly(optional(evidence), sentence);
+
+const versionFields = {
+  ...recordStatementFields,
+  amount: optionalTotal('The amount that was entered for all members, without costs and tax.'),
+  costs: optionalTotal('Freight and other costs.'),
+  tax: optionalTotal('The supplier’s tax.'),
+  grant: optionalTotal('The part that a grant paid.'),
+  total: memberTotal(moneySchema, 'The total of the invoice.'),
+  saved: optionalTotal('What all members saved or gained, without those that object.'),
+  rows: perEnterprise(recordStatementFields.rows, 'The rows as they were entered.'),
+  parts: perEnterprise(Type.Array(part), 'Each member’s cost or proceeds, and its saving.'),
+  isHard: nullable(Type.Boolean(), 'Whether papers prove the saving. If not, it is an estimate. Null while it waits.'),
+  evidence: paper('The invoice or receipt. It may list several members.'),
+  comparisonEvidence: paper('The paper with the price alone.'),
+  enteredById: described(personIdSchema, 'The officer who entered it.'),
+  enteredAt: described(instantSchema, 'When it was sent for approval.'),
+  approverIds: described(Type.Array(personIdSchema), 'Who has approved it.'),
+  approvedAt: nullable(instantSchema, 'When it took effect. Null while it waits.'),
+};
+
+const version = defineDocument('RecordedVersion', 'One version of a recorded action.', versionFields);
+export type RecordVersionDocument = DocumentOf<typeof version>;
+
+export const recordedActionShape = defineDocument(
+  'RecordedAction',
+  'A purchase, a sale, a campaign or the use of a machine that two officers recorded after it had happened.',
+  {
+    id,
+    ...versionFields,
+    phase: described(phases, 'The step that it has reached, in the words of its own kind.'),
+    currency,
+    openedAt,
+    correction: managersOnly(optional(version), 'The correction that waits for approval.'),
+    earlierVersions: described(Type.Array(version), 'The approved versions that were replaced, the oldest first.'),
+    withdrawalReason: managersOnly(optional(sealedText), 'Why it was withdrawn.'),
+  },
+);
+export type RecordedActionDocument = ListedDocumentOf<typeof recordedActionShape>;

@@ -1,0 +1,3 @@
+export * from './documents';
+export { recordedActions } from './projection';
+export { RecordedActionQueries } from './queries';
