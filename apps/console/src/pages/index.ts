@@ -27,6 +27,7 @@ import { receipt } from './money/items/receipt';
 import { rounds } from './order-round';
 import { clusters } from './programme';
 import { marks } from './quality-mark';
+import { recordedActions } from './records';
 import { results } from './results';
 import { associationPage } from './results/association-record';
 import { why } from './results/why';
@@ -45,6 +46,7 @@ import { moneyForms } from './money/forms';
 import { orderRoundForms } from './order-round/forms';
 import { programmeForms } from './programme/forms';
 import { qualityMarkForms } from './quality-mark/forms';
+import { recordForms } from './records/forms';
 import { settingsForms } from './settings/forms';
 import { sharedAssetForms } from './shared-asset/forms';
 import { approvalForms } from '../parts/approvals/forms';
@@ -88,6 +90,7 @@ export const pages: Readonly<Record<string, Page>> = {
   meetings: withEdit(meeting), // of consortia
   consortia,
   campaigns: withEdit(campaign),
+  recorded: recordedActions,
   clusters,
   marks: withEdit(marks),
   money,
@@ -124,6 +127,7 @@ export const declaredForms = collectForms([
   ...orderRoundForms,
   ...programmeForms,
   ...qualityMarkForms,
+  ...recordForms,
   ...settingsForms,
   ...sharedAssetForms,
   ...approvalForms,

@@ -51,6 +51,11 @@ const document = graphql(`
         }
       }
     }
+    recorded: recordedActions(first: 1) {
+      nodes {
+        id
+      }
+    }
     marks: qualityMarks(first: 1) {
       nodes {
         id
@@ -114,6 +119,7 @@ const entries: readonly Entry[] = [
   { page: 'campaigns', icon: 'campaign', group: 'actions' },
   { page: 'consortia', icon: 'building', group: 'actions', also: ['meetings'] },
   { page: 'marks', icon: 'audit', group: 'actions' },
+  { page: 'recorded', icon: 'clock', group: 'actions' },
   { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: getsMoneyEntry },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
   { page: 'disputes', icon: 'warning', group: 'association', isFor: isMediator },

@@ -4,7 +4,7 @@ export const folders = {
   OrderRound: 'rounds',
   JointSale: 'sales',
   Campaign: 'campaigns',
-  RecordedAction: 'records',
+  RecordedAction: 'recorded',
   SharedAsset: 'equipment',
   Consortium: 'consortia',
   QualityMark: 'marks',

@@ -1,0 +1,7 @@
+import { route } from '../../page';
+import { recordList } from './list';
+
+/** `/recorded/…`: the joint actions that were recorded after they had happened. */
+export const recordedActions = route({
+  '': recordList,
+});
