@@ -442,6 +442,13 @@ const ExchangeRateInput: Fields = [
   { name: 'rate', type: 'Decimal', isRequired: true },
   { name: 'source', type: 'String', isRequired: true },
 ];
+const PastUseInput: Fields = [
+  { name: 'endsAt', type: 'DateTime', isRequired: true },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'firstReading', type: 'Decimal' },
+  { name: 'lastReading', type: 'Decimal' },
+  { name: 'startsAt', type: 'DateTime', isRequired: true },
+];
 const Outsiders = ['BUYERS', 'INVESTORS', 'PUBLIC_BODIES', 'SUPPLIERS'];
 const ArticleQuantityInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
@@ -845,6 +852,11 @@ export const forms = {
   confirmPurchase: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reference', type: 'String' },
+  ] as Fields,
+  confirmRecordedAction: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'recordId', type: 'ID', isRequired: true },
   ] as Fields,
   confirmRoundHandOuts: [
     { name: 'entries', type: 'HandOutEntryInput', isRequired: true, isList: true, fields: HandOutEntryInput },
@@ -1396,6 +1408,12 @@ export const forms = {
     { name: 'saleId', type: 'ID', isRequired: true },
     { name: 'wrongNotedAt', type: 'DateTime' },
   ] as Fields,
+  objectToRecordedAction: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'recordId', type: 'ID', isRequired: true },
+  ] as Fields,
   openBids: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
   ] as Fields,
@@ -1710,6 +1728,10 @@ export const forms = {
     { name: 'firstReading', type: 'Decimal' },
     { name: 'lastReading', type: 'Decimal' },
     { name: 'startsAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  recordPastUses: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'uses', type: 'PastUseInput', isRequired: true, isList: true, fields: PastUseInput },
   ] as Fields,
   recordPhoneOrder: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
@@ -2312,6 +2334,10 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  withdrawRecordedAction: [
+    { name: 'reason', type: 'String', isRequired: true },
+    { name: 'recordId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawRoundTaking: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },

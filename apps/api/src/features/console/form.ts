@@ -164,9 +164,11 @@ async function readList(
 
 /**
  * Whether the person left an object empty: its type has decimal fields, and none was filled in. Other fields, such as a
- * currency, do not count, since the page presets them.
+ * currency, do not count, since the page presets them. In a row of a logbook, meter readings are optional and
+ * nothing is preset.
  */
 function isLeftEmpty(type: GraphQLInputObjectType, object: object): boolean {
+  if (type.name === 'PastUseInput') return Object.keys(object).length === 0;
   const figures = listFigures(type, object);
   return figures.length > 0 && figures.every((figure) => figure === undefined);
 }

@@ -58,6 +58,7 @@ import type { CommandId } from '@jointly/kernel';
 import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity, type PayloadField } from '../../core/commands/payload';
+import { recordPastUses } from './past-uses.mutations';
 import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { displacedBookings } from './booking.fields';
@@ -126,6 +127,7 @@ export const assetMutations = [
   mutation(RecordHandOver, bookingOptions),
   mutation(RecordReturn, bookingOptions),
   mutation(CorrectUse, bookingOptions),
+  recordPastUses,
   mutation(RecordPastUse, { returns: [asset, booking], creates: requestOptions.creates }),
   mutation(WithdrawUse, bookingOptions),
   mutation(DisputeUse, bookingOptions),

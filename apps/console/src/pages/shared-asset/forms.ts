@@ -54,6 +54,7 @@ export const sharedAssetForms = [
   defineForm('recordHandOver', { unguarded: 'takesStep' }),
   defineForm('recordMeterReading', { unguarded: 'addsEntry' }),
   defineForm('recordPastUse', { unguarded: 'addsEntry', questions: [showBillOfNewEntry] }),
+  defineForm('recordPastUses', { unguarded: 'addsEntry' }),
   defineForm('recordReturn', { unguarded: 'takesStep' }),
   defineForm('registerAsset', {
     unguarded: 'addsEntry',

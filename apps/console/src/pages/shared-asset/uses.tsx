@@ -5,6 +5,7 @@ import { nameColumn } from '../../parts/members/member-column';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import type { Asset, AssetData } from './asset.query';
+import { EnterLogbook } from './logbook-form';
 import { isKeeper } from './missed';
 import { WaitingOnPaper } from './on-behalf';
 import { runsSection } from './runs';
@@ -66,10 +67,11 @@ function listColumns(visit: MemberVisit, rows: readonly Use[]): TableColumns<Use
 
 export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { readonly data: AssetData }) {
   const { t, query } = visit;
+  const isEntering = isOpened(visit, 'recordPastUse') || isOpened(visit, 'recordPastUses');
   const [uses, disputeData, members] = await Promise.all([
     loadUses(visit, asset),
     isKeeper(visit, asset) ? query(disputedUsesDocument, { id: asset.id }) : undefined,
-    isKeeper(visit, asset) && isOpened(visit, 'recordPastUse') ? membersByName(visit) : [],
+    isKeeper(visit, asset) && isEntering ? membersByName(visit) : [],
   ]);
   const disputedUses = disputeData?.sharedAsset?.disputedUses ?? [];
   const hasMenus = isKeeper(visit, asset) || visit.firm !== undefined;
@@ -98,7 +100,12 @@ export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { read
       <Table
         title={t('equipment.tabs.uses')}
         note={t(isKeeper(visit, asset) ? 'equipment.uses.help' : 'equipment.uses.membersHelp')}
-        action={<EnterPastUse asset={asset} members={members} />}
+        action={
+          <>
+            <EnterPastUse asset={asset} members={members} />
+            <EnterLogbook asset={asset} members={members} />
+          </>
+        }
         rows={uses}
         empty={<EmptyState icon="clock" title={t('equipment.uses.none')} />}
         columns={listColumns(visit, uses.nodes)}

@@ -1,0 +1,45 @@
+// Enters a page of an asset's logbook at once. Each row is sent as `RecordPastUse`, and follows its rules.
+import { omit, pick } from 'es-toolkit';
+import { nonEmptyListSchema, objectSchema, RecordPastUse } from '@jointly/domain';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
+import { described, named, type JsonObject } from '@jointly/kernel';
+import { assetShape } from '@jointly/read-models';
+import { allOrNothing, CommandRefused, type MutationHandler } from '../../core/commands/handler';
+import { mutation } from '../../core/commands/mutation';
+import { changedEntity } from '../../core/commands/payload';
+
+const maxUses = 50;
+
+const { properties } = RecordPastUse.input;
+const useSchema = named('PastUse', 'A row of a logbook.', objectSchema(omit(properties, ['assetId', 'corrects'])));
+
+/** Points a refusal at its row. One that is about no field of a row stands beside the row's start. */
+function inRow(error: unknown, index: number): unknown {
+  const refusal = error instanceof CommandRefused ? error.outcome.refusal : undefined;
+  if (!refusal || refusal.field === 'assetId') return error;
+  const field = refusal.field && refusal.field in useSchema.properties ? refusal.field : 'startsAt';
+  return new MalformedCommand([{ ...refusal, field: `uses.${index}.${field}` }]);
+}
+
+const sendUses: MutationHandler = async ({ send }, { uses, ...asset }) => {
+  let outcome: Outcome | undefined;
+  for (const [index, use] of (uses as readonly JsonObject[]).entries()) {
+    outcome = await send(RecordPastUse, { ...asset, ...use }, `use ${index}`).catch((error: unknown) => {
+      throw inRow(error, index);
+    });
+  }
+  return outcome;
+};
+
+export const recordPastUses = mutation(
+  {
+    type: 'RecordPastUses',
+    description:
+      'A custodian or coordinator enters several uses from the logbook, each as with `recordPastUse`. All rows are checked before any is entered. It takes two people if the sender acts for the user or the owner.',
+    input: objectSchema({
+      ...pick(properties, ['assetId']),
+      uses: described(nonEmptyListSchema(useSchema, maxUses), `The uses, ${maxUses} at most.`),
+    }),
+  },
+  { returns: [changedEntity(assetShape)], handle: allOrNothing(sendUses) },
+);

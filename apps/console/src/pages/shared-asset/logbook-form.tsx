@@ -1,0 +1,58 @@
+// The form that enters a page of an asset's logbook, with one row for each use.
+import { range } from 'es-toolkit';
+import { Input, MenuForm, Row } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
+import { useAssetVisit } from './asset-visit';
+import type { AssetProps } from './asset.query';
+import { isKeeper } from './missed';
+import { ZoneNote } from './slot-fields';
+
+const rowCount = 10;
+
+interface LogbookProps extends AssetProps {
+  readonly members: readonly Named[];
+}
+
+function UseRow({ asset: { meterUnit: unit }, members, index }: LogbookProps & { readonly index: number }) {
+  const { t } = useAssetVisit();
+  const row = `uses.${index}`;
+  return (
+    <fieldset>
+      <legend>{t('equipment.uses.number', { number: index + 1 })}</legend>
+      <Row>
+        <Input name={`${row}.enterpriseId`} label={t('common.member')} options={members} blank="–" />
+        <Input name={`${row}.startsAt`} label={t('equipment.booking.from')} />
+        <Input name={`${row}.endsAt`} label={t('equipment.booking.until')} />
+      </Row>
+      {unit && (
+        <Row>
+          <Input name={`${row}.firstReading`} label={t('equipment.logbook.firstReading', { unit })} />
+          <Input name={`${row}.lastReading`} label={t('equipment.logbook.lastReading', { unit })} />
+        </Row>
+      )}
+    </fieldset>
+  );
+}
+
+export function EnterLogbook({ asset, members }: LogbookProps) {
+  const visit = useAssetVisit();
+  const { t } = visit;
+  if (!isKeeper(visit, asset) || asset.retiredAt) return null;
+  return (
+    <MenuForm
+      title={t('equipment.uses.enterSeveral')}
+      note={t('equipment.uses.enterSeveralHelp')}
+      mutation="recordPastUses"
+      row={asset.id}
+      values={{ assetId: asset.id }}
+      submit={t('equipment.uses.submitSeveral')}
+      button="plain"
+      isWide
+    >
+      <ZoneNote asset={asset} />
+      {range(rowCount).map((index) => (
+        <UseRow asset={asset} members={members} index={index} />
+      ))}
+    </MenuForm>
+  );
+}
