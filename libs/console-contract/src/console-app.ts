@@ -77,6 +77,7 @@ export interface News {
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED' | 'MARK_WITHDRAWN')
     | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'DEADLINE_MOVED' | 'BOOKING_LOST' | 'BOOKING_MISSED' | 'USE_ENTERED')
     | ('FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED' | 'QUALITY_EDITED' | 'SALES_RULE_EDITED')
+    | ('RECORD_ENTERED' | 'RECORDS_ENTERED' | 'RECORD_CORRECTED' | 'RECORD_UPHELD' | 'RECORD_REMOVED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, a payment was made, or a booking was to begin. */
   readonly at?: string;
@@ -90,6 +91,15 @@ export interface News {
     readonly before: Offer;
     readonly after: Offer;
   }[];
+  /** The member's own parts in recorded actions. `count` also includes those that are not listed. */
+  readonly recordedParts?: readonly {
+    readonly title: string;
+    readonly kind: string;
+    readonly at: string;
+    readonly quantity?: Quantity;
+    readonly amount: Readonly<Record<'amount' | 'currency', string>>;
+  }[];
+  readonly count?: number;
   /** The lines of an order by phone. */
   readonly goods?: readonly { readonly name: string; readonly quantity: Quantity }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;

@@ -4344,6 +4344,7 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'RecordProof': { name: 'RecordProof'; enumValues: 'APPROVED_BY_SELLER' | 'NO_BILL' | 'NO_COMPARISON' | 'NO_PRICE_PAPER' | 'PROVEN' | 'WRONG_DATE'; };
     'RecordRelationInput': { kind: 'INPUT_OBJECT'; name: 'RecordRelationInput'; isOneOf: false; inputFields: [{ name: 'consortiumId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'enterpriseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'outsiders'; type: { kind: 'ENUM'; name: 'Outsiders'; ofType: null; }; defaultValue: null }, { name: 'relatedId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }]; };
     'RecordRelationPayload': { kind: 'OBJECT'; name: 'RecordRelationPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'consortium': { name: 'consortium'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
@@ -4458,6 +4459,7 @@ export type introspection_types = {
       'partyName': { name: 'partyName'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'phase': { name: 'phase'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'RecordedActionPhase'; ofType: null; }; } };
       'priceAlone': { name: 'priceAlone'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'proof': { name: 'proof'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'RecordProof'; ofType: null; }; } };
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'reference': { name: 'reference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
@@ -4473,7 +4475,8 @@ export type introspection_types = {
       'total': { name: 'total'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'unit': { name: 'unit'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'viewerActions': { name: 'viewerActions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ViewerAction'; ofType: null; }; }; }; } };
-      'withdrawalReason': { name: 'withdrawalReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
+      'withdrawalReason': { name: 'withdrawalReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'withdrawnAt': { name: 'withdrawnAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
     'RecordedActionConnection': { kind: 'OBJECT'; name: 'RecordedActionConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedActionEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedAction'; ofType: null; }; }; }; } };
       'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };

@@ -12,6 +12,7 @@ const pagesByIdPrefix: Readonly<Record<string, string>> = {
   sale: 'sales',
   asset: 'equipment',
   campaign: 'campaigns',
+  recorded: 'recorded',
   consortium: 'consortia',
   meeting: 'meetings',
   mark: 'marks',
@@ -26,6 +27,7 @@ const getIdPrefix = (id: string): string => id.replace(/_.*/s, '');
  */
 function getPagePath({ subjectId: id, number: invoiceNumber, became }: News): string[] {
   if (became === 'USE_ENTERED') return ['equipment', id, 'uses'];
+  if (became === 'RECORDS_ENTERED') return ['recorded'];
   if (invoiceNumber) return ['invoices', id];
   const page = pagesByIdPrefix[getIdPrefix(id)];
   return page ? [page, id] : ['money'];
@@ -55,12 +57,19 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
 }
 
 function writeNews({ t, format, linkAs }: MemberVisit, news: News): Paragraph {
-  const { subjectId, enterpriseId, title, at, dueAt, number = '' } = news;
+  const { subjectId, enterpriseId, title, at, dueAt, number = '', count = 1 } = news;
   const isPurchaseOrRound = /^(purchase|round)_/.test(subjectId);
   const became = news.became === 'GOES_AHEAD' && isPurchaseOrRound ? 'ORDERED' : news.became;
   // The id of a credit says whether it is a dividend or a refund.
   const kind = getIdPrefix(subjectId);
-  const values = { kind, title, number, day: at ? format.day(at) : '', lastDay: dueAt ? format.lastDay(dueAt) : '' };
+  const values = {
+    kind,
+    title,
+    number,
+    count,
+    day: at ? format.day(at) : '',
+    lastDay: dueAt ? format.lastDay(dueAt) : '',
+  };
   return {
     headline: t(`message.news.${became}.subject`, values),
     sentences: [t(`message.news.${became}.text`, values)],
@@ -93,6 +102,20 @@ function describePhoneOrder({ t, format }: MemberVisit, { goods, amount }: News)
     sentences: [amount && t('message.payAtMost', { amount: format.money(amount) })],
     details: [withFullStop(lines.join('; ') || t('round.answer.EMPTY'))],
   };
+}
+
+/** States the member's own figures. Those of several records are details, which a text message leaves out. */
+function describeRecordedParts({ t, format }: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
+  const { became, recordedParts = [], count = 1, dueAt } = news;
+  const lines = (withAmounts ? recordedParts : []).map(({ title, kind, at, quantity, amount: money }) => {
+    const amount = format.money(money);
+    const figures = quantity ? t('message.amountFor', { amount, quantity: format.quantity(quantity).trim() }) : amount;
+    return count > 1 ? `${title}, ${format.day(at)}: ${figures}.` : t('message.recordedPart', { kind, figures });
+  });
+  const deadline = became !== 'RECORD_UPHELD' && dueAt && t('message.objectBy', { day: format.lastDay(dueAt) });
+  if (count === 1) return { sentences: [...lines, deadline] };
+  const rest = withAmounts && count > lines.length && t('message.more', { count: count - lines.length });
+  return { sentences: [deadline], details: [...lines, rest] };
 }
 
 /** News about a run or a use of equipment has its start in `at`, and its end in `dueAt`. */
@@ -133,6 +156,11 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
     }
     case 'PHONE_ORDER':
       return withAmounts ? describePhoneOrder(visit, news) : {};
+    case 'RECORD_ENTERED':
+    case 'RECORDS_ENTERED':
+    case 'RECORD_CORRECTED':
+    case 'RECORD_UPHELD':
+      return describeRecordedParts(visit, news, withAmounts);
     case 'PLACE_CHANGED':
       return { sentences: [place && withFullStop(t('message.collectAt', { place }))] };
     case 'PLACE_REMOVED':

@@ -74,7 +74,14 @@ export const recordedActionShape = defineDocument(
     openedAt,
     correction: managersOnly(optional(version), 'The correction that waits for approval.'),
     earlierVersions: described(Type.Array(version), 'The approved versions that were replaced, the oldest first.'),
+    withdrawnAt: optional(instantSchema, 'When it was withdrawn.'),
     withdrawalReason: managersOnly(optional(sealedText), 'Why it was withdrawn.'),
   },
 );
-export type RecordedActionDocument = ListedDocumentOf<typeof recordedActionShape>;
+export interface RecordedActionDocument extends ListedDocumentOf<typeof recordedActionShape> {
+  /** The ids of its items on accounts that are not settled yet. */
+  readonly open?: readonly string[];
+}
+
+export const hasObjection = ({ phase, parts }: RecordedActionDocument): boolean =>
+  phase === 'RECORDED' && parts.some(({ answer }) => answer === 'OBJECTED');

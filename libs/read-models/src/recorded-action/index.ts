@@ -1,3 +1,4 @@
 export * from './documents';
+export type { PartChange } from './part-changes';
 export { recordedActions } from './projection';
 export { RecordedActionQueries } from './queries';

@@ -1,19 +1,25 @@
 // Computes the read model of recorded actions. A record appears when it is proposed, so that its approver can see it.
-import { compact, omit } from 'es-toolkit';
+import { compact, omit, union, without } from 'es-toolkit';
 import {
+  account,
   calculateRecordShares,
   calculateRecordTotal,
   joinInput,
   recordedAction,
   RecordJointAction,
+  type AccountEvent,
   type ChangeEvent,
   type RecordedActionEvent,
   type RecordInput,
 } from '@jointly/domain';
 import { ifSet, orThrow, parseStreamId, sumMoney } from '@jointly/kernel';
-import { defineProjection, type Recorded, type RecordedOfType } from '@jointly/projections';
+import { defineProjection, type Documents, type Recorded, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, listed, withChangesWhere, withSealPlaces } from '../documents';
-import type { RecordedActionDocument as Document, RecordVersionDocument as Version } from './documents';
+import {
+  hasObjection,
+  type RecordedActionDocument as Document,
+  type RecordVersionDocument as Version,
+} from './documents';
 
 type Event = RecordedActionEvent | ChangeEvent;
 type Proposed = RecordedOfType<Event, 'ChangeProposed'>;
@@ -42,13 +48,24 @@ function toProposedVersion(event: Proposed): Version {
 }
 
 const toVersion = (record: Document): Version =>
-  omit(record, ['id', 'phase', 'currency', 'openedAt', 'since', 'correction', 'earlierVersions', 'withdrawalReason']);
+  omit(record, [
+    'id',
+    'phase',
+    'currency',
+    'openedAt',
+    'since',
+    'correction',
+    'earlierVersions',
+    'withdrawnAt',
+    'withdrawalReason',
+    'open',
+  ]);
 
 /** Replaces the version that a record shows. An approved one is kept among the earlier versions. */
 function withVersion(record: Document, version: Version, phase: Document['phase']): Document {
-  const { id, currency, openedAt, since } = record;
+  const { id, currency, openedAt, since, open = [] } = record;
   const earlierVersions = [...record.earlierVersions, ...(record.approvedAt ? [toVersion(record)] : [])];
-  return { ...version, id, phase, currency, openedAt, since, earlierVersions };
+  return { ...version, id, phase, currency, openedAt, since, open, earlierVersions };
 }
 
 function afterProposal(record: Document | undefined, event: Proposed): Document {
@@ -84,7 +101,12 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
     case 'ChangeRejected':
       return record.phase === 'WAITING' ? { ...record, phase: 'REJECTED' } : omit(record, ['correction']);
     case 'RecordedActionWithdrawn':
-      return { ...record, phase: 'WITHDRAWN', withdrawalReason: dataWithSealPlaces(event).reason };
+      return {
+        ...record,
+        phase: 'WITHDRAWN',
+        withdrawnAt: event.recordedAt,
+        withdrawalReason: dataWithSealPlaces(event).reason,
+      };
     case 'RecordedActionObjectedTo': {
       const { enterpriseId, reason: objection } = dataWithSealPlaces(event);
       return withParts(record, withChangesWhere(record.parts, { enterpriseId }, { answer: 'OBJECTED', objection }));
@@ -99,12 +121,38 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
   }
 }
 
+/** In `standing`, an event of an account lists the open amount of each item that it changed. */
+function noteOpenItems({ data }: Recorded<AccountEvent>, records: Documents<Document>): void {
+  if (!('standing' in data)) return;
+  for (const { action, itemId, open: openMinor } of data.standing) {
+    if (!action?.id.startsWith('recorded_')) continue;
+    records.update(action.id, ({ open = [] }) => ({
+      open: openMinor > 0 ? union(open, [itemId]) : without(open, itemId),
+    }));
+  }
+}
+
+const isOfAccount = (event: Recorded<Event | AccountEvent>): event is Recorded<AccountEvent> =>
+  parseStreamId(event.stream).category === account.category;
+
+/** What a record waits for, apart from its first approval. */
+function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
+  if (hasObjection(record)) return 'ANSWER';
+  return record.phase === 'WAITING' && record.approverIds.length > 0 ? 'FURTHER_APPROVAL' : null;
+}
+
 export const recordedActions = defineProjection({
   name: 'recordedActions',
   foldVersion: 1,
-  categories: [recordedAction.category],
-  tables: { records: listed<Document>() },
-  fold(event: Recorded<Event>, { records }) {
+  categories: [recordedAction.category, account.category],
+  tables: {
+    records: listed<Document, 'kind' | 'awaits' | 'decidedAt'>(
+      { kind: 'kind', awaits: findAwaited, decidedAt: (record) => record.withdrawnAt ?? record.approvedAt },
+      [[], ['awaits'], ['decidedAt']],
+    ),
+  },
+  fold(event: Recorded<Event | AccountEvent>, { records }) {
+    if (isOfAccount(event)) return noteOpenItems(event, records);
     const { id } = parseStreamId(event.stream);
     const record = records.get(id);
     const proposesVersion = event.type === 'ChangeProposed' && event.data.command === RecordJointAction.type;

@@ -1,14 +1,37 @@
+import { groupBy, sortBy } from 'es-toolkit';
+import { sql } from 'kysely';
+import { idsOf, type EnterpriseId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { RecordedActionDocument } from './documents';
+import { listPartChanges, type PartChange } from './part-changes';
 import type { recordedActions } from './projection';
 
 export class RecordedActionQueries {
   constructor(private readonly reader: Reader<typeof recordedActions>) {}
 
   /** Returns the latest entry first. */
-  records(page: PageRequest): Promise<Page<RecordedActionDocument>> {
-    return this.reader.newestFirst('records', page);
+  records(page: PageRequest, kind?: RecordedActionDocument['kind']): Promise<Page<RecordedActionDocument>> {
+    return this.reader.newestFirst('records', page, { kind });
+  }
+
+  withObjections(): Promise<RecordedActionDocument[]> {
+    return this.reader.find('records', { awaits: 'ANSWER' });
+  }
+
+  /** The new records that have an approval, and need another. */
+  async partlyApprovedIds(): Promise<string[]> {
+    return idsOf(await this.reader.find('records', { awaits: 'FURTHER_APPROVAL' }));
+  }
+
+  /** What was decided about a member's parts from this day on, such as "2026-11-01", the oldest first. */
+  async partChangesFrom(day: string, member: EnterpriseId): Promise<PartChange[]> {
+    const changesByMember = await this.reader.cached(['partChangesFrom', day], async () => {
+      const records = await this.reader.find('records', {}, sql`AND "decidedAt" >= ${day} ORDER BY since`);
+      const changes = records.flatMap(listPartChanges).filter(({ at }) => at >= day);
+      return groupBy(sortBy(changes, ['at']), ({ part }) => part.enterpriseId);
+    });
+    return changesByMember[member] ?? [];
   }
 
   recordsById(ids: readonly string[]): Promise<RecordedActionDocument[]> {

@@ -54,24 +54,28 @@ type Ids = Readonly<Record<string, unknown>>;
  * @param onlyMutations the mutations to check; all if absent
  */
 export async function actionsOn(
-  { aggregate, id: idField, parts }: CommandTarget,
+  { aggregate, id: idField, parts, wholeInputs }: CommandTarget,
   ids: Ids,
   viewer: Viewer,
   models: ReadModels,
   onlyMutations?: readonly string[],
 ): Promise<ViewerAction[]> {
   const partIds = (await parts?.(ids[idField] as string, models, viewer)) ?? {};
+  const inputsByType = await wholeInputs?.(ids[idField] as string, models);
   const candidates = aggregate.commands
     .filter(({ type, policies }) => isOffered(type) && !policies.includes(systemOnly))
     .filter(({ type }) => !onlyMutations || onlyMutations.includes(fieldName(type)))
-    .map((definition) => ({ definition, inputs: listInputs(definition, ids, partIds) }))
+    .map((definition) => ({
+      definition,
+      inputs: inputsByType?.[definition.type] ?? listInputs(definition, ids, partIds),
+    }))
     .filter(({ inputs }) => inputs.length > 0);
   const [firstCandidate] = candidates;
   if (!firstCandidate) return [];
   // All commands of an aggregate are decided on the same stream, so the first one is enough to find it.
-  const { definition } = firstCandidate;
+  const { definition, inputs } = firstCandidate;
   const now = models.clock.now();
-  const firstCommand = draftCommand(definition, ids, viewer, now);
+  const firstCommand = draftCommand(definition, inputs[0] ?? ids, viewer, now);
   const { stream, state } = await models.load(definition.stream(firstCommand));
   const presentState = { due: now, state };
   const futureStatesAtDeadlines = statesAtDeadlines(state as object, aggregate, stream);

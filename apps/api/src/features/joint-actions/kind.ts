@@ -43,6 +43,8 @@ export interface CommandTarget {
     models: ReadModels,
     viewer: Viewer,
   ) => Promise<Readonly<Record<string, Iterable<string>>>>;
+  /** Returns the inputs for commands that can't be tried with ids alone, by the command's type. */
+  readonly wholeInputs?: (id: string, models: ReadModels) => Promise<Readonly<Record<string, readonly object[]>>>;
 }
 
 /** A joint action as the list of its kind shows it. */
@@ -67,6 +69,8 @@ export interface Kind {
   readonly targets: readonly CommandTarget[];
   readonly list: QueryDefinition<PageArgs, Connection<Listed>>;
   readonly stages: Readonly<Record<string, ActionStage>>;
+  /** Whether money is still to be paid, for a kind whose phases don't say so. */
+  readonly isSettling?: (action: never) => boolean;
   /** Returns what a viewer may see of a joint action. Kinds with `fundingCommands` or `sharingOutCommands` need it. */
   readonly visibility?: (viewer: Viewer, id: string, models: ReadModels) => Promise<Visibility>;
   /** Returns the deadline of a joint action's present stage. */

@@ -18,8 +18,11 @@ export const kinds = (): readonly Kind[] => [...byType.values()];
 
 export const kindOf = (id: string): Kind => orThrow(byType.get(typeOfId(id)), 'the kind of a joint action');
 
-export const stageOf = ({ id, phase }: Pick<Listed, 'id' | 'phase'>): ActionStage =>
-  orThrow(kindOf(id).stages[phase], 'the stage of a phase');
+export function stageOf(action: Pick<Listed, 'id' | 'phase'>): ActionStage {
+  const { stages, isSettling } = kindOf(action.id);
+  const stage = orThrow(stages[action.phase], 'the stage of a phase');
+  return stage === 'CLOSED' && isSettling?.(action as never) ? 'SETTLING' : stage;
+}
 
 /** For `waitsFor`: the read models of all kinds, or of those that have these commands. */
 export function readModelsOfKinds(commands?: CommandTarget): () => WaitsFor {

@@ -15,6 +15,7 @@ import { isReminderHeldBack } from './held-back';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './news/edited-terms';
 import { newsOfMarks } from './news/marks';
 import { newsOfPlaces } from './news/places';
+import { newsOfRecords } from './news/records';
 import { newsOfRoundPrices } from './news/round-prices';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './news/money';
@@ -110,6 +111,7 @@ const newsFinders = [
   newsOfDismissedNotices,
   newsOfInvoices,
   newsOfMarks,
+  newsOfRecords,
 ];
 
 /** Finds all news of these members, as topics. */

@@ -1,7 +1,7 @@
 // The list of proposals: those that wait for the viewer, or all that they may see. A proposal is an entry that takes
 // effect only once a second person has approved it.
 import { ID } from '@nestjs/graphql';
-import { flatMapAsync, uniq } from 'es-toolkit';
+import { flatMapAsync, partition, sortBy, uniq } from 'es-toolkit';
 import { proposalKindSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet } from '@jointly/kernel';
@@ -17,6 +17,7 @@ import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offic
 import { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, maySee, withOwnInvolvement } from './rights';
+import { createRecordFilter, isAboutRecord } from './waiting-records';
 
 class ProposalsArgs implements ListPage {
   first?: number | null;
@@ -30,8 +31,14 @@ class ProposalsArgs implements ListPage {
   @OptionalArg(Boolean, 'True for the viewer’s own proposals only.')
   mine?: boolean | null;
 
-  @OptionalArg(ID, 'With `statuses` or `mine`: only those about this joint action, agreement or dispute.')
+  @OptionalArg(
+    ID,
+    'With `statuses`, `mine` or `aboutRecords`: only those about this joint action, agreement or dispute.',
+  )
   about?: string | null;
+
+  @OptionalArg(Boolean, 'True for only those about recorded actions, and false for all others.')
+  aboutRecords?: boolean | null;
 }
 
 class AllProposalsArgs extends PageArgs {
@@ -50,7 +57,7 @@ const toFilter = <Value>(values: readonly Value[] | null | undefined) => (values
 
 export const proposalList = defineField('Query', 'proposals', {
   description:
-    'The proposals that wait for the viewer’s decision, the oldest first. Use `decide` to decide on them. With `statuses` or `mine`: all that the viewer proposed or decided, or that are about things that they may read, the newest first.',
+    'The proposals that wait for the viewer’s decision, the oldest first, with at most 50 about recorded actions. Use `decide` to decide on them. With `statuses` or `mine`: all that the viewer proposed or decided, or that are about things that they may read, the newest first.',
   type: [proposalShape],
   args: ProposalsArgs,
   pageSize: maxProposals,
@@ -59,6 +66,7 @@ export const proposalList = defineField('Query', 'proposals', {
   async answer(viewer, args, models): Promise<ProposalDocument[]> {
     const isSearch = Boolean(args.statuses?.length) || args.mine;
     const namedIds = await listIdsToMatch(viewer, args, models);
+    const readWaiting = createWaitingReader(args, viewer, models);
     const proposals: ProposalDocument[] = [];
     const wantedCount = upToPage(args).first;
     // The cursor is the number of the event that made the last proposal of the previous page (its `since`).
@@ -68,7 +76,7 @@ export const proposalList = defineField('Query', 'proposals', {
       const request = { first: maxProposals, ...ifSet({ after }) };
       const page = isSearch
         ? await searchProposals(request, namedIds, args, viewer, models)
-        : await readWaitingProposals(request, args, viewer, models);
+        : await readWaiting(request);
       proposals.push(...page.visible);
       if (!page.hasNextPage) break;
       after = page.entries.at(-1)?.since;
@@ -101,20 +109,28 @@ async function searchProposals(
 ) {
   const filter = { status: toFilter(args.statuses), kind: toFilter(args.kinds), about: args.about ?? undefined };
   const page = await models.proposals.list(request, filter, namedIds);
-  const listed = await filterAsync(page.entries, (proposal) => isListed(proposal, args, viewer, models));
+  const listed = await filterAsync(keepAskedSort(page.entries, args.aboutRecords), (proposal) =>
+    isListed(proposal, args, viewer, models),
+  );
   return { ...page, visible: await withOwnInvolvement(listed, viewer, models) };
 }
 
-/** Reads a page of open proposals. `visible` has those of its entries on which the viewer can decide. */
-async function readWaitingProposals(
-  request: ProposalPageRequest,
-  args: ProposalsArgs,
-  viewer: Viewer,
-  models: ReadModels,
-) {
-  const page = await models.proposals.openFor(viewer.person, request, toFilter(args.kinds));
-  return { ...page, visible: await keepDecidable(page.entries, viewer, models) };
+/** Returns a function that reads a page of open proposals. `visible` has those on which the viewer can decide. */
+function createWaitingReader({ kinds, about, aboutRecords }: ProposalsArgs, viewer: Viewer, models: ReadModels) {
+  const keepOwn = (proposals: readonly ProposalDocument[]) => keepDecidable(proposals, viewer, models);
+  const keepOwnRecords = createRecordFilter(keepOwn, models);
+  return async (request: ProposalPageRequest) => {
+    const page =
+      aboutRecords && about
+        ? await models.proposals.open(request, about)
+        : await models.proposals.openFor(viewer.person, request, toFilter(kinds));
+    const [records, others] = partition(keepAskedSort(page.entries, aboutRecords), isAboutRecord);
+    return { ...page, visible: sortBy([...(await keepOwn(others)), ...(await keepOwnRecords(records))], ['since']) };
+  };
 }
+
+const keepAskedSort = (proposals: readonly ProposalDocument[], aboutRecords: ProposalsArgs['aboutRecords']) =>
+  typeof aboutRecords === 'boolean' ? proposals.filter((entry) => isAboutRecord(entry) === aboutRecords) : proposals;
 
 /**
  * An imported list of members can create thousands of proposals of these kinds. `WORD` is a command that an officer

@@ -1,8 +1,8 @@
 // How recorded actions appear in the list of joint actions and among people's tasks.
-import { recordedAction } from '@jointly/domain';
 import type { RecordedActionPhase } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { recordList } from './record.fields';
+import { findObjectionsToAnswer, hasOpenItems, listRecordSteps, recordCommands } from './tasks';
 
 const stages: Readonly<Record<RecordedActionPhase, ActionStage>> = {
   WAITING: 'PREPARING',
@@ -13,8 +13,10 @@ const stages: Readonly<Record<RecordedActionPhase, ActionStage>> = {
 
 export const recordedActionKind: Kind = {
   type: 'RecordedAction',
-  targets: [{ aggregate: recordedAction, id: 'recordId' }],
+  targets: [recordCommands],
   list: recordList,
   stages,
-  tasks: [],
+  isSettling: hasOpenItems,
+  steps: listRecordSteps,
+  tasks: [findObjectionsToAnswer],
 };

@@ -8,11 +8,12 @@ import { collectFields } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { RegisterKind } from '../joint-actions/kinds';
 import { recordedActionKind } from './kind';
+import * as proofFields from './proof.fields';
 import * as recordFields from './record.fields';
 import { recordMutation, returns } from './record.mutations';
 
 /** Two officers record a joint action that has happened. */
-@Module({ providers: [recordMutation, ...collectFields(recordFields)] })
+@Module({ providers: [recordMutation, ...collectFields(proofFields, recordFields)] })
 @RegisterCommands(recordedAction, returns)
 @RegisterKind(recordedActionKind)
 @RegisterEntities({

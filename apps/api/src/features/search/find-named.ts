@@ -1,8 +1,8 @@
 // Finds members, suppliers and joint actions in the lists that the viewer may read.
-import { flatMapAsync, mapAsync } from 'es-toolkit';
+import { compact, flatMapAsync, mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import type { Money } from '@jointly/kernel';
-import { wholeList } from '@jointly/read-models';
+import { wholeList, type RecordedActionDocument } from '@jointly/read-models';
 import { Fault } from '../../core/http/fault';
 import { filterAsync } from '../../core/queries/filter-async';
 import { findPart } from '../../core/rights/taking-part';
@@ -86,6 +86,15 @@ async function loadInvoices(viewer: Viewer, action: Listed & { invoices?: Invoic
   return purchase?.invoices ?? [];
 }
 
+const isRecord = (action: Listed): action is RecordedActionDocument => action.id.startsWith('recorded_');
+
+/** A record may post nothing, so its invoice and an unregistered party can be found only through it. */
+function toRecordCandidate(document: RecordedActionDocument): Candidate {
+  const { title, partyName, reference, total } = document;
+  const texts = { names: compact([title, partyName]), numbers: compact([reference]), amounts: compact([total]) };
+  return { group: 'JOINT_ACTIONS', document, found: toFindable(texts) };
+}
+
 /**
  * Lists the joint actions and quality marks. The viewer's audit permit is ignored here, since each search would
  * otherwise be recorded as an auditor's look at every joint action.
@@ -97,6 +106,7 @@ async function listJointActions({ person }: Viewer, models: ReadModels): Promise
     ...((await list.answer(viewer, everything, models)).nodes as readonly Listed[]),
   ]);
   return mapAsync(actions, async (document) => {
+    if (isRecord(document)) return toRecordCandidate(document);
     const invoices = await loadInvoices(viewer, document, models);
     const numbers = invoices.map(({ number }) => number);
     const amounts = invoices.map(({ total }) => total);

@@ -1,0 +1,44 @@
+// Tells a member its own part in a recorded action. The new records of one day are one piece of news, so that an
+// imported list costs one message.
+import { groupBy, partition } from 'es-toolkit';
+import { formatMoney } from '@jointly/kernel';
+import type { PartChange } from '@jointly/read-models';
+import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
+
+/** The most parts that one piece of news lists. The member's page has all. */
+const mostListed = 30;
+
+const dayOf = (at: string): string => at.slice(0, 10);
+
+const describePart = ({ title, kind, happenedAt, unit = '', part: { amount, quantity } }: PartChange) => ({
+  title,
+  kind,
+  at: happenedAt,
+  amount: { amount: formatMoney(amount), currency: amount.currency },
+  ...(quantity && { quantity: { value: quantity, unit } }),
+});
+
+function toNews(changes: readonly PartChange[], latest: PartChange): FoundNews {
+  const { recordId: subjectId, title, happenedAt, change, part } = latest;
+  return {
+    subjectId,
+    title,
+    became: changes.length > 1 ? 'RECORDS_ENTERED' : `RECORD_${change}`,
+    version: latest.at,
+    at: happenedAt,
+    count: changes.length,
+    recordedParts: changes.slice(-mostListed).map(describePart),
+    ...(part.objectUntil && { dueAt: part.objectUntil }),
+  };
+}
+
+export const newsOfRecords: FindNews = async (member, models) => {
+  // Whole days are read. Otherwise the rest of a day's records would become other news after a week.
+  const changes = await models.recordedActions.partChangesFrom(dayOf(startOfNews(models)), member);
+  const [entries, laterChanges] = partition(changes, ({ change }) => change === 'ENTERED');
+  const entriesByDay = Object.values(groupBy(entries, ({ at }) => dayOf(at)));
+  return [...entriesByDay, ...laterChanges.map((change) => [change])].flatMap((group) => {
+    const latest = group.at(-1);
+    return latest && isRecent(latest.at, models) ? toNews(group, latest) : [];
+  });
+};

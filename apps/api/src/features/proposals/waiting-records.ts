@@ -1,0 +1,41 @@
+// An imported list makes hundreds of records wait at once. They must neither hide other proposals nor slow every page.
+import type { RecordInput } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { ProposalDocument } from '@jointly/read-models';
+
+/** As many as one `decide` takes. */
+const mostRecords = 50;
+
+type KeepDecidable = (proposals: readonly ProposalDocument[]) => Promise<ProposalDocument[]>;
+
+export const isAboutRecord = ({ subjectId }: ProposalDocument): boolean => subjectId.startsWith('recorded_');
+
+/** One person's new records that post nothing have the same first approvers. Any other proposal is a group of its own. */
+function findGroup({ id, subjectId, proposedById, data }: ProposalDocument, partlyApproved: readonly string[]): string {
+  const { settlement, corrects, clusterId } = (data['said'] ?? {}) as Partial<RecordInput>;
+  const isPlain = settlement === 'OUTSIDE' && !corrects && !partlyApproved.includes(subjectId);
+  return isPlain ? `${proposedById} ${clusterId}` : id;
+}
+
+/**
+ * Returns a filter for the pages of one list, which keeps the first records that the viewer can decide on. It skips a
+ * whole group if the viewer can't decide on the group's first record.
+ */
+export function createRecordFilter(keepDecidable: KeepDecidable, models: ReadModels): KeepDecidable {
+  const isGroupOpen = new Map<string, boolean>();
+  let room = mostRecords;
+  return async (proposals) => {
+    if (proposals.length === 0) return [];
+    const partlyApproved = await models.recordedActions.partlyApprovedIds();
+    const kept: ProposalDocument[] = [];
+    for (const proposal of proposals) {
+      const group = findGroup(proposal, partlyApproved);
+      if (room === 0 || isGroupOpen.get(group) === false) continue;
+      const decidable = await keepDecidable([proposal]);
+      if (!isGroupOpen.has(group)) isGroupOpen.set(group, decidable.length > 0);
+      room -= decidable.length;
+      kept.push(...decidable);
+    }
+    return kept;
+  };
+}

@@ -1,0 +1,36 @@
+// What officers have to do in recorded actions. Members have no task, since a record asks for no answer.
+import { recordedAction, RecordJointAction } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { hasObjection, type RecordedActionDocument } from '@jointly/read-models';
+import { filterAsync } from '../../core/queries/filter-async';
+import type { CommandTarget, Steps } from '../joint-actions/kind';
+import type { FindTasks } from '../joint-actions/tasks';
+
+export const recordCommands: CommandTarget = {
+  aggregate: recordedAction,
+  id: 'recordId',
+  // A correction is tried with the record as it is.
+  async wholeInputs(id, models) {
+    const records = await models.recordedActions.recordsById([id]);
+    return { [RecordJointAction.type]: records.map((record) => ({ ...record, corrects: id })) };
+  },
+};
+
+export const hasOpenItems = ({ open = [] }: RecordedActionDocument): boolean => open.length > 0;
+
+/** An objection is answered with `recordJointAction`, which corrects the record or upholds it. */
+export const listRecordSteps = (_id: string, _models: ReadModels, record: RecordedActionDocument): Steps => [
+  record.phase === 'WAITING' && 'decide',
+  hasObjection(record) && 'recordJointAction',
+  hasOpenItems(record) && 'enterPayments',
+];
+
+/** Asks coordinators and treasurers to answer each objection, unless a change of its record waits already. */
+export const findObjectionsToAnswer: FindTasks = async ({ viewer, models }) => {
+  if (!viewer.hasOfficeAnywhere) return [];
+  const records = await filterAsync(await models.recordedActions.withObjections(), async ({ id }) => {
+    const { entries: waitingChanges } = await models.proposals.open({ first: 1 }, id);
+    return waitingChanges.length === 0 && (await viewer.within(id)).isCoordinatorOrTreasurer;
+  });
+  return records.map(({ id }) => ({ command: 'recordJointAction', dueAt: null, subjectId: id }));
+};

@@ -1,0 +1,41 @@
+// Finds what each decision on a record meant for each member, so that only those concerned are told.
+import { differenceBy, isEqual, omit } from 'es-toolkit';
+import type { Instant } from '@jointly/kernel';
+import type { RecordedActionDocument, RecordVersionDocument as Version } from './documents';
+
+type Part = Version['parts'][number];
+
+export interface PartChange extends Pick<Version, 'title' | 'kind' | 'happenedAt' | 'unit'> {
+  readonly recordId: string;
+  readonly change: 'ENTERED' | 'CORRECTED' | 'UPHELD' | 'REMOVED';
+  readonly at: Instant;
+  readonly part: Part;
+}
+
+const figuresOf = (part: Part) => omit(part, ['answer', 'objection', 'objectUntil']);
+
+function compareParts(before: Part | undefined, after: Part): PartChange['change'] | undefined {
+  if (!before) return 'ENTERED';
+  if (before.answer === 'OBJECTED' && after.answer === 'UPHELD') return 'UPHELD';
+  // A member is asked again after a change of the day or of the billing too.
+  const isAskedAgain = after.answer !== 'OBJECTED' && before.objectUntil !== after.objectUntil;
+  return isAskedAgain || !isEqual(figuresOf(before), figuresOf(after)) ? 'CORRECTED' : undefined;
+}
+
+/** Returns the changes of all versions, the oldest first. A withdrawal counts as a version without parts. */
+export function listPartChanges(record: RecordedActionDocument): PartChange[] {
+  const withdrawal: Version[] = record.withdrawnAt ? [{ ...record, parts: [], approvedAt: record.withdrawnAt }] : [];
+  const versions = [...record.earlierVersions, record, ...withdrawal];
+  return versions.flatMap(({ title, kind, happenedAt, unit, approvedAt: at, parts }, index) => {
+    if (!at) return [];
+    const earlierParts = versions[index - 1]?.parts ?? [];
+    const earlierByMember = new Map(earlierParts.map((part) => [part.enterpriseId, part]));
+    const describe = (part: Part, change: PartChange['change'] | undefined): PartChange[] =>
+      change ? [{ recordId: record.id, title, kind, happenedAt, ...(unit && { unit }), change, at, part }] : [];
+    const removedParts = differenceBy(earlierParts, parts, ({ enterpriseId }) => enterpriseId);
+    return [
+      ...parts.flatMap((part) => describe(part, compareParts(earlierByMember.get(part.enterpriseId), part))),
+      ...removedParts.flatMap((part) => describe(part, 'REMOVED')),
+    ];
+  });
+}
