@@ -56,7 +56,7 @@ export const periodResultsShape = Type.Object({
   ),
   tookPart: described(
     ratioShape,
-    'The enterprises that met at least one obligation in the period, on time or late, of these and of all others that were members at any time in it. `total.participants` counts those that did something, whether or not they have paid.',
+    'The enterprises that met at least one obligation in the period, on time or late, or took part in a recorded action, of these and of all others that were members at any time in it. `total.participants` counts those that did something, whether or not they have paid.',
   ),
   inactive: described(Type.Array(inactiveShape), 'The members of the period that met no obligation in it.'),
   funnel: described(

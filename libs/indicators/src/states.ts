@@ -84,7 +84,7 @@ export function foldFacts<State>(fold: Fold<State>, facts: Iterable<Fact>): Stat
 
 /** The facts that each figure is folded from. */
 export const factsOfFigure = {
-  PARTICIPATION: ['invited', 'responded', 'intended', 'committed', 'membership', 'duplicate'],
+  PARTICIPATION: ['invited', 'responded', 'intended', 'committed', 'recorded', 'membership', 'duplicate'],
   SAVINGS: ['baselineLocked', 'saving'],
   RELIABILITY: [
     'obligationDue',

@@ -430,6 +430,7 @@ export type introspection_types = {
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'paymentAccount': { name: 'paymentAccount'; type: { kind: 'OBJECT'; name: 'PaymentAccount'; ofType: null; } };
       'proposedPaymentAccount': { name: 'proposedPaymentAccount'; type: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; } };
+      'resultsStartAt': { name: 'resultsStartAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'roles': { name: 'roles'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RoleGrant'; ofType: null; }; }; }; } };
       'rules': { name: 'rules'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AssociationRules'; ofType: null; }; } };
       'timeZone': { name: 'timeZone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
@@ -3664,6 +3665,7 @@ export type introspection_types = {
       'months': { name: 'months'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MonthResults'; ofType: null; }; }; }; } };
       'periodEndsAt': { name: 'periodEndsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'periodStartsAt': { name: 'periodStartsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'recorded': { name: 'recorded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; }; } };
       'runningCosts': { name: 'runningCosts'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PeriodSavings'; ofType: null; }; }; }; } };
       'tookPart': { name: 'tookPart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
@@ -4791,7 +4793,9 @@ export type introspection_types = {
       'dividends': { name: 'dividends'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'dues': { name: 'dues'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'earned': { name: 'earned'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'earnedOutside': { name: 'earnedOutside'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'invested': { name: 'invested'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'paidOutside': { name: 'paidOutside'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'unpaid': { name: 'unpaid'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'writtenOff': { name: 'writtenOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'ResultHeading': { name: 'ResultHeading'; enumValues: 'BILLED' | 'DIVIDENDS' | 'DUES' | 'EARNED' | 'INVESTED'; };

@@ -35,7 +35,7 @@ export const openedStates = ({ streams }: Opening): StreamState[] =>
 
 /** The categories of streams whose state the results follow from. */
 export const carriedCategories: ReadonlySet<string> = new Set(
-  'account bulkPurchase campaign funding jointSale orderRound sharedAsset'.split(' '),
+  'account bulkPurchase campaign funding jointSale orderRound recordedAction sharedAsset'.split(' '),
 );
 
 /** What an event posts to the association's own book. Items in the books of consortia name their `book`. */

@@ -2,6 +2,7 @@
 // under a heading such as "billed" or "earned". A `borne` fact is a cost that the association bears itself.
 // An item's `left` is the part that was not reversed, `open` the unsettled part, and `lost` the part that was written
 // off. `against` is the ledger account on the other side of the item.
+import { kindOfAction } from '@jointly/indicators';
 import {
   ifSet,
   sumMinor,
@@ -79,7 +80,7 @@ function findHeading({ itemId, action, against = '' }: Item): AccountHeading | u
   if (action.kind === 'consortium' || isOfFunding(action)) return undefined;
   const ownersPartSuffix = ownersPartId('');
   const isIncomeOfAssetOwner = itemId.includes(ownersPartSuffix);
-  return action.kind === 'jointSale' || isIncomeOfAssetOwner ? 'earned' : 'billed';
+  return kindOfAction(action) === 'JOINT_SALE' || isIncomeOfAssetOwner ? 'earned' : 'billed';
 }
 
 /**

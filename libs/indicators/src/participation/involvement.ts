@@ -1,5 +1,5 @@
 // Folds facts into the state of the participation indicator: how far each enterprise got in each joint action.
-import type { ActionRef, EnterpriseId, Fact } from '@jointly/kernel';
+import type { ActionRef, EnterpriseId, Fact, Instant } from '@jointly/kernel';
 import { noteDuty, type Duties, isMissed, type Duty } from './duties';
 import { actionKey, type ByParty } from '../scope';
 
@@ -23,6 +23,8 @@ export interface Involvement {
   readonly isMoved?: boolean;
   /** Whether the enterprise was registered twice, and this entry was merged into the other one. */
   readonly isDuplicate?: boolean;
+  /** Only in a record: the days on which it took part. A record has none of the other steps. */
+  readonly recordedDays?: readonly Instant[];
 }
 
 export type ParticipationState = ByParty<Involvement>;
@@ -61,6 +63,8 @@ function deriveChanges(fact: Fact, involvement: Involvement | undefined): Partia
       const declineReason = fact.response === 'DECLINED' ? (fact.reason ?? '') : null;
       return { response: fact.response, declineReason, isMoved: false };
     }
+    case 'recorded':
+      return { recordedDays: fact.times };
     case 'intended':
       return { intended: true };
     case 'committed': {
@@ -99,4 +103,10 @@ export function listQualifyingDuties({ withdrawn, obligations }: Involvement): D
   const nonPayments = duties.filter((duty) => duty.of !== 'PAYMENT');
   const hasStayedAway = nonPayments.some(isMissed) && nonPayments.every((duty) => duty.metAt === null);
   return hasStayedAway ? [] : duties;
+}
+
+/** Counts the joint actions. A record counts only while somebody's part in it does. */
+export function countActions(involvements: readonly Involvement[]): number {
+  const standing = involvements.filter(({ recordedDays }) => recordedDays?.length !== 0);
+  return new Set(standing.map(({ action }) => action.id)).size;
 }

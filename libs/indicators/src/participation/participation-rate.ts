@@ -3,7 +3,7 @@ import { ratio, type Ratio } from '../figure';
 import { listEligibleMembers, type MembershipState, type Period } from './membership';
 import { type Involvement, type ParticipationState, listQualifyingDuties } from './involvement';
 
-/** An enterprise met one of its obligations at this time. */
+/** An enterprise met one of its obligations at this time, or took part in a recorded action. */
 interface Fulfilment {
   readonly enterprise: EnterpriseId;
   readonly metAt: Instant;
@@ -13,7 +13,8 @@ interface Fulfilment {
 export function listFulfilments(involvements: readonly Involvement[], { from, until }: Period): Fulfilment[] {
   const fulfilments: Fulfilment[] = [];
   for (const involvement of involvements) {
-    for (const { metAt } of listQualifyingDuties(involvement)) {
+    const times = involvement.recordedDays ?? listQualifyingDuties(involvement).map(({ metAt }) => metAt);
+    for (const metAt of times) {
       const isMetInPeriod = metAt !== null && metAt >= from && metAt < until;
       if (isMetInPeriod) fulfilments.push({ enterprise: involvement.enterprise, metAt });
     }

@@ -4,7 +4,7 @@ import { described, groupBy, named, orThrow, type EnterpriseId, type Instant } f
 import { computed, count, enterpriseId, ratio, ratioShape, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
 import { addCounts, type Counts } from './count-timeline';
-import { noteInvolvement, type Involvement, type ParticipationState } from './involvement';
+import { countActions, noteInvolvement, type Involvement, type ParticipationState } from './involvement';
 import { countInvolvement, deriveSteps } from './steps';
 
 // The participation figure counts how far enterprises get in joint actions, in four steps: invited, responded,
@@ -40,7 +40,7 @@ export const memberParticipationShape = named(
     committed: described(count, 'Committed in so many.'),
     tookPart: described(
       count,
-      'Met at least one obligation in so many, on time or late. A promise alone is not enough. `ResultRow.actions` counts those in which it did something.',
+      'Met at least one obligation in so many, on time or late, or has a row in their record. A promise alone is not enough. `ResultRow.actions` counts those in which it did something.',
     ),
     fulfilled: described(count, 'Met every obligation in so many.'),
     obligations: described(
@@ -68,7 +68,7 @@ export const participationShape = named(
   'Participation',
   'Who takes part, and how far.',
   Type.Object({
-    actions: described(count, 'Joint actions that anybody was asked to.'),
+    actions: described(count, 'Joint actions that anybody was asked to, and those that were recorded afterwards.'),
     funnel: described(funnelShape, 'From invitations to what was kept.'),
     declined: described(Type.Array(declineCountShape), 'Why invitations were declined.'),
     obligations: described(
@@ -90,7 +90,7 @@ export const participation: Indicator<ParticipationState, void, Participation> =
   evolve: noteInvolvement,
   view(state, asOf) {
     const involvements = Object.values(state);
-    const actions = new Set(involvements.map(({ action }) => action.id)).size;
+    const actions = countActions(involvements);
     const members = sumByMember(countStepsPerAction(involvements, asOf));
     return buildParticipationFigure({ actions, declined: countDeclines(involvements), members }, asOf);
   },
@@ -164,7 +164,7 @@ export function buildParticipationFigure({ members, ...totals }: ParticipationTo
 
 /** Lists the enterprises that are involved in any joint action, in the order of their ids. */
 export function buildMemberFigures(members: ReadonlyMap<EnterpriseId, Counts>): MemberParticipation[] {
-  const involvedMembers = [...members].filter(([, { invited = 0 }]) => invited > 0);
+  const involvedMembers = [...members].filter(([, { invited = 0, tookPart = 0 }]) => invited + tookPart > 0);
   return sortBy(involvedMembers, [([id]) => id]).map(([id, counts]) => toMemberParticipation(id, counts));
 }
 

@@ -12,7 +12,8 @@ import { type Involvement, listQualifyingDuties, isMistaken } from './involvemen
  * Counts what one involvement contributes at `asOf`. An involvement that was entered by mistake counts as no piece.
  */
 export function countInvolvement(involvement: Involvement, asOf: Instant): Counts {
-  const { response, intended, committed } = involvement;
+  const { response, intended, committed, recordedDays } = involvement;
+  if (recordedDays) return { recorded: recordedDays.length };
   const countedDuties = Object.values(involvement.obligations).filter((duty) => isCounted(duty, asOf));
   const payments = countedDuties.filter((duty) => duty.of === 'PAYMENT');
   const hasResponded = response !== null || intended;
@@ -42,7 +43,7 @@ function isCounted(duty: Duty, asOf: Instant): boolean {
  * @param sums the counts of all pieces, added up
  */
 export function deriveSteps(sums: Counts): Counts {
-  const { pieces = 0, responded = 0, committed = 0, payments = 0, onTime = 0 } = sums;
+  const { pieces = 0, responded = 0, committed = 0, payments = 0, onTime = 0, recorded = 0 } = sums;
   const { due = 0, fulfilled: met = 0, kept: metAndQualifying = 0 } = sums;
   const hasTakenPart = metAndQualifying > 0;
   const hasFulfilled = hasTakenPart && met === due;
@@ -53,7 +54,7 @@ export function deriveSteps(sums: Counts): Counts {
     invited: isInvolved ? 1 : 0,
     responded: hasResponded ? 1 : 0,
     committed: hasCommitted ? 1 : 0,
-    tookPart: hasTakenPart ? 1 : 0,
+    tookPart: hasTakenPart || recorded > 0 ? 1 : 0,
     fulfilled: hasFulfilled ? 1 : 0,
     due,
     met,

@@ -8,6 +8,8 @@ import type { AccountHeading, ActionRef, AmountAlone, EnterpriseId, Instant } fr
  */
 export type ResultAmounts = Record<
   | AccountHeading
+  | 'paidOutside'
+  | 'earnedOutside'
   | 'unpaid'
   | 'writtenOff'
   | 'costAlone'

@@ -50,7 +50,8 @@ export function linesOfFacts(
     // `StandingFacts` keeps only the facts that no later fact has replaced.
     const facts = new StandingFacts(factsOfAction);
     const savings = version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId));
-    return [...buildDeedLines(facts), ...buildContributionLines(facts), ...savings, ...buildAccountLines(facts)];
+    const bills = [...buildAccountLines(facts), ...buildOutsideLines(facts)];
+    return [...buildDeedLines(facts), ...buildContributionLines(facts), ...savings, ...bills];
   });
   return lines.filter(hasAnyAmount);
 }
@@ -105,6 +106,16 @@ function buildAccountLines(facts: StandingFacts): ResultLine[] {
     };
     const at = heading === 'dividends' ? item.at : facts.dateOf(item);
     return { action, enterprise, at, amounts };
+  });
+}
+
+/** Builds one line for what each member paid or earned in a record that posted nothing. */
+function buildOutsideLines(facts: StandingFacts): ResultLine[] {
+  const uses = facts.named('compared').filter(({ isSettledOutside }) => isSettledOutside);
+  return uses.map((use) => {
+    const { action, enterprise, bill } = use;
+    const amounts = bill < 0 ? { earnedOutside: -bill } : { paidOutside: bill };
+    return { action, enterprise, at: facts.dateOf(use), amounts };
   });
 }
 

@@ -28,6 +28,14 @@ const accountShape = named(
     dues: described(moneySchema, 'Dues and joining fees, less what was written off. They belong to no joint action.'),
     unpaid: described(moneySchema, 'What members still owe of all these, whether or not it is due.'),
     writtenOff: described(moneySchema, 'What members owed of all these, and will not pay.'),
+    paidOutside: described(
+      moneySchema,
+      'What members paid in recorded actions that were settled outside these books, with tax. It is on no account.',
+    ),
+    earnedOutside: described(
+      moneySchema,
+      'What members earned in recorded sales that were settled outside these books.',
+    ),
   }),
 );
 
@@ -73,7 +81,7 @@ export const resultRowShape = named(
     reportedSales: described(moneySchema, 'What members say that they sold because of campaigns. It is in no total.'),
     participants: described(
       ratioShape,
-      'The enterprises that got goods, used or funded a machine, delivered to a sale, joined a campaign, bought a share or voted, of these and all others that were members at any time in the period. `tookPart` counts those that met an obligation instead.',
+      'The enterprises that got goods, used or funded a machine, delivered to a sale, joined a campaign, bought a share, voted or have a row in a recorded action, of these and all others that were members at any time in the period. `tookPart` counts those that met an obligation instead.',
     ),
     actions: described(count, 'The joint actions in which these enterprises did so.'),
     kept: described(

@@ -4,6 +4,7 @@ import { camelCase, orderBy, uniq } from 'es-toolkit';
 import { addTo, groupBy, money, type ActionRef, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
 import type { SavingChange } from '../savings/period-savings';
+import { isRecorded } from '../scope';
 import type { ResultLine } from './line';
 import { jointActionKindSchema, type JointActionKind, type ResultRow } from './row-shape';
 import { ResultSums } from './sums';
@@ -11,8 +12,16 @@ import { ResultSums } from './sums';
 const kinds = Object.keys(jointActionKindSchema.words) as JointActionKind[];
 
 /** Returns the API's name for the kind of a joint action. It is null for dues, which belong to no joint action. */
-export const kindOfAction = ({ kind }: Pick<ActionRef, 'kind'>): JointActionKind | null =>
-  kindsByCategory.get(kind) ?? null;
+export const kindOfAction = (action: ActionRef): JointActionKind | null =>
+  (isRecorded(action) ? kindsOfRecords[action.id.split('_')[1] ?? ''] : kindsByCategory.get(action.kind)) ?? null;
+
+/** The id of a record names its kind, as in "recorded_sale_4f2a". */
+const kindsOfRecords: Readonly<Record<string, JointActionKind>> = {
+  purchase: 'BULK_PURCHASE',
+  sale: 'JOINT_SALE',
+  campaign: 'CAMPAIGN',
+  machine: 'SHARED_ASSET',
+};
 
 const kindsByCategory = new Map(kinds.map((kind) => [camelCase(kind), kind]));
 
@@ -51,6 +60,11 @@ export interface ResultSheet {
 
 export const totalRow = (sheet: ResultSheet, lines = sheet.lines): ResultRow =>
   addUpResults(lines, sheet.currency, sheet.membersDuring(sheet.period));
+
+export function recordedRow(sheet: ResultSheet): ResultRow {
+  const linesOfRecords = sheet.lines.filter(({ action }) => isRecorded(action));
+  return totalRow(sheet, linesOfRecords);
+}
 
 export function rowsByMonth(sheet: ResultSheet): ResultRow[] {
   const { lines, currency, period, monthEnds } = sheet;

@@ -73,6 +73,8 @@ export class ResultSums {
         dues: amount('dues'),
         unpaid: amount('unpaid'),
         writtenOff: amount('writtenOff'),
+        paidOutside: amount('paidOutside'),
+        earnedOutside: amount('earnedOutside'),
       },
     };
   }

@@ -28,7 +28,7 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
     const key = `${actionKey(action)}/${enterprise}/${stage}/${basis}`;
     const isReplaced = (line: SavingLine, lineKey: string) => lineKey === key || line.factId === fact.supersedes;
     const remainingLines = omitBy(state, isReplaced) as SavingsState;
-    if (isTakenBack(fact)) return remainingLines;
+    if (fact.isWithdrawn || isTakenBack(fact)) return remainingLines;
     const newLine: SavingLine = {
       factId,
       action,

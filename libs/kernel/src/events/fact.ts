@@ -52,6 +52,8 @@ export type FactBody =
       readonly response: 'JOINED' | 'DECLINED' | 'NONE';
       readonly reason?: string;
     }
+  /** The days on which the enterprise took part, by a record that was made afterwards. Empty if it did not after all. */
+  | { readonly fact: 'recorded'; readonly enterprise: EnterpriseId; readonly times: readonly Instant[] }
   | { readonly fact: 'intended'; readonly enterprise: EnterpriseId; readonly quantity?: Quantity }
   | {
       readonly fact: 'committed';
@@ -169,6 +171,8 @@ export type FactBody =
       readonly subsidy?: Money;
       /** The suppliers' tax that the member pays on top of `jointCost`, in minor units. Early statements count it. */
       readonly tax?: number;
+      /** Set if this saving no longer counts, and no other takes its place. */
+      readonly isWithdrawn?: true;
     }
   /** How much the enterprise has committed itself to pay, and the part of it that is secured. */
   | {
@@ -190,6 +194,10 @@ export type FactBody =
       readonly parties: readonly string[];
       /** Set if these parties replace those of the joint action's earlier tie. */
       readonly isCorrection?: true;
+      /** The day of a joint action that was recorded afterwards. */
+      readonly happenedAt?: Instant;
+      /** Set if one of the parties let its machine to the others. */
+      readonly isHire?: true;
     };
 
 /** A fact as it is stored. Facts are never changed: a correction names the fact that it supersedes. */

@@ -32,6 +32,10 @@ interface MemberFacts {
     tax?: number;
     /** In a round: the `net` bill for things without a hard baseline, and how much of it the association keeps. */
     uncompared?: { net: number; kept: number };
+    /** In a record: what a grant paid for the member's things, beside its bill. */
+    subsidy?: number;
+    /** In a record: set if the bill is on no account. */
+    isSettledOutside?: boolean;
   };
   /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets. */
   accrued: { id: string; minor: number; rent: number; at: Instant; invoice?: string };

@@ -116,7 +116,7 @@ describe('The indicators of an association', () => {
 
   it('give the participation rate among those who were members long enough', async () => {
     const period = { from: instant('2026-01-01'), until: later(instant('2026-01-01'), days(90)) };
-    const { figure } = await lookAt(story, ({ indicators }) => indicators.participationRate(period));
+    const figure = await lookAt(story, ({ periods }) => periods.participationRate(period));
     expect(figure).toMatchObject({ k: 2, n: 3 });
   });
 

@@ -4,7 +4,7 @@ export { AssociationRecordQueries } from './association-record';
 export { facts } from './projection';
 export { RecordQueries } from './records';
 export { PastFigures, type LogTime, type RecordedFact } from './past';
-export { TieQueries, type Tie } from './ties';
+export { isStandingTie, TieQueries, type Tie } from './ties';
 export { IndicatorQueries, type Scope } from './queries';
 export * from './periods';
 export { ResultQueries } from './results';

@@ -1,6 +1,7 @@
 // Computes participation and savings as they were at moments in the past, by folding the stored facts again in memory.
 // A "part" here is the document about one enterprise in one joint action, or in one booking or other piece of it.
 import {
+  countActions,
   countsAt,
   countDeclines,
   folds,
@@ -100,11 +101,12 @@ export class PastFigures {
     const { participation, savings, totals, sequence } = this;
     participation.addUp((part) => totalParticipation(part, totals));
     savings.addUp((part) => totalSavings(part, totals));
+    const involvements = [...participation.values()].flatMap(({ state }) => Object.values(state));
     const figureTotals = {
       members: totals.memberTotals.values(),
       sums: totals.savingsTotals.get(wholeAssociation)?.sums ?? {},
-      actions: new Set([...participation.values()].map(({ actionId }) => actionId)).size,
-      declined: countDeclines([...participation.values()].flatMap(({ state }) => Object.values(state))),
+      actions: countActions(involvements),
+      declined: countDeclines(involvements),
     };
     return { ...figuresFrom(figureTotals, asOf), sequence, asOf };
   }

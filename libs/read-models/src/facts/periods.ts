@@ -5,20 +5,27 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   calculateActionResults,
+  findEarlierStarts,
+  findPeriodParticipants,
   folds,
   hardShare,
   calculatePeriodParticipation,
+  isRecorded,
+  participationRate,
   periodSavings,
   savingsByBaseline,
+  withEarlierStarts,
 } from '@jointly/indicators';
-import type { ActionResults, IndicatorStates, Period, PeriodResults, SavingChange } from '@jointly/indicators';
+import type { ActionResults, IndicatorStates, Period, PeriodResults, Ratio, SavingChange } from '@jointly/indicators';
 import { earliest, later, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { pick } from 'es-toolkit';
 import { sql } from 'kysely';
 import type { Reader } from '../reader';
 import type { ActionTimes, PartDocument } from './documents';
 import { InMemory } from './past';
 import { notePart, listPartObligations, type facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
+import { readRecordedDays } from './recorded-days';
 import { cacheVersion } from './result-tables';
 import { ResultQueries } from './results';
 
@@ -67,6 +74,50 @@ export class PeriodQueries {
       const savings = await this.savings(scope, period, request);
       return { ...calculatePeriodParticipation(results, request.monthEnds, request.members), ...savings };
     });
+  }
+
+  /**
+   * Returns the share of members that took part in the period. Only those that were members long enough count.
+   * @param among only these enterprises, such as those of a cluster
+   */
+  async participationRate(period: Period, among?: readonly EnterpriseId[]): Promise<Ratio> {
+    const { rules } = await this.indicators.time();
+    const memberships = withEarlierStarts(await this.memberships(), await this.earlierStarts());
+    const members = among ? pick(memberships, among) : memberships;
+    return participationRate(await this.participants(period), members, period, rules.participation);
+  }
+
+  /** The enterprises that fulfilled an obligation within the period, or took part in a recorded action. */
+  participants(period: Period, { countsRecords = true } = {}): Promise<ReadonlySet<EnterpriseId>> {
+    return this.reader.cached(['participants', period.from, period.until, countsRecords], async () => {
+      const participants = new Set<EnterpriseId>();
+      const notEnded = sql`AND "lastAt" >= ${period.from}`;
+      for (const { actionId } of await this.reader.find('actions', {}, notEnded)) {
+        for (const { state } of await this.reader.find('participation', { actionId }, notEnded)) {
+          if (!countsRecords && Object.values(state).some(({ action }) => isRecorded(action))) continue;
+          for (const enterprise of findPeriodParticipants(state, period)) participants.add(enterprise);
+        }
+        await nextTurn();
+      }
+      return participants;
+    });
+  }
+
+  /** Each member's part in each recorded action, as it stood at `asOf` or stands now. */
+  recordedDays(asOf?: Instant) {
+    return readRecordedDays(this.reader, asOf);
+  }
+
+  /** The enterprises that count as members before their admission, by the records that were known at `asOf`. */
+  earlierStarts(asOf?: Instant): Promise<ReadonlyMap<string, Instant>> {
+    return this.reader.cached(['earlierStarts', asOf], async () => {
+      const parts = await readRecordedDays(this.reader, asOf);
+      return findEarlierStarts(parts.length > 0 ? await this.memberships() : {}, parts);
+    });
+  }
+
+  private memberships(): Promise<IndicatorStates['memberships']> {
+    return this.reader.cached(['memberships'], () => this.indicators.state('memberships', {}));
   }
 
   /** The realised savings that were recorded or corrected in a period, in the order of their recording. */

@@ -125,7 +125,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 30,
+  foldVersion: 31,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -3,9 +3,7 @@ import {
   calculateExpectedShare,
   foldFacts,
   folds,
-  findPeriodParticipants,
   participation,
-  participationRate,
   reliability,
   calculateReliability,
   reliabilityRules,
@@ -13,8 +11,6 @@ import {
   type FoldName,
   type IndicatorStates,
   type Participation,
-  type Period,
-  type Ratio,
   type Reliability,
   type SavingsFigure,
 } from '@jointly/indicators';
@@ -28,7 +24,7 @@ import {
   type Fact,
   type Instant,
 } from '@jointly/kernel';
-import { mapValues, pick } from 'es-toolkit';
+import { mapValues } from 'es-toolkit';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
@@ -85,17 +81,6 @@ export class IndicatorQueries {
     return withTime(time, participation.view(state, time.asOf));
   }
 
-  /**
-   * Returns the share of members that took part in the period. Only those that were members long enough count.
-   * @param among only these enterprises, such as those of a cluster
-   */
-  async participationRate(period: Period, among?: readonly EnterpriseId[]): Promise<Dated<Ratio>> {
-    const { state: memberships, time } = await this.currentState({}, 'memberships');
-    const participants = await this.participants(period);
-    const members = among ? pick(memberships, among) : memberships;
-    return withTime(time, participationRate(participants, members, period, time.rules.participation));
-  }
-
   /** Who was a member and when, by the events up to this number. */
   async memberships(upTo: number): Promise<IndicatorStates['memberships']> {
     const recorded = this.selectFacts({})
@@ -119,20 +104,6 @@ export class IndicatorQueries {
       return fact.binding && !supersededIds.has(fact.id);
     });
     return new Set(bindingFacts.map(({ action }) => action.id));
-  }
-
-  /** The enterprises that fulfilled an obligation within the period. */
-  participants(period: Period): Promise<ReadonlySet<EnterpriseId>> {
-    return this.reader.cached(['participants', period.from, period.until], async () => {
-      const participants = new Set<EnterpriseId>();
-      const notEnded = sql`AND "lastAt" >= ${period.from}`;
-      for (const { actionId } of await this.reader.find('actions', {}, notEnded)) {
-        for (const { state } of await this.reader.find('participation', { actionId }, notEnded))
-          for (const enterprise of findPeriodParticipants(state, period)) participants.add(enterprise);
-        await nextTurn();
-      }
-      return participants;
-    });
   }
 
   /** @param asOf a moment in the past; now if it is left out */

@@ -56,10 +56,10 @@ describe.each([
     }));
 
   it('the query for a period’s participants gives the same members as the full participation state', () =>
-    lookAt(story, async ({ indicators }) => {
+    lookAt(story, async ({ indicators, periods }) => {
       const state = await indicators.state('participation', {});
       for (const period of moments.map((from) => ({ from, until: later(from, days(10)) })))
-        expect(await indicators.participants(period)).toEqual(findPeriodParticipants(state, period));
+        expect(await periods.participants(period)).toEqual(findPeriodParticipants(state, period));
     }));
 
   it('the stored savings of the joint action equal the savings that a query recomputes for it', () =>

@@ -8,6 +8,7 @@ import type { Reader } from '../reader';
 import type { MemberTotals, SavingsTotals } from './documents';
 import type { FigureTotals } from './past';
 import type { facts } from './projection';
+import { countEmptyRecords } from './recorded-days';
 
 type Facts = Reader<typeof facts>;
 
@@ -25,7 +26,7 @@ export async function readTotals(reader: Facts, asOf: Instant, reasonOrder: Reas
     .where('since', '<=', asOf)
     .executeTakeFirstOrThrow();
   return {
-    actions,
+    actions: actions - (await countEmptyRecords(reader, asOf)),
     members: await readMemberTotals(reader, asOf),
     sums: (await readSavingsTotals(reader, asOf))?.sums ?? {},
     declined: await readDeclines(reader, asOf, reasonOrder),

@@ -1,5 +1,6 @@
 // The members against which participation in a period is measured.
 import { wasMemberDuring, type Period } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
 import { earliest, idsOf, later, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { EnterpriseDocument } from '@jointly/read-models';
 
@@ -19,4 +20,19 @@ export function listMembersDuring(
   const wasMember = ({ memberships }: EnterpriseDocument) =>
     memberships.some(({ start, end }) => wasMemberDuring({ from: start, until: end }, knownPeriod));
   return idsOf(enterprises.filter(({ kind, originalId }) => kind !== 'CONSORTIUM' && !originalId).filter(wasMember));
+}
+
+/** Moves the first admission back for those that count as members before it, since a record is older than their import. */
+export async function withEarlierAdmissions(
+  enterprises: readonly EnterpriseDocument[],
+  { periods }: ReadModels,
+  asOf?: Instant,
+): Promise<EnterpriseDocument[]> {
+  const starts = await periods.earlierStarts(asOf);
+  return enterprises.map((enterprise) => {
+    const start = starts.get(enterprise.id);
+    const [first, ...laterOnes] = enterprise.memberships;
+    if (!start || !first || enterprise.originalId) return enterprise;
+    return { ...enterprise, memberships: [{ ...first, start }, ...laterOnes] };
+  });
 }

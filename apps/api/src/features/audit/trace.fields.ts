@@ -181,7 +181,7 @@ const typesOfStep = {
     /OfferRecorded$|PaperBidEntered|(Award|Contract|SupplyTerms)Proposed|TariffSet|RoundOrder(Placed|Corrected)/,
   ),
   DELIVERY: typesLike(/Delivery(Recorded|Inspected)$|HandOutRecorded|ReceiptRecorded|SaleDelivered|LotJudged/),
-  INVOICE: typesLike(/(Invoice|Cost)(Recorded|Voided)$|LotBilledAgain/),
+  INVOICE: typesLike(/(Invoice|Cost)(Recorded|Voided)$|LotBilledAgain|JointActionRecorded/),
   SHARE: typesLike(/Member\w*(Allocated|Shared|Billed)$|UsageBilled|SalesReported/),
 };
 

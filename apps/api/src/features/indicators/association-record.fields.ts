@@ -72,7 +72,8 @@ async function findCases(period: Period, models: ReadModels): Promise<Observed[]
 async function computeLoyalty(localYear: LocalYear, models: ReadModels) {
   const previousYear = monthSpan(localYear, yearBefore);
   const presentYear = monthSpan(localYear, wholeYear);
-  const participants = await models.indicators.participants(previousYear);
+  // Coming back means committing again, and a record contains no commitment.
+  const participants = await models.periods.participants(previousYear, { countsRecords: false });
   const stakes = await models.associationRecord.stakes(previousYear);
   return yearRecord(participants, stakes, [previousYear, presentYear]);
 }

@@ -52,7 +52,7 @@ class RateArgs {
 
 export const participationRate = defineField('Query', 'participationRate', {
   description:
-    'The participation rate: members that met an obligation in a period, of those that were members for long enough in it.',
+    'The participation rate: members that met an obligation or took part in a recorded action in a period, of those that were members for long enough in it.',
   type: ratioShape,
   args: RateArgs,
   cost: 300,
@@ -65,7 +65,7 @@ export const participationRate = defineField('Query', 'participationRate', {
     const clusterMembers = clusterId ? await models.directory.enterprises(wholeList, { clusterId }) : undefined;
     // Without a list of ids, all members are counted.
     const memberIds = clusterMembers ? idsOf(clusterMembers.entries) : undefined;
-    return (await models.indicators.participationRate({ from, until }, memberIds)).figure;
+    return models.periods.participationRate({ from, until }, memberIds);
   },
 });
 

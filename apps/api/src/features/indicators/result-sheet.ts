@@ -7,7 +7,7 @@ import { earliest, idsOf, later, type ActionRef, type EnterpriseId } from '@join
 import { wholeList, type EnterpriseDocument, type Scope } from '@jointly/read-models';
 import { badInput, notFound } from '../../core/http/fault';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
-import { listMembersDuring } from '../../core/queries/members-during';
+import { listMembersDuring, withEarlierAdmissions } from '../../core/queries/members-during';
 import { loadConsortium, requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
 import { actionStream } from '../../core/rights/permit';
@@ -79,7 +79,7 @@ export async function listEnterprises(args: ResultsArgs, models: ReadModels): Pr
     ? await models.directory.enterprisesById([enterpriseId])
     : (await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {})).entries;
   if (enterpriseId && enterprises.length === 0) throw notFound('enterprise');
-  if (!book || !consortium) return enterprises;
+  if (!book || !consortium) return withEarlierAdmissions(enterprises, models, args.asOf ?? undefined);
   const memberships = await models.consortia.memberships(book);
   return enterprises.map((enterprise) => ({ ...enterprise, memberships: memberships.get(enterprise.id) ?? [] }));
 }
@@ -107,11 +107,12 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
   const maxDays = maxYears * 366;
   const { from, until } = requirePeriod({ start, end, isAsRecorded }, maxDays);
   const lastMomentOfPeriod = later(until, -1);
+  const asOf = isAsRecorded ? lastMomentOfPeriod : times.asOf;
   return {
     scope: await findScope(viewer, args, models),
-    enterprises: await listEnterprises(args, models),
+    enterprises: await listEnterprises({ ...args, asOf: asOf ?? null }, models),
     period: { from, until },
-    asOf: isAsRecorded ? lastMomentOfPeriod : times.asOf,
+    asOf,
     // The months of ten years take long to list, and few questions need them.
     listMonthEnds: once(() => [...listMonthEnds(from, until, timeZone)]),
     currency,

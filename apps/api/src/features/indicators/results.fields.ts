@@ -8,6 +8,7 @@ import {
   addUpResults,
   computed,
   periodResultsShape,
+  recordedRow,
   resultRowShape,
   resultsFormulaVersion,
   rowsByAction,
@@ -19,8 +20,8 @@ import {
   type ResultRow,
   type ResultSheet,
 } from '@jointly/indicators';
-import { described, earliest, instantSchema, later, moneySchema, type Money } from '@jointly/kernel';
-import { accounts, consortia, defineDocument, enterpriseShape } from '@jointly/read-models';
+import { described, earliest, instantSchema, later, moneySchema, orThrow, type Money } from '@jointly/kernel';
+import { accounts, associationShape, consortia, defineDocument, enterpriseShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
@@ -111,6 +112,24 @@ export const total = defineField(resultsShape, 'total', {
   type: resultRowShape,
   cost: 100,
   resolve: (answer: Answer) => answer.addUp(totalRow),
+});
+
+export const recorded = defineField(resultsShape, 'recorded', {
+  description: 'The part of `total` that comes from joint actions which were recorded afterwards.',
+  type: resultRowShape,
+  cost: 100,
+  resolve: (answer: Answer) => answer.addUp(recordedRow),
+});
+
+export const resultsStartAt = defineField(associationShape, 'resultsStartAt', {
+  description: 'The first moment that can have results: its founding, or the day of an older recorded action.',
+  type: instantSchema,
+  cost: 50,
+  waitsFor,
+  async answer(_viewer, _args, { directory, periods }) {
+    const { foundedAt } = orThrow(await directory.association(), 'the association');
+    return (await periods.recordedDays()).flatMap(({ times }) => times).reduce(earliest, foundedAt);
+  },
 });
 
 const defineBreakdown = (name: string, grouping: Grouping, description: string) =>

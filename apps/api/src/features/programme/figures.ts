@@ -5,10 +5,11 @@ import { localTime, practiceSchema, type ClusterIndicator } from '@jointly/domai
 import { targetsByObligations, targetsByResults } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, moneyToDecimal, orThrow, type Currency, type Instant } from '@jointly/kernel';
-import type { ClusterDocument, Scope } from '@jointly/read-models';
+import { isStandingTie, type ClusterDocument, type Scope, type Tie } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
 import { sumFirmReports, type FirmTotals } from './firm-totals';
-import { readLinesUntil, type ReportPeriod } from './report-period';
+import { countLateRecords } from './recorded-actions';
+import { readLinesUntil, readTies, type ReportPeriod } from './report-period';
 import { trainedUntil } from './training.fields';
 
 /** The indicators that are totals of firms' reports, each with the name of its field in a report. */
@@ -52,7 +53,7 @@ export type FindFigure = (target: { readonly indicator?: ClusterIndicator; reado
 
 /**
  * The two ways of counting. `reached` counts what had been recorded by then. `achieved` takes savings, participation
- * and kept obligations from the results of the joint actions, and is otherwise the same.
+ * and kept obligations from the results of the joint actions, and counts recorded actions on their own days.
  */
 export type ClusterFigures = Record<'reached' | 'achieved', FindFigure>;
 
@@ -67,6 +68,9 @@ export async function figuresAt(
   const reached = await loadRecordedFigures(cluster, scope, models, period.end);
   const lines = await readLinesUntil(scope, period, models);
   const results = new Map(Object.entries(targetsByResults(lines, currency)));
+  const knownActions = new Decimal(reached({ indicator: 'JOINT_ACTIONS', name: '' }).value ?? 0);
+  results.set('JOINT_ACTIONS', knownActions.plus(await countLateRecords(scope, period, models)));
+  results.set('TRADED', new Decimal(countTraders(await readTies(period, models), scope, period.end)));
   const achieved: FindFigure = (target) => {
     const figure = results.get(target.indicator ?? '');
     const isTakenFromResults = figure !== undefined;
@@ -109,6 +113,13 @@ async function loadRecordedFigures(
   };
 }
 
+/** Counts the members that hired a machine from each other. A scope without `action` covers all joint actions. */
+function countTraders(ties: readonly Tie[], { action }: Scope, asOf?: Instant): number {
+  const hires = ties.filter((tie) => tie.isHire && hasHappened(tie.recordedAt, asOf) && isStandingTie(tie, asOf));
+  const hiresInScope = hires.filter(({ actionId }) => !action || action.includes(actionId));
+  return new Set(hiresInScope.flatMap(({ parties }) => parties)).size;
+}
+
 /** The figures that follow from the log. */
 async function calculateFigures(
   cluster: ClusterDocument,
@@ -120,12 +131,6 @@ async function calculateFigures(
   const { directory, indicators, ties } = models;
   const isKnown = (at: Instant | undefined) => hasHappened(at, asOf);
   const trainings = await directory.trainings(cluster.id);
-  // A tie says that some parties acted together in a joint action. A scope without `action` covers all joint actions.
-  const allTies = await ties.all();
-  const isInScope = (actionId: string) => !scope.action || scope.action.includes(actionId);
-  const hires = allTies.filter(
-    ({ actionId, recordedAt, isHire }) => isHire && isKnown(recordedAt) && isInScope(actionId),
-  );
   // A twin is another cluster with which this one has a partnership.
   const twinningResults = cluster.twins
     .flatMap(({ results }) => results)
@@ -138,8 +143,7 @@ async function calculateFigures(
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),
-    // `TRADED` counts the members that hired a machine from each other.
-    TRADED: new Set(hires.flatMap(({ parties }) => parties)).size,
+    TRADED: countTraders(await ties.all(), scope, asOf),
     JOINT_VENTURES: twinningResults.filter(({ kind }) => kind === 'JOINT_VENTURE').length,
     DIAGNOSTICS: isKnown(cluster.firstStudiedAt) ? 1 : 0,
     PLANS: isKnown(cluster.plans[0]?.adoptedAt) ? 1 : 0,

@@ -6,12 +6,13 @@ import type { ReadModels } from '@jointly/installation';
 import { instantSchema } from '@jointly/domain';
 import { described, nullable, orThrow, quantityValueSchema, type Instant } from '@jointly/kernel';
 import { clusterShape, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
-import { sumBy, zip } from 'es-toolkit';
+import { sumBy, mapAsync, zip } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { requireAssociation } from '../../core/queries/states';
 import { targetResults } from './programme.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
+import { countLateRecords } from './recorded-actions';
 import { chooseReportPeriod, type ReportPeriod } from './report-period';
 import { membersOverTime, ties } from './tie.fields';
 import { trainedUntil } from './training.fields';
@@ -100,10 +101,11 @@ export const months = defineField(clusterShape, 'months', {
     const ends = [...listMonthEnds(from, until, timeZone)];
     const { plans, minutes } = await requireCluster(id, models);
     const trainings = await models.directory.trainings(id);
-    const memberCounts = await membersOverTime(id, ends, models);
+    const memberCounts = await membersOverTime(id, ends, period, models);
     const scope = await findClusterScope(viewer, id, models);
     const figures = await models.indicators.overTime(scope, ends);
     const targets = await loadResultsAt(ends, scope, period, models);
+    const lateRecords = await mapAsync(ends, (end) => countLateRecords(scope, { ...period, end }, models));
     // The figures have two sources: the results of the joint actions, and the obligations that members met. Both have a
     // `TAKING_PART` and a `KEPT`, which count differently and so fill different fields.
     return zip(ends, targets).map(([asOf, { TAKING_PART, SAVED, KEPT }], month) => {
@@ -114,7 +116,7 @@ export const months = defineField(clusterShape, 'months', {
         ...summarizeMeetings(minutes, asOf),
         plans: plans.filter(({ adoptedAt }) => adoptedAt <= asOf).length,
         trained: trainedUntil(trainings, asOf),
-        actions: byObligations.JOINT_ACTIONS.toNumber(),
+        actions: byObligations.JOINT_ACTIONS.toNumber() + (lateRecords[month] ?? 0),
         takingPart: byObligations.TAKING_PART.toNumber(),
         participants: TAKING_PART.toNumber(),
         saved: SAVED.toFixed(),

@@ -1,8 +1,9 @@
 // The institutions, suppliers and buyers around a cluster.
 import { Type, type Static } from '@sinclair/typebox';
+import { difference } from 'es-toolkit';
 import { idSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, enumSchema } from '@jointly/kernel';
+import { described, enumSchema, idsOf } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 
 export const partnerShape = defineDocument(
@@ -29,10 +30,15 @@ export const partnerShape = defineDocument(
 export async function findPartners(
   clusterId: string,
   actions: readonly string[],
-  { accounts, directory }: ReadModels,
+  { accounts, directory, recordedActions }: ReadModels,
 ): Promise<Static<typeof partnerShape>[]> {
   const [cluster] = await directory.clustersById([clusterId]);
-  const dealings = await accounts.partiesOfActions(actions);
+  const records = await recordedActions.recordsById(actions);
+  // A record names its party, whether or not it posted anything.
+  const dealings = [
+    ...(await accounts.partiesOfActions(difference(actions, idsOf(records)))),
+    ...records.flatMap(({ id: actionId, supplierId: party }) => (party ? { actionId, party, isCharged: 1 } : [])),
+  ];
   const supplierIdsWithDuty = (cluster?.duties ?? [])
     .filter(({ outcome }) => outcome !== 'WITHDRAWN')
     .map(({ supplierId }) => supplierId);
@@ -50,6 +56,6 @@ export async function findPartners(
  */
 function findRole(dealings: readonly { readonly actionId: string; readonly isCharged: number }[]) {
   if (dealings.length === 0) return 'INSTITUTION';
-  const hasBought = dealings.some(({ actionId, isCharged }) => isCharged && actionId.startsWith('sale_'));
+  const hasBought = dealings.some(({ actionId, isCharged }) => isCharged && /^(recorded_)?sale_/.test(actionId));
   return hasBought ? 'BUYER' : 'SUPPLIER';
 }

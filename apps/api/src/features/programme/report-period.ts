@@ -3,7 +3,7 @@
 import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import type { Instant } from '@jointly/kernel';
-import type { Scope } from '@jointly/read-models';
+import type { Scope, Tie } from '@jointly/read-models';
 import { badInput } from '../../core/http/fault';
 import type { ReportPeriodArgs } from './period.args';
 
@@ -39,3 +39,7 @@ export async function readLinesUntil(
   // A list that loses no line is returned as the same object, since totals are cached by the identity of the list.
   return linesByAction.map((lines) => (lines.every(isBefore) ? lines : lines.filter(isBefore)));
 }
+
+/** Reads who acted together, dated in the way that the period counts. */
+export const readTies = ({ isAsRecorded }: ReportPeriod, { ties }: ReadModels): Promise<readonly Tie[]> =>
+  isAsRecorded ? ties.all() : ties.byOwnDays();

@@ -5,12 +5,12 @@ import { addUpLists, collectParticipants } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { idSchema } from '@jointly/domain';
 import { moneySchema, described, idsOf, subtractMoney } from '@jointly/kernel';
-import { clusterShape, defineDocument, type Tie } from '@jointly/read-models';
+import { clusterShape, defineDocument, isStandingTie, type Tie } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
 import { targetResults } from './programme.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
-import { chooseReportPeriod, readLinesUntil, type ReportPeriod } from './report-period';
+import { chooseReportPeriod, readLinesUntil, readTies, type ReportPeriod } from './report-period';
 import { listClusterActions } from './cluster-actions';
 
 const resultShape = defineDocument('ActionResult', 'What came of a joint action in a period.', {
@@ -43,11 +43,11 @@ async function readResult(action: string, period: ReportPeriod, models: ReadMode
   };
 }
 
-/** Whether members got further in a joint action within the period. The funnel counts the members at each step. */
+/** Whether members got further in the steps of a joint action within the period. A record has no steps. */
 async function hasFunnelChanged(action: string, { start, end }: ReportPeriod, { indicators }: ReadModels) {
   const before = start && (await indicators.participation({ action }, start)).figure;
   const after = (await indicators.participation({ action }, end)).figure;
-  return after.actions > 0 && !isEqual(before?.funnel, after.funnel);
+  return !action.startsWith('recorded_') && after.actions > 0 && !isEqual(before?.funnel, after.funnel);
 }
 
 /**
@@ -59,7 +59,7 @@ async function countMembers(action: string, { end }: ReportPeriod, ties: readonl
   const tiesOfAction = ties.filter(({ actionId, recordedAt }) => actionId === action && (!end || recordedAt < end));
   return new Set([
     ...members.filter(({ tookPart }) => tookPart > 0).map(({ enterpriseId }) => enterpriseId),
-    ...tiesOfAction.flatMap(({ parties }) => parties),
+    ...tiesOfAction.filter((tie) => isStandingTie(tie, end)).flatMap(({ parties }) => parties),
   ]).size;
 }
 
@@ -79,7 +79,7 @@ export const results = defineField(clusterShape, 'results', {
   async answer(viewer, { id, ...periodArgs }, models) {
     if (!viewer.seesTotals) return null;
     const period = chooseReportPeriod(periodArgs);
-    const ties = once(() => models.ties.all());
+    const ties = once(() => readTies(period, models));
     // Joint actions that had ended before the period began are skipped.
     const unendedActionIds = new Set(idsOf(await models.results.actions(undefined, period.start)));
     const actionIds = (await listClusterActions(viewer, id, models)).filter((actionId) =>

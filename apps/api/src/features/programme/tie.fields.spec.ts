@@ -13,7 +13,8 @@ const models = {
     suppliersById: () => Promise.resolve([]),
   },
   accounts: { partiesOfActions: () => Promise.resolve([]) },
-  ties: { all: () => Promise.resolve([{ actionId: 'seed', parties, recordedAt: '2026' }]) },
+  recordedActions: { recordsById: () => Promise.resolve([]) },
+  ties: { byOwnDays: () => Promise.resolve([{ actionId: 'seed', parties, recordedAt: '2026' }]) },
 } as unknown as ReadModels;
 
 describe('The joint actions that link members', () => {

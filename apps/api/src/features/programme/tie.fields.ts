@@ -11,6 +11,8 @@ import {
   directory,
   facts,
   history,
+  isStandingTie,
+  recordedActions,
   wholeList,
   type EnterpriseDocument,
   type Tie,
@@ -18,9 +20,11 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { sortBy } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
+import { withEarlierAdmissions } from '../../core/queries/members-during';
 import { withoutAgents } from './agents';
 import { partnerShape, findPartners } from './partners';
-import { nullIfHidden, SomePeriodArgs } from './period.args';
+import { nullIfHidden, ReportPeriodArgs } from './period.args';
+import { chooseReportPeriod, readTies, type ReportPeriod } from './report-period';
 import { TieGraph } from './tie-graph';
 
 const countSchema = Type.Integer();
@@ -60,11 +64,13 @@ export const ties = defineField(clusterShape, 'ties', {
   description: `Who acted together with whom in a period. ${nullIfHidden}`,
   type: tiesShape,
   nullable: true,
-  args: SomePeriodArgs,
+  args: ReportPeriodArgs,
   cost: 500,
-  waitsFor: [facts, directory, history, accounts],
-  async answer(viewer, { id, start, end }, models): Promise<Static<typeof tiesShape> | null> {
+  waitsFor: [facts, directory, history, accounts, recordedActions],
+  async answer(viewer, { id, ...periodArgs }, models): Promise<Static<typeof tiesShape> | null> {
     if (!viewer.seesTotals) return null;
+    const period = chooseReportPeriod(periodArgs);
+    const { start, end } = period;
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
     const ids = idsOf(entries);
     // `CDA` is the role of a cluster development agent.
@@ -75,7 +81,7 @@ export const ties = defineField(clusterShape, 'ties', {
       if (start && recordedAt < start) return false;
       return end ? recordedAt < end : true;
     };
-    const tiesInPeriod = (await models.ties.all()).filter(isInPeriod);
+    const tiesInPeriod = (await readTies(period, models)).filter((tie) => isInPeriod(tie) && isStandingTie(tie, end));
     const graph = new TieGraph(enterpriseIds, tiesInPeriod);
     const possiblePairs = (ids.length * (ids.length - 1)) / 2;
     const density = possiblePairs > 0 ? graph.countPairs() / possiblePairs : 0;
@@ -104,30 +110,47 @@ const shuffleSecurely = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));
 
+/** Returns a function that gives the graph at each next moment. The graph grows, and starts anew if a tie was replaced. */
+function growGraph(ids: readonly string[], allTies: readonly Tie[]) {
+  let graph = new TieGraph(ids);
+  let previousMoment = '';
+  return (at: Instant): TieGraph => {
+    if (allTies.some(({ replacedAt = '' }) => replacedAt > previousMoment && replacedAt <= at)) {
+      graph = new TieGraph(ids);
+      previousMoment = '';
+    }
+    const isNew = ({ recordedAt }: Tie) => recordedAt > previousMoment && recordedAt <= at;
+    graph.add(allTies.filter((tie) => isNew(tie) && isStandingTie(tie, at)));
+    previousMoment = at;
+    return graph;
+  };
+}
+
 /**
  * Counts three things at each moment: the members of a cluster, the members in its largest linked group, and the
  * members' joint actions in which no development agent acted.
  * @param moments the moments, the earliest first
  */
-export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
+export async function membersOverTime(
+  clusterId: string,
+  moments: readonly Instant[],
+  period: ReportPeriod,
+  models: ReadModels,
+) {
   const { entries } = await models.directory.enterprises(wholeList, { clusterId });
-  const allTies = await models.ties.all();
+  const enterprises = period.isAsRecorded ? entries : await withEarlierAdmissions(entries, models);
+  const allTies = await readTies(period, models);
   const ids = new Set<string>(idsOf(entries));
   const clusterTies = allTies.filter(({ parties }) => parties.some((party) => ids.has(party)));
   const tiesWithoutAgent = await withoutAgents(clusterTies, models);
-  const graph = new TieGraph([...ids]);
-  const graphWithoutAgent = new TieGraph([...ids]);
-  return moments.map((at, index) => {
-    // The graphs grow from moment to moment, by the ties that were recorded in between.
-    const previousMoment = moments[index - 1] ?? '';
-    const isNew = ({ recordedAt }: Tie) => recordedAt > previousMoment && recordedAt <= at;
-    graph.add(clusterTies.filter(isNew));
-    graphWithoutAgent.add(tiesWithoutAgent.filter(isNew));
-    const members = idsOf(entries.filter((enterprise) => wasMember(enterprise, at)));
+  const graphAt = growGraph([...ids], clusterTies);
+  const graphWithoutAgentAt = growGraph([...ids], tiesWithoutAgent);
+  return moments.map((at) => {
+    const members = idsOf(enterprises.filter((enterprise) => wasMember(enterprise, at)));
     return {
       members: members.length,
-      linked: graph.countLinked(members),
-      withoutAgent: graphWithoutAgent.countActions(members),
+      linked: graphAt(at).countLinked(members),
+      withoutAgent: graphWithoutAgentAt(at).countActions(members),
     };
   });
 }

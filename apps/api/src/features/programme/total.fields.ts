@@ -21,7 +21,7 @@ import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
-import { listMembersDuring } from '../../core/queries/members-during';
+import { listMembersDuring, withEarlierAdmissions } from '../../core/queries/members-during';
 import { smallestGroup } from './training.fields';
 
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
@@ -67,8 +67,9 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     if (!maySee || end > models.clock.now()) return null;
     const period = { from: start, until: end };
     // A ratio has the form "`k` out of `n`".
-    const { k: takingPart, n: members } = (await models.indicators.participationRate(period)).figure;
-    const allMembers = listMembersDuring((await models.directory.enterprises(wholeList)).entries, period);
+    const { k: takingPart, n: members } = await models.periods.participationRate(period);
+    const { entries } = await models.directory.enterprises(wholeList);
+    const allMembers = listMembersDuring(await withEarlierAdmissions(entries, models), period);
     const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, allMembers);
     if (Math.max(takingPart, participants.k) < smallestGroup) return null;
     const savings = {

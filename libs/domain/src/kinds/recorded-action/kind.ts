@@ -1,23 +1,19 @@
 // What the catalogue needs to know about recorded actions.
-import { withoutFacts } from '../../framework/fact-table';
 import { defineKind } from '../../framework/kind';
 import { recordedAction } from '.';
 import * as recordEvents from './events';
+import { recordFacts } from './facts';
 import { recordProposals } from './proposals';
 import { recordRefusals } from './refusals';
+import { recordResults } from './results';
 import { recordSettlementProcess } from './settlement';
 
 export const recordedActionKind = defineKind({
   refusals: ['Recorded actions', recordRefusals],
   aggregates: [recordedAction],
   events: recordEvents,
-  facts: withoutFacts(
-    'JointActionRecorded',
-    'RecordedActionWithdrawn',
-    'RecordPartlyApproved',
-    'RecordedActionObjectedTo',
-    'RecordedActionConfirmed',
-  ),
+  facts: recordFacts,
+  results: recordResults,
   proposals: recordProposals,
   process: recordSettlementProcess,
 });

@@ -85,7 +85,7 @@ const activity = <Name extends TSchema>(responsible: Name) =>
         Type.Array(
           {
             ...idSchema,
-            pattern: '^(purchase|round|asset|consortium|sale|campaign)_[A-Za-z0-9_-]{1,70}$',
+            pattern: '^(purchase|round|asset|consortium|sale|campaign|recorded)_[A-Za-z0-9_-]{1,70}$',
             must: 'be the id of a joint action',
           },
           { maxItems: 20, uniqueItems: true, default: [] },

@@ -2,9 +2,10 @@
 // negative if it kept more. For a joint action in a consortium's book, the consortium takes the association's place.
 import { clamp, sumBy } from 'es-toolkit';
 import { addTo, sumMinor, type Instant } from '@jointly/kernel';
+import { isRecorded } from '../../scope';
 import type { ResultLine } from '../line';
 import type { StandingFacts } from '../standing-facts';
-import { findLastUseByBill, scale } from './comparisons';
+import { findLastUseByBill, listSubsidies, scale } from './comparisons';
 import { sumUncomparedSpending } from './rest-of-bills';
 
 export const ownLine = ({ action }: StandingFacts, at: Instant, amounts: ResultLine['amounts']): ResultLine => ({
@@ -48,14 +49,27 @@ export function buildAssociationLines(facts: StandingFacts): ResultLine[] {
  */
 export function buildGrantLines(facts: StandingFacts, comparisons: readonly ResultLine[]): ResultLine[] {
   const grantLine = (at: Instant, minor: number) => ownLine(facts, at, { borneByAssociation: minor, uncounted: minor });
-  const [pool] = facts.named('pooled');
   const [end] = facts.named('happened');
-  if (!pool || !end)
+  const subsidy = sumBy(comparisons, ({ amounts }) => amounts.subsidy ?? 0);
+  const grants = isRecorded(facts.action) ? sumGrantsOfRecord(facts, subsidy) : sumGrantsOfPool(facts);
+  if (!grants || !end)
     return facts.named('worn').flatMap(({ at, minor, isGranted }) => (isGranted ? grantLine(at, minor) : []));
 
+  const { granted, uncompared } = grants;
+  return [ownLine(facts, end.at, { uncompared }), grantLine(end.at, granted - uncompared - subsidy)];
+}
+
+/** Returns a campaign's grants, and the part of them that paid for things without a hard baseline. */
+function sumGrantsOfPool(facts: StandingFacts) {
+  const [pool] = facts.named('pooled');
+  if (!pool) return undefined;
   const granted = sumMinor(facts.named('granted'));
   const spentGrants = clamp(granted, 0, pool.spent);
-  const uncompared = scale(spentGrants, sumUncomparedSpending(pool), pool.spent);
-  const subsidy = sumBy(comparisons, ({ amounts }) => amounts.subsidy ?? 0);
-  return [ownLine(facts, end.at, { uncompared }), grantLine(end.at, granted - uncompared - subsidy)];
+  return { granted, uncompared: scale(spentGrants, sumUncomparedSpending(pool), pool.spent) };
+}
+
+function sumGrantsOfRecord(facts: StandingFacts, comparedSubsidy: number) {
+  const subsidies = listSubsidies(facts);
+  const uncompared = sumBy(subsidies, ({ received }) => received) - comparedSubsidy;
+  return { granted: sumBy(subsidies, ({ subsidy }) => subsidy), uncompared };
 }

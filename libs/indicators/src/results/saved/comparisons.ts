@@ -101,7 +101,7 @@ function compareUse(
   const isUnproven = participation?.isUnconfirmed === true && !isPaid(bill);
   const baselines = isUnproven ? use.baselines.map(asSoft) : use.baselines;
   const compared = scale(use.compared, bill.total, billedMinor);
-  return { ...use, at: facts.dateOf(use), baselines, compared, subsidy: 0, bill };
+  return { ...use, at: facts.dateOf(use), baselines, compared, subsidy: use.subsidy ?? 0, bill };
 }
 
 /**
@@ -185,6 +185,10 @@ export const listPaidUses = (facts: StandingFacts) =>
     };
   });
 
+/** Lists the grants in a record by member, each with the part that paid for things which are not lost. */
+export const listSubsidies = (facts: StandingFacts) =>
+  listBilledComparisons(facts).map(({ subsidy, bill }) => ({ subsidy, received: takeOffWriteOff(bill, subsidy) }));
+
 /**
  * Turns a comparison into a result line. A write-off is no saving. So if a quarter of the bill was written off, the
  * baselines, the compared amount and the subsidy all shrink by a quarter.
@@ -224,5 +228,7 @@ function calculateCostAmounts(
 
 function calculateIncomeAmounts(baselines: readonly AmountAlone[], incomeTogether: number): ResultLine['amounts'] {
   const highestHard = maxBy(baselines.filter(isHard), ({ minor }) => minor);
-  return highestHard ? { incomeAlone: highestHard.minor, incomeTogether } : { reportedSales: incomeTogether };
+  if (highestHard) return { incomeAlone: highestHard.minor, incomeTogether };
+  const estimate = baselines.find(({ basis }) => basis === gatePrice);
+  return estimate ? { softSaved: incomeTogether - estimate.minor } : { reportedSales: incomeTogether };
 }

@@ -2,6 +2,7 @@
 // for it, such as other goods or a deposit, or it is tax. Then it is `uncompared`. Otherwise it is their loss.
 import { getOrAdd, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
+import { kindOfAction } from '../rows';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
 import { findLastUseByBill, locateBill, scale } from './comparisons';
 
@@ -28,7 +29,7 @@ export const listHardPlaces = (lines: readonly ResultLine[]): Set<string> =>
 
 /** A member that lets its machine is its supplier, so its rent is no part of its bills. */
 const isOnBill = ({ heading, action }: FactNamed<'item'>): boolean =>
-  heading === 'billed' || (heading === 'earned' && action.kind === 'jointSale');
+  heading === 'billed' || (heading === 'earned' && kindOfAction(action) === 'JOINT_SALE');
 
 function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Rest[] {
   const rests = new Map<string, Rest>();
@@ -38,6 +39,7 @@ function listRests(facts: StandingFacts, comparisons: readonly ResultLine[]): Re
     return getOrAdd(rests, placeKey(place), () => ({ ...place, at, minor: 0, monthlyUses: [] }));
   };
   for (const item of facts.named('item').filter(isOnBill)) restAt(item, item.at).minor += item.minor - item.lost;
+  for (const use of facts.named('compared')) if (use.isSettledOutside) restAt(use, use.at).minor += use.bill;
   // A monthly charge counts with its use, and not with the invoice that posts it.
   for (const charge of facts.named('accrued')) {
     const { enterprise, invoice, minor, at } = charge;

@@ -1,0 +1,37 @@
+// Says what each member's part in a record counts for. Both `facts.ts` and `results.ts` start from this.
+import { uniq } from 'es-toolkit';
+import { gatePrice, type AmountAlone, type EnterpriseId, type Instant } from '@jointly/kernel';
+import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
+import { findCurrentVersion, findPart, type RecordedAction, type RecordedActionState } from './state';
+
+const bases = { PURCHASE: 'STANDALONE', SALE: gatePrice, CAMPAIGN: 'STANDALONE', MACHINE: 'HIRE_RATE' };
+
+export const actionOf = ({ recordId: id }: Pick<RecordedAction, 'recordId'>) => ({ kind: 'recordedAction', id });
+
+export const isCounted = (part: RecordPart | undefined): boolean => part !== undefined && part.answer !== 'OBJECTED';
+
+/** Lists the members whose part an event may have changed, also those that a correction removed. */
+export function listChangedMembers(before: RecordedActionState, { data }: RecordedActionEvent): EnterpriseId[] {
+  if ('enterpriseId' in data) return [data.enterpriseId];
+  const parts = [...(findCurrentVersion(before)?.parts ?? []), ...('parts' in data ? data.parts : [])];
+  return uniq(parts.map(({ enterpriseId }) => enterpriseId));
+}
+
+/** Lists the days on which a member took part. There are none while it objects. */
+export function listDays(version: RecordVersion | undefined, member: EnterpriseId): Instant[] {
+  if (!version || !isCounted(findPart(version, member))) return [];
+  return version.rows.filter((row) => row.enterpriseId === member).map(({ usedAt }) => usedAt ?? version.happenedAt);
+}
+
+export function findBaseline({ kind, isHard }: RecordVersion, part: RecordPart): AmountAlone | undefined {
+  if (!part.alone || !isCounted(part)) return undefined;
+  return { basis: bases[kind], class: isHard ? 'HARD' : 'SOFT', minor: part.alone.minor };
+}
+
+/** Makes a table that translates each event which changes what a record counts for. */
+export const onEachChange = <Translation>(translate: Translation) => ({
+  JointActionRecorded: translate,
+  RecordedActionWithdrawn: translate,
+  RecordedActionObjectedTo: translate,
+  RecordedActionConfirmed: translate,
+});

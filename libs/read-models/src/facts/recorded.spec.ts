@@ -1,0 +1,130 @@
+import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction } from '@jointly/domain';
+import { delegateOf, Disputes, etb, memberId, price, RecordStory } from '@jointly/domain/testing';
+import { addUpResults, kindOfAction, listResults } from '@jointly/indicators';
+import { daysAfter, daysBefore } from '@jointly/kernel';
+import { lookAt } from '../testing/look-at';
+
+const first = memberId(1);
+const soft = { comparisonEvidence: undefined, comparedAt: undefined };
+const billed = { settlement: 'BILLED' } as const;
+const sale = { kind: 'SALE', priceAlone: price('0.5') } as const;
+const fair = { kind: 'CAMPAIGN', grant: etb(120) } as const;
+
+const linesOf = (story: RecordStory) => lookAt(story, ({ results }) => results.lines());
+
+/** Returns the amounts of the results that are not zero, with the left side of law 1 as `usedUp`. */
+async function amountsOf(story: RecordStory) {
+  const row = addUpResults(await linesOf(story), 'ETB');
+  const costs = row.costTogether.minor - row.incomeTogether.minor + row.borneByAssociation.minor;
+  const minors = {
+    saved: row.saved.minor,
+    softSaved: row.softSaved.minor,
+    subsidy: row.subsidy.minor,
+    usedUp: costs + row.subsidy.minor + row.uncompared.minor,
+  };
+  return Object.fromEntries(Object.entries(minors).flatMap(([name, minor]) => (minor ? [[name, minor / 100]] : [])));
+}
+
+/** Everything that a record counts for, without its id. */
+async function figuresOf(story: RecordStory) {
+  const figures = await lookAt(story, async ({ results, indicators, ties, periods }) => ({
+    lines: listResults(await results.lines()).filter((line) => !line.endsWith(' 0')),
+    savings: (await indicators.savings()).figure,
+    participation: { ...(await indicators.participation()).figure, asOf: null },
+    ties: (await ties.byOwnDays()).filter(({ parties }) => parties.length > 0),
+    starts: [...(await periods.earlierStarts())],
+  }));
+  return JSON.parse(JSON.stringify(figures).replaceAll(/recorded_\w+/g, 'record')) as typeof figures;
+}
+
+const objects = (story: RecordStory) =>
+  story.does(ObjectToRecordedAction, { enterpriseId: first, reason: 'Not ours.' }, delegateOf(first));
+
+function withdraw(story: RecordStory): RecordStory {
+  story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+  expect(story.approves().refusal).toBeUndefined();
+  return story;
+}
+
+const firstBill = (story: RecordStory) => Object.keys(story.openOn(first))[0]!;
+
+function lowerBill(story: RecordStory, reason: string): RecordStory {
+  const disputes = new Disputes(story);
+  const bill = { enterpriseId: first, lineId: firstBill(story), action: { kind: 'recordedAction', id: story.id } };
+  disputes.decides(disputes.opens(bill, { reason }), { amount: etb(204) });
+  return story;
+}
+
+describe.each(['OUTSIDE', 'BILLED'] as const)('A record with the settlement %s', (settlement) => {
+  it.each([
+    ['a purchase', { tax: etb(51) }, 'BULK_PURCHASE', { saved: 150, usedUp: 561 }],
+    ['an estimated purchase', soft, 'BULK_PURCHASE', { softSaved: 150, usedUp: 510 }],
+    ['a sale', sale, 'JOINT_SALE', { saved: 150, usedUp: -450 }],
+    ['an estimated sale', { ...sale, ...soft }, 'JOINT_SALE', { softSaved: 150, usedUp: -450 }],
+    ['a fair', fair, 'CAMPAIGN', { saved: 150, subsidy: 120, usedUp: 510 }],
+    ['an estimated fair', { ...fair, ...soft }, 'CAMPAIGN', { softSaved: 150, usedUp: 510 }],
+    ['a machine without a rate', { ...soft, kind: 'MACHINE', priceAlone: undefined }, 'SHARED_ASSET', { usedUp: 510 }],
+  ] as const)('counts %s on its own day', async (_title, changes, kind, amounts) => {
+    const story = new RecordStory().records({ ...changes, settlement });
+    expect(await amountsOf(story)).toEqual(amounts);
+    const lines = await linesOf(story);
+    expect(addUpResults(lines, 'ETB').participants.k).toBe(3);
+    for (const { action, at } of lines) expect([kindOfAction(action), at]).toEqual([kind, story.flour.happenedAt]);
+  });
+
+  it('counts after a correction as if it had been right at once', async () => {
+    const story = new RecordStory();
+    const right = { settlement, rows: story.flour.rows.slice(1) };
+    const happenedAt = daysBefore(story.world.now, 400);
+    story.records({ ...soft, happenedAt, settlement: settlement === 'BILLED' ? 'OUTSIDE' : 'BILLED' });
+    expect(await figuresOf(story.corrects(right))).toEqual(await figuresOf(new RecordStory().records(right)));
+  });
+
+  it('leaves nothing after its withdrawal, except in answers about the past', async () => {
+    const story = new RecordStory().records({ ...fair, settlement });
+    const asOf = story.world.now;
+    story.world.now = daysAfter(asOf, 1);
+    expect(await figuresOf(withdraw(story))).toEqual(await figuresOf(new RecordStory()));
+    await lookAt(story, async ({ indicators, results }) => {
+      expect((await indicators.participation({}, asOf)).figure).toMatchObject({ actions: 1, funnel: { invited: 0 } });
+      expect(addUpResults(await results.lines({}, { asOf }), 'ETB').saved).toEqual(etb(150));
+    });
+  });
+
+  it('leaves out a member while it objects', async () => {
+    const story = new RecordStory().records({ settlement });
+    const before = await figuresOf(story);
+    objects(story);
+    expect(await amountsOf(story)).toEqual({ saved: 75, usedUp: settlement === 'BILLED' ? 510 : 255 });
+    expect(await figuresOf(story)).toMatchObject({
+      savings: [{ realised: { n: 2, saving: etb(75) } }],
+      participation: { members: [{ tookPart: 1 }, { tookPart: 1 }] },
+      ties: [{ parties: [memberId(2), memberId(3)] }],
+    });
+    story.does(ConfirmRecordedAction, { enterpriseId: first }, delegateOf(first));
+    expect(await figuresOf(story)).toEqual(before);
+  });
+});
+
+describe('The bill of a record', () => {
+  it.each([
+    [{}, { saved: -180, usedUp: 510 }],
+    [fair, { saved: -180, subsidy: 60, usedUp: 510 }],
+  ])('stands for lost goods once it is written off', async (changes, amounts) => {
+    const story = new RecordStory().records({ ...billed, ...changes });
+    story.world.now = daysAfter(story.world.now, 200);
+    story.writeOff(first, firstBill(story));
+    expect(await amountsOf(story)).toEqual(amounts);
+    expect(await amountsOf(withdraw(story))).toEqual({});
+  });
+
+  it.each([
+    ['NOT_AS_AGREED', 150],
+    ['NOT_OURS', 84],
+  ])('that is lowered for the reason %s leaves a saving of %d', async (reason, saved) => {
+    const lowered = () => lowerBill(new RecordStory().records(billed), reason);
+    expect(await amountsOf(lowered())).toEqual({ saved, usedUp: 510 });
+    expect(await amountsOf(withdraw(lowered()))).toEqual({});
+    expect(await amountsOf(lowered().corrects({}))).toEqual({ saved: 150, usedUp: 510 });
+  });
+});
