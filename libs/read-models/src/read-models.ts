@@ -40,6 +40,7 @@ import { QualityMarkQueries, qualityMarks } from './quality-mark';
 import { BookingQueries, SharedAssetQueries, sharedAssets } from './shared-asset';
 import { AcrossAssociations } from './across-associations';
 import { Reader } from './reader';
+import { TradeQueries, trades } from './trades';
 
 /** Each group of queries, with the read model that it reads. */
 const queries = {
@@ -73,6 +74,7 @@ const queries = {
   batches: [batches, BatchQueries],
   itemChanges: [accounts, ItemChanges],
   invoiceChanges: [memberInvoices, InvoiceChanges],
+  trades: [trades, TradeQueries],
 } as const;
 
 /** All read models. */

@@ -22,6 +22,7 @@ import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 import { openAndInvite } from './open-again';
+import { unlessCounted } from '../recorded-action/repeats/refusing';
 
 export const returns = [changedEntity(bulkPurchaseShape)];
 
@@ -46,6 +47,6 @@ export const purchaseMutations = [
   mutation(WithdrawInspection, { returns, part: deliveryPart }),
   mutation(RecordHandOut, { returns, creates: ['handOutId', newHandOutId] }),
 
-  mutation(RecordInvoice, { returns, creates: ['invoiceId', newInvoiceId] }),
+  mutation(RecordInvoice, { returns, creates: ['invoiceId', newInvoiceId], handle: unlessCounted(RecordInvoice) }),
   mutation(VoidInvoice, { returns, part: invoicePart }),
 ];

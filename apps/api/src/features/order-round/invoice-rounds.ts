@@ -16,6 +16,7 @@ import { orderRounds } from '@jointly/read-models';
 import { allOrNothing, CommandRefused, unknownId, type MutationHandler } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
 import { loadRound } from './reading';
+import { sendUnlessCounted } from '../recorded-action/repeats/refusing';
 
 export const otherRoundsField = {
   otherRoundIds: optional(
@@ -48,7 +49,8 @@ const findParts = defineQuery({
 });
 
 /** Records the invoice's part in each other round, and then the rest in the round that the mutation names. */
-const recordParts = allOrNothing(async ({ ask, send }, data) => {
+const recordParts = allOrNothing(async (work, data) => {
+  const { ask, send } = work;
   const { total, otherRoundIds, isPart = false } = data as Input;
   const parts = await ask(findParts, data as Input);
   const isRoundMissing = parts.length < uniq(otherRoundIds).length;
@@ -67,7 +69,7 @@ const recordParts = allOrNothing(async ({ ask, send }, data) => {
       lines: [],
       isPart: isPart || index > 0,
     };
-    await send(RecordRoundInvoice, partInput, part.roundId);
+    await sendUnlessCounted(work, RecordRoundInvoice, partInput, part.roundId);
   }
   const restAmount = money(Math.max(0, total.minor - totalOfOtherRounds), total.currency);
   return send(RecordRoundInvoice, { ...invoiceInput, total: restAmount, isPart: true }).catch((error: unknown) => {
@@ -84,4 +86,4 @@ const recordParts = allOrNothing(async ({ ask, send }, data) => {
 export const recordInvoice: MutationHandler = (work, data) =>
   (data as Partial<Input>).otherRoundIds?.length
     ? recordParts(work, data)
-    : work.send(RecordRoundInvoice, omit(data, ['otherRoundIds']));
+    : sendUnlessCounted(work, RecordRoundInvoice, omit(data, ['otherRoundIds']));

@@ -27,6 +27,7 @@ import type { Ask } from '../../core/queries/query';
 import { withdrawalOf } from './own-steps.fields';
 import { proposalsById } from './proposal.fields';
 import { fieldsAcceptedBy, requiresReason } from './rights';
+import { sendUnlessCounted } from '../recorded-action/repeats/refusing';
 
 const decision = named(
   'Decision',
@@ -118,7 +119,7 @@ async function decideOnOne(
     const { repeated } = await context.rehearsed().send({ type }, input);
     if (!repeated) await requireNoHistory(context, proposal.subjectId);
   }
-  const outcome = await context.send({ type }, input);
+  const outcome = await sendUnlessCounted(context, { type }, input);
   // A consortium's net assets limit what its meeting can pay out. The approved entry may have changed them, so they are
   // recorded again while a meeting still has something to decide.
   // `book` names the owner of the accounts that the entry belongs to.

@@ -1,26 +1,59 @@
 import { clusterIdSchema, RecordJointAction, withWholeDays, type RecordInput } from '@jointly/domain';
-import { optional, orThrow } from '@jointly/kernel';
-import { directory, recordedActionShape } from '@jointly/read-models';
-import { allOrNothing } from '../../core/commands/handler';
+import type { Outcome } from '@jointly/event-store';
+import type { ReadModels } from '@jointly/installation';
+import { ifSet, optional } from '@jointly/kernel';
+import { directory, recordedActions, recordedActionShape } from '@jointly/read-models';
+import { unknownId, type MutationContext } from '../../core/commands/handler';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
-import { firstCluster } from '../parties/first-cluster.mutations';
+import { loadTimeZone } from './repeats/days';
+import { loadPartyNames } from './repeats/parties';
+import { sendUnlessCounted } from './repeats/refusing';
 
 export const returns = [changedEntity(recordedActionShape)];
 
-const associationQuery = defineQuery({
-  waitsFor: [directory],
-  answer: async (_viewer, _args: object, { directory }) => orThrow(await directory.association(), 'the association'),
+type SentRecord = Omit<RecordInput, 'clusterId'> & Partial<Pick<RecordInput, 'clusterId'>>;
+
+async function findClusterId({ corrects }: SentRecord, models: ReadModels): Promise<string> {
+  const [corrected] = corrects ? await models.recordedActions.recordsById([corrects]) : [];
+  const clusterId = corrected?.clusterId ?? (await models.directory.clusters({ first: 1 })).entries[0]?.id;
+  // An association without a cluster has no members.
+  if (!clusterId) throw unknownId('enterprise', 'rows.0.enterpriseId');
+  return clusterId;
+}
+
+/** Adds the cluster and the member that bears the party's name, and moves each time to the start of its day. */
+export async function completeRecord(record: SentRecord, models: ReadModels): Promise<RecordInput> {
+  const namesakes = (await loadPartyNames(models)).listMembersNamedLike(record);
+  const partyMemberId = namesakes.find((id) => id === record.partyMemberId) ?? namesakes[0];
+  const clusterId = record.clusterId ?? (await findClusterId(record, models));
+  return withWholeDays(
+    { ...record, clusterId, ...ifSet({ partyMemberId }) } as RecordInput,
+    await loadTimeZone(models),
+  );
+}
+
+const completedRecord = defineQuery({
+  waitsFor: [directory, recordedActions],
+  latest: true,
+  answer: (_viewer, record: SentRecord, models) => completeRecord(record, models),
 });
+
+/** Sends a record for approval, with all the checks of the server. */
+export const sendRecord = async (work: MutationContext, record: SentRecord, keySuffix?: string): Promise<Outcome> =>
+  sendUnlessCounted(work, RecordJointAction, await work.ask(completedRecord, record), keySuffix);
 
 export const recordMutation = mutation(RecordJointAction, {
   returns,
   creates: ['recordId', idOfStream],
-  add: { clusterId: optional(clusterIdSchema, 'The cluster that it is for. Absent for the association’s first one.') },
-  handle: allOrNothing(async (work, data) => {
-    const { clusterId } = data['clusterId'] === undefined ? await firstCluster(work, {}) : data;
-    const { timeZone } = await work.ask(associationQuery, {});
-    return work.send(RecordJointAction, withWholeDays({ ...data, clusterId } as RecordInput, timeZone));
-  }),
+  // Clients may also set the fields that the server finds.
+  omit: [],
+  add: {
+    clusterId: optional(
+      clusterIdSchema,
+      'The cluster that it is for. Absent for that of the corrected record, or else the association’s first one.',
+    ),
+  },
+  handle: (work, data) => sendRecord(work, data as SentRecord),
 });

@@ -11,6 +11,7 @@ import { recordedActionKind } from './kind';
 import * as proofFields from './proof.fields';
 import * as recordFields from './record.fields';
 import { recordMutation, returns } from './record.mutations';
+import * as similarFields from './repeats/similar.fields';
 
 /** Two officers record a joint action that has happened. */
 @Module({ providers: [recordMutation, ...collectFields(proofFields, recordFields)] })

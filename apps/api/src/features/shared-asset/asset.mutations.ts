@@ -62,6 +62,7 @@ import { recordPastUses } from './past-uses.mutations';
 import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { displacedBookings } from './booking.fields';
+import { unlessCounted } from '../recorded-action/repeats/refusing';
 
 const asset = changedEntity(assetShape);
 
@@ -128,7 +129,11 @@ export const assetMutations = [
   mutation(RecordReturn, bookingOptions),
   mutation(CorrectUse, bookingOptions),
   recordPastUses,
-  mutation(RecordPastUse, { returns: [asset, booking], creates: requestOptions.creates }),
+  mutation(RecordPastUse, {
+    returns: [asset, booking],
+    creates: requestOptions.creates,
+    handle: unlessCounted(RecordPastUse),
+  }),
   mutation(WithdrawUse, bookingOptions),
   mutation(DisputeUse, bookingOptions),
   mutation(UpholdUse, bookingOptions),

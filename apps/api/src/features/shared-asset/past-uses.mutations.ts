@@ -7,6 +7,7 @@ import { assetShape } from '@jointly/read-models';
 import { allOrNothing, CommandRefused, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
+import { sendUnlessCounted } from '../recorded-action/repeats/refusing';
 
 const maxUses = 50;
 
@@ -15,16 +16,18 @@ const useSchema = named('PastUse', 'A row of a logbook.', objectSchema(omit(prop
 
 /** Points a refusal at its row. One that is about no field of a row stands beside the row's start. */
 function inRow(error: unknown, index: number): unknown {
-  const refusal = error instanceof CommandRefused ? error.outcome.refusal : undefined;
+  const [inputRefusal] = error instanceof MalformedCommand ? error.refusals : [];
+  const refusal = error instanceof CommandRefused ? error.outcome.refusal : inputRefusal;
   if (!refusal || refusal.field === 'assetId') return error;
   const field = refusal.field && refusal.field in useSchema.properties ? refusal.field : 'startsAt';
   return new MalformedCommand([{ ...refusal, field: `uses.${index}.${field}` }]);
 }
 
-const sendUses: MutationHandler = async ({ send }, { uses, ...asset }) => {
+const sendUses: MutationHandler = async (work, { uses, ...asset }) => {
   let outcome: Outcome | undefined;
   for (const [index, use] of (uses as readonly JsonObject[]).entries()) {
-    outcome = await send(RecordPastUse, { ...asset, ...use }, `use ${index}`).catch((error: unknown) => {
+    const sent = sendUnlessCounted(work, RecordPastUse, { ...asset, ...use }, `use ${index}`);
+    outcome = await sent.catch((error: unknown) => {
       throw inRow(error, index);
     });
   }

@@ -9,6 +9,7 @@ export { hasProofOfSaving, withWholeDays } from './dates';
 export * from './events';
 export { recordFiguresRefusal } from './figures';
 export * from './recording';
+export { refusal as recordRefusal } from './refusals';
 export { calculateRecordShares, calculateRecordTotal, recordShareFields, type RecordShare } from './shares';
 export type { RecordedAction, RecordedActionState } from './state';
 export * from './statement';

@@ -40,6 +40,7 @@ import { refusal } from './refusals';
 import { calculateRecordShares, calculateRecordTotal } from './shares';
 import { findCurrentVersion, findPart, newRecord, type RecordedAction, type RecordedActionState } from './state';
 import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatement } from './statement';
+import { joinRefusal } from '../../parties/duplicates';
 
 const fields = {
   ...recordStatementFields,
@@ -81,6 +82,7 @@ const namesMembers: RecordPolicy = ({ association, data }, state, known) => {
     const field = `rows.${index}.enterpriseId`;
     const member = members[enterpriseId]?.state;
     if (!member || member.status === 'ABSENT') return noSuch('enterprise', field);
+    if ('join' in member && member.join?.isConfirmed) return joinRefusal('ENTRY_IS_DUPLICATE', { field });
     if (findPart(findCurrentVersion(state), enterpriseId)) return undefined;
     if (member.status === 'ERASED') return refusal('ENTERPRISE_ERASED', { field });
     return member.membership === 'NONE' ? refusal('NOT_A_MEMBER', { field }) : undefined;
@@ -136,6 +138,7 @@ export const RecordJointAction = needsApprovals(
     description:
       'A coordinator or treasurer records a purchase, a sale, a campaign or a month of a machine that has happened, or corrects such a record. Once another person has approved it, it counts in the results of its own day. It adds nothing to reliability.',
     input: objectSchema(fields),
+    foundByServer: ['clusterId', 'partyMemberId'],
     stream: ({ association, data }) => recordedActionStream(association, data.corrects ?? deriveRecordId(data)),
     lookups: (command) => ({ ...withCluster(command), ...withCreditor(command) }),
     policies: [

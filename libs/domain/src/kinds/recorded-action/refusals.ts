@@ -16,6 +16,14 @@ export const recordRefusals = {
     'settlement',
   ],
   TOO_LATE_TO_OBJECT: ['The time to object ended on {until}. Ask an officer to correct the record.', 'ASK_SOMEBODY'],
+  BILLED_BEFORE_OPENING: [
+    'These books began with the opening list of {day}, which has what was owed until then. Record this as settled outside these books.',
+    'settlement',
+  ],
+  USE_COUNTED: [
+    'This member’s use on that day is in the machine’s log or in a record already. A row without a day stands for the whole month. Leave the use out, or give each row its day.',
+    'rows',
+  ],
 } as const satisfies RefusalTable;
 
 export const refusal = refusalsWith(recordRefusals);

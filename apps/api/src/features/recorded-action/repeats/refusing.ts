@@ -1,0 +1,83 @@
+// Refuses an invoice or a machine's use that a record and another action would both count. No single stream knows
+// both, so the server checks the read models, at the entry and again at the approval.
+import { deriveRecordId, refusal, type RecordInput } from '@jointly/domain';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
+import type { ReadModels } from '@jointly/installation';
+import { ifSet, type JsonObject, type Refusal } from '@jointly/kernel';
+import { directory, orderRounds, sharedAssets, trades, type Trade, type TradeTerms } from '@jointly/read-models';
+import type { MutationContext, MutationHandler, SendCommand } from '../../../core/commands/handler';
+import { defineQuery, type QueryDefinition, type WaitsFor } from '../../../core/queries/query';
+import { loadRound } from '../../order-round/reading';
+import { recordedUseRefusal, repeatedUseRefusal } from './machine-uses';
+import { loadPartyNames } from './parties';
+
+async function listSameInvoices(invoice: Omit<TradeTerms, 'minor' | 'happenedAt'>, models: ReadModels) {
+  const sameNumber = await models.trades.withNumber(invoice.reference);
+  if (sameNumber.length === 0) return [];
+  const { keyOf } = await loadPartyNames(models);
+  const party = keyOf(invoice);
+  const isSale = invoice.kind === 'SALE';
+  return sameNumber.filter((trade) => party && keyOf(trade) === party && (trade.kind === 'SALE') === isSale);
+}
+
+/** The read models that `repeatedRecordRefusal` and `findSimilarIds` read. */
+export const modelsOfRepeats = [trades, directory, sharedAssets];
+
+/** The input must have whole days. Of two records that were entered at the same moment, only the first is approved. */
+export async function repeatedRecordRefusal(record: RecordInput, models: ReadModels, isApproval = false) {
+  const id = record.corrects ?? deriveRecordId(record);
+  const ownEntry = isApproval ? await models.trades.waiting(id) : undefined;
+  const isEarlier = ({ actionId, status, since }: Trade) =>
+    actionId !== id && (status === 'COUNTED' || since < (ownEntry?.since ?? Infinity));
+  const isInvoiceUsed = (await listSameInvoices(record, models)).some(isEarlier);
+  return isInvoiceUsed
+    ? refusal('INVOICE_RECORDED', { field: 'reference' })
+    : repeatedUseRefusal(record, isEarlier, models);
+}
+
+type Invoice = { readonly number: string; readonly supplierId?: string; readonly roundId?: string };
+
+/** A record that still waits does not hold up an invoice. Its approval is refused instead. */
+async function recordedInvoiceRefusal({ number: reference, supplierId: sender, roundId }: Invoice, models: ReadModels) {
+  const supplierId = sender ?? (roundId && (await loadRound(roundId, models)).round.supplierId);
+  const invoices = await listSameInvoices({ kind: 'PURCHASE', reference, ...ifSet({ supplierId }) }, models);
+  return invoices.some(({ rows, status }) => rows && status === 'COUNTED') ? refusal('INVOICE_RECORDED') : undefined;
+}
+
+type Check = QueryDefinition<{ readonly input: JsonObject; readonly isApproval: boolean }, Refusal | undefined>;
+
+const defineCheck = (
+  waitsFor: WaitsFor,
+  check: (input: never, models: ReadModels, isApproval: boolean) => Promise<Refusal | undefined>,
+): Check =>
+  defineQuery({
+    waitsFor,
+    latest: true,
+    answer: (_viewer, { input, isApproval }, models) => check(input as never, models, isApproval),
+  });
+
+const checksByCommand: Readonly<Record<string, Check>> = {
+  RecordJointAction: defineCheck(modelsOfRepeats, repeatedRecordRefusal),
+  RecordInvoice: defineCheck([trades, directory], recordedInvoiceRefusal),
+  RecordRoundInvoice: defineCheck([trades, directory, orderRounds], recordedInvoiceRefusal),
+  RecordPastUse: defineCheck(modelsOfRepeats, recordedUseRefusal),
+};
+
+/** Sends a command or its approval, unless it would count something twice. @throws MalformedCommand */
+export async function sendUnlessCounted(work: MutationContext, ...request: Parameters<SendCommand>): Promise<Outcome> {
+  const [{ type }, data] = request;
+  const check = checksByCommand[type.replace(/^Approve/, '')];
+  if (!check) return work.send(...request);
+  // The command's own refusal comes first, and a request that is sent again gets its first answer.
+  const dryRun = work.rehearsed().send(...request);
+  const isNew = await dryRun.then(({ repeated }) => !repeated).catch(() => false);
+  const input = (data['said'] ?? data) as JsonObject;
+  const repeatRefusal = isNew && (await work.ask(check, { input, isApproval: 'said' in data }));
+  if (repeatRefusal) throw new MalformedCommand([repeatRefusal]);
+  return work.send(...request);
+}
+
+export const unlessCounted =
+  (command: { readonly type: string }): MutationHandler =>
+  (work, data) =>
+    sendUnlessCounted(work, command, data);

@@ -1,0 +1,2 @@
+export { toTradeTerms, trades, type Trade, type TradeTerms } from './projection';
+export { TradeQueries } from './queries';

@@ -1,0 +1,145 @@
+// Lists what joint actions of all kinds bought and sold, so that a record which repeats one of them is found by an index.
+import { pick } from 'es-toolkit';
+import {
+  calculateRecordTotal,
+  RecordJointAction,
+  type BulkPurchaseEvent,
+  type CampaignEvent,
+  type ChangeEvent,
+  type JointSaleEvent,
+  type RecordedActionEvent,
+  type RecordStatement,
+  type RoundEvent,
+} from '@jointly/domain';
+import { ifSet, orThrow, parseStreamId } from '@jointly/kernel';
+import { defineProjection, documents, type Recorded, type RecordedOfType, type Writers } from '@jointly/projections';
+import { toNumberKey } from './invoice-numbers';
+
+const comparedFields = ['kind', 'happenedAt', 'supplierId', 'partyName', 'reference', 'machineId'] as const;
+
+/** Only records have a title and rows. */
+export interface TradeTerms
+  extends Pick<RecordStatement, (typeof comparedFields)[number]>, Partial<Pick<RecordStatement, 'title' | 'rows'>> {
+  /** The total, in minor units. */
+  readonly minor: number;
+}
+
+/** A version of a record, an invoice, a sold lot, a campaign's cost, or the sum of those of one action. */
+export interface Trade extends TradeTerms {
+  readonly actionId: string;
+  readonly status: 'WAITING' | 'COUNTED' | 'VOID';
+  readonly since: number;
+}
+
+const tables = {
+  trades: documents<Trade, 'kind' | 'minor' | 'happenedAt' | 'number' | 'status'>({
+    columns: {
+      kind: 'kind',
+      minor: 'minor',
+      happenedAt: 'happenedAt',
+      number: ({ reference }) => toNumberKey(reference),
+      status: 'status',
+    },
+    indexes: [
+      ['association', 'number'],
+      ['association', 'minor', 'happenedAt'],
+      ['association', 'kind', 'happenedAt'],
+    ],
+  }),
+  /** Who took part in each action that is no record. */
+  members: documents<{ readonly ids: readonly string[] }>(),
+};
+type Tables = Writers<typeof tables>;
+type Event = RecordedActionEvent | ChangeEvent | BulkPurchaseEvent | RoundEvent | JointSaleEvent | CampaignEvent;
+
+export function toTradeTerms(statement: RecordStatement): TradeTerms {
+  const { currency } = orThrow(statement.amount ?? statement.rows[0]?.amount, 'an amount of the record');
+  const { minor } = calculateRecordTotal(statement, currency);
+  return { ...pick(statement, [...comparedFields, 'title', 'rows']), minor };
+}
+
+/** Changes the trades of the action that an event is about. */
+class TradeWriter {
+  readonly actionId: string;
+
+  constructor(
+    private readonly event: Recorded,
+    private readonly tables: Tables,
+  ) {
+    this.actionId = parseStreamId(event.stream).id;
+  }
+
+  put(name: string, terms: TradeTerms, status: Trade['status'] = 'COUNTED'): void {
+    const { actionId, event } = this;
+    this.tables.trades.put([actionId, name], { ...terms, actionId, status, since: event.sequence });
+  }
+
+  /** Adds an amount to a trade and to the action's sum. Each keeps its first day and party. */
+  add(name: string, terms: TradeTerms): void {
+    const { reference: _, ...termsOfSum } = terms;
+    this.increase(name, terms);
+    this.increase('sum', termsOfSum);
+  }
+
+  remove(name: string): void {
+    const trade = this.find(name);
+    if (!trade) return;
+    this.put(name, trade, 'VOID');
+    if (this.find('sum')) this.increase('sum', { ...trade, minor: -trade.minor });
+  }
+
+  addMembers(newIds: readonly string[]): void {
+    const { ids = [] } = this.tables.members.get(this.actionId) ?? {};
+    this.tables.members.put(this.actionId, { ids: ids.concat(newIds.filter((id) => !ids.includes(id))) });
+  }
+
+  private increase(name: string, terms: TradeTerms): void {
+    const trade = this.find(name);
+    this.put(name, trade?.minor ? { ...trade, minor: trade.minor + terms.minor } : terms);
+  }
+
+  private find(name: string): Trade | undefined {
+    const trade = this.tables.trades.get([this.actionId, name]);
+    return trade?.status === 'VOID' ? undefined : trade;
+  }
+}
+
+type Fold<Type extends Event['type']> = (event: RecordedOfType<Event, Type>, writer: TradeWriter) => void;
+
+const addInvoice: Fold<'InvoiceRecorded' | 'RoundInvoiceRecorded'> = ({ data, occurredAt }, writer) => {
+  const { invoiceId, supplierId, number: reference, total, invoicedAt: happenedAt = occurredAt } = data;
+  writer.add(invoiceId, { kind: 'PURCHASE', happenedAt, supplierId, reference, minor: total.minor });
+};
+
+const addLot: Fold<'SaleLotJudged' | 'SaleLotBilledAgain'> = ({ data, occurredAt: happenedAt }, writer) =>
+  writer.add(data.lotId, { kind: 'SALE', happenedAt, supplierId: data.buyerId, minor: data.difference.minor });
+
+const folds: { readonly [Type in Event['type']]?: Fold<Type> } = {
+  ChangeProposed({ data: { command, said } }, writer) {
+    if (command === RecordJointAction.type) writer.put('waiting', toTradeTerms(said as RecordStatement), 'WAITING');
+  },
+  ChangeApproved: (_event, writer) => writer.remove('waiting'),
+  ChangeRejected: (_event, writer) => writer.remove('waiting'),
+  JointActionRecorded: ({ data }, writer) => writer.put('record', toTradeTerms(data)),
+  RecordedActionWithdrawn: (_event, writer) => writer.remove('record'),
+  InvoiceRecorded: addInvoice,
+  InvoiceVoided: ({ data }, writer) => writer.remove(data.invoiceId),
+  MemberCostAllocated: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
+  RoundInvoiceRecorded: addInvoice,
+  RoundInvoiceVoided: ({ data }, writer) => writer.remove(data.invoiceId),
+  RoundMemberBilled: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
+  SaleLotJudged: addLot,
+  SaleLotBilledAgain: addLot,
+  SaleDelivered: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
+  CampaignCostRecorded: ({ data: { costId, supplierId, amount }, occurredAt: happenedAt }, writer) =>
+    writer.add(costId, { kind: 'CAMPAIGN', happenedAt, ...ifSet({ supplierId }), minor: amount.minor }),
+  CampaignCostVoided: ({ data }, writer) => writer.remove(data.costId),
+};
+
+export const trades = defineProjection({
+  name: 'trades',
+  foldVersion: 1,
+  categories: ['recordedAction', 'bulkPurchase', 'orderRound', 'jointSale', 'campaign'],
+  tables,
+  fold: (event: Recorded<Event>, writers) => folds[event.type]?.(event as never, new TradeWriter(event, writers)),
+});

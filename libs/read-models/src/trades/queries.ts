@@ -1,0 +1,32 @@
+import type { Period } from '@jointly/indicators';
+import { sql } from 'kysely';
+import type { Reader } from '../reader';
+import { isSameInvoiceNumber, toNumberKey } from './invoice-numbers';
+import type { Trade, trades } from './projection';
+
+const status = ['WAITING', 'COUNTED'];
+
+export class TradeQueries {
+  constructor(private readonly reader: Reader<typeof trades>) {}
+
+  /** The trades of all parties that have this invoice number, in any spelling. */
+  async withNumber(reference: string | undefined): Promise<Trade[]> {
+    const number = toNumberKey(reference);
+    const candidates = number ? await this.reader.find('trades', { number, status }) : [];
+    return candidates.filter((trade) => isSameInvoiceNumber(trade.reference, reference));
+  }
+
+  within({ from, until }: Period, filter: Pick<Trade, 'minor'> | Pick<Trade, 'kind'>): Promise<Trade[]> {
+    const inPeriod = sql`AND "happenedAt" >= ${from} AND "happenedAt" < ${until}`;
+    return this.reader.find('trades', { ...filter, status }, inPeriod);
+  }
+
+  /** The version of a record that waits for approval. */
+  waiting(recordId: string): Promise<Trade | undefined> {
+    return this.reader.get('trades', [recordId, 'waiting']);
+  }
+
+  async membersOf({ actionId, rows }: Trade): Promise<readonly string[]> {
+    return rows?.map(({ enterpriseId }) => enterpriseId) ?? (await this.reader.get('members', actionId))?.ids ?? [];
+  }
+}
