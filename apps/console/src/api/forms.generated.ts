@@ -432,6 +432,15 @@ const InvoiceLineInput: Fields = [
   { name: 'kind', type: 'CostKind', isRequired: true, codes: CostKind },
   { name: 'taxRate', type: 'Decimal', isShare: true },
 ];
+const RecordedActionKind = ['CAMPAIGN', 'MACHINE', 'PURCHASE', 'SALE'];
+const RecordedRowInput: Fields = [
+  { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'quantity', type: 'Decimal' },
+  { name: 'usedAt', type: 'DateTime' },
+];
+const RecordSettlement = ['BILLED', 'OUTSIDE'];
 const MarkSubject = ['APPLICATION', 'LICENCE'];
 const OfferChargeInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -1683,6 +1692,30 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'total', type: 'MoneyInput', fields: MoneyInput },
+  ] as Fields,
+  recordJointAction: [
+    { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'clusterId', type: 'ID' },
+    { name: 'comparedAt', type: 'DateTime' },
+    { name: 'comparisonEvidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'corrects', type: 'ID' },
+    { name: 'costs', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'grant', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'happenedAt', type: 'DateTime', isRequired: true },
+    { name: 'kind', type: 'RecordedActionKind', isRequired: true, codes: RecordedActionKind },
+    { name: 'machineId', type: 'ID' },
+    { name: 'partyMemberId', type: 'ID' },
+    { name: 'partyName', type: 'String' },
+    { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'reference', type: 'String' },
+    { name: 'rows', type: 'RecordedRowInput', isRequired: true, isList: true, fields: RecordedRowInput },
+    { name: 'settlement', type: 'RecordSettlement', isRequired: true, codes: RecordSettlement },
+    { name: 'supplierId', type: 'ID' },
+    { name: 'tax', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'title', type: 'String', isRequired: true },
+    { name: 'unit', type: 'String' },
+    { name: 'upholds', type: 'ID', isList: true },
   ] as Fields,
   recordLinksSent: [
     { name: 'purchaseId', type: 'ID', isRequired: true },

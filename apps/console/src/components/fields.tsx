@@ -41,6 +41,9 @@ export interface FieldProps {
   readonly type?: 'decimal' | 'text' | 'textarea' | 'radio' | 'date' | 'datetime-local' | 'file' | 'tel' | undefined;
   readonly size?: number;
   readonly max?: string;
+  readonly maxLength?: number;
+  /** The id of a `datalist` with suggestions. */
+  readonly list?: string;
   readonly class?: string;
   readonly placeholder?: typeof showsNextRow | undefined;
   readonly inputMode?: 'numeric' | 'email';

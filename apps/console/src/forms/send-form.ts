@@ -7,6 +7,7 @@ import { parsedField, readText } from './form-text';
 import { askQuestions, type Question } from './questions';
 import { readerFor } from './reader';
 import { splitIntoRequests, toForm } from './requests';
+import { findRowPrefix } from './rows';
 
 /** What sending a form needs beside the form. */
 export interface Sender {
@@ -64,10 +65,10 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
     if (result.refused.length === 0) savedMutations.push(mutation);
     hasCreated ||= Boolean(result.createdId);
     completeNextPage(form, result);
-    // A form that was not split is its own request, and its refusals need not name a row.
+    // A form that was not split is its own request, and names a row only by the row's own field `about`.
     const isWholeForm = request === checkedForm;
     for (const reason of result.refused)
-      reasons.push({ ...reason, about: isWholeForm ? undefined : nameRow(request, reason) });
+      reasons.push({ ...reason, about: isWholeForm ? readRowAbout(request, reason) : nameRow(request, reason) });
   }
   const isFullyDone = reasons.length === 0 && !awaitsApproval;
   const sendsFollowUp = isFullyDone && form.has('followUp');
@@ -111,6 +112,9 @@ function completeNextPage(form: FormData, { createdId, listed: importCounts }: S
   const hasParameters = nextAddress.includes('?');
   if (importCounts && hasParameters) form.set('then', `${nextAddress}&${new URLSearchParams(importCounts as never)}`);
 }
+
+const readRowAbout = (request: FormData, { path }: Refusal): string | undefined =>
+  readText(request, `${findRowPrefix(path ?? '') ?? '.'}about`) || undefined;
 
 /** What a refused row is about: the field `about` if there is one, or else the row's reference or name. */
 function nameRow(request: FormData, { path }: Refusal): string | undefined {

@@ -50,6 +50,23 @@ textarea { inline-size: 100%; padding-block: .5rem }
 /* In a form with many rows, the next row is hidden until this one is filled in. */
 fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: none }
 
+/* Two short fields side by side, also on a phone. */
+.pair { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem .5rem; align-items: end }
+.pair > :has(.error) { grid-column: 1 / -1 }
+:is(.pair, .share) .field > input[name] { inline-size: 100% }
+
+/* A row for each member. Its own amounts are hidden until they are asked for or filled in. */
+.share { display: flex; flex-wrap: wrap; align-items: end; gap: .25rem .5rem; padding-block: .5rem; border-block-end: 1px solid var(--line) }
+.share > :first-child { flex: 99 1 11rem; align-self: center; min-inline-size: 0; overflow-wrap: anywhere }
+.share > .field { flex: 1 0 5.5rem }
+.share > :has([type=date]) { flex-basis: 9.5rem }
+.share > div:has(.error) { flex-basis: 100% }
+.share :is(label, output) { display: block; color: var(--soft); font-size: var(--small); font-weight: 400 }
+.shares:not(:has([type=checkbox]:checked, .own:not(:placeholder-shown))) .field:has(.own) { display: none }
+.shares output:empty { display: none }
+.shares[aria-busy] output { opacity: .5 }
+@media (scripting: enabled) { .without-script { display: none } }
+
 /* A part that is folded until somebody needs it. */
 :where(details:not([class])) { min-inline-size: 0; border: 1px solid var(--line); border-radius: .625rem; padding-inline: .875rem; background: var(--card) }
 :where(details:not([class])) > summary { display: flex; align-items: center; justify-content: space-between; gap: 1rem; min-block-size: 2.75rem; padding-block: .25rem; font-weight: 600 }

@@ -12,9 +12,10 @@ import * as proofFields from './proof.fields';
 import * as recordFields from './record.fields';
 import { recordMutation, returns } from './record.mutations';
 import * as similarFields from './repeats/similar.fields';
+import * as shareFields from './shares.fields';
 
 /** Two officers record a joint action that has happened. */
-@Module({ providers: [recordMutation, ...collectFields(proofFields, recordFields)] })
+@Module({ providers: [recordMutation, ...collectFields(proofFields, recordFields, shareFields)] })
 @RegisterCommands(recordedAction, returns)
 @RegisterKind(recordedActionKind)
 @RegisterEntities({

@@ -1,8 +1,16 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
 import { defineForm } from '../../forms/define-form';
+import { recordChecks } from './form/checks';
+import { askAboutNewerVersion } from './form/correction';
+import { askAboutPriceAlone } from './form/shares';
 
 export const recordForms = [
   defineForm('confirmRecordedAction', { unguarded: 'confirmsShown' }),
   defineForm('objectToRecordedAction', { unguarded: 'statesChoice' }),
+  defineForm('recordJointAction', {
+    unguarded: 'confirmsShown',
+    checks: recordChecks,
+    questions: [askAboutNewerVersion, askAboutPriceAlone],
+  }),
   defineForm('withdrawRecordedAction', { unguarded: 'takesStep' }),
 ];

@@ -14,9 +14,13 @@ export const earlierPaperFields = graphql(`
   }
 `);
 
+const prefixFor = (name: string): string => (name === 'evidence' ? 'earlierPaper' : `earlierPaper.${name}`);
+
 interface EarlierPaperProps {
   readonly of: ResultOf<typeof earlierPaperFields> | null | undefined;
   readonly label?: string;
+  /** For a second paper in a form, which then needs the check `citingEarlierPaper(name)`. */
+  readonly name?: string;
   /** Set for a form that is only a button. It asks for a paper only if the earlier one can't be cited. */
   readonly isHidden?: boolean;
 }
@@ -25,10 +29,10 @@ interface EarlierPaperProps {
  * The input for a correction's `evidence`, with hidden fields that name the earlier paper. The form must be declared
  * with the check `citeEarlierPaper`, which reads those fields.
  */
-export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierPaperProps) {
+export function EarlierPaper({ of: paper, name = 'evidence', isHidden = false, ...field }: EarlierPaperProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const plainInput = <Input name="evidence" {...field} />;
+  const plainInput = <Input name={name} {...field} />;
   if (!paper?.uri) return plainInput;
   // People can cite the papers that they may open. Coordinators and treasurers can also cite those stored elsewhere.
   // A paper has a `path` if the viewer may open it.
@@ -36,20 +40,24 @@ export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierP
   if (!mayCite) return plainInput;
   return (
     <>
-      {!isHidden && <Input name="evidence" hint={t('mend.paperStays')} required={false} {...field} />}
-      <Hidden values={{ 'earlierPaper.uri': paper.uri, 'earlierPaper.sha256': paper.sha256 }} />
+      {!isHidden && <Input name={name} hint={t('mend.paperStays')} required={false} {...field} />}
+      <Hidden values={{ [`${prefixFor(name)}.uri`]: paper.uri, [`${prefixFor(name)}.sha256`]: paper.sha256 }} />
     </>
   );
 }
 
-/** Fills in the form's `evidence` with the earlier paper, unless a new one was attached or named. */
-export const citeEarlierPaper: Check = (form) => {
-  const isFilled = (textOrFile: string | { readonly size: number }) =>
-    typeof textOrFile === 'string' ? textOrFile !== '' : textOrFile.size > 0;
-  const hasNewPaper = [...form].some(([name, value]) => name.startsWith('evidence') && isFilled(value));
-  for (const field of ['uri', 'sha256']) {
-    const earlier = readText(form, `earlierPaper.${field}`);
-    if (earlier && !hasNewPaper) form.set(`evidence.${field}`, earlier);
-  }
-  return form;
-};
+/** Fills in a field of the form with the earlier paper, unless a new one was attached or named. */
+export const citingEarlierPaper =
+  (paperField: string): Check =>
+  (form) => {
+    const isFilled = (textOrFile: string | { readonly size: number }) =>
+      typeof textOrFile === 'string' ? textOrFile !== '' : textOrFile.size > 0;
+    const hasNewPaper = [...form].some(([name, value]) => name.startsWith(paperField) && isFilled(value));
+    for (const field of ['uri', 'sha256']) {
+      const earlier = readText(form, `${prefixFor(paperField)}.${field}`);
+      if (earlier && !hasNewPaper) form.set(`${paperField}.${field}`, earlier);
+    }
+    return form;
+  };
+
+export const citeEarlierPaper = citingEarlierPaper('evidence');

@@ -1,5 +1,5 @@
 // The days of a record: which ones are allowed, and whether the price alone is recent enough to be proof.
-import { inputRefusal, instant, type Instant, type Refusal } from '@jointly/kernel';
+import { instant, type Instant, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../framework/first-refusal';
 import { oldestDays } from '../../joint-action/baseline';
 import { calendarLater, localTime } from '../../parts/time-zone';
@@ -26,9 +26,7 @@ export function datesRefusal({ happenedAt, comparedAt, rows }: Dated, now: Insta
     at && at > now ? refusal('OCCURRED_IN_THE_FUTURE', { field }) : undefined;
   const monthOf = (at: Instant) => localTime(at, timeZone).toPlainDate().toPlainYearMonth().toString();
   const useRefusal = (usedAt: Instant, field: string) =>
-    monthOf(usedAt) === monthOf(happenedAt)
-      ? futureRefusal(usedAt, field)
-      : inputRefusal(field, 'must be in the month of the record. Record each month by itself');
+    monthOf(usedAt) === monthOf(happenedAt) ? futureRefusal(usedAt, field) : refusal('USE_IN_OTHER_MONTH', { field });
   return (
     futureRefusal(happenedAt, 'happenedAt') ??
     futureRefusal(comparedAt, 'comparedAt') ??
@@ -38,7 +36,7 @@ export function datesRefusal({ happenedAt, comparedAt, rows }: Dated, now: Insta
 
 export function ageRefusal(happenedAt: Instant, now: Instant, timeZone: string): Refusal | undefined {
   const firstDay = startOfDay(calendarLater(now, { months: -oldestMonths }, timeZone), timeZone);
-  return happenedAt < firstDay ? inputRefusal('happenedAt', 'must be within the last five years') : undefined;
+  return happenedAt < firstDay ? refusal('TOO_OLD_TO_RECORD') : undefined;
 }
 
 interface Papers {

@@ -38,7 +38,7 @@ function quantityRefusal(statement: RecordStatement, { quantity, amount }: Recor
   const { kind, unit = '', priceAlone, rows } = statement;
   if (quantity === undefined) {
     const isNeeded = !amount?.minor || priceAlone !== undefined || rows.some((row) => row.quantity !== undefined);
-    return isNeeded ? refusal('QUANTITY_NOT_POSITIVE', { field }) : undefined;
+    return isNeeded ? refusal('ROW_NEEDS_QUANTITY', { field }) : undefined;
   }
   const hasContributed = kind === 'CAMPAIGN' && Boolean(amount?.minor);
   if (quantity === '0' && !hasContributed) return refusal('QUANTITY_NOT_POSITIVE', { field });
@@ -48,17 +48,15 @@ function quantityRefusal(statement: RecordStatement, { quantity, amount }: Recor
 function repeatedMemberRefusal({ rows, priceAlone }: RecordStatement, row: RecordRow, index: number) {
   const earlierRows = rows.slice(0, index).filter(({ enterpriseId }) => enterpriseId === row.enterpriseId);
   if (earlierRows.some(({ usedAt }) => usedAt === row.usedAt))
-    return inputRefusal(`rows.${index}.enterpriseId`, 'must not repeat the member of an earlier row');
+    return refusal('MEMBER_IN_TWO_ROWS', { field: `rows.${index}.enterpriseId` });
   const isPartlyCompared = !priceAlone && earlierRows.some(({ alone }) => Boolean(alone) !== Boolean(row.alone));
-  return isPartlyCompared
-    ? inputRefusal(`rows.${index}.alone`, 'must be given in all rows of this member, or in none')
-    : undefined;
+  return isPartlyCompared ? refusal('ROWS_PARTLY_COMPARED', { field: `rows.${index}.alone` }) : undefined;
 }
 
 function sharingRefusal(statement: RecordStatement, currency: Currency): Refusal | undefined {
   const { amount, grant, rows } = statement;
   const hasRowsThatShare = rows.some((row) => !row.amount);
-  if (hasRowsThatShare && !amount) return inputRefusal('amount', 'must be given, unless every row has its own amount');
+  if (hasRowsThatShare && !amount) return refusal('TOTAL_NEEDED');
   const rest = amountToShare(statement);
   if (hasRowsThatShare ? rest >= 0 : rest === 0) return undefined;
   return refusal('ROWS_DO_NOT_ADD_UP', { sum: money(sumOwnAmounts(rows) + (grant?.minor ?? 0), currency) });
@@ -67,8 +65,7 @@ function sharingRefusal(statement: RecordStatement, currency: Currency): Refusal
 function totalRefusal(statement: RecordStatement, currency: Currency): Refusal | undefined {
   const { kind, costs, priceAlone, rows } = statement;
   const total = calculateRecordTotal(statement, currency);
-  if (kind === 'SALE' && costs && costs.minor > total.minor)
-    return inputRefusal('costs', 'must not be more than the buyer paid');
+  if (kind === 'SALE' && costs && costs.minor > total.minor) return refusal('COSTS_ABOVE_SALE');
   const alone = priceAlone && inMinor(priceTimes(priceAlone, sumRowQuantities(rows)), currency);
   return amountRefusal(new Decimal(total.minor), 'amount') ?? (alone && amountRefusal(alone, 'priceAlone'));
 }

@@ -7,6 +7,22 @@ export const recordRefusals = {
     'An action with this day, title, party and invoice number was entered already. Open it to correct it. If this is another action, change the title.',
     'title',
   ],
+  COSTS_ABOVE_SALE: ['The costs are higher than what the buyer paid. Check both amounts.', 'costs'],
+  MEMBER_IN_TWO_ROWS: [
+    'This member has a row already. Put its figures into one row. For a machine, it can have one row for each day.',
+    'rows',
+  ],
+  ROW_NEEDS_QUANTITY: [
+    'This row needs a quantity. For mixed goods, give each row an amount, and leave out all quantities and the price per unit.',
+    'rows',
+  ],
+  ROWS_PARTLY_COMPARED: [
+    'Only some rows of this member have an amount alone. Enter it in all of them, or in none.',
+    'rows',
+  ],
+  TOO_OLD_TO_RECORD: ['Only actions of the last five years can be recorded. Check the year.', 'happenedAt'],
+  TOTAL_NEEDED: ['The total is missing. Enter it, or give each member its own amount.', 'amount'],
+  USE_IN_OTHER_MONTH: ['This day is not in the month of the record. Record each month separately.', 'rows'],
   ROWS_DO_NOT_ADD_UP: [
     'The members’ amounts and the grant add up to {sum}, which does not fit the total. Check the rows and the total.',
     'amount',

@@ -1,0 +1,53 @@
+// Calculates the members' shares for a form that is still being filled in.
+import { Type } from '@sinclair/typebox';
+import { Value } from '@sinclair/typebox/value';
+import { pick } from 'es-toolkit';
+import {
+  calculateRecordShares,
+  recordFiguresRefusal,
+  recordShareFields,
+  recordStatementFields,
+  withWholeDays,
+  type RecordStatement,
+} from '@jointly/domain';
+import { named } from '@jointly/kernel';
+import { defineDocument, directory } from '@jointly/read-models';
+import { Arg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { domainData, nestedInputType } from '../../core/graphql/types/input';
+
+const figuresSchema = named(
+  'RecordFigures',
+  'The fields of `recordJointAction` from which the members’ shares follow.',
+  Type.Object(
+    pick(recordStatementFields, ['kind', 'happenedAt', 'amount', 'costs', 'tax', 'grant', 'priceAlone', 'rows']),
+  ),
+);
+
+const shareShape = defineDocument(
+  'RecordShare',
+  'A member’s part in an action, if it were recorded.',
+  recordShareFields,
+);
+
+class FiguresArgs {
+  @Arg(nestedInputType(figuresSchema, 'figures'), 'The figures of the action.')
+  figures!: object;
+}
+
+export const recordShares = defineField('Query', 'recordShares', {
+  description:
+    'What `recordJointAction` would calculate for each member. It saves nothing. Empty if the figures would be refused. Null if the viewer may not see all members’ figures.',
+  type: [shareShape],
+  args: FiguresArgs,
+  waitsFor: [directory],
+  async answer(viewer, args, models) {
+    const association = await models.directory.association();
+    const figures: unknown = domainData(figuresSchema, args.figures);
+    if (!association || !viewer.seesMembers) return null;
+    if (!Value.Check(figuresSchema, figures)) return [];
+    const { currency, timeZone } = association;
+    const statement = withWholeDays(figures as RecordStatement, timeZone);
+    return recordFiguresRefusal(statement, currency) ? [] : calculateRecordShares(statement, currency);
+  },
+});

@@ -1,0 +1,39 @@
+// For a form with a row for each member. The server calculates and reads everything, so this script has no rules.
+{
+  let timer: number | undefined;
+
+  /** Asks for the texts of the form's `output` elements, by their ids. Without a connection there are none. */
+  const loadOutputs = (form: HTMLFormElement): Promise<Record<string, string>> => {
+    const texts = [...new FormData(form)].filter(([, value]) => value && typeof value === 'string');
+    const body = new URLSearchParams([...(texts as string[][]), ['ask', 'outputs']]);
+    return fetch(form.action, { method: 'post', body })
+      .then((answer) => answer.json())
+      .catch(() => ({}));
+  };
+
+  // Only the outputs are replaced, so the cursor and the chosen files stay.
+  document.addEventListener('input', ({ target }) => {
+    const { form } = target as HTMLInputElement;
+    const rows = form?.querySelector('.shares');
+    if (!form || !rows) return;
+    rows.ariaBusy = 'true';
+    clearTimeout(timer);
+    const ownTimer = setTimeout(async () => {
+      const texts = await loadOutputs(form);
+      if (ownTimer !== timer) return;
+      for (const output of rows.querySelectorAll('output')) output.value = texts[output.id] ?? '';
+      rows.ariaBusy = null;
+    }, 400);
+    timer = ownTimer;
+  });
+
+  // Several cells that are pasted into any row go to the field `pasted`, and the form comes back with their rows.
+  document.addEventListener('paste', (event) => {
+    const text = event.clipboardData?.getData('text') ?? '';
+    const field = (event.target as Element).closest?.('.shares')?.querySelector('textarea');
+    if (!field || field === event.target || !/[\t\n]/.test(text.trim())) return;
+    event.preventDefault();
+    field.value = text;
+    field.form?.requestSubmit(document.getElementById('update'));
+  });
+}

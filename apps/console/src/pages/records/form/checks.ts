@@ -1,0 +1,109 @@
+// Turns the typed form into the request for `recordJointAction`: names become ids, and what does not apply is left out.
+import type { Refusal } from '@jointly/console-contract';
+import type { Check } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+import { listAttached } from '../../../forms/kept-values';
+import { citeEarlierPaper, citingEarlierPaper } from '../../../parts/corrections/earlier-paper';
+import { unclear } from '../../../texts/typed';
+import { loadMemberNames, loadSupplierNames } from './choices';
+import type { Names } from './names';
+import {
+  hasFigures,
+  mostRows,
+  readKind,
+  readRows,
+  readUnit,
+  toSentRows,
+  unusedFields,
+  withMemberIds,
+  withRows,
+  type Kind,
+  type TypedRow,
+} from './typed';
+
+const refuse = (code: Parameters<typeof unclear>[0], path: string | null, values = {}): Refusal => ({
+  ...unclear(code, values),
+  path,
+});
+
+function refuseMember(typed: string, path: string, members: Names): Refusal {
+  if (!typed) return refuse('ROW_WITHOUT_MEMBER', path);
+  return members.isShared(typed) ? refuseShared(typed, path, members) : refuse('NO_MEMBER_OF_NAME', path, { typed });
+}
+
+function refuseShared(typed: string, path: string, names: Names): Refusal {
+  const namesakes = names.suggest(typed).map(({ name }) => name);
+  return refuse('NAME_SHARED', path, { typed, names: namesakes.join(', ') });
+}
+
+export const listUnknownMembers = (rows: readonly TypedRow[], members: Names): Refusal[] =>
+  rows.flatMap((row, index) =>
+    !row.enterpriseId && (row.name || hasFigures(row)) ? refuseMember(row.name, `rows.${index}.name`, members) : [],
+  );
+
+function rowsRefusal(rows: readonly TypedRow[], kind: Kind): Refusal | undefined {
+  const isBegun = ({ name, day }: TypedRow) => name || (kind === 'MACHINE' && day);
+  const unfinished = rows.findIndex((row) => isBegun(row) && !row.quantity && !hasFigures(row));
+  if (unfinished >= 0) return refuse('ROW_WITHOUT_FIGURE', `rows.${unfinished}.quantity`);
+  const count = rows.filter(hasFigures).length;
+  if (count > mostRows) return refuse('RECORD_TOO_MANY_ROWS', null, { most: String(mostRows) });
+  return count === 0 ? refuse('NO_QUANTITY', 'rows.0.quantity') : undefined;
+}
+
+/** Returns a copy, so that a refused form comes back as it was typed. The later checks change that copy. */
+const nameMembers: Check = async (form, visit) => {
+  if (readText(form, 'pasted').trim()) return refuse('PASTE_NOT_CHECKED', null);
+  const { members } = await loadMemberNames(visit);
+  const kind = readKind(form);
+  const rows = withMemberIds(readRows(form), members);
+  const refusal = listUnknownMembers(rows, members)[0] ?? rowsRefusal(rows, kind);
+  if (refusal) return refusal;
+  const partyMember = readText(form, 'partyMember').trim();
+  const partyMemberId = partyMember && members.findId(partyMember);
+  if (partyMemberId === undefined) return refuseMember(partyMember, 'partyMember', members);
+  const request = withRows(form, toSentRows(rows, kind));
+  const unit = readUnit(form);
+  const currency = readText(form, 'amount.currency');
+  for (const field of unusedFields[kind]) request.delete(field);
+  request.set('unit', unit);
+  request.set('partyMemberId', partyMemberId);
+  for (const [index, { enterpriseId }] of rows.entries()) {
+    const about = visit.format.name(members.findName(enterpriseId));
+    const added = { about, unit, 'amount.currency': currency, 'alone.currency': currency };
+    for (const [field, value] of Object.entries(added)) request.append(`rows.${index}.${field}`, value);
+  }
+  return request;
+};
+
+const recogniseSupplier: Check = async (request, visit) => {
+  const typed = readText(request, 'partyName').trim();
+  const suppliers = await loadSupplierNames(visit);
+  if (suppliers.isShared(typed)) return refuseShared(typed, 'partyName', suppliers);
+  const supplierId = suppliers.findId(typed);
+  if (!supplierId) return request;
+  request.set('supplierId', supplierId);
+  request.delete('partyName');
+  return request;
+};
+
+/** The API refuses the same, but in the words of its fields. */
+const explainBilling: Check = (request) => {
+  if (request.get('settlement') !== 'BILLED') return request;
+  if (request.get('machineId')) return refuse('BILL_ON_MACHINE_PAGE', 'settlement');
+  if (!request.has('supplierId')) return refuse('BILL_NEEDS_PARTY', 'partyName');
+  const hasPaper = request.has('evidence.uri') || listAttached(request, 'evidence').length > 0;
+  return hasPaper ? request : refuse('BILL_NEEDS_PAPER', 'evidence');
+};
+
+/** Other forms send the mutation's own fields, and pass unchanged. */
+export const recordChecks = [
+  nameMembers,
+  recogniseSupplier,
+  citeEarlierPaper,
+  citingEarlierPaper('comparisonEvidence'),
+  explainBilling,
+].map(
+  (check): Check =>
+    (form, visit) =>
+      form.has('rowCount') ? check(form, visit) : form,
+);

@@ -1,0 +1,83 @@
+// Fills the form with the record that is corrected, and notices if that record changes while the form is open.
+import { hash } from 'node:crypto';
+import { graphql } from '../../../api/graphql';
+import type { Ask } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+import { question } from '../../../forms/questions';
+import { toForm } from '../../../forms/requests';
+import { earlierPaperFields } from '../../../parts/corrections/earlier-paper';
+import type { MemberVisit } from '../../../visit';
+import type { Choices } from './choices';
+import { withRows } from './typed';
+
+/** A record and its waiting correction have the same fields, but share no GraphQL type. */
+const statementFields = `
+  kind title happenedAt partyName reference unit comparedAt settlement
+  cluster { id } supplier { id } partyMember { id } machine { id }
+  amount { amount } costs { amount } tax { amount } grant { amount } priceAlone { amount }
+  evidence { ...EarlierPaperFields } comparisonEvidence { ...EarlierPaperFields }
+  rows { enterprise { id } usedAt quantity amount { amount } alone { amount } }
+`;
+
+const source = `
+  query RecordToCorrect($id: ID!) {
+    recordedAction(id: $id) {
+      ${statementFields}
+      correction { ${statementFields} }
+      phase
+      parts { enterprise { id name } answer objection }
+    }
+  }
+` as const;
+const document = graphql(source, [earlierPaperFields]);
+
+/** Loads the latest version, which may still wait for approval. */
+export async function loadCorrected(visit: MemberVisit, id: string) {
+  const { recordedAction } = await visit.query(document, { id });
+  if (!recordedAction) return undefined;
+  const { correction, phase, parts, ...ownStatement } = recordedAction;
+  const statement = correction ?? ownStatement;
+  const objections = phase === 'RECORDED' ? parts.filter(({ answer }) => answer === 'OBJECTED') : [];
+  const version = hash('sha256', JSON.stringify([statement, objections, phase === 'WITHDRAWN']), 'hex').slice(0, 12);
+  return { ...statement, id, objections, version };
+}
+export type Corrected = NonNullable<Awaited<ReturnType<typeof loadCorrected>>>;
+
+export function toTypedForm({ format }: MemberVisit, record: Corrected, { members, suppliers }: Choices): FormData {
+  const figure = (value: string | null | undefined) => (value ? format.typed(value) : '');
+  const day = (at: string | null) => (at ? format.field(at) : '');
+  const fields = {
+    corrects: record.id,
+    seenVersion: record.version,
+    kind: record.kind,
+    title: record.title,
+    reference: record.reference,
+    unit: record.unit,
+    settlement: record.settlement,
+    clusterId: record.cluster?.id,
+    machineId: record.machine?.id,
+    partyName: suppliers.findName(record.supplier?.id) ?? record.partyName,
+    partyMember: members.findName(record.partyMember?.id),
+    'happenedAt.start': day(record.happenedAt),
+    'comparedAt.start': day(record.comparedAt),
+  };
+  const form = toForm(Object.entries(fields).map(([name, text]) => [name, text ?? '']));
+  for (const name of ['amount', 'costs', 'tax', 'grant', 'priceAlone'] as const)
+    form.set(`${name}.amount`, figure(record[name]?.amount));
+  const rows = record.rows.map((row) => ({
+    enterpriseId: row.enterprise?.id ?? '',
+    name: '',
+    day: day(row.usedAt),
+    quantity: figure(row.quantity),
+    amount: figure(row.amount?.amount),
+    alone: figure(row.alone?.amount),
+  }));
+  return withRows(form, rows);
+}
+
+/** A record is one statement whose figures depend on each other. So two people's corrections are not merged. */
+export const askAboutNewerVersion: Ask = async (form, visit) => {
+  const seenVersion = readText(form, 'seenVersion');
+  const record = seenVersion && (await loadCorrected(visit, readText(form, 'corrects')));
+  return record && record.version !== seenVersion ? [question('RECORD_CHANGED', record.version, {})] : [];
+};

@@ -1,0 +1,131 @@
+// The parts of the form outside of its rows. Each kind has its own words for them.
+import { Checkbox, Field, Hidden, Input, Stack } from '../../../components';
+import { readText } from '../../../forms/form-text';
+import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
+import { Cluster } from '../../../parts/pickers/clusters';
+import { useMemberVisit, useVisit } from '../../../visit';
+import type { Choices } from './choices';
+import type { Corrected } from './correction';
+import { unusedFields, type Kind } from './typed';
+
+export interface PartProps {
+  readonly form: FormData;
+  readonly kind: Kind;
+  readonly choices: Choices;
+  readonly corrected: Corrected | undefined;
+}
+
+const longestName = 200;
+const longestUnit = 20;
+
+function Amount({
+  name,
+  kind,
+}: {
+  readonly name: 'amount' | 'costs' | 'tax' | 'grant' | 'priceAlone';
+  readonly kind: Kind;
+}) {
+  const { t, who } = useMemberVisit();
+  if (unusedFields[kind].includes(`${name}.amount`)) return null;
+  const currency = who.association?.currency ?? '';
+  return <Input name={name} currency={currency} label={`${t(`recorded.form.${name}`, { kind })} (${currency})`} />;
+}
+
+export function WhatHappened({ kind }: PartProps) {
+  const { t, linkTo, refused } = useMemberVisit();
+  const linkToSuppliers = refused?.reasons.some(({ code }) => code === 'BILL_NEEDS_PARTY') && (
+    <a href={linkTo('members', 'suppliers')} target="_blank">
+      {t('recorded.form.registerParty')}
+    </a>
+  );
+  return (
+    <>
+      <Input name="title" label={t('recorded.form.title', { kind })} maxLength={longestName} />
+      <div class="pair">
+        <Input
+          name="partyName"
+          label={t('recorded.form.party', { kind })}
+          hint={linkToSuppliers}
+          list="suppliers"
+          autocomplete="off"
+          maxLength={longestName}
+        />
+        <Input name="happenedAt" day="start" label={t('recorded.form.happenedAt', { kind })} />
+        <Amount name="amount" kind={kind} />
+        <Amount name="costs" kind={kind} />
+        <Amount name="priceAlone" kind={kind} />
+        {!unusedFields[kind].includes('unit') && (
+          <Input name="unit" label={t('recorded.form.unit')} maxLength={longestUnit} />
+        )}
+      </div>
+      <small>{t('common.enterWithoutTax')}</small>
+    </>
+  );
+}
+
+export function Papers({ kind, corrected }: PartProps) {
+  const { t } = useVisit();
+  return (
+    <Stack isTight>
+      <h2>{t('recorded.form.papers')}</h2>
+      <small>{t('recorded.form.proof', { kind })}</small>
+      <div class="inline">
+        <EarlierPaper of={corrected?.evidence} label={t('recorded.form.evidence')} />
+        <Input name="reference" label={t('common.invoiceNumber')} maxLength={longestName} />
+      </div>
+      <div class="inline">
+        <EarlierPaper
+          name="comparisonEvidence"
+          of={corrected?.comparisonEvidence}
+          label={t('recorded.form.comparisonEvidence', { kind })}
+        />
+        <Input name="comparedAt" day="start" label={t('recorded.form.comparedAt')} />
+      </div>
+    </Stack>
+  );
+}
+
+const rareFields = ['tax.amount', 'grant.amount', 'partyMember', 'machineId'];
+
+/** It is unfolded if one of its fields is filled in. */
+export function RareFields({ form, kind, choices: { machines, clusters } }: PartProps) {
+  const { t } = useVisit();
+  const hasOtherCluster = ![clusters[0]?.id, ''].includes(readText(form, 'clusterId'));
+  return (
+    <details open={hasOtherCluster || rareFields.some((name) => readText(form, name))}>
+      <summary>{t('recorded.form.more', { kind })}</summary>
+      <Stack>
+        <Amount name="tax" kind={kind} />
+        <Amount name="grant" kind={kind} />
+        <Field name="partyMember" label={t('recorded.form.partyMember', { kind })} list="members" autocomplete="off" />
+        {kind === 'MACHINE' && machines.length > 0 && (
+          <Input name="machineId" label={t('recorded.form.machine')} options={machines} blank="" />
+        )}
+        <Cluster label={t('common.cluster')} of={clusters} />
+      </Stack>
+      <Hidden values={Object.fromEntries(unusedFields[kind].map((name) => [name, readText(form, name)]))} />
+    </details>
+  );
+}
+
+export function MoneyChoice({ kind }: PartProps) {
+  const { t } = useVisit();
+  const options = { OUTSIDE: t('recorded.form.outside'), BILLED: t('recorded.form.billed', { kind }) };
+  return <Input name="settlement" type="radio" label={t('recorded.form.money')} options={options} required />;
+}
+
+export function Objections({ corrected }: PartProps) {
+  const { t, format } = useVisit();
+  if (!corrected?.objections.length) return null;
+  return (
+    <fieldset>
+      <legend>{t('recorded.form.objections')}</legend>
+      <small>{t('recorded.form.objectionsHint')}</small>
+      {corrected.objections.map(({ enterprise, objection }) => (
+        <Checkbox name="upholds" value={enterprise?.id ?? ''}>
+          {t('recorded.form.uphold', { name: format.name(enterprise) })} {objection && <q>{objection}</q>}
+        </Checkbox>
+      ))}
+    </fieldset>
+  );
+}

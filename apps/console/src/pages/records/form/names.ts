@@ -1,0 +1,60 @@
+// Members and suppliers are typed by name. A name counts only if it fits exactly one of them.
+import { groupBy } from '@jointly/kernel';
+import { wordsOf } from '@jointly/tables';
+
+export interface Choice {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** `detail` tells namesakes apart, such as a member's number or village. */
+type Entry = Choice & { readonly detail?: string | null };
+
+const mostSuggestions = 8;
+
+const withoutSpelling = (name: string): string => wordsOf(name).replaceAll(' ', '') || name;
+
+function tellApart(namesakes: readonly Entry[]): readonly Choice[] {
+  if (namesakes.length === 1) return namesakes;
+  return namesakes.map(({ id, name, detail }) => {
+    const isOwnDetail = detail && namesakes.filter((namesake) => namesake.detail === detail).length === 1;
+    return { id, name: `${name} (${isOwnDetail ? detail : id.slice(-4)})` };
+  });
+}
+
+export class Names {
+  /** Each has a name of its own: namesakes are "Alder (North)" and "Alder (South)", and neither is "Alder". */
+  readonly choices: readonly Choice[];
+  private readonly choicesByName;
+  private readonly entriesByName;
+
+  constructor(entries: readonly Entry[]) {
+    this.entriesByName = groupBy(entries, ({ name }) => withoutSpelling(name));
+    this.choices = [...this.entriesByName.values()].flatMap(tellApart);
+    this.choicesByName = groupBy(this.choices, ({ name }) => withoutSpelling(name));
+  }
+
+  /** Ignores case, accents, blanks and punctuation. */
+  findId(typed: string): string | undefined {
+    const [choice, namesake] = this.choicesByName.get(withoutSpelling(typed)) ?? [];
+    return namesake ? undefined : choice?.id;
+  }
+
+  findName(id: string | undefined): string | undefined {
+    return this.choices.find((choice) => choice.id === id)?.name;
+  }
+
+  isShared(typed: string): boolean {
+    return (this.entriesByName.get(withoutSpelling(typed))?.length ?? 0) > 1;
+  }
+
+  /** Lists the names that contain the typed one or, failing that, begin like it. */
+  suggest(typed: string): Choice[] {
+    const text = withoutSpelling(typed);
+    const listWhere = (fits: (name: string) => boolean) =>
+      [...this.choicesByName].flatMap(([name, choices]) => (text && fits(name) ? choices : []));
+    const containing = listWhere((name) => name.includes(text));
+    const similar = containing.length > 0 ? containing : listWhere((name) => name.startsWith(text.slice(0, 3)));
+    return similar.slice(0, mostSuggestions);
+  }
+}

@@ -1,0 +1,103 @@
+// "Record what happened": one form for a purchase, a sale, a fair or a month of a machine, and for its correction.
+import { readChoice, readParameter } from '../../../address/parameters';
+import { Form, Hidden, type WithChildren } from '../../../components';
+import { readText } from '../../../forms/form-text';
+import { toForm } from '../../../forms/requests';
+import type { PageContent } from '../../../frame';
+import type { Page } from '../../../page';
+import { formPage } from '../../../parts/page-content';
+import { keepsBooks, useMemberVisit, useVisit, VisitContext, type MemberVisit } from '../../../visit';
+import { loadChoices, type Choices } from './choices';
+import { loadCorrected, toTypedForm, type Corrected } from './correction';
+import { MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
+import type { Names } from './names';
+import { askButton, MemberRows } from './rows';
+import { loadOutputs, type Outputs } from './shares';
+import { prepareForm, withFirstRows } from './shown-form';
+import { kinds, readKind } from './typed';
+
+export const recordForm: Page = async (visit) => {
+  const { t, linkTo } = visit;
+  if (!keepsBooks(visit)) return undefined;
+  if (visit.form?.get('ask') === 'outputs') return answerScript(await loadOutputs(visit, visit.form));
+  const id = readParameter(visit, 'corrects');
+  const corrected = /^recorded_\w{1,60}$/.test(id) ? await loadCorrected(visit, id) : undefined;
+  if (id && !corrected) return undefined;
+  const choices = await loadChoices(visit);
+  const { form, reasons } = prepareForm(visit, visit.form ?? beginForm(visit, choices, corrected), choices);
+  const outputs = await loadOutputs(visit, form);
+  return formPage(
+    corrected
+      ? { title: t('recorded.form.correct'), back: [linkTo('recorded', id), corrected.title] }
+      : { title: t('recorded.record'), back: [linkTo('recorded'), t('navigation.to.recorded')] },
+    <AsTyped refused={{ form, reasons }}>
+      <RecordForm {...{ form, choices, corrected, outputs }} kind={readKind(form)} />
+    </AsTyped>,
+  );
+};
+
+/** While the person types, browser/rows.ts asks only for the calculated texts. */
+const answerScript = (outputs: Outputs): PageContent => ({
+  title: '',
+  body: null,
+  file: { name: 'outputs', extension: 'json', content: [JSON.stringify(outputs)] },
+});
+
+function beginForm(visit: MemberVisit, choices: Choices, corrected: Corrected | undefined): FormData {
+  const kind = readChoice(visit, 'kind', kinds) ?? 'PURCHASE';
+  const form = corrected ? toTypedForm(visit, corrected, choices) : toForm([['kind', kind]]);
+  form.set('do', 'recordJointAction');
+  return withFirstRows(form, choices);
+}
+
+/** Fields show the texts of a refused form. So the prepared form is given to them as one, also without reasons. */
+const AsTyped = ({ refused, children }: WithChildren & Pick<MemberVisit, 'refused'>) => (
+  <VisitContext.Provider value={{ ...useVisit(), refused }}>{children}</VisitContext.Provider>
+);
+
+function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outputs }) {
+  const { t, linkTo } = useMemberVisit();
+  const { form, kind, choices, corrected } = parts;
+  return (
+    <Form
+      mutation="recordJointAction"
+      values={{ corrects: corrected?.id }}
+      then={linkTo('recorded', corrected?.id ?? '{id}')}
+      submit={t('common.sendForApproval')}
+    >
+      {/* The Enter key presses the first button, which must not change the kind. */}
+      <button {...askButton} value="update" id="update" class="hide" tabIndex={-1} aria-hidden />
+      <Hidden values={{ kind, seenVersion: readText(form, 'seenVersion') }} />
+      {!corrected && <KindButtons {...parts} />}
+      <WhatHappened {...parts} />
+      <MemberRows form={form} members={choices.members} outputs={outputs} />
+      <Objections {...parts} />
+      <Papers {...parts} />
+      <RareFields {...parts} />
+      <MoneyChoice {...parts} />
+      <NameList id="members" names={choices.members} />
+      <NameList id="suppliers" names={choices.suppliers} />
+    </Form>
+  );
+}
+
+function KindButtons({ kind: chosen }: PartProps) {
+  const { t } = useVisit();
+  return (
+    <div class="as" role="group" aria-label={t('recorded.form.kind')}>
+      {kinds.map((kind) => (
+        <button {...askButton} value={kind} id={`kind-${kind}`} aria-current={kind === chosen || undefined}>
+          {t(`recorded.kinds.${kind}`)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+const NameList = ({ id, names }: { readonly id: string; readonly names: Names }) => (
+  <datalist id={id}>
+    {names.choices.map(({ name }) => (
+      <option value={name} />
+    ))}
+  </datalist>
+);

@@ -1,0 +1,139 @@
+// Asks the API what the typed figures come to for each member.
+import { Decimal } from 'decimal.js';
+import type { Unclear } from '@jointly/console-contract';
+import { graphql } from '../../../api/graphql';
+import type { Ask } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+import { askAboutGaps } from '../../../parts/prices-alone/gaps';
+import { countDecimals } from '../../../texts/decimals';
+import type { Money } from '../../../texts/formatter';
+import { QueryFailed, type MemberVisit } from '../../../visit';
+import { loadMemberNames } from './choices';
+import {
+  hasFigures,
+  readKind,
+  readRows,
+  readUnit,
+  toSentRows,
+  unusedFields,
+  withMemberIds,
+  type TypedRow,
+} from './typed';
+
+const document = graphql(`
+  query RecordShares($figures: RecordFiguresInput!) {
+    recordShares(figures: $figures) {
+      enterprise {
+        id
+      }
+      amount {
+        amount
+        currency
+      }
+      tax {
+        amount
+        currency
+      }
+      subsidy {
+        amount
+        currency
+      }
+      alone {
+        amount
+        currency
+      }
+      saved {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+/** Reads the fields as they will be read when the form is sent. `doubts` are the texts that are unclear. */
+function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonly TypedRow[]) {
+  const [kind, unit, currency] = [readKind(form), readUnit(form), who.association?.currency ?? ''];
+  const doubts: Unclear[] = [];
+  const ifClear = (reading: string | Unclear): string | null => {
+    if (typeof reading === 'string') return reading || null;
+    doubts.push(reading);
+    return null;
+  };
+  const day = (text: string) => ifClear(text && format.moment(text, 'start'));
+  const money = (text: string, isPrice = false) => {
+    const amount = ifClear(text && format.read(text, { currency, isPrice }));
+    return amount ? { amount, currency } : null;
+  };
+  const field = (name: string) => (unusedFields[kind].includes(name) ? '' : readText(form, name).trim());
+  const figures = {
+    kind,
+    happenedAt: day(field('happenedAt.start')) ?? format.now,
+    amount: money(field('amount.amount')),
+    costs: money(field('costs.amount')),
+    tax: money(field('tax.amount')),
+    grant: money(field('grant.amount')),
+    priceAlone: money(field('priceAlone.amount'), true),
+    rows: rows.filter(hasFigures).map((row) => ({
+      enterpriseId: row.enterpriseId,
+      usedAt: day(row.day),
+      quantity: ifClear(row.quantity && format.read(row.quantity, unit ? { unit } : {})),
+      amount: money(row.amount),
+      alone: money(row.alone),
+    })),
+  };
+  return { figures, doubts };
+}
+
+async function loadShares(visit: MemberVisit, form: FormData) {
+  const sentRows = toSentRows(readRows(form), readKind(form));
+  const hasNewNames = sentRows.some(({ enterpriseId, name }) => name && !enterpriseId);
+  const rows = hasNewNames ? withMemberIds(sentRows, (await loadMemberNames(visit)).members) : sentRows;
+  const { figures, doubts } = readFigures(visit, form, rows);
+  if (doubts.length > 0 || figures.rows.length === 0) return { rows, doubts, shares: [] };
+  // The API refuses the whole query for a figure or a year that is out of range. Sending the form names that field.
+  const answer = await visit.query(document, { figures }).catch(ignoreRefusedQuery);
+  return { rows, doubts, shares: answer?.recordShares ?? [] };
+}
+
+function ignoreRefusedQuery(error: unknown): undefined {
+  if (!(error instanceof QueryFailed)) throw error;
+}
+
+const sumAmounts = (amounts: readonly (Money | null)[]) =>
+  Decimal.sum(0, ...amounts.map((money) => money?.amount ?? 0));
+
+/** The texts of the form's `output` elements, by their ids. */
+export type Outputs = Readonly<Record<string, string>>;
+
+export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<Outputs> {
+  const { t, format } = visit;
+  const kind = readKind(form);
+  const { rows, doubts, shares } = await loadShares(visit, form);
+  if (doubts[0]) return { shares: format.refusal(doubts[0]) };
+  if (shares.length === 0) return rows.some(hasFigures) ? { shares: t('recorded.form.notCalculated') } : {};
+  const describe = (parts: typeof shares, write: (money: Money) => string) => {
+    const sayTotal = (field: 'amount' | 'tax' | 'saved') => {
+      const amounts = parts.flatMap((part) => part[field] ?? []);
+      const total = sumAmounts(amounts);
+      if (!amounts[0] || (field === 'tax' && total.isZero())) return [];
+      const money = { amount: total.toFixed(countDecimals(amounts[0].amount)), currency: amounts[0].currency };
+      return t(`recorded.form.share.${field}`, { kind, amount: write(money) });
+    };
+    return (['amount', 'tax', 'saved'] as const).flatMap(sayTotal).join(' · ');
+  };
+  const ofMembers = shares.map((share) => {
+    const firstRow = rows.findIndex(({ enterpriseId }) => enterpriseId === share.enterprise?.id);
+    return [`share-${firstRow}`, describe([share], (money) => format.exact(money))];
+  });
+  const figures = describe(shares, (money) => format.money(money));
+  return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.share.all', { count: shares.length, figures }) };
+}
+
+/** Catches the price of a sack that was entered for one kilo. */
+export const askAboutPriceAlone: Ask = async (form, visit) => {
+  const shares = (await loadShares(visit, form)).shares.filter(({ alone }) => alone);
+  const alone = { amount: sumAmounts(shares.map((share) => share.alone)).toNumber(), path: 'priceAlone.amount' };
+  const together = { amount: sumAmounts(shares.flatMap(({ amount, subsidy }) => [amount, subsidy])).toNumber() };
+  const isSale = readKind(form) === 'SALE';
+  return askAboutGaps(visit, [{ name: readText(form, 'title'), alone: [alone], together: [together], isSale }]);
+};
