@@ -15,7 +15,7 @@ import * as similarFields from './repeats/similar.fields';
 import * as shareFields from './shares.fields';
 
 /** Two officers record a joint action that has happened. */
-@Module({ providers: [recordMutation, ...collectFields(proofFields, recordFields, shareFields)] })
+@Module({ providers: [recordMutation, ...collectFields(proofFields, recordFields, shareFields, similarFields)] })
 @RegisterCommands(recordedAction, returns)
 @RegisterKind(recordedActionKind)
 @RegisterEntities({
