@@ -21,9 +21,8 @@ test('A past purchase is recorded, objected to, corrected and withdrawn', async 
     expect(await look(`phase ${proposals}`)).toEqual({ phase: 'WAITING', proposals: entered['proposals'] });
     expect(await coordinator.isRefused('decide', verdict(entered))).toBe('SAME_PERSON');
     await treasurer.does('decide', verdict(entered));
-    expect(await look('phase stage isHard evidence { uri } comparisonEvidence { uri }')).toEqual({
+    expect(await look('phase isHard evidence { uri } comparisonEvidence { uri }')).toEqual({
       phase: 'RECORDED',
-      stage: 'CLOSED',
       isHard: true,
       evidence: { uri: 'file:paper.pdf' },
       comparisonEvidence: { uri: 'file:receipt.jpg' },

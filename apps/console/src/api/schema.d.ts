@@ -2008,6 +2008,7 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'ExpectedProof': { name: 'ExpectedProof'; enumValues: 'APPROVER_SELLS' | 'LACKS_PAPERS' | 'NOT_COMPARED' | 'PROVEN'; };
     'ExpenseCategory': { name: 'ExpenseCategory'; enumValues: 'BANK_FEES' | 'DIFFERENCES' | 'EXCHANGE' | 'FEES' | 'INTEREST' | 'MEETINGS' | 'OFFICE' | 'OTHER' | 'RENT' | 'SHORTFALL' | 'STAFF' | 'TRAVEL'; };
     'ExpiredSignInCodes': { kind: 'OBJECT'; name: 'ExpiredSignInCodes'; fields: { 'expiredAt': { name: 'expiredAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
@@ -2087,8 +2088,8 @@ export type introspection_types = {
       'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'recordedAt': { name: 'recordedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
-    'FindingRule': { name: 'FindingRule'; enumValues: 'CHANGE_BEFORE_PAYMENT' | 'CORRECTED_OFFER' | 'DOMINANT_SUPPLIER' | 'HIGH_BASELINE' | 'IDENTICAL_PRICES' | 'LATE_BASELINE' | 'LATE_PAYMENTS' | 'NOT_CHEAPEST' | 'PAPER_REUSED' | 'PAY_TO_CHANGED' | 'RELIEF_FOR_ONE_MEMBER' | 'RULE_PUT_BACK' | 'SAME_APPROVERS' | 'SHORT_BIDDING' | 'SINGLE_OFFER' | 'SPLIT_PURCHASES' | 'UNBOOKED_USE' | 'WITHOUT_THIRD_OFFICER'; };
-    'FindingVariant': { name: 'FindingVariant'; enumValues: 'ABOVE_BASELINES' | 'ABOVE_PRICES_PAID' | 'APPROVALS' | 'CONTACT' | 'DELEGATE' | 'INTERESTED_OFFICER' | 'PAY_TO_ACCOUNT' | 'SEALED_BIDS' | 'WITHOUT_PAPER' | 'WITH_PAPER'; };
+    'FindingRule': { name: 'FindingRule'; enumValues: 'CHANGE_BEFORE_PAYMENT' | 'CORRECTED_OFFER' | 'DOMINANT_SUPPLIER' | 'HIGH_BASELINE' | 'IDENTICAL_PRICES' | 'LATE_BASELINE' | 'LATE_PAYMENTS' | 'NOT_CHEAPEST' | 'PAPER_REUSED' | 'PAY_TO_CHANGED' | 'RELIEF_FOR_ONE_MEMBER' | 'RULE_PUT_BACK' | 'SAME_APPROVERS' | 'SHORT_BIDDING' | 'SINGLE_OFFER' | 'SPLIT_PURCHASES' | 'UNBOOKED_USE' | 'UNUSUAL_RECORDS' | 'WITHOUT_THIRD_OFFICER'; };
+    'FindingVariant': { name: 'FindingVariant'; enumValues: 'ABOVE_BASELINES' | 'ABOVE_PRICES_PAID' | 'APPROVALS' | 'CLOSED_YEAR' | 'CONTACT' | 'DELEGATE' | 'INTERESTED_OFFICER' | 'PAY_TO_ACCOUNT' | 'SEALED_BIDS' | 'WITHOUT_PAPER' | 'WITH_PAPER'; };
     'Findings': { kind: 'OBJECT'; name: 'Findings'; fields: { 'count': { name: 'count'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'groups': { name: 'groups'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FindingGroup'; ofType: null; }; }; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
@@ -3851,6 +3852,7 @@ export type introspection_types = {
       'asset': { name: 'asset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'campaign': { name: 'campaign'; type: { kind: 'OBJECT'; name: 'Campaign'; ofType: null; } };
       'changes': { name: 'changes'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ProposalChange'; ofType: null; }; }; } };
+      'comparisonEvidence': { name: 'comparisonEvidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
       'consortium': { name: 'consortium'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'contact': { name: 'contact'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'correctedUse': { name: 'correctedUse'; type: { kind: 'OBJECT'; name: 'CorrectedUse'; ofType: null; } };
@@ -3874,6 +3876,7 @@ export type introspection_types = {
       'proposedBy': { name: 'proposedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'purchase': { name: 'purchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'recordApproval': { name: 'recordApproval'; type: { kind: 'OBJECT'; name: 'RecordApproval'; ofType: null; } };
       'recordId': { name: 'recordId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };
       'recordedAction': { name: 'recordedAction'; type: { kind: 'OBJECT'; name: 'RecordedAction'; ofType: null; } };
       'reference': { name: 'reference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -4201,6 +4204,11 @@ export type introspection_types = {
       'sharedAsset': { name: 'sharedAsset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'RecordAnswer': { name: 'RecordAnswer'; enumValues: 'CONFIRMED' | 'NONE' | 'OBJECTED' | 'UPHELD'; };
+    'RecordApproval': { kind: 'OBJECT'; name: 'RecordApproval'; fields: { 'approvers': { name: 'approvers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'needsImpartialApproval': { name: 'needsImpartialApproval'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'officersNeeded': { name: 'officersNeeded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'proof': { name: 'proof'; type: { kind: 'ENUM'; name: 'ExpectedProof'; ofType: null; } }; }; };
     'RecordAssetCostInput': { kind: 'INPUT_OBJECT'; name: 'RecordAssetCostInput'; isOneOf: false; inputFields: [{ name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'assetId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'category'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AssetCostCategory'; ofType: null; }; }; defaultValue: null }, { name: 'corrects'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'occurredAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; defaultValue: null }, { name: 'supplierId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'variable'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; }; defaultValue: null }]; };
     'RecordAssetCostPayload': { kind: 'OBJECT'; name: 'RecordAssetCostPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'costId': { name: 'costId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };

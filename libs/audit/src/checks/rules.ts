@@ -32,6 +32,7 @@ import { fault, harmless, type Check, type Remark } from './check';
 import { helpedConsortiumFormerly, wasAllowedFormerly } from './former-rules';
 import { invariants } from './invariants';
 import { lenderRecordRemarks } from './lender-records';
+import { findRecordInput, recordedAsApproved } from './recorded-actions';
 
 const commands = indexBy(allCommands, 'type');
 
@@ -50,6 +51,7 @@ const isForLackOfRights = ({ code }: Refusal): boolean => refusalsForLackOfRight
 export function rules(hasServerFigures: boolean): Check {
   const history = new History();
   const allInvariants = invariants();
+  const checkRecordedAction = recordedAsApproved(history);
   /** The command or the deadline that caused the last event of each stream. */
   const lastCauses = new Map<StreamId, string | undefined>();
   const figures = new Map<AssociationId, Figures>();
@@ -70,7 +72,7 @@ export function rules(hasServerFigures: boolean): Check {
       const orderFaults = readOrderFaults(currentEvent, history);
       const rightsRemarks = isFirstOfItsCause ? await replayRights(currentEvent, history) : [];
       remarks.push(...orderFaults, ...rightsRemarks);
-      remarks.push(...lenderRecordRemarks(currentEvent, history));
+      remarks.push(...lenderRecordRemarks(currentEvent, history), ...checkRecordedAction(currentEvent));
       const { before, after } = history.add(currentEvent);
       if (hasServerFigures) {
         const associationFigures = getOrAdd(figures, place.association, () => new Figures());
@@ -210,7 +212,7 @@ async function replayRules(
     id,
     now,
     occurredAt,
-    data: { ...bookOfStream(stream), ...commandInput(event) },
+    data: { ...bookOfStream(stream), ...(findRecordInput(event, history) ?? commandInput(event)) },
   } as Command;
   try {
     const { state } = history.at(stream);

@@ -1,8 +1,8 @@
 import { daysBefore, parseStreamId, type PersonId, type StreamId } from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
-import { enterpriseStream, recordedActionStream } from '../framework/streams';
+import { associationStream, enterpriseStream, recordedActionStream } from '../framework/streams';
 import { RecordJointAction, type RecordedAction, type RecordInput } from '../kinds/recorded-action';
-import { etb, memberId, price, supplierId, treasurer } from './cast';
+import { etb, memberId, officers, price, supplierId, treasurer } from './cast';
 import { delegateAppointed, oilCluster, paper } from './parties';
 import { Story } from './story';
 import { coordinator, testAssociation, type Answer } from './world';
@@ -49,6 +49,13 @@ export class RecordStory extends Story<'recordId'> {
   owns(officer: PersonId, member: number): this {
     const mandate = { enterpriseId: memberId(member), mandateId: `mandate_${officer}` };
     this.world.tell(enterpriseStream(testAssociation, memberId(member)), delegateAppointed(officer, mandate));
+    return this;
+  }
+
+  /** Takes the roles of these people away. */
+  dismisses(...people: PersonId[]): this {
+    for (const [personId, role] of officers.filter(([person]) => people.includes(person)))
+      this.world.tell(associationStream(testAssociation), { type: 'RoleRevoked', data: { personId, role } });
     return this;
   }
 

@@ -21,17 +21,22 @@ export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is wo
   UNBOOKED_USE: 'The meter of an asset ran while nobody had booked it, so nobody was billed.',
   RELIEF_FOR_ONE_MEMBER: 'Write-offs and excuses gather on one member.',
   PAPER_REUSED: 'The same paper is the evidence for different things.',
+  UNUSUAL_RECORDS: 'Joint actions were recorded afterwards in a closed year, or above the limit for sealed bids.',
   WITHOUT_THIRD_OFFICER: 'An officer had an interest in a decision, and there was no third officer to take it.',
   SAME_APPROVERS: 'The same two people are behind nearly all approvals, although there are more officers.',
 });
 export type FindingRule = Static<typeof findingRuleSchema>;
 
-const partShape = defineDocument('FindingPart', 'A purchase, an order round or an asset that a finding is about.', {
-  actionId: described(idSchema, 'The joint action.'),
-  title: described(Type.String(), 'The title with which it was opened.'),
-  recordedAt: described(instantSchema, 'When the step was recorded that the finding is about.'),
-  amount: optional(moneySchema, 'Its value. Null if the rule compares no values.'),
-});
+const partShape = defineDocument(
+  'FindingPart',
+  'A purchase, an order round, an asset or a record that a finding is about.',
+  {
+    actionId: described(idSchema, 'The joint action.'),
+    title: described(Type.String(), 'The title with which it was opened.'),
+    recordedAt: described(instantSchema, 'When the step was recorded that the finding is about.'),
+    amount: optional(moneySchema, 'Its value. Null if the rule compares no values.'),
+  },
+);
 
 const noteShape = defineDocument('FindingNote', 'An officer’s answer to a finding.', {
   writtenById: described(idSchema, 'The officer.'),
@@ -52,6 +57,7 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
       APPROVALS: 'The limit is the one above which several approvals are needed.',
       ABOVE_BASELINES: 'The baseline is compared with earlier baselines.',
       ABOVE_PRICES_PAID: 'The baseline is compared with prices that were paid.',
+      CLOSED_YEAR: 'The records change the results of a closed year.',
       WITH_PAPER: 'The payments have a paper.',
       WITHOUT_PAPER: 'The payments have no paper.',
       PAY_TO_ACCOUNT: 'The account that members pay to changed.',
@@ -73,7 +79,7 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
   usualPrice: optional(unitPriceSchema, 'The price per unit that it is compared with. Null for other rules.'),
   quantity: optional(quantitySchema, 'How far a meter ran between uses. Null for other rules.'),
   count: figure(
-    'The number of purchases, payments, write-offs and excuses, uses of a paper, gaps between uses, or approvals.',
+    'The number of purchases, records, payments, write-offs and excuses, uses of a paper, gaps between uses, or approvals.',
   ),
   outOf: figure('The number of all purchases, write-offs and excuses, or approvals in the same period.'),
   hours: figure('The hours that suppliers had to bid, or for which a rule was loosened.'),

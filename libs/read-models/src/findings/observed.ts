@@ -9,6 +9,8 @@ import type { Finding, FindingRule } from './documents';
 export interface Step {
   readonly sequence: number;
   readonly at: Instant;
+  /** The day of a recorded action, by which it is compared with others. */
+  readonly happenedAt?: Instant;
 }
 
 /** What a rule found. */
@@ -90,6 +92,29 @@ interface Round {
     | undefined;
 }
 
+/** A joint action that was recorded afterwards. Its step is its last approval, or its withdrawal. */
+export interface PastAction extends Step {
+  readonly kind: 'record';
+  readonly id: string;
+  readonly title: string;
+  readonly happenedAt: Instant;
+  readonly value: Money;
+  /** Whether it was recorded, corrected or withdrawn while its year was closed. */
+  readonly isInClosedYear: boolean;
+  readonly papers: readonly { readonly as: PaperUse['as']; readonly sha256: string }[];
+  /** Undefined for a sale, and after a withdrawal. */
+  readonly bought: RecordedPurchase | undefined;
+}
+
+interface RecordedPurchase {
+  readonly supplierId: string | undefined;
+  readonly limits: LimitsKept;
+  readonly needsSealedBids: boolean;
+  readonly unit: string;
+  readonly priceAlone: UnitPrice | undefined;
+  readonly pricePaid: UnitPrice | undefined;
+}
+
 /** A finding that the fold counts up, event by event. */
 interface Tally extends Found {
   readonly kind: 'tally';
@@ -161,9 +186,9 @@ interface MeterMonth extends Step {
   readonly gaps: readonly (Step & Pick<Stretch, 'from'> & { readonly units: string })[];
 }
 
-export type Observation = Purchase | Round | Tally | RuleChange | Relief | Paper | MeterMonth;
+export type Observation = Purchase | Round | PastAction | Tally | RuleChange | Relief | Paper | MeterMonth;
 
-export const observedKinds = ['purchase', 'round', 'tally', 'rule', 'relief', 'paper', 'meter'] as const;
+export const observedKinds = ['purchase', 'round', 'record', 'tally', 'rule', 'relief', 'paper', 'meter'] as const;
 
 /** An association's observations by their kind. */
 export type Observed = {

@@ -16,6 +16,7 @@ import { observeMeter } from './observe/meters';
 import { observeChanges, observePayment, observeRelief } from './observe/money';
 import { observePapers } from './observe/papers';
 import { observePurchase, observeRound } from './observe/purchases';
+import { observeClosing, observeRecord } from './observe/records';
 import { followReversals } from './review/fold';
 import { followBills } from './review/mark-fold';
 import { allRules, applyRules } from './rules';
@@ -28,7 +29,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 9,
+  foldVersion: 10,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,
@@ -38,6 +39,8 @@ export const findings = defineProjection({
     if (category === 'association') observeRules(event, tables, states as StreamStates<AssociationState>);
     if (category === 'bulkPurchase') observePurchase(event as never, tables, states as StreamStates<BulkPurchaseState>);
     if (category === 'orderRound' || category === 'priceList') observeRound(event as never, tables);
+    if (category === 'recordedAction') observeRecord(event as never, tables);
+    if (category === 'financialYears') observeClosing(event, tables);
     if (category === 'account') observePayment(event as never, tables);
     if (category === 'sharedAsset') observeMeter(event as never, tables);
     if (category === 'finding') addNote(event as Recorded<FindingEvent>, tables);

@@ -38,7 +38,10 @@ export class FindingQueries {
 
   /** The findings about which people are warned before they approve a baseline or an award. */
   async beforeApproval(): Promise<Finding[]> {
-    return applyRules(['SPLIT_PURCHASES', 'HIGH_BASELINE'], await this.observed(['purchase', 'round'])).reverse();
+    return applyRules(
+      ['SPLIT_PURCHASES', 'HIGH_BASELINE'],
+      await this.observed(['purchase', 'round', 'record']),
+    ).reverse();
   }
 
   /** Lists what people entered in all books, in no order. `completeReview` adds the money that left the books. */

@@ -1,5 +1,5 @@
 import type { AssociationRules, RoleGrant } from '@jointly/domain';
-import { ifSet, type Currency } from '@jointly/kernel';
+import { ifSet, type Currency, type Instant } from '@jointly/kernel';
 import { compact, union } from 'es-toolkit';
 import { documents, type Writers } from '@jointly/projections';
 import type { Finding, FindingRule } from './documents';
@@ -58,6 +58,8 @@ export const tables = {
   }),
   // Only the fold reads the other tables.
   associations: documents<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
+  /** The ends of the closed years of the association's own book, in order. */
+  closings: documents<{ readonly yearEnds: readonly Instant[] }>(),
   /** The ids of the observations of each kind. */
   observedIds: documents<{ readonly ids: readonly string[] }>(),
   /** The latest payment of each party with each amount. */

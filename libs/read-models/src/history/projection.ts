@@ -77,9 +77,10 @@ function countEvent({ type, topic, actor, isBookkeeping }: EventRow, counts: Doc
 /** Stores the title of a joint action, a cluster or the like, from its first event or from a correction. */
 function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   const { association, type, stream, revision, data, sequence: since, recordedAt: openedAt } = event;
-  const title = data['title'] ?? data['name'];
+  // The stream of a recorded action begins with its proposal, which has the title in `said`.
+  const title = data['title'] ?? data['name'] ?? (data['said'] as JsonObject | undefined)?.['title'];
   const isFirstEvent = revision === 0;
-  const setsTitle = isFirstEvent || type === 'TitleCorrected';
+  const setsTitle = isFirstEvent || type === 'TitleCorrected' || type === 'JointActionRecorded';
   if (!setsTitle || typeof title !== 'string') return;
   const { id } = parseStreamId(stream);
   // `titledStream` returns a stream only for the kinds of thing that have titles. Names of people are not stored.

@@ -47,7 +47,19 @@ const topicByCategory = new Map(
   ),
 );
 
-export const topicOf = (stream: StreamId): EventTopic => topicByCategory.get(parseStreamId(stream).category) ?? 'OTHER';
+/** A recorded action is listed with the joint actions of its kind, which its id names. */
+const topicByRecordedKind: Readonly<Record<string, EventTopic>> = {
+  purchase: 'BUYING',
+  sale: 'SELLING',
+  campaign: 'SELLING',
+  machine: 'EQUIPMENT',
+};
+
+export function topicOf(stream: StreamId): EventTopic {
+  const { category, id } = parseStreamId(stream);
+  if (category === 'recordedAction') return topicByRecordedKind[id.split('_')[1] ?? ''] ?? 'OTHER';
+  return topicByCategory.get(category) ?? 'OTHER';
+}
 
 /** A link from `jointly sign-in` lets somebody act as an officer, so it is not hidden among the daily sign-ins. */
 export const isLinkFromCommandLine = ({ type, data }: RecordedEvent): boolean =>

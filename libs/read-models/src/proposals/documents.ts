@@ -54,7 +54,7 @@ export const proposalShape = defineDocument(
     supplierId: optional(idSchema, 'The supplier who is paid, or pays.'),
     personId: optional(personIdSchema, 'The person who gets the role, the mandate or the login.'),
     networkId: optional(idSchema, 'The network, where it is about one.'),
-    amount: nullable(moneySchema, 'Its amount. Null if it has none.'),
+    amount: nullable(moneySchema, 'Its amount. Null if it has none, or if it is a total that the viewer may not see.'),
     paidAt: optional(instantSchema, 'For a payment: when it was made.'),
     reference: optional(sealedText, 'For a payment: the reference on the bank statement. Null if it was erased.'),
     contact: nullable(
@@ -68,6 +68,10 @@ export const proposalShape = defineDocument(
     reason: optional(
       sealedText,
       'For what was recorded from a signed paper: why another person rejected it. Null if nobody did, or if it was erased.',
+    ),
+    comparisonEvidence: optional(
+      evidence,
+      'For a recorded action: the paper with the price alone. It is withheld like `evidence`.',
     ),
     evidence: nullable(
       evidence,

@@ -5,6 +5,7 @@ import {
   calculateRecordShares,
   calculateRecordTotal,
   joinInput,
+  readRecordCurrency,
   recordedAction,
   RecordJointAction,
   type AccountEvent,
@@ -33,7 +34,7 @@ function withParts<Whole extends Omit<Version, 'parts'>>(whole: Whole, parts: Ve
 
 function toProposedVersion(event: Proposed): Version {
   const input = omit(joinInput(event.data.said, event.data) as RecordInput, ['corrects', 'upholds']);
-  const { currency } = orThrow(input.amount ?? input.rows[0]?.amount, 'an amount of the record');
+  const currency = readRecordCurrency(input);
   const version = {
     ...(withSealPlaces(input, event) as unknown as Version),
     total: calculateRecordTotal(input, currency),

@@ -4,12 +4,14 @@ import {
   consortiumStream,
   enterpriseStream,
   personStream,
+  recordedActionStream,
   sharedAssetStream,
   signInStream,
   type BulkPurchaseState,
   type ConsortiumState,
   type EnterpriseState,
   type PersonState,
+  type RecordedActionState,
   type SharedAssetState,
   type SignInState,
 } from '@jointly/domain';
@@ -28,6 +30,7 @@ export const loadPerson = stateLoader<PersonState, PersonId>(personStream);
 export const loadEnterprise = stateLoader<EnterpriseState>(enterpriseStream);
 export const loadPurchase = stateLoader<BulkPurchaseState>(bulkPurchaseStream);
 export const loadConsortium = stateLoader<ConsortiumState>(consortiumStream);
+export const loadRecordedAction = stateLoader<RecordedActionState>(recordedActionStream);
 export const loadAsset = stateLoader<SharedAssetState>(sharedAssetStream);
 
 export const loadSignIn = async ({ association, load }: ReadModels): Promise<SignInState> =>

@@ -4,7 +4,7 @@
 import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { facts, type EnterpriseDocument } from '@jointly/read-models';
+import { facts, recordedActions, type EnterpriseDocument } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import { forbidden } from '../http/fault';
 import { filterAsync } from '../queries/filter-async';
@@ -57,6 +57,14 @@ export async function findLeaving(ownEnterprises: readonly EnterpriseId[], model
   return leavingTimes.every((at) => at !== undefined) ? leavingTimes.reduce(latest) : undefined;
 }
 
+/** Whether an approved version of the recorded action has a row of one of these enterprises. */
+async function isInRecord(enterprises: readonly EnterpriseId[], id: string, models: ReadModels): Promise<boolean> {
+  await models.status.waitFor([recordedActions.name], await models.head(), 2_000);
+  const [record] = await models.recordedActions.recordsById([id]);
+  const versions = record?.approvedAt ? [record, ...record.earlierVersions] : [];
+  return versions.some(({ parts }) => parts.some(({ enterpriseId }) => enterprises.includes(enterpriseId)));
+}
+
 /**
  * Returns the limit for the delegate of a former member. The delegate sees the member's own documents, the joint
  * actions to which the member was bound, and the enterprises from the member's time. A delegate who is also an auditor
@@ -75,6 +83,7 @@ export function limitOfFormer(
   const opensAction = async (document: object): Promise<boolean> => {
     const id = findActionId(viewer, document);
     if (!id) return true;
+    if (id.startsWith('recorded_') && (await isInRecord(ownEnterprises, id, models))) return true;
     const bindingActions = await viewer.once(facts, 'bound', loadBindingActions);
     return bindingActions.has(id) || (await viewer.within(id)).isAuditing;
   };

@@ -36,6 +36,7 @@ import { changeShape, showChanges, type ValueContent } from './change-shapes';
 import { findFormerValues } from './former-values';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, withRightsFor } from './rights';
+import { showRecordChanges } from './record-changes';
 import { findInterestedFirms } from './who-may-decide.fields';
 
 const registry = new EventRegistry(allEvents);
@@ -52,9 +53,9 @@ const changesShown = defineQuery({
       proposal.status === 'OPEN'
         ? await listOpenChanges(proposal, event, models)
         : await listDecidedChanges(proposal, event, models);
-    const visibleChanges = await hideOthersDetails(changes, viewer, () =>
-      findInterestedFirms(proposal, viewer, models),
-    );
+    const visibleChanges = proposal.recordedActionId
+      ? await showRecordChanges(changes, proposal, viewer, models)
+      : await hideOthersDetails(changes, viewer, () => findInterestedFirms(proposal, viewer, models));
     return showChanges(visibleChanges, await createFormatter(visibleChanges, event, viewer, models));
   },
 });

@@ -12,6 +12,7 @@ import { mayReject, mayWithdraw, obstacle } from './own-steps.fields';
 import * as proposalListFields from './proposal-list.fields';
 import * as proposalFields from './proposal.fields';
 import { proposalsShownTo } from './rights';
+import { recordApproval } from './record-approval.fields';
 import * as samePaperFields from './same-paper.fields';
 import { findProposalsToDecide } from './tasks';
 import * as whoMayDecideFields from './who-may-decide.fields';
@@ -24,7 +25,7 @@ import * as withdrawnFields from './withdrawn.fields';
     ...collectFields(
       changesFields,
       dueStepsFields,
-      { mayReject, mayWithdraw, obstacle },
+      { mayReject, mayWithdraw, obstacle, recordApproval },
       proposalListFields,
       proposalFields,
       samePaperFields,

@@ -10,6 +10,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { refusalNow, type Who } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { disputesShownTo, findInvolvement } from '../dispute/dispute.fields';
+import { seesWholeRecord } from './record-changes';
 
 /** The proposals with these ids that the viewer may see. */
 export async function proposalsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
@@ -78,20 +79,25 @@ export async function maySee(viewer: Viewer, proposal: ProposalDocument, models:
  */
 export async function withOwnInvolvement(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   // A paper is an uploaded photo or PDF. A proposal names it by its hash, in `evidence`.
-  const paperHashes = proposals.flatMap(({ evidence }) => evidence?.sha256 ?? []);
+  const paperHashes = proposals
+    .flatMap(({ evidence, comparisonEvidence }) => [evidence, comparisonEvidence])
+    .flatMap((paper) => paper?.sha256 ?? []);
   const sharedPapers = await models.proposals.sharedPapers(paperHashes);
   return mapAsync(proposals, async (stored) => {
-    const proposal = await addInvolvement(viewer, stored, models);
-    const { contact, evidence, status } = proposal;
-    const hasContactOrPaper = Boolean(contact ?? evidence);
+    const { comparisonEvidence, ...proposal } = await addInvolvement(viewer, stored, models);
+    const { contact, evidence, status, recordedActionId } = proposal;
+    const hasContactOrPaper = Boolean(contact ?? evidence ?? comparisonEvidence);
     const seesLists = hasContactOrPaper && (await seesContactsAndLists(proposal, viewer, models));
     const seesContact = seesLists && status === 'OPEN';
-    const isPaperShared = evidence ? sharedPapers.has(evidence.sha256) : false;
-    const seesPaper = seesLists || !isPaperShared;
+    const showPaper = (paper: ProposalDocument['evidence'] | undefined) =>
+      paper && (seesLists || !sharedPapers.has(paper.sha256)) ? { ...paper, seesLists } : undefined;
+    const seesAmount = !recordedActionId || (await withRightsFor(proposal, viewer)).seesTotals;
     return {
       ...proposal,
+      amount: seesAmount ? proposal.amount : null,
       contact: seesContact ? contact : null,
-      evidence: evidence && seesPaper ? { ...evidence, seesLists } : null,
+      evidence: showPaper(evidence) ?? null,
+      ...ifSet({ comparisonEvidence: showPaper(comparisonEvidence) }),
     };
   });
 }
@@ -103,6 +109,7 @@ export async function withOwnInvolvement(proposals: readonly ProposalDocument[],
 async function seesContactsAndLists(proposal: ProposalDocument, viewer: Viewer, models: ReadModels): Promise<boolean> {
   const viewerWithRights = await withRightsFor(proposal, viewer);
   if (viewerWithRights.isCoordinatorOrTreasurer) return true;
+  if (proposal.recordedActionId) return seesWholeRecord(proposal, viewerWithRights, models);
   return proposal.status === 'OPEN' && viewerWithRights.holds(...offices) && mayDecide(viewer, proposal, models);
 }
 

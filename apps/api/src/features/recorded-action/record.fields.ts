@@ -6,9 +6,15 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { PageArgs } from '../../core/fields/general.args';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
-import { pageRequest, pageToConnection } from '../../core/lists/paging';
+import { pageRequest, pageToConnection, withNodes } from '../../core/lists/paging';
+import { matchingPage } from '../../core/lists/search';
+import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
+
+/** Members learn of a record only once two officers have stated it. */
+const maySee = async (viewer: Viewer, { id, approvedAt }: RecordedActionDocument): Promise<boolean> =>
+  approvedAt !== null || (await viewer.within(id)).seesTotals;
 
 /** The records without the fields that the viewer may not see. */
 const visibleTo = (person: Viewer, records: readonly RecordedActionDocument[]): Promise<RecordedActionDocument[]> =>
@@ -18,8 +24,10 @@ const visibleTo = (person: Viewer, records: readonly RecordedActionDocument[]): 
     return visiblePart(visibility, recordedActionShape, record);
   });
 
-export const recordsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  visibleTo(viewer, await models.recordedActions.recordsById(ids));
+export async function recordsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
+  const records = await models.recordedActions.recordsById(ids);
+  return visibleTo(viewer, await filterAsync(records, (record) => maySee(viewer, record)));
+}
 
 class RecordsArgs extends PageArgs {
   @OptionalArg(recordStatementFields.kind, 'Only those of this kind.')
@@ -32,7 +40,11 @@ export const recordList = defineField('Query', 'recordedActions', {
   args: RecordsArgs,
   waitsFor: [recordedActions, directory],
   async answer(viewer, args, models): Promise<Connection<RecordedActionDocument>> {
-    const page = await models.recordedActions.records(pageRequest(args), args.kind ?? undefined);
-    return pageToConnection({ ...page, entries: await visibleTo(viewer, page.entries) });
+    const list = async (request: PageArgs) =>
+      pageToConnection(await models.recordedActions.records(pageRequest(request), args.kind ?? undefined));
+    const page = viewer.seesTotals
+      ? await list(args)
+      : await matchingPage(list, args, (record) => maySee(viewer, record));
+    return withNodes(page, await visibleTo(viewer, page.nodes));
   },
 });

@@ -176,7 +176,7 @@ function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
 }
 
 /** Whether a change is the address or the hash of an attached paper. These are hidden, as the page links the paper. */
-const isPartOfPaper = ({ field }: Change): boolean => /\bevidence\.(sha256|uri)$/.test(field);
+const isPartOfPaper = ({ field }: Change): boolean => /\b(evidence|comparisonEvidence)\.(sha256|uri)$/.test(field);
 
 /** Combines values that people read as one: the name of an entry, and an article with its code and unit. */
 export function combineChanges(visit: Visit, changes: readonly Change[]): Change[] {

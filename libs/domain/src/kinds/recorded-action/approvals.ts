@@ -1,7 +1,5 @@
-// Says who must approve a record, its correction or its withdrawal. Usually one other officer is enough.
-// - A billed record above the limit for direct awards needs as many approvals as an award.
-// - If the officers have a stake of their own, somebody without a stake must approve too. Without such an officer,
-//   `withStandIn` asks another member's delegate, after the other officer has approved.
+// Lets a record, its correction or its withdrawal wait for the approvals that `findMissingApprovals` asks for. If no
+// officer can give the impartial one, `withStandIn` asks another member's delegate, after the other officer.
 import {
   accept,
   lookUpFurther,
@@ -11,12 +9,10 @@ import {
   type CommandDefinition,
   type DomainEvent,
   type EnterpriseId,
-  type PersonId,
   type Policy,
 } from '@jointly/kernel';
 import {
   byInterestedOfficer,
-  getRules,
   isNotClusterAgent,
   needsSecondPerson,
   requiresBookkeeperRole,
@@ -26,13 +22,12 @@ import {
 import { requireExisting } from '../../framework/existing';
 import { withAnyInput } from '../../framework/replacing';
 import { enterpriseStream } from '../../framework/streams';
-import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
+import type { EnterpriseState } from '../../party-states/enterprise/state';
 import type { RecordChange } from './billing';
-import { isSingledOut, listConcernedMembers } from './interests';
+import { listConcernedMembers } from './interests';
 import { refusal } from './refusals';
-import { calculateRecordTotal } from './shares';
 import { withApproval, type RecordedAction, type RecordedActionState } from './state';
-import type { RecordStatement } from './statement';
+import { findFirmsIn, findMissingApprovals, findWaitingRecord, hasStake } from './waiting';
 
 /** Returns the states of these enterprises by their ids. @throws LookupsMissing */
 export const lookUpMembers = (association: AssociationId, ids: readonly EnterpriseId[], known: AssociationLookups) =>
@@ -40,53 +35,39 @@ export const lookUpMembers = (association: AssociationId, ids: readonly Enterpri
 
 /** Returns the function that lists the members in a change for which a person ever acted. */
 export function lookUpFirms(association: AssociationId, change: RecordChange, known: AssociationLookups) {
-  const ids = listConcernedMembers(change);
-  const members = lookUpMembers(association, ids, known);
-  return (person: PersonId) => ids.filter((id) => everMandated(members[id]?.state ?? { status: 'ABSENT' }, person));
+  const members = lookUpMembers(association, listConcernedMembers(change), known);
+  return findFirmsIn(change, (id) => members[id]?.state);
 }
 
-function countNeededApprovals({ after, currency }: RecordChange, { association }: AssociationLookups): number {
-  const { directAwardLimit, awardApprovals } = getRules(association);
-  if (after?.settlement !== 'BILLED') return 1;
-  return calculateRecordTotal(after, currency).minor > directAwardLimit.minor ? awardApprovals : 1;
-}
+type RolePolicy = Policy<unknown, RecordedActionState, AssociationLookups>;
 
-/** Describes the change that waits in a record. Undefined if none waits. */
-function findWaiting(association: AssociationId, state: RecordedActionState, known: AssociationLookups) {
-  if (state.status === 'ABSENT') return undefined;
-  const [waiting] = Object.values(state.changes ?? {});
-  if (!waiting) return undefined;
-  const after = 'rows' in waiting.said ? (waiting.said as RecordStatement) : undefined;
-  const change = { before: state.current, after, currency: requireExisting(known.association.state).currency };
-  const firmsOf = lookUpFirms(association, change, known);
-  const needed = countNeededApprovals(change, known);
-  return { change, firmsOf, needed, proposer: waiting.by, approvedBy: state.approvedBy };
-}
-type Waiting = NonNullable<ReturnType<typeof findWaiting>>;
+/** A correction may move a record to another cluster. A limited role must then cover both clusters. */
+const inBothClusters =
+  (requires: RolePolicy): RolePolicy =>
+  (command, state, known) => {
+    const { clusterId } = { ...(command.data as { readonly clusterId?: string }) };
+    const isMoved = state.status !== 'ABSENT' && clusterId !== undefined && clusterId !== state.clusterId;
+    return requires(command, state, known) ?? (isMoved ? requires(command, { ...state, clusterId }, known) : undefined);
+  };
 
-/** Whether the approvals so far need one by somebody without a stake. */
-function lacksImpartialApproval({ change, firmsOf, proposer, approvedBy }: Waiting): boolean {
-  if (approvedBy.some((approver) => firmsOf(approver).length === 0)) return false;
-  const proposersFirms = firmsOf(proposer);
-  const doAllSell = change.after?.kind === 'SALE' && proposersFirms.length > 0;
-  const areColleagues = approvedBy.every((approver) => firmsOf(approver).some((id) => proposersFirms.includes(id)));
-  const firms = [proposer, ...approvedBy].flatMap(firmsOf);
-  return doAllSell || areColleagues || firms.some((firm) => isSingledOut(firm, change));
-}
+const keepsBooks = inBothClusters(requiresBookkeeperRole);
+const approvesAwards = inBothClusters(requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'));
 
-const requiresAwardRole = requiresRole('COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE');
-
-const mayDecide: Policy<unknown, RecordedActionState, AssociationLookups> = (command, state, known) => {
+const mayDecide: RolePolicy = (command, state, known) => {
   const { association, actor } = command;
-  const waiting = findWaiting(association, state, known);
-  const requiresDecidingRole = waiting && waiting.needed > 1 ? requiresAwardRole : requiresBookkeeperRole;
+  const waiting = known.association.state.status === 'ACTIVE' && findWaitingRecord(state, known.association.state);
+  const requiresDecidingRole = waiting && waiting.approvalsNeeded > 1 ? approvesAwards : keepsBooks;
   const roleRefusal = isNotClusterAgent(command, state, known) ?? requiresDecidingRole(command, state, known);
-  if (!waiting) return roleRefusal;
-  const { approvedBy, needed, change, firmsOf } = waiting;
-  if (approvedBy.length < needed) return approvedBy.includes(actor) ? refusal('ALREADY_APPROVED') : roleRefusal;
-  // Only the impartial approval is missing. A delegate who stands in may have an ordinary row.
-  const hasStake = firmsOf(actor).some((firm) => !roleRefusal || isSingledOut(firm, change));
-  return hasStake || approvedBy.includes(actor) ? refusal('OWN_MATTER') : roleRefusal;
+  if (!waiting || waiting.approvedBy.length === 0) return roleRefusal;
+  const { proposal, change, approvedBy } = waiting;
+  // Once its proposer has lost the role, a change can only be rejected. Any officer may do that, so nobody stands in.
+  if (keepsBooks({ ...command, actor: proposal.by, now: proposal.at }, state, known)) return roleRefusal;
+  const firmsOf = lookUpFirms(association, change, known);
+  const { officersNeeded, isComplete } = findMissingApprovals(waiting, firmsOf);
+  // The rules ask for fewer approvals by now. An earlier approver may then complete the change.
+  if (isComplete) return roleRefusal;
+  if (approvedBy.includes(actor)) return refusal(officersNeeded > 0 ? 'ALREADY_APPROVED' : 'OWN_MATTER');
+  return officersNeeded === 0 && hasStake(actor, waiting, firmsOf) ? refusal('OWN_MATTER') : roleRefusal;
 };
 
 /** Lets an approval take effect only if it is the last one needed. The decision then finds all in `approvedBy`. */
@@ -94,14 +75,14 @@ const countingApprovals = (approve: AnyCommandDefinition): AnyCommandDefinition 
   ...approve,
   decide(command: Command<{ readonly changeId: string }>, record: RecordedAction, known: AssociationLookups) {
     const approved = withApproval(record, command.actor);
-    const waiting = findWaiting(command.association, approved, known);
+    const waiting = findWaitingRecord(approved, requireExisting(known.association.state));
     if (!waiting) throw new RangeError(`No change waits in ${record.recordId}.`);
-    const { approvedBy, needed, firmsOf } = waiting;
-    if (approvedBy.length < needed || (approvedBy.length === needed && lacksImpartialApproval(waiting))) {
+    const firmsOf = lookUpFirms(command.association, waiting.change, known);
+    if (!findMissingApprovals(waiting, firmsOf).isComplete) {
       const data = { recordId: record.recordId, changeId: command.data.changeId };
       return accept({ type: 'RecordPartlyApproved', data });
     }
-    const areAllInterested = approvedBy.every((approver) => firmsOf(approver).length > 0);
+    const areAllInterested = approved.approvedBy.every((approver) => firmsOf(approver).length > 0);
     return { ...approve.decide(command, approved, known), ...(areAllInterested && byInterestedOfficer) };
   },
 });
@@ -110,7 +91,8 @@ const countingApprovals = (approve: AnyCommandDefinition): AnyCommandDefinition 
 export function needsApprovals<Data, Known extends AssociationLookups, E extends DomainEvent>(
   definition: CommandDefinition<Data, RecordedActionState, Known, E>,
 ): CommandDefinition<Data, RecordedActionState, Known> {
-  const waiting = needsSecondPerson({ ...definition, replacesWaiting: withAnyInput }, () => true, mayDecide);
+  const policies = [keepsBooks, ...definition.policies];
+  const waiting = needsSecondPerson({ ...definition, policies, replacesWaiting: withAnyInput }, () => true, mayDecide);
   const steps = (waiting.steps ?? []).map((step) => (step.findProposer ? step : countingApprovals(step)));
   return { ...waiting, steps };
 }

@@ -1,9 +1,10 @@
 // Finds the members that have a stake in a record. The general own-firm rule looks at accounts, and so would miss a
 // record that posts nothing.
-import { compact, sumBy, uniq } from 'es-toolkit';
+import { compact, isEqual, sumBy, uniq } from 'es-toolkit';
 import { Decimal, type EnterpriseId } from '@jointly/kernel';
 import { listDebtChanges, type RecordChange } from './billing';
 import { calculateRecordShares, type RecordShare } from './shares';
+import type { RecordStatement } from './statement';
 
 /** The members that have a row, or are the supplier or buyer, before or after the change. */
 export const listConcernedMembers = ({ before, after }: Omit<RecordChange, 'currency'>): EnterpriseId[] =>
@@ -25,29 +26,47 @@ const rounding = 2;
 function hasSpecialAmount(member: EnterpriseId, { after, currency }: RecordChange): boolean {
   const shares = after ? calculateRecordShares(after, currency) : [];
   const own = shares.find(({ enterpriseId }) => enterpriseId === member);
-  if (!own) return false;
-  if (shares.length === 1) return true;
-  const sign = after?.kind === 'SALE' ? 1 : -1;
-  const measuredShares = shares.filter(({ quantity }) => Number(quantity) > 0);
+  if (!after || !own) return false;
+  if (shares.length === 1 || hasOwnFigure(member, after, 'amount') || hasOwnFigure(member, after, 'alone')) return true;
+  const sign = after.kind === 'SALE' ? 1 : -1;
+  const measuredShares = shares.filter((share) => sizeOf(share).gt(0));
   const comparedShares = measuredShares.filter(({ alone }) => alone);
   return (
     isAboveAverage(own, measuredShares, ({ amount }) => sign * amount.minor) ||
-    isAboveAverage(own, comparedShares, ({ alone }) => -sign * (alone?.minor ?? 0))
+    (own.alone !== undefined && isAboveAverage(own, comparedShares, ({ alone }) => -sign * (alone?.minor ?? 0)))
   );
 }
 
-/** Whether the share's figure is higher than its quantity would give at the average of all these shares. */
+const rowsOf = (member: EnterpriseId, { rows }: RecordStatement) => rows.filter((row) => row.enterpriseId === member);
+
+/** Whether this figure was typed for the member, while it is calculated or missing for others who took something. */
+const hasOwnFigure = (member: EnterpriseId, statement: RecordStatement, figure: 'amount' | 'alone'): boolean =>
+  rowsOf(member, statement).some((row) => row[figure]) &&
+  statement.rows.some((row) => !row[figure] && row.quantity !== '0');
+
+/** Mixed goods have no quantity, and are measured by their value. */
+const sizeOf = ({ quantity, amount }: RecordShare): Decimal => new Decimal(quantity ?? amount.minor);
+
+/** Whether the share's figure is higher than its size would give at the average of these shares. */
 function isAboveAverage(own: RecordShare, shares: readonly RecordShare[], figureOf: (share: RecordShare) => number) {
-  if (!shares.includes(own)) return false;
-  const totalQuantity = Decimal.sum(...shares.map(({ quantity }) => quantity ?? 0));
-  const atAverage = new Decimal(sumBy(shares, figureOf)).times(own.quantity ?? 0).div(totalQuantity);
+  if (shares.length === 0) return false;
+  const atAverage = sizeOf(own)
+    .times(sumBy(shares, figureOf))
+    .div(Decimal.sum(...shares.map(sizeOf)));
   return atAverage.plus(rounding).lt(figureOf(own));
 }
 
-/** Whether the member would owe less or be owed more, while most members would not. */
+/** A gain of fewer members may be one of the two officers' firms alone. */
+const leastSharing = 3;
+
+/** Whether the member would owe less or be owed more, unless all members gain and its own rows stay as they are. */
 function gainsByCorrection(member: EnterpriseId, change: RecordChange): boolean {
-  if (!change.before) return false;
-  const gains = listDebtChanges(change).filter(({ party, minor }) => party.kind === 'MEMBER' && minor < -rounding);
-  const isShared = gains.length > 1 && 2 * gains.length > listConcernedMembers(change).length;
-  return !isShared && gains.some(({ party }) => party.id === member);
+  const { before, after, currency } = change;
+  if (!before) return false;
+  const gains = listDebtChanges(change).filter(({ party, minor }) => party.kind === 'MEMBER' && minor < 0);
+  if (!gains.some(({ party, minor }) => party.id === member && minor < -rounding)) return false;
+  if (after && !isEqual(rowsOf(member, before), rowsOf(member, after))) return true;
+  const gainingIds = new Set(gains.map(({ party }) => party.id));
+  const shares = calculateRecordShares(before, currency).filter(({ amount }) => amount.minor > 0);
+  return gains.length < leastSharing || shares.some(({ enterpriseId }) => !gainingIds.has(enterpriseId));
 }

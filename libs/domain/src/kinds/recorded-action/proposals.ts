@@ -1,9 +1,92 @@
+// A record waits as a proposed change. Beside its input, the approver sees what follows from it and what it replaces.
+import { compact, isEqual, pick, uniq } from 'es-toolkit';
+import { indexBy, money, orThrow, sumMoney, type Currency, type JsonObject } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
+import { listDebtChanges } from './billing';
 import type { RecordedActionEvent } from './events';
+import type { RecordInput } from './recording';
+import { calculateRecordShares, calculateRecordTotal, type RecordShare } from './shares';
 import type { RecordedAction } from './state';
+import { recordStatementFields, type RecordStatement } from './statement';
 
-/** A record waits as a proposed change, so it opens no proposal of its own. */
+/** The currency of a statement that has passed the rules. */
+export const readRecordCurrency = ({ amount, rows }: RecordStatement): Currency =>
+  orThrow(amount ?? rows[0]?.amount, 'an amount of the record').currency;
+
+const describeShare = ({ quantity, amount, tax, subsidy, alone, saved }: RecordShare, { kind }: RecordStatement) => ({
+  quantity,
+  ...(kind === 'SALE' ? { memberGets: amount, atTheGate: alone, gain: saved } : { cost: amount, alone, saved }),
+  ...(tax.minor > 0 && { tax }),
+  ...(subsidy.minor > 0 && { granted: subsidy }),
+});
+
+const listMembers = (statement?: RecordStatement) => statement?.rows.map(({ enterpriseId }) => enterpriseId) ?? [];
+
+/** The figures of one version. Old and new rows are paired by their place, so both versions list the same members. */
+function describeFigures(statement: RecordStatement, versions: readonly (RecordStatement | undefined)[]) {
+  const currency = readRecordCurrency(statement);
+  const shares = calculateRecordShares(statement, currency);
+  const sharesById = indexBy(shares, 'enterpriseId');
+  const savings = compact(shares.map(({ saved }) => saved));
+  const members = uniq(versions.flatMap((version) => listMembers(version))).map((enterpriseId) => {
+    const share = sharesById.get(enterpriseId);
+    return { enterpriseId, ...(share && describeShare(share, statement)) };
+  });
+  return {
+    // In a joint sale's proposal, `priceAlone` names the source of that price.
+    priceAlone: undefined,
+    unitPriceAlone: statement.priceAlone,
+    total: calculateRecordTotal(statement, currency),
+    saved: savings.length > 0 ? sumMoney(savings, currency) : undefined,
+    members,
+    rows: compact(versions).some(hasDetailsInRows) ? statement.rows : undefined,
+  };
+}
+
+/** Whether the rows say more than the members' shares do. */
+const hasDetailsInRows = ({ rows, costs }: RecordStatement): boolean =>
+  rows.some(({ usedAt, amount }) => usedAt ?? (amount && costs));
+
+function describePostings(before: RecordStatement | undefined, after: RecordStatement | undefined) {
+  const currency = readRecordCurrency(orThrow(after ?? before, 'a version of the record'));
+  return listDebtChanges({ before, after, currency })
+    .filter(({ party }) => party.kind !== 'BOOK')
+    .map(({ party, minor }) => ({ party, [minor > 0 ? 'owesMore' : 'owesLess']: money(Math.abs(minor), currency) }));
+}
+
+const listPapers = ({ evidence, comparisonEvidence }: Partial<Record<PaperField, { readonly sha256: string }>>) => [
+  evidence?.sha256,
+  comparisonEvidence?.sha256,
+];
+type PaperField = 'evidence' | 'comparisonEvidence';
+
+const statementFields = Object.keys(recordStatementFields) as (keyof RecordStatement)[];
+
+const changesOfRecord = {
+  effects(input: JsonObject, { current }: RecordedAction) {
+    const after = input as RecordInput;
+    return {
+      ...describeFigures(after, [after, current]),
+      postings: describePostings(current, after),
+      // The proposal shows the papers beside its changes.
+      comparisonEvidence: undefined,
+      ...(current && !isEqual(listPapers(current), listPapers(after)) && { hasOtherPapers: true }),
+    };
+  },
+  before: (input: JsonObject, { current }: RecordedAction) =>
+    current ? { ...pick(current, statementFields), ...describeFigures(current, [input as RecordInput, current]) } : {},
+};
+
+const changesOfWithdrawal = {
+  effects: (_input: JsonObject, { current }: RecordedAction) => ({
+    ...(current && pick(current, ['title', 'happenedAt', 'supplierId', 'partyName', 'partyMemberId', 'unit'])),
+    postings: current && describePostings(current, undefined),
+  }),
+  before: (_input: JsonObject, { current }: RecordedAction) => (current ? describeFigures(current, [current]) : {}),
+};
+
 export const recordProposals: ProposalsOf<RecordedActionEvent, RecordedAction> = {
   opened: {},
+  changesOfPapers: { RecordJointAction: changesOfRecord, WithdrawRecordedAction: changesOfWithdrawal },
   approved: { RecordPartlyApproved: ({ changeId }) => ({ partly: changeId }) },
 };

@@ -31,7 +31,7 @@ import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { toPart } from './answers';
 import { lookUpFirms, lookUpMembers, needsApprovals } from './approvals';
 import { billingRefusal, buildPostings } from './billing';
-import { ageRefusal, datesRefusal, hasProofOfSaving } from './dates';
+import { ageRefusal, datesRefusal } from './dates';
 import type { RecordedActionEvent } from './events';
 import { recordFiguresRefusal } from './figures';
 import { listConcernedMembers } from './interests';
@@ -41,6 +41,7 @@ import { calculateRecordShares, calculateRecordTotal } from './shares';
 import { findCurrentVersion, findPart, newRecord, type RecordedAction, type RecordedActionState } from './state';
 import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatement } from './statement';
 import { joinRefusal } from '../../parties/duplicates';
+import { judgeRecordProof } from './waiting';
 
 const fields = {
   ...recordStatementFields,
@@ -115,9 +116,9 @@ function describeDecision(
 
 function recordedEvent(command: Command<RecordInput>, record: RecordedAction, known: Lookups): RecordedActionEvent {
   const { association, data, now } = command;
-  const { currency, timeZone } = requireExisting(known.association.state);
+  const { currency } = requireExisting(known.association.state);
   const firmsOf = lookUpFirms(association, { before: undefined, after: data, currency }, known);
-  const isJudgedBySellers = data.kind === 'SALE' && record.approvedBy.every((person) => firmsOf(person).length > 0);
+  const proof = judgeRecordProof(data, record.approvedBy.map(firmsOf), requireExisting(known.association.state));
   const parts = calculateRecordShares(data, currency).map((share) => toPart(share, record.current, data, now));
   return {
     type: 'JointActionRecorded',
@@ -126,7 +127,7 @@ function recordedEvent(command: Command<RecordInput>, record: RecordedAction, kn
       ...describeDecision(command, record, known, data),
       version: record.versionCount + 1,
       total: calculateRecordTotal(data, currency),
-      isHard: parts.some(({ alone }) => alone) && hasProofOfSaving(data, timeZone) && !isJudgedBySellers,
+      isHard: proof === 'PROVEN',
       parts,
     },
   };

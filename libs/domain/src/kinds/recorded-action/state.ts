@@ -1,4 +1,5 @@
 // The state of a recorded action: the version that counts, and the one change that may wait for approval.
+import { union } from 'es-toolkit';
 import { parseStreamId, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import type { Absent } from '../../framework/existing';
 import { evolveByType } from '../../framework/fold-table';
@@ -27,7 +28,7 @@ export const findPart = (version: RecordVersion | undefined, member: EnterpriseI
 
 export const withApproval = (record: RecordedAction, approver: PersonId): RecordedAction => ({
   ...record,
-  approvedBy: [...record.approvedBy, approver],
+  approvedBy: union(record.approvedBy, [approver]),
 });
 
 function withAnswer(record: RecordedAction, member: EnterpriseId, answer: RecordPart['answer']): RecordedAction {
@@ -63,5 +64,8 @@ const recordOfProposal = ({ stream, data }: RecordedEvent) =>
 
 export function evolveRecordedAction(state: RecordedActionState, event: RecordedEvent<RecordedActionEvent>) {
   const record = evolveRecordEvents(state.status === 'ABSENT' ? recordOfProposal(event) : state, event);
-  return isAboutChange(event) ? { ...record, approvedBy: [] } : record;
+  if (!isAboutChange(event)) return record;
+  // A rejected record may be entered again for another cluster.
+  const { clusterId } = record.versionCount === 0 ? recordOfProposal(event) : record;
+  return { ...record, clusterId, approvedBy: [] };
 }

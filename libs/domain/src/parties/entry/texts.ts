@@ -21,6 +21,7 @@ const titledCategories = new Map([
   ['asset', 'sharedAsset'],
   ['sale', 'jointSale'],
   ['campaign', 'campaign'],
+  ['recorded', 'recordedAction'],
   ['consortium', 'consortium'],
   ['mark', 'qualityMark'],
 ]);
@@ -125,6 +126,8 @@ export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, stat
 
 /** Lists the texts that the edited entry has. An agenda item has only a question, and a meeting or run only a title. */
 function listEditableTexts(association: string, { id, partId, itemId }: Edit): readonly EditedText[] {
+  // A recorded action is corrected as a whole, by two people.
+  if (prefixOf(id) === 'recorded') return [];
   if (itemId !== undefined) return ['QUESTION'];
   if (id === association || partId !== undefined) return ['TITLE'];
   if (prefixOf(id) === 'agreement') return ['CODE'];

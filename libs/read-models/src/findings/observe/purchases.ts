@@ -107,7 +107,8 @@ function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineV
   return { baselines: baselines.filter((baseline) => baseline !== before), ...lateCorrection };
 }
 
-const readRules = ({ associations }: Tables): AssociationRules => associations.getOrThrow(wholeAssociation).rules;
+export const readRules = ({ associations }: Tables): AssociationRules =>
+  associations.getOrThrow(wholeAssociation).rules;
 
 /** Lists the valid offers with what each would cost, the cheapest first. */
 function listComparedOffers(offers: Purchase['offers'], state: PurchaseState) {
@@ -183,7 +184,7 @@ function describeCorrection(wrongOffers: Purchase['offers'], offers: Purchase['o
 }
 
 /** Returns the limits that a value stays within, so that it needs no sealed bids or only one approval. */
-function findLimitsKept(
+export function findLimitsKept(
   value: Money,
   { sealedBidsAbove, directAwardLimit, awardApprovals }: AssociationRules,
 ): LimitsKept {

@@ -1,8 +1,9 @@
 import { daysBefore, groupBy } from '@jointly/kernel';
-import { compact, maxBy, partition } from 'es-toolkit';
-import type { Found, Observed, Priced } from '../observed';
+import { compact, maxBy, partition, uniqBy } from 'es-toolkit';
+import type { Found, Observed, Priced, Purchase } from '../observed';
 import { toSameGoodsKey } from './goods';
-import { inOrder, toPart, standingPurchases, type Rule } from './rule';
+import { listRecordedPurchases } from './records';
+import { byDate, dateOf, toPart, standingPurchases, type Rule } from './rule';
 
 /**
  * A baseline is what members would pay alone, so an inflated one overstates the savings. It counts as high if it is
@@ -15,8 +16,10 @@ const mostCompared = 5;
 
 const unitAmount = ({ price }: Priced): number => Number(price.amount);
 
+type Price = Priced & Pick<Purchase, 'id' | 'title' | 'goods' | 'unit'> & { readonly isPaid: boolean };
+
 /** The baselines of all purchases and the prices that were paid, each with its purchase. */
-const listPrices = (observed: Observed) =>
+const listPrices = (observed: Observed): Price[] =>
   standingPurchases(observed).flatMap((purchase) =>
     compact([...purchase.baselines, purchase.paid]).map((priced) => ({
       ...purchase,
@@ -24,12 +27,21 @@ const listPrices = (observed: Observed) =>
       isPaid: priced === purchase.paid,
     })),
   );
-type Price = ReturnType<typeof listPrices>[number];
+
+const listRecordedPrices = (observed: Observed): Price[] =>
+  listRecordedPurchases(observed).flatMap(({ priceAlone, pricePaid, ...record }) =>
+    compact([
+      priceAlone && { ...record, price: priceAlone, isPaid: false },
+      pricePaid && { ...record, price: pricePaid, isPaid: true },
+    ]),
+  );
 
 /** Finds the highest of the last five prices. It skips the baseline's own purchase, and prices over a year older. */
 function findHighestBefore(baseline: Price, earlier: readonly Price[]): Price | undefined {
-  const since = daysBefore(baseline.at, comparedDays);
-  const comparablePrices = earlier.slice(-mostCompared).filter(({ at, id }) => at >= since && id !== baseline.id);
+  const since = daysBefore(dateOf(baseline), comparedDays);
+  const comparablePrices = earlier
+    .slice(-mostCompared)
+    .filter((price) => dateOf(price) >= since && price.id !== baseline.id);
   return maxBy(comparablePrices, unitAmount);
 }
 
@@ -40,11 +52,12 @@ const isFarAbove = (baseline: Price, usualPrice: Price): boolean =>
 
 /** Finds the high baselines among the prices of the same goods. A high baseline is no yardstick for later ones. */
 function findHighBaselines(prices: readonly Price[]): Found[] {
-  const [paidPrices, baselines] = partition(inOrder(prices), ({ isPaid }) => isPaid);
+  const orderedPrices = byDate(prices);
+  const [paidPrices, baselines] = partition(orderedPrices, ({ isPaid }) => isPaid);
   const plausibleBaselines: Price[] = [];
   const findings: Found[] = [];
   for (const baseline of baselines) {
-    const paidEarlier = paidPrices.filter(({ sequence }) => sequence < baseline.sequence);
+    const paidEarlier = orderedPrices.slice(0, orderedPrices.indexOf(baseline)).filter(({ isPaid }) => isPaid);
     const paidInSamePurchase = paidPrices.find(({ id }) => id === baseline.id);
     const candidates = [
       findHighestBefore(baseline, plausibleBaselines),
@@ -62,7 +75,7 @@ function describeHighBaseline(baseline: Price, usualPrice: Price): Found {
   const purchases = usualPrice.id === baseline.id ? [baseline] : [baseline, usualPrice];
   return {
     key: baseline.sequence,
-    steps: [usualPrice, baseline],
+    steps: uniqBy([usualPrice, baseline], ({ sequence }) => sequence),
     parts: purchases.map(toPart),
     variant: chooseVariant(usualPrice),
     subject: baseline.goods,
@@ -74,7 +87,8 @@ function describeHighBaseline(baseline: Price, usualPrice: Price): Found {
 export const highBaseline: Rule = (observed) => {
   const toGoodsKey = ({ goods, unit, price }: Price) =>
     [toSameGoodsKey(goods), toSameGoodsKey(unit), price.currency].join('/');
-  return [...groupBy(listPrices(observed), toGoodsKey).values()].flatMap(findHighBaselines);
+  const prices = [...listPrices(observed), ...listRecordedPrices(observed)];
+  return [...groupBy(prices, toGoodsKey).values()].flatMap(findHighBaselines);
 };
 
 /** Finds baselines that were corrected when an offer was known already. */

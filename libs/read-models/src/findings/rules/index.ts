@@ -6,6 +6,7 @@ import { dominantSupplier, foundAtAward, shortBidding, singleOffer } from './com
 import { rulePutBack, sameApprovers } from './controls';
 import { unbookedUse } from './meters';
 import { paperReused } from './papers';
+import { unusualRecords } from './records';
 import { reliefForOneMember } from './relief';
 import { inOrder, tallied, type Rule } from './rule';
 import { splitPurchases } from './split';
@@ -32,6 +33,7 @@ const rules: Readonly<Record<FindingRule, Rule>> = {
   UNBOOKED_USE: unbookedUse,
   RELIEF_FOR_ONE_MEMBER: reliefForOneMember,
   PAPER_REUSED: paperReused,
+  UNUSUAL_RECORDS: unusualRecords,
   WITHOUT_THIRD_OFFICER: tallied,
   SAME_APPROVERS: sameApprovers,
 };

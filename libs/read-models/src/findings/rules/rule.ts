@@ -12,6 +12,12 @@ export const tallied = ({ tally = [] }: Observed, name: FindingRule) => tally.fi
 
 export const inOrder = <AnyStep extends Step>(steps: readonly AnyStep[]): AnyStep[] => sortBy(steps, ['sequence']);
 
+export const dateOf = ({ at, happenedAt = at }: Step) => happenedAt;
+
+/** Like `inOrder`, but a recorded action takes the place of the day on which it happened. */
+export const byDate = <AnyStep extends Step>(steps: readonly AnyStep[]): AnyStep[] =>
+  sortBy(steps, [dateOf, 'sequence']);
+
 /** Lists the purchases that have neither failed nor been cancelled. */
 export const standingPurchases = ({ purchase = [] }: Observed) => purchase.filter(({ isCalledOff }) => !isCalledOff);
 
@@ -57,13 +63,13 @@ export function findInPeriods<AnyStep extends Step>(
   lengthInDays: number,
   find: (period: readonly AnyStep[], firstStep: AnyStep) => Found | undefined,
 ): Found[] {
-  const orderedSteps = inOrder(steps);
+  const orderedSteps = byDate(steps);
   const findings: Found[] = [];
   let nextStart = 0;
   for (const [index, firstStep] of orderedSteps.entries()) {
     if (index < nextStart) continue;
-    const end = daysAfter(firstStep.at, lengthInDays);
-    const period = orderedSteps.slice(index, index + mostInPeriod).filter(({ at }) => at <= end);
+    const end = daysAfter(dateOf(firstStep), lengthInDays);
+    const period = orderedSteps.slice(index, index + mostInPeriod).filter((step) => dateOf(step) <= end);
     const finding = find(period, firstStep);
     if (!finding) continue;
     findings.push(finding);

@@ -4,18 +4,21 @@ import { groupBy, orThrow, type Money } from '@jointly/kernel';
 import { compact, maxBy } from 'es-toolkit';
 import type { Found, Observed, Step } from '../observed';
 import { toLikeGoodsKey } from './goods';
+import { listRecordedPurchases } from './records';
 import { addUp, findInPeriods, listAwards, toPart } from './rule';
 
 /** Pieces within so many days are added up. It is less than a month, so that monthly purchases are no finding. */
 const withinDays = 21;
 
-/** What one purchase or round bought of some goods. */
+/** What one purchase, round or record bought of some goods. */
 type Piece = Step &
-  Pick<ReturnType<typeof listAwards>[number], 'id' | 'title' | 'goods' | 'supplierId' | 'value' | 'limits'>;
+  Pick<ReturnType<typeof listAwards>[number], 'id' | 'title' | 'goods' | 'value' | 'limits'> & {
+    readonly supplierId: string | undefined;
+  };
 
 function listPieces(observed: Observed): Piece[] {
   const piecesOfRounds = (observed.round ?? []).flatMap(splitRoundByGoods);
-  return [...listAwards(observed), ...piecesOfRounds];
+  return [...listAwards(observed), ...piecesOfRounds, ...listRecordedPurchases(observed)];
 }
 
 /** Splits a round's order into one piece for each kind of goods. A piece is named after its first line. */
@@ -51,7 +54,7 @@ function findSplitPurchase(period: readonly Piece[], firstPiece: Piece): Found |
       count: pieces.length,
       amount,
       limit,
-      ...(pieces.every((piece) => piece.supplierId === supplierId) && { supplierId }),
+      ...(supplierId && pieces.every((piece) => piece.supplierId === supplierId) && { supplierId }),
     };
   }
   return undefined;
@@ -67,4 +70,5 @@ export const splitPurchases = (observed: Observed): Found[] =>
   findSplits(observed, ({ goods }) => toLikeGoodsKey(goods));
 
 /** The review also adds up what was bought from one supplier, whatever the goods are called. */
-export const splitBySupplier = (observed: Observed): Found[] => findSplits(observed, ({ supplierId }) => supplierId);
+export const splitBySupplier = (observed: Observed): Found[] =>
+  findSplits(observed, ({ id, supplierId }) => supplierId ?? id);

@@ -1,0 +1,98 @@
+// What people see of a recorded action that waits for approval. A delegate who stands in for an officer is a
+// competitor. That delegate sees the price and the officers' rows, and no total from which other rows would follow.
+import { mapAsync, sumBy } from 'es-toolkit';
+import {
+  associationStream,
+  calculateRecordShares,
+  findFirmsIn,
+  findWaitingRecord,
+  judgeRecordProof,
+  listChanges,
+  listConcernedMembers,
+  pricePerUnit,
+  readRecordCurrency,
+  type ActiveAssociation,
+  type FieldChange,
+  type RecordStatement,
+  type TypedValue,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { Decimal } from '@jointly/kernel';
+import type { ProposalDocument } from '@jointly/read-models';
+import { loadEnterprise, loadRecordedAction } from '../../core/queries/states';
+import type { Viewer } from '../../core/rights/viewer';
+
+/** Undefined unless the proposal is open and about a recorded action. */
+async function loadWaiting({ recordedActionId, status }: ProposalDocument, models: ReadModels) {
+  if (!recordedActionId || status !== 'OPEN') return undefined;
+  const { state: association } = await models.load<ActiveAssociation>(associationStream(models.association));
+  const waiting = findWaitingRecord(await loadRecordedAction(recordedActionId, models), association);
+  return waiting && { ...waiting, association };
+}
+
+/** Describes the waiting change, with the proof that its saving has if the viewer approves it. */
+export async function loadWaitingRecord(proposal: ProposalDocument, { person }: Viewer, models: ReadModels) {
+  const waiting = await loadWaiting(proposal, models);
+  if (!waiting) return undefined;
+  const { change, approvedBy, association } = waiting;
+  const loadMember = async (id: string) => [id, await loadEnterprise(id, models)] as const;
+  const members = new Map(await mapAsync(listConcernedMembers(change), loadMember));
+  const firmsOf = findFirmsIn(change, (id) => members.get(id));
+  const firmsWithPart = findFirmsIn({ ...change, before: undefined }, (id) => members.get(id));
+  // Somebody who has had their say is told what an impartial approver would make of it.
+  const firmsOfNext = [proposal.proposedById, ...approvedBy].includes(person) ? [] : firmsWithPart(person);
+  const firmsOfApprovers = [...approvedBy.map(firmsWithPart), firmsOfNext];
+  return { ...waiting, firmsOf, proof: change.after && judgeRecordProof(change.after, firmsOfApprovers, association) };
+}
+
+/** Whether the viewer may see all rows and the bill. The award committee may while its approvals are needed. */
+export async function seesWholeRecord(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
+  if (viewer.seesMembers) return true;
+  return viewer.holds('AWARD_COMMITTEE') && ((await loadWaiting(proposal, models))?.approvalsNeeded ?? 1) > 1;
+}
+
+/** Adds the proof to the changes of a record, and removes what the viewer may not see. */
+export async function showRecordChanges(
+  changes: readonly FieldChange[],
+  proposal: ProposalDocument,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<FieldChange[]> {
+  const waiting = await loadWaitingRecord(proposal, viewer, models);
+  const proof = listChanges({}, { proof: waiting?.proof }, {});
+  if (await seesWholeRecord(proposal, viewer, models)) return [...changes, ...proof];
+  if (!waiting) return keepOpenChanges(changes, []);
+  const officersFirms = [waiting.proposal.by, ...waiting.approvedBy].flatMap(waiting.firmsOf);
+  const { before, after } = waiting.change;
+  const price = listChanges(describePrice(before, officersFirms), describePrice(after, officersFirms), {});
+  return [...keepOpenChanges(changes, [...officersFirms, ...(await viewer.ownEnterprises())]), ...price, ...proof];
+}
+
+/** The fields that say nothing about a member's quantity or amount. */
+const openFields = new Set(
+  `command kind title clusterId happenedAt supplierId partyName partyMemberId machineId reference unit priceAlone
+  unitPriceAlone comparedAt settlement reason`.split(/\s+/),
+);
+
+/** Keeps the open fields, and the rows of these firms. */
+function keepOpenChanges(changes: readonly FieldChange[], firms: readonly string[]): FieldChange[] {
+  const isShownFirm = ({ value }: TypedValue) => firms.includes(value as string);
+  return changes.map((change) => {
+    const { field, before, after } = change;
+    if (openFields.has(field)) return change;
+    if (field === 'upholds') return { ...change, after: after.filter(isShownFirm) };
+    return { field, before: before.some(isShownFirm) ? before : [], after: after.some(isShownFirm) ? after : [] };
+  });
+}
+
+/** What the other members pay or get for one unit. With the officers' rows in it, it would reveal the whole quantity. */
+function describePrice(statement: RecordStatement | undefined, officersFirms: readonly string[]) {
+  if (!statement) return {};
+  const currency = readRecordCurrency(statement);
+  const shares = calculateRecordShares(statement, currency).filter(
+    (share) => !officersFirms.includes(share.enterpriseId),
+  );
+  const quantity = Decimal.sum(0, ...shares.map((share) => share.quantity ?? 0));
+  const minor = new Decimal(sumBy(shares, ({ amount }) => amount.minor));
+  return quantity.isZero() ? {} : { priceOfOthers: pricePerUnit(minor, quantity, currency) };
+}

@@ -1,0 +1,108 @@
+// Checks that a recorded action had all its approvals, and that it records what was approved.
+import { mapValues, omit, pick } from 'es-toolkit';
+import {
+  associationStream,
+  calculateRecordShares,
+  calculateRecordTotal,
+  enterpriseStream,
+  findFirmsIn,
+  findMissingApprovals,
+  findWaitingRecord,
+  judgeRecordProof,
+  listConcernedMembers,
+  listDebtChanges,
+  recordStatementFields,
+  toRecordPart,
+  withRecordApproval,
+  type ActiveAssociation,
+  type EnterpriseState,
+  type RecordedAction,
+  type RecordVersion,
+} from '@jointly/domain';
+import { canonicalJson, type JsonObject, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import type { History } from '../history';
+import { fault, type Remark } from './check';
+
+const isOfRecord = ({ stream }: RecordedEvent): boolean => stream.startsWith('recordedAction-');
+
+/** The input of the command that proposed or partly approved a record. Undefined for other events. */
+export function findRecordInput(event: RecordedEvent, history: History): JsonObject | undefined {
+  const { type, data, stream, metadata } = event;
+  if (metadata.command === 'RecordJointAction' || metadata.command === 'WithdrawRecordedAction')
+    return data['said'] as JsonObject | undefined;
+  if (type !== 'RecordPartlyApproved') return undefined;
+  const { changes } = history.at(stream).state as RecordedAction;
+  return { ...data, said: changes?.[data['changeId'] as string]?.said ?? {} };
+}
+
+/** Describes the change that this last approval is for. Undefined if none waits. */
+function readApproval({ association: associationId, stream, metadata }: RecordedEvent, history: History) {
+  const association = history.at(associationStream(associationId)).state as ActiveAssociation;
+  const record = withRecordApproval(history.at(stream).state as RecordedAction, metadata.actor);
+  const waiting = findWaitingRecord(record, association);
+  if (!waiting) return undefined;
+  const streamOf = (member: string) => enterpriseStream(associationId, member);
+  const sources = [associationStream(associationId), ...listConcernedMembers(waiting.change).map(streamOf)];
+  const readRevisions = new Map(metadata.authority.map((read) => [read.stream, read.revision]));
+  // A rule or a mandate may have changed while the approval was being decided.
+  const knowsInterests = sources.every(
+    (source) => !history.isHidden(source) && history.at(source).revision <= (readRevisions.get(source) ?? Infinity),
+  );
+  const stateOf = (member: string) =>
+    knowsInterests ? (history.at(streamOf(member)).state as EnterpriseState) : undefined;
+  const isComplete = !knowsInterests || findMissingApprovals(waiting, findFirmsIn(waiting.change, stateOf)).isComplete;
+  const firmsOfApprovers = waiting.approvedBy.map(findFirmsIn({ ...waiting.change, before: undefined }, stateOf));
+  const proof = waiting.change.after && judgeRecordProof(waiting.change.after, firmsOfApprovers, association);
+  return { ...waiting, earlierVersion: record.current, actor: metadata.actor, isComplete, proof };
+}
+type Approval = NonNullable<ReturnType<typeof readApproval>>;
+
+const statementIn = (version: Partial<RecordVersion>) => ({
+  ...pick(version, Object.keys(recordStatementFields) as (keyof RecordVersion)[]),
+  ...mapValues(pick(version, ['evidence', 'comparisonEvidence']), (paper) => paper?.sha256),
+});
+
+/** Pairs what the event states with what follows from the approval, under the words that name it in a fault. */
+function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approval: Approval) {
+  const { change, proposal, approvedBy, actor, earlierVersion, proof } = approval;
+  const { after, currency } = change;
+  const stated = data as RecordVersion;
+  const ofDecision = {
+    people: [
+      [stated.enteredBy, stated.approvedBy, metadata.actor],
+      [proposal.by, approvedBy, actor],
+    ],
+    postings: [
+      stated.postings.map(({ party, amount }) => [party, amount.minor]),
+      listDebtChanges(change).map(({ party, minor }) => [party, minor]),
+    ],
+    details: [statementIn(stated), statementIn(after ?? {})],
+  };
+  if (!after) return ofDecision;
+  const parts = calculateRecordShares(after, currency).map((share) =>
+    toRecordPart(share, earlierVersion, after, recordedAt),
+  );
+  return {
+    ...ofDecision,
+    'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectUntil']))),
+    totals: [stated.total, calculateRecordTotal(after, currency)],
+    proofs: [stated.isHard, stated.isHard && proof === 'PROVEN'],
+  };
+}
+
+/** Returns the check. It is called before each event is added to the history. */
+export function recordedAsApproved(history: History): (event: RecordedEvent) => Remark[] {
+  const approvals = new Map<StreamId, Approval | undefined>();
+  return (event) => {
+    const { type, stream, association } = event;
+    if (!isOfRecord(event) || history.isHidden(associationStream(association))) return [];
+    const approval = approvals.get(stream);
+    approvals.delete(stream);
+    if (type === 'ChangeApproved') approvals.set(stream, readApproval(event, history));
+    if (type !== 'JointActionRecorded' && type !== 'RecordedActionWithdrawn') return [];
+    if (!approval?.isComplete) return [fault('the record lacks an approval that it needs')];
+    return Object.entries(pairWithApproved(event, approval))
+      .filter(([, [stated, approved]]) => canonicalJson(stated as JsonObject) !== canonicalJson(approved as JsonObject))
+      .map(([name]) => fault(`the record states other ${name} than follow from its approval`));
+  };
+}

@@ -1,0 +1,78 @@
+// Stores what the rules need to know of recorded actions. Only the version that counts is compared.
+import { compact, maxBy, sumBy } from 'es-toolkit';
+import { pricePerUnit, type RecordedActionEvent, type RecordPart, type RecordVersion } from '@jointly/domain';
+import { Decimal, type Instant } from '@jointly/kernel';
+import { wholeAssociation, type Recorded } from '@jointly/projections';
+import { toStep, withStep, type PaperUse, type PastAction } from '../observed';
+import { observation, type Tables } from '../tables';
+import { findLimitsKept, readRules } from './purchases';
+
+/** Notes up to when the association's own book is closed. */
+export function observeClosing({ type, data }: Recorded, { closings }: Tables): void {
+  if (String(data['book']).startsWith('consortium_')) return;
+  const closed = closings.get(wholeAssociation)?.yearEnds ?? [];
+  if (type === 'YearClosed') closings.put(wholeAssociation, { yearEnds: [...closed, data['yearEndsAt'] as Instant] });
+  if (type === 'YearReopened') closings.put(wholeAssociation, { yearEnds: closed.slice(0, -1) });
+}
+
+export function observeRecord(event: Recorded<RecordedActionEvent>, tables: Tables): void {
+  if (event.type !== 'JointActionRecorded' && event.type !== 'RecordedActionWithdrawn') return;
+  const { known: earlier, put } = observation(tables, 'record', event.data.recordId);
+  const described =
+    event.type === 'JointActionRecorded'
+      ? describeRecord(event.data, tables)
+      : earlier && { ...earlier, bought: undefined, papers: [] };
+  if (!described) return;
+  const closedUntil = tables.closings.get(wholeAssociation)?.yearEnds.at(-1) ?? '';
+  const changesClosedYear = compact([earlier, described]).some(({ happenedAt }) => happenedAt < closedUntil);
+  const record = {
+    ...described,
+    ...toStep(event),
+    isInClosedYear: changesClosedYear || Boolean(earlier?.isInClosedYear),
+  };
+  put(record);
+  replacePaperUses(record, earlier?.papers ?? [], tables);
+}
+
+function describeRecord(version: RecordVersion, tables: Tables) {
+  const { recordId: id, title, happenedAt, total: value, evidence, comparisonEvidence } = version;
+  const papers = compact([
+    evidence && ({ as: 'BILL', sha256: evidence.sha256 } as const),
+    comparisonEvidence && ({ as: 'BASELINE', sha256: comparisonEvidence.sha256 } as const),
+  ]);
+  const rules = readRules(tables);
+  const limits = findLimitsKept(value, rules);
+  const needsSealedBids = Boolean(rules.sealedBidsAbove?.minor) && !limits.SEALED_BIDS;
+  const bought = { supplierId: version.supplierId, limits, needsSealedBids, ...describePrices(version) };
+  return { id, title, happenedAt, value, papers, bought: version.kind === 'SALE' ? undefined : bought };
+}
+
+/** The highest price alone of any member, and the average price paid. Mixed goods count as one unit of their own. */
+function describePrices({ recordId, unit = '', parts, total }: RecordVersion) {
+  const isMixed = parts.every(({ quantity }) => quantity === undefined);
+  function priceOf(group: readonly RecordPart[], minorOf: (part: RecordPart) => number) {
+    const quantity = isMixed ? new Decimal(1) : Decimal.sum(0, ...group.map((part) => part.quantity ?? 0));
+    const minor = sumBy(group, minorOf);
+    return minor > 0 && quantity.gt(0) ? pricePerUnit(new Decimal(minor), quantity, total.currency) : undefined;
+  }
+  const groups = isMixed ? [parts] : parts.map((part) => [part]);
+  const pricesAlone = compact(groups.map((group) => priceOf(group, ({ alone }) => alone?.minor ?? 0)));
+  return {
+    unit: isMixed ? recordId : unit,
+    priceAlone: maxBy(pricesAlone, ({ amount }) => Number(amount)),
+    pricePaid: priceOf(parts, ({ amount, subsidy }) => amount.minor + subsidy.minor),
+  };
+}
+
+/** A paper that a correction keeps is used once. One that it drops, or whose record is withdrawn, is free again. */
+function replacePaperUses(record: Omit<PastAction, 'kind'>, earlierPapers: PastAction['papers'], tables: Tables): void {
+  const { id, sequence, at, papers } = record;
+  for (const { sha256 } of [...earlierPapers, ...papers]) {
+    const { known, put } = observation(tables, 'paper', sha256);
+    const otherUses: readonly PaperUse[] = known?.uses.filter(({ actionId }) => actionId !== id) ?? [];
+    const ownUses = papers
+      .filter((paper) => paper.sha256 === sha256)
+      .map((paper) => ({ sequence, at, as: paper.as, thing: id, actionId: id }));
+    put({ sha256, uses: ownUses.reduce((uses, use) => withStep(uses, use), otherUses) });
+  }
+}
