@@ -4,7 +4,7 @@ import type { Translate, Values } from '@jointly/languages';
 
 const savings = ['name', 'alone', 'together', 'saving'];
 const byMember = ['member', 'alone', 'together', 'saving', 'rate'];
-const results = ['action', 'alone', 'together', 'saving', 'unpaid', 'currency', 'basis'];
+const results = ['action', 'alone', 'together', 'saving', 'unpaid', 'currency', 'basis', 'estimated', 'note'];
 const participants = ['name', 'status', 'quantity', 'due'];
 const articles = ['article', 'price', 'wanted', 'ordered'];
 const cashBook = (...balances: string[]) => ['name', 'purpose', 'date', 'amount', ...balances, 'recorded', 'moved'];
@@ -62,7 +62,7 @@ export const downloadColumns = {
   invoices: ['number', 'member', 'action', 'issued', 'due', 'total'],
   'invoices.own': ['number', 'action', 'issued', 'due', 'total'],
   journal: ['entry', 'date', 'number', 'account', 'of', 'text', 'debit', 'credit', 'currency', 'belongsTo', 'recorded'],
-  memberResults: ['member', 'actions', 'kept', 'due', 'saving'],
+  memberResults: ['member', 'actions', 'kept', 'due', 'saving', 'estimated'],
   members: ['name', 'number', 'village', 'person', 'phone'],
   money: ['name', 'receive', 'pay', 'due'],
   officers: ['name', 'role', 'phone'],

@@ -49,6 +49,10 @@ export class DateFormatter {
     return this.date(at, { month: 'short' });
   }
 
+  monthAndYear(at: string): string {
+    return this.date(at, { month: 'long', year: 'numeric' });
+  }
+
   /** The name of a day of the week. Monday is 0. */
   dayOfWeek(index: number): string {
     const monday = Date.UTC(2024, 0, 1);

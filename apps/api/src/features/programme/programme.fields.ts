@@ -15,7 +15,8 @@ import { defineField } from '../../core/fields/define-field';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
-import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
+import { figuresAt } from './figures';
+import { countMembersBehind } from './recorded-actions';
 import { smallestGroup } from './training.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod } from './report-period';
@@ -58,20 +59,32 @@ class TargetsArgs extends ReportPeriodArgs {
 
 /**
  * Returns a figure as members may see it. Exact savings or kept obligations could reveal the figures of one competitor.
- * So these two are hidden unless at least three members met an obligation. Savings are also rounded down to a multiple
+ * So these two are hidden unless they rest on at least three members. Savings are also rounded down to a multiple
  * of a tenth of the target, and kept obligations to a multiple of five percent.
  */
 function coarsenForMembers(
   value: string | null,
   target: Static<typeof targetSchema>,
-  findFigure: FindFigure,
+  membersBehind: Record<'SAVED' | 'KEPT', number>,
 ): string | null {
-  const couldRevealMember = target.indicator === 'SAVED' || target.indicator === 'KEPT';
+  const { indicator } = target;
+  const couldRevealMember = indicator === 'SAVED' || indicator === 'KEPT';
   if (!value || !couldRevealMember) return value;
-  const membersTakingPart = Number(findFigure({ indicator: 'TAKING_PART', name: '' }).value);
-  if (membersTakingPart < smallestGroup) return null;
+  if (membersBehind[indicator] < smallestGroup) return null;
   const step = target.indicator === 'SAVED' ? new Decimal(target.value).div(10) : 5;
   return new Decimal(value).toNearest(step, Decimal.ROUND_FLOOR).toFixed();
+}
+
+async function loadCoarseFigures(...[cluster, scope, models, period]: Parameters<typeof figuresAt>) {
+  const figures = await figuresAt(cluster, scope, models, period);
+  async function coarsen(counting: keyof typeof figures) {
+    const membersBehind = await countMembersBehind(scope, { ...period, isAsRecorded: counting === 'reached' }, models);
+    return (target: Static<typeof targetSchema>) => {
+      const figure = figures[counting](target);
+      return { ...figure, value: coarsenForMembers(figure.value, target, membersBehind) };
+    };
+  }
+  return { reached: await coarsen('reached'), achieved: await coarsen('achieved') };
 }
 
 export const targetResults = defineField(clusterShape, 'targets', {
@@ -100,21 +113,18 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const from = start ?? plan.startsAt;
     // Without an end and without a later plan, the figures are those of now.
     const until = end ?? nextPlan?.adoptedAt;
-    const figuresAtStart = await figuresAt(cluster, scope, models, { end: from, isAsRecorded });
-    const figuresAtEnd = await figuresAt(cluster, scope, models, { end: until, isAsRecorded });
+    const loadFigures = seesTotals ? figuresAt : loadCoarseFigures;
+    const figuresAtStart = await loadFigures(cluster, scope, models, { end: from, isAsRecorded });
+    const figuresAtEnd = await loadFigures(cluster, scope, models, { end: until, isAsRecorded });
     return plan.targets.map((target) => {
-      const findVisibleValue = (figures: ClusterFigures, counting: keyof ClusterFigures) => {
-        const { value } = figures[counting](target);
-        return seesTotals ? value : coarsenForMembers(value, target, figures.reached);
-      };
       const { value: _, ...basis } = figuresAtEnd.reached(target);
       return {
         ...target,
         ...basis,
-        first: findVisibleValue(figuresAtStart, 'reached'),
-        atStart: findVisibleValue(figuresAtStart, 'achieved'),
-        reached: findVisibleValue(figuresAtEnd, 'reached'),
-        achieved: findVisibleValue(figuresAtEnd, 'achieved'),
+        first: figuresAtStart.reached(target).value,
+        atStart: figuresAtStart.achieved(target).value,
+        reached: figuresAtEnd.reached(target).value,
+        achieved: figuresAtEnd.achieved(target).value,
       };
     });
   },

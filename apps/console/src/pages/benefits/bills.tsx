@@ -32,7 +32,7 @@ function explainTotal({ t, format }: Visit, { heading, results }: Props, total: 
     heading === 'BILLED' ? findUncomparedBills(results, total) : subtract(total, results.incomeTogether);
   if (isZero(uncomparedAmount)) return undefined;
   const amountText = t('benefits.uncomparedPart', { amount: format.money(uncomparedAmount) });
-  const reason = t(`benefits.leftOut.${results.kind}`);
+  const reason = t(`benefits.leftOut.${results.action?.__typename === 'RecordedAction' ? 'RECORDED' : results.kind}`);
   return `${amountText} ${reason}`;
 }
 

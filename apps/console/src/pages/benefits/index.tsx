@@ -2,15 +2,17 @@
 // A stake is the member's share in something that is owned jointly, such as a machine.
 import { Card, Facts, LinkButton, Table } from '../../components';
 import type { Page } from '../../page';
+import { noteRecorded } from '../../parts/results/recorded';
 import { noteOpenSale } from '../../parts/results/open-sale';
 import { add, isAboveZero, isZero, negate, subtract, unlessZero, withoutSign } from '../../parts/money/amounts';
 import { realisedGain } from '../../parts/money/gain';
 import { withHeader } from '../../parts/page-content';
 import { isCompared, Unproven } from '../../parts/results/calculation';
+import { estimatedColumn } from '../../parts/results/estimate';
 import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, useMemberVisit, type Visit } from '../../visit';
-import { actionPage, duesPage } from './sources';
+import { actionPage, duesPage, listSettledOutside } from './sources';
 import { loadBenefits, type ActionRow, type Benefits } from './query';
 
 /** `/benefits/<member>`. The bills are at `/benefits/<member>/<joint action>` and `/benefits/<member>/dues`. */
@@ -54,7 +56,7 @@ function Balance({ enterprise, total, stakes, byAction }: Benefits) {
   const { t, format, linkTo } = useMemberVisit();
   const { saved, gained, account } = total;
   if (!account) return null;
-  const machines = byAction.filter(({ kind }) => kind === 'SHARED_ASSET');
+  const machines = byAction.filter((row) => row.kind === 'SHARED_ASSET' && !isRecorded(row));
   const shares = stakes.filter((stake) => stake.action?.__typename === 'Consortium');
   const dividends = add(
     account.dividends,
@@ -63,9 +65,12 @@ function Balance({ enterprise, total, stakes, byAction }: Benefits) {
   // `saved` includes `gained`, which is the extra income from selling together. The card shows the two apart.
   const balanceWithoutStakes = add(saved, dividends, negate(account.dues));
   const balance = add(balanceWithoutStakes, ...shares.map(({ value, paidIn }) => subtract(value, paidIn)));
-  const verdict = chooseVerdict(balance);
+  const isOnlyEstimated = isZero(balance) && !isZero(total.softSaved);
+  const verdict = isOnlyEstimated
+    ? t('benefits.verdicts.estimated', { amount: format.money(total.softSaved) })
+    : t(`benefits.verdicts.${chooseVerdict(balance)}`, { amount: format.money(withoutSign(balance)) });
   return (
-    <Card title={t(`benefits.verdicts.${verdict}`, { amount: format.money(withoutSign(balance)) })}>
+    <Card title={verdict}>
       <Facts
         of={[
           [t('benefits.saved'), subtract(saved, gained)],
@@ -98,6 +103,8 @@ function wasUsed(row: ActionRow): boolean {
   return [costAlone, estimatedSaving, account?.billed, account?.earned].some(isNonZero);
 }
 
+const isRecorded = ({ action }: ActionRow): boolean => action?.__typename === 'RecordedAction';
+
 const isNonZero = (amount: Money | undefined): boolean => Boolean(unlessZero(amount));
 
 /** Names what was billed or earned where that differs from the compared amount, and any write-off or subsidy. */
@@ -106,7 +113,9 @@ function describeAccount({ t, format }: Visit, { account, costTogether, incomeTo
   const { billed, earned, writtenOff } = account;
   return joinWithDots(
     !isZero(billed) && billed.amount !== costTogether.amount && `${t('benefits.billed')} ${format.exact(billed)}`,
-    earned.amount !== incomeTogether.amount && `${t('benefits.earned')} ${format.exact(earned)}`,
+    isZero(account.earnedOutside) &&
+      earned.amount !== incomeTogether.amount &&
+      `${t('benefits.earned')} ${format.exact(earned)}`,
     !isZero(writtenOff) && `${t('benefits.writtenOff')} ${format.exact(writtenOff)}`,
     !isZero(subsidy) && `${t('results.subsidy')} ${format.exact(subsidy)}`,
   );
@@ -115,13 +124,15 @@ function describeAccount({ t, format }: Visit, { account, costTogether, incomeTo
 function Savings({ enterprise, byAction }: Benefits) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const rows = byAction.filter((row) => isCompared(row) || wasUsed(row));
+  const rows = byAction.filter((row) => isCompared(row) || wasUsed(row) || isRecorded(row));
   const hasComparison = rows.some(isCompared);
   const note = (row: ActionRow) =>
     joinWithDots(
       row.kind && t(`results.kinds.${row.kind}`),
+      noteRecorded(visit, row.action),
       describeAccount(visit, row),
-      !isCompared(row) && (noteOpenSale(t, row.action) ?? t('benefits.notCompared')),
+      ...listSettledOutside(visit, row).map(([label, amount]) => `${label} ${visit.format.exact(amount)}`),
+      !isCompared(row) && isZero(row.softSaved) && (noteOpenSale(t, row.action) ?? t('benefits.notCompared')),
     );
   return (
     <Table<ActionRow>
@@ -141,6 +152,7 @@ function Savings({ enterprise, byAction }: Benefits) {
           value: (row) => realisedGain(row)?.jointCost,
           place: 'brief',
         },
+        estimated: estimatedColumn(visit, rows),
         saving: {
           label: t('results.saving'),
           value: 'membersSaved',

@@ -28,7 +28,10 @@ const actionsDocument = graphql(
             __typename
             id
             title
-            ... on JointSale {
+            ... on RecordedAction {
+ happenedAt
+ }
+ ... on JointSale {
               phase
             }
           }
@@ -43,6 +46,14 @@ const actionsDocument = graphql(
               currency
             }
             earned {
+              amount
+              currency
+            }
+            paidOutside {
+              amount
+              currency
+            }
+            earnedOutside {
               amount
               currency
             }

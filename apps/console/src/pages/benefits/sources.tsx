@@ -1,14 +1,14 @@
 // The pages that show the bills behind a member's figures: one for its dues, and one for each joint action.
-import { Card } from '../../components';
+import { Card, Facts } from '../../components';
 import type { PageContent } from '../../frame';
 import { folders } from '../../parts/joint-actions/folders';
-import { isAboveZero } from '../../parts/money/amounts';
+import { isAboveZero, isZero } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
 import { Calculation, isCompared, Unproven } from '../../parts/results/calculation';
-import type { MemberVisit } from '../../visit';
+import type { MemberVisit, Visit } from '../../visit';
 import { BillTable } from './bills';
 import { loadBills } from './bills.query';
-import type { Benefits } from './query';
+import type { ActionRow, Benefits } from './query';
 
 const buildHeader = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefits, title: string) =>
   ({
@@ -17,6 +17,12 @@ const buildHeader = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefit
     note: format.name(enterprise),
     isNarrow: true,
   }) as const;
+
+/** Lists what the member paid or earned in a recorded action that posted nothing. */
+export const listSettledOutside = ({ t }: Visit, { account }: ActionRow) =>
+  (['paidOutside', 'earnedOutside'] as const).flatMap((name) =>
+    account && !isZero(account[name]) ? [[t(`benefits.${name}`), account[name]] as const] : [],
+  );
 
 const noJointAction = null;
 
@@ -32,8 +38,9 @@ export async function actionPage(visit: MemberVisit, benefits: Benefits, id: str
   const row = byAction.find(({ action }) => action?.id === id);
   if (!row?.action) return undefined;
   const bills = await loadBills(visit, enterprise.id, id);
+  const outside = listSettledOutside(visit, row);
   // Only a bulk purchase has a page that explains the prices behind a saving.
-  const isExplained = row.kind === 'BULK_PURCHASE' && isCompared(row);
+  const isExplained = row.kind === 'BULK_PURCHASE' && row.action.__typename !== 'RecordedAction' && isCompared(row);
   const href = isExplained ? linkTo('why', id, enterprise.id) : linkTo(folders[row.action.__typename], id);
   return withHeader(
     buildHeader(visit, benefits, row.action.title),
@@ -43,6 +50,11 @@ export async function actionPage(visit: MemberVisit, benefits: Benefits, id: str
           <Calculation of={row} label={t('audit.savings.saving')} />
           {row.kind === 'SHARED_ASSET' && <small>{t('benefits.equipmentHelp')}</small>}
           {isAboveZero(row.account?.writtenOff) && <small>{t('benefits.writtenOffHelp')}</small>}
+        </Card>
+      )}
+      {outside.length > 0 && (
+        <Card>
+          <Facts of={outside} />
         </Card>
       )}
       <Unproven of={row} />

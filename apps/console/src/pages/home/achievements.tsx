@@ -1,14 +1,20 @@
 // What was saved in the last twelve months, how many members took part, and whether they kept their commitments.
+import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { isZero } from '../../parts/money/amounts';
 import { Headline, headlineFields } from '../../parts/results/headline';
+import { findStartOfResults, lastTwelveMonths } from '../../parts/results/months';
 import type { MemberVisit } from '../../visit';
 
 const document = graphql(
   `
-    query Achievements {
-      results {
+    query Achievements($start: DateTime) {
+      association {
+        foundedAt
+        resultsStartAt
+      }
+      results(periodStartsAt: $start) {
         ...HeadlineFields
       }
     }
@@ -16,16 +22,31 @@ const document = graphql(
   [headlineFields],
 );
 
-/** Loads and renders these figures. Returns null if the viewer may not see the totals, or there is no result yet. */
-export async function loadAchievements({ t, query, linkTo }: MemberVisit) {
-  const data = await query(document);
+function hasResults({ total }: ResultOf<typeof headlineFields>): boolean {
+  // Both counts come from ratios, "k of n": the members who took part, and the commitments that were due.
+  return !isZero(total.saved) || total.participants.k + total.kept.n > 0;
+}
+
+/**
+ * Loads and renders these figures. If the twelve months have none, those of all time take their place. Returns null if
+ * the viewer may not see the totals, or there is no result yet.
+ */
+export async function loadAchievements(visit: MemberVisit) {
+  const { t, query, linkTo } = visit;
+  const data = await query(document, { start: null });
   const results = unlessWithheld(() => data.results);
   if (!results) return null;
-  const { saved, participants, kept } = results.total;
-  // Both values are ratios, "k of n". `participants.k` is the number of members who took part. `kept.n` is the number
-  // of commitments that count, whether they were kept or not.
-  const hasActivity = participants.k + kept.n > 0;
-  if (isZero(saved) && !hasActivity) return null;
+  if (!hasResults(results)) return data.association && loadAllTime(visit, findStartOfResults(visit, data.association));
   const label = t('home.inTwelveMonths', { what: t('results.saving') });
   return <Headline of={results} savedLabel={label} href={linkTo('results')} isUnfinished />;
+}
+
+async function loadAllTime(visit: MemberVisit, start: string) {
+  const { t, format, query, linkAs } = visit;
+  if (start >= lastTwelveMonths(visit).start) return null;
+  const { results } = await query(document, { start });
+  if (!results || !hasResults(results)) return null;
+  // A link without a firm shows the page to the viewer as an officer.
+  const href = `${linkAs(undefined, 'results')}?from=${format.field(start)}`;
+  return <Headline of={results} savedLabel={t('home.savedSoFar')} href={href} isUnfinished />;
 }

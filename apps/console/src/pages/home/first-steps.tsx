@@ -38,6 +38,11 @@ const document = graphql(`
         status
       }
     }
+    standing: jointActions(first: 1, stages: [PREPARING, GATHERING, RUNNING, SETTLING, CLOSED]) {
+      nodes {
+        id
+      }
+    }
     jointActions(first: 1) {
       nodes {
         id
@@ -65,10 +70,13 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
   const hasMembers = Boolean(setup.enterprises?.totalCount);
   const hasOwnFirm = Boolean(who.me?.enterprises.length);
   const hasJointAction = Boolean(setup.jointActions?.nodes.length);
+  const hasStandingAction = Boolean(setup.standing?.nodes.length);
   const hasSupplier = setup.suppliers?.nodes.some(({ status }) => status === 'ACTIVE');
   const hasPaymentAccount = Boolean(who.association?.paymentAccount ?? setup.association?.proposedPaymentAccount);
   const steps = [
     { isDone: hasMembers, title: t('firstSteps.members'), href: linkTo('members', 'import') },
+    { isDone: hasStandingAction, title: t('firstSteps.record'), href: linkTo('recorded', 'new') },
+    { isDone: hasStandingAction, title: t('firstSteps.recordList'), href: linkTo('recorded', 'import') },
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
     // An officer may have no firm, so this step also ends with the first joint action.
     {

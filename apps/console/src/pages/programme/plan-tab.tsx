@@ -1,4 +1,5 @@
 // The first tab of a cluster's page: its plan, with the activities, the targets and the plan's other versions.
+import { unionBy } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
 import { Card, Columns, EmptyState, MenuStep, Notice, Stack, Task, TaskCard } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
@@ -26,6 +27,12 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
   const plan = showsCurrentPlan ? plans.at(-1) : plans.find((candidate) => candidate.version === version);
   const formTitle = chooseFormTitle(visit, plan, version);
   const otherPlans = plans.filter((candidate) => candidate !== plan);
+  // `actions` has only the newest ones, and an import of past actions can fill that list.
+  const shownActions = unionBy(
+    actions,
+    plan?.activities.flatMap((activity) => activity.actions) ?? [],
+    (action) => action.id,
+  );
   // `declined` is null for viewers who may not see totals of all members. They get rounded figures.
   const isRounded = cluster.declined === null;
   const planStep = isPlanner && (
@@ -53,7 +60,7 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
       )}
       <Columns>
         <Stack>
-          <Activities clusterId={id} cluster={cluster} plan={plan} actions={actions} trainings={trainings} />
+          <Activities clusterId={id} cluster={cluster} plan={plan} actions={shownActions} trainings={trainings} />
         </Stack>
         <Stack>
           {plan && <Targets targets={plan.targets} results={targets} isRounded={isRounded} />}

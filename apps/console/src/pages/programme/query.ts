@@ -32,8 +32,10 @@ export const planFields = graphql(`
       responsible
       dueAt
       actions {
+        __typename
         id
         title
+        stage
       }
     }
     targets {

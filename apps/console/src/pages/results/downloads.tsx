@@ -21,6 +21,7 @@ const document = graphql(
       results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
         byAction {
           action {
+            __typename
             id
             title
           }
@@ -103,13 +104,19 @@ function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
     const includesThisAction = (group: Files['savings'][number]) =>
       group.byAction.some((entry) => entry.action?.id === action?.id);
     const bases = savings.filter(includesThisAction).map(({ basis }) => t.optional(`results.bases.${basis}`));
-    const toCells = (amounts: readonly Money[], note: string) => [
+    const toCells = (amounts: readonly Money[], note: string, estimated = zero) => [
       action?.title,
       ...amounts.map(({ amount }) => ({ amount })),
       saving.currency,
       note,
+      { amount: estimated.amount },
+      action?.__typename === 'RecordedAction' ? t('recorded.badge') : '',
     ];
-    const membersRow = toCells([baselineCost, jointCost, saving, account?.unpaid ?? zero], joinWithCommas(...bases));
+    const membersRow = toCells(
+      [baselineCost, jointCost, saving, account?.unpaid ?? zero],
+      joinWithCommas(...bases),
+      row.softSaved,
+    );
     const keptLabel = t(isAboveZero(calculateKept(row)) ? 'results.kept' : 'results.borne');
     const associationRows = listAssociationLines(t, row, keptLabel).map(([label, amount]) =>
       toCells([zero, negate(amount), amount, zero], label),

@@ -6,8 +6,9 @@ import type { Page } from '../../page';
 import { isZero } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
 import { Unproven } from '../../parts/results/calculation';
+import { describeSaving } from '../../parts/results/estimate';
 import { Headline } from '../../parts/results/headline';
-import { lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
+import { findStartOfResults, lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
@@ -15,7 +16,7 @@ import { loadDetails } from './details';
 import { loadDownloads } from './downloads';
 import { Choice, chosenPeriod, kinds } from './period';
 import { choicesDocument, resultsDocument, totalDocument, type Selection } from './query';
-import { ByAction, ByMember } from './tables';
+import { ByAction, ByKindAndMonth, ByMember } from './tables';
 import { calculateKept } from '../../parts/results/associations-part';
 import { readChoice } from '../../address/parameters';
 
@@ -29,7 +30,7 @@ export const results: Page = async (visit, part) => {
   const { t, address, who, linkAs } = visit;
   if (!keepsBooks(visit)) return undefined;
   const choices = await visit.query(choicesDocument);
-  const { foundedAt } = orThrow(choices.association, 'the association');
+  const startOfResults = findStartOfResults(visit, orThrow(choices.association, 'the association'));
   const clusters = choices.clusters?.nodes ?? [];
   const clusterId = readChoice(
     visit,
@@ -38,11 +39,11 @@ export const results: Page = async (visit, part) => {
   );
   const cluster = clusters.find(({ id }) => id === clusterId);
   const kind = readChoice(visit, 'kind', kinds);
-  const period = chosenPeriod(visit, foundedAt);
+  const period = chosenPeriod(visit, startOfResults);
   const selection = period && { ...period, clusterId: cluster?.id ?? null, kind: kind ?? null };
   const showsDetails = part === 'details';
   const loadContent = showsDetails ? loadDetails : loadReport;
-  const content = selection && (await loadContent(visit, selection, foundedAt));
+  const content = selection && (await loadContent(visit, selection, startOfResults));
   const header = showsDetails
     ? { title: t('common.details'), back: [linkAs(noFirm, 'results') + address.search, t('results.title')] as const }
     : { title: t('results.title'), actions: content && <Actions /> };
@@ -55,7 +56,7 @@ export const results: Page = async (visit, part) => {
       note: joinWithDots(subject, kind && t(`results.kinds.${kind}`), period && describeDays(visit, period)),
     },
     <>
-      <Choice foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} kind={kind} />
+      <Choice startOfResults={startOfResults} clusters={clusters} clusterId={cluster?.id} kind={kind} />
       {content ?? <Notice>{t(whyNoContent)}</Notice>}
     </>,
   );
@@ -82,18 +83,23 @@ function Actions() {
  * Loads and renders the main report, which compares the period with the one before it. Returns undefined if the
  * viewer's role is limited to another cluster.
  */
-async function loadReport(visit: MemberVisit, selection: Selection, foundedAt: string): Promise<ComponentChildren> {
+async function loadReport(
+  visit: MemberVisit,
+  selection: Selection,
+  startOfResults: string,
+): Promise<ComponentChildren> {
   const { t, format, query } = visit;
   const data = await query(resultsDocument, selection);
   const figures = unlessWithheld(() => data.results);
   if (!figures) return undefined;
   const previousPeriod = periodBefore(visit, selection);
-  const didAssociationExist = Date.parse(foundedAt) < Date.parse(previousPeriod.end);
+  const didAssociationExist = Date.parse(startOfResults) < Date.parse(previousPeriod.end);
   const previousTotal = didAssociationExist
     ? (await query(totalDocument, { ...selection, ...previousPeriod })).results?.total
     : undefined;
   const isUnfinished = selection.end === lastTwelveMonths(visit).end;
   const { reportedSales } = figures.unproven;
+  const { recorded } = figures;
   return (
     <Report>
       <Headline of={figures} savedLabel={t('results.saved')} before={previousTotal} isUnfinished={isUnfinished} />
@@ -103,11 +109,15 @@ async function loadReport(visit: MemberVisit, selection: Selection, foundedAt: s
           : t('results.nothingBefore')}
       </small>
       <ByAction of={figures} />
+      {recorded.actions > 0 && (
+        <p>{t('results.recordedPart', { count: recorded.actions, saved: describeSaving(visit, recorded) })}</p>
+      )}
       {figures.byAction.some((row) => !isZero(calculateKept(row))) && <small>{t('results.associationHelp')}</small>}
       {figures.byAction.some((row) => !isZero(row.uncounted)) && <small>{t('results.uncountedHelp')}</small>}
       <Unproven of={figures.unproven} />
       {!isZero(reportedSales) && <small>{t('results.reportedSales', { amount: format.money(reportedSales) })}</small>}
       <ByMember of={figures} />
+      <ByKindAndMonth of={figures} />
       {await loadDownloads(visit, selection)}
     </Report>
   );

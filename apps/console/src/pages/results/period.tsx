@@ -8,17 +8,17 @@ import { uses } from '../../components/shell/sections';
 import type { Clusters } from './query';
 
 /**
- * Reads the period from the address, and limits it to the days from the association's founding to today. Returns
+ * Reads the period from the address, and limits it to the days from the start of the results to today. Returns
  * undefined if no day remains. Without a choice, the period is the last twelve months.
  */
-export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | undefined {
+export function chosenPeriod(visit: MemberVisit, startOfResults: string): Period | undefined {
   const requestedPeriod = readPeriod(visit);
   const defaultPeriod = lastTwelveMonths(visit);
-  // A period for which only an end is chosen starts at the founding.
-  const defaultStart = requestedPeriod.end ? foundedAt : defaultPeriod.start;
+  // A period for which only an end is chosen starts with the results.
+  const defaultStart = requestedPeriod.end ? startOfResults : defaultPeriod.start;
   const requestedStart = Date.parse(requestedPeriod.start ?? defaultStart);
   const requestedEnd = Date.parse(requestedPeriod.end ?? defaultPeriod.end);
-  const earliestStart = getStartOfDay(visit, foundedAt).epochMilliseconds;
+  const earliestStart = getStartOfDay(visit, startOfResults).epochMilliseconds;
   const latestEnd = Date.parse(defaultPeriod.end);
   const start = Math.max(requestedStart, earliestStart);
   const end = Math.min(requestedEnd, latestEnd);
@@ -39,17 +39,17 @@ const pagesOfKinds = {
 export const kinds = Object.keys(pagesOfKinds) as (keyof typeof pagesOfKinds)[];
 
 interface ChoiceProps {
-  readonly foundedAt: string;
+  readonly startOfResults: string;
   readonly clusters: Clusters;
   readonly clusterId: string | undefined;
   readonly kind: string | undefined;
 }
 
 /** Tabs for the usual periods, and a form for any other. */
-export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
+export function Choice({ startOfResults, clusters, clusterId, kind }: ChoiceProps) {
   const visit = useMemberVisit();
   const { t, format, address } = visit;
-  const foundingDay = format.field(foundedAt);
+  const firstDay = format.field(startOfResults);
   const year = Number(format.field(format.now).slice(0, 4));
   const chosenFrom = address.searchParams.get('from') ?? '';
   const chosenUntil = address.searchParams.get('until') ?? '';
@@ -62,18 +62,19 @@ export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
     const isCurrent = from === chosenFrom && until === chosenUntil;
     return { label, isCurrent, href: `${address.pathname}?${query}` };
   };
-  const existedLastYear = foundingDay < `${year}`;
+  const existedLastYear = firstDay < `${year}`;
   const tabs = [
     buildTab(t('results.periods.twelveMonths')),
     buildTab(t('results.periods.thisYear'), `${year}-01-01`),
     existedLastYear && buildTab(`${year - 1}`, `${year - 1}-01-01`, `${year - 1}-12-31`),
-    existedLastYear && buildTab(t('results.periods.all'), foundingDay),
+    existedLastYear && buildTab(t('results.periods.all'), firstDay),
   ];
   const isUsualPeriod = tabs.some((periodTab) => periodTab && periodTab.isCurrent);
   const isFiltered = Boolean(clusterId ?? kind);
   const clusterOptions = { '': t('results.allClusters'), ...format.namesById(clusters) };
   // The form offers the chosen kind, and the kinds that the association has begun to use.
-  const usedKinds = kinds.filter((name) => name === kind || uses(visit, pagesOfKinds[name]));
+  const mayHaveRecords = (name: string) => uses(visit, 'recorded') && name !== 'ORDER_ROUND' && name !== 'CONSORTIUM';
+  const usedKinds = kinds.filter((name) => name === kind || uses(visit, pagesOfKinds[name]) || mayHaveRecords(name));
   const kindOptions = { '': t('results.allKinds'), ...t.labels('results.kinds', usedKinds) };
   return (
     <>

@@ -7,6 +7,7 @@ export const choicesDocument = graphql(`
   query ResultChoices {
     association {
       foundedAt
+      resultsStartAt
     }
     clusters(first: 100) {
       nodes {
@@ -36,13 +37,24 @@ export const resultsDocument = graphql(
             currency
           }
         }
+        recorded {
+          actions
+          ...ThreeFigures
+        }
+        byKind {
+          kind
+          ...ThreeFigures
+        }
         byAction {
           kind
           action {
             __typename
             id
             title
-            ... on JointSale {
+            ... on RecordedAction {
+ happenedAt
+ }
+ ... on JointSale {
               phase
             }
           }
@@ -75,6 +87,10 @@ export const resultsDocument = graphql(
           kept {
             k
             n
+          }
+          softSaved {
+            amount
+            currency
           }
           saved {
             amount

@@ -10,7 +10,9 @@ const round = resultRow('Glue', 'ORDER_ROUND', {
 });
 const sale = resultRow('Cocoa', 'JOINT_SALE', { incomeAlone: 50, incomeTogether: 80, membersSaved: 30, saved: 30 });
 const total = resultRow('', '', { membersSaved: 130, borneByAssociation: 200, saved: -70, softSaved: 9 });
+const association = { foundedAt: '2024-06-10T09:00:00Z', resultsStartAt: '2024-06-10T09:00:00Z' };
 const results = {
+  recorded: { ...resultRow('', '', {}), actions: 0 },
   total,
   unproven: total,
   byMonth: [],
@@ -27,7 +29,7 @@ function visitAt(search = '', onAsked = (_asked: object): unknown => undefined) 
   const clusters = { nodes: ['north', 'south'].map((id) => ({ id, name: id })) };
   const answer = (asked: object) => {
     if ('clusterId' in asked) onAsked(asked);
-    return { results, association: { foundedAt: '2024-06-10T09:00:00Z' }, clusters };
+    return { results, association, clusters };
   };
   return visitBy(['TREASURER'], answer, { address: new URL(`http://localhost/village/results${search}`) });
 }
@@ -36,7 +38,7 @@ const textOf = async (visit = visitAt()) => (await shown(visit, 'results')).repl
 describe('The results page', () => {
   it('shows savings, participation and the cost to the association, with figures of the previous period', async () => {
     const text = await textOf();
-    expect(text).toMatch(/-70.00 ETB Previous period: .* Members saved 130.00 Association’s gain or loss -200.00/);
+    expect(text).toMatch(/-70.00 ETB plus 9.00 ETB estimated Previous period: .* Members saved 130.00 Association’s gain or loss -200.00/);
     expect(text).toMatch(/2 of 8 members took part Previous period: 2 of 8 .* 3 of 4 Previous period: 3 of 4/);
     expect(text).toContain('Not counted: an estimated saving of 9.00');
   });
@@ -51,7 +53,7 @@ describe('The results page', () => {
     const runningCosts = { amount: '75.00', currency: 'ETB' };
     const visit = visitBy(['TREASURER'], () => ({
       results: { ...results, total: row, byAction: [row, round], runningCosts },
-      association: { foundedAt: '2024-06-10T09:00:00Z' },
+      association,
     }));
     const text = await textOf(visit);
     expect(text).toMatch(
@@ -74,9 +76,9 @@ describe('The results page', () => {
     const cells = (...amounts: number[]) => amounts.map((amount) => ({ amount: amount.toFixed(2) }));
     expect(sheet?.head[3]).toBe('Saved or gained');
     expect(sheet?.rows.slice(0, 3)).toEqual([
-      ['Glue', ...cells(500, 400, 100, 0), 'ETB', 'Compared with the last price paid'],
-      ['Glue', ...cells(0, 200, -200, 0), 'ETB', 'Cost to the association'],
-      ['Cocoa', ...cells(50, 80, 30, 0), 'ETB', 'Compared with selling alone'],
+      ['Glue', ...cells(500, 400, 100, 0), 'ETB', 'Compared with the last price paid', ...cells(0), ''],
+      ['Glue', ...cells(0, 200, -200, 0), 'ETB', 'Cost to the association', ...cells(0), ''],
+      ['Cocoa', ...cells(50, 80, 30, 0), 'ETB', 'Compared with selling alone', ...cells(0), ''],
     ]);
   });
 
@@ -124,7 +126,7 @@ describe('The results page', () => {
     const empty = { ...results, total: { ...total, participants: { k: 0, n: 0 } } };
     const visit = visitBy(['TREASURER'], () => ({
       results: empty,
-      association: { foundedAt: '2024-06-10T09:00:00Z' },
+      association,
     }));
     expect(await textOf(visit)).toContain('Participation – Previous period: –');
   });

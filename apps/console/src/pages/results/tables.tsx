@@ -1,5 +1,8 @@
-// The two tables of the results page. One has a row for each joint action, and the other a row for each member.
+// The tables of the results page: by joint action, by member, by kind and by month.
 import { EmptyState, Table, type TableColumns } from '../../components';
+import { estimatedColumn } from '../../parts/results/estimate';
+import { lastMomentBefore } from '../../texts/moments';
+import { noteRecorded } from '../../parts/results/recorded';
 import { noteOpenSale } from '../../parts/results/open-sale';
 import { joinWithDots } from '../../texts/join';
 import { folders } from '../../parts/joint-actions/folders';
@@ -18,6 +21,12 @@ const pageSize = 300;
 
 const mostRowsWithoutSearch = 20;
 
+/** The largest saving comes first or, if no saving is proven, the largest estimate. */
+function chooseSort(rows: readonly Pick<Results['total'], 'saved' | 'softSaved'>[]) {
+  const hasAny = (name: 'saved' | 'softSaved') => rows.some((row) => unlessZero(row[name]));
+  return hasAny('softSaved') && !hasAny('saved') ? '-estimated' : '-saving';
+}
+
 /** The column of commitments, of which `k` out of `n` were kept. */
 const keptColumn = ({ t }: Visit) => ({
   label: t('results.trust.kept'),
@@ -35,7 +44,12 @@ function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColu
       label: t('results.action'),
       value: ({ action }) => action?.title,
       href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
-      note: ({ kind, action }) => joinWithDots(kind && t(`results.kinds.${kind}`), noteOpenSale(t, action)),
+      note: ({ kind, action }) =>
+        joinWithDots(
+          kind && t(`results.kinds.${kind}`),
+          noteRecorded(visit, action),
+          noteOpenSale(t, action),
+        ),
     },
     members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
     kept: keptColumn(visit),
@@ -45,6 +59,7 @@ function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColu
       value: (row) => unlessZero(row.account?.unpaid),
     },
     ...associationColumns(t, rows, { total: true }),
+    estimated: estimatedColumn(visit, rows),
     saving: { ...amountColumnOptions, label: t('results.saving'), value: 'saved', place: 'key' },
   };
 }
@@ -58,7 +73,7 @@ export function ByAction({ of: { byAction } }: Props) {
       id="actions"
       title={t('common.jointActions')}
       rows={byAction}
-      sort="-saving"
+      sort={chooseSort(byAction)}
       sortable={Object.keys(columns)}
       hasSearch={byAction.length > mostRowsWithoutSearch}
       pageSize={pageSize}
@@ -83,19 +98,59 @@ export function ByMember({ of: { byMember } }: Props) {
       id="members"
       title={t('common.members')}
       rows={byMember}
-      sort="-saving"
-      sortable={['member', 'actions', 'kept', 'saving']}
+      sort={chooseSort(byMember)}
+      sortable={['member', 'actions', 'kept', 'estimated', 'saving']}
       hasSearch={byMember.length > mostRowsWithoutSearch}
       pageSize={pageSize}
       download="memberResults"
-      fileCells={{ kept: ({ kept }) => kept.k, due: ({ kept }) => kept.n }}
+      fileCells={{ kept: ({ kept }) => kept.k, due: ({ kept }) => kept.n, estimated: ({ softSaved }) => softSaved }}
       columns={{
         member: { ...memberColumn(visit), href: ({ enterprise }) => enterprise && linkTo(page, enterprise.id) },
         actions: { label: t('common.jointActions'), value: 'actions', place: 'brief' },
         kept: keptColumn(visit),
+        estimated: estimatedColumn(visit, byMember),
         saving: { label: t('results.saving'), value: 'saved', total: true, place: 'key' },
       }}
       empty={false}
     />
+  );
+}
+
+type Figures = Pick<Results['total'], 'participants' | 'saved' | 'softSaved'>;
+
+const hasFigures = ({ participants, saved, softSaved }: Figures): boolean =>
+  participants.k > 0 || Boolean(unlessZero(saved) ?? unlessZero(softSaved));
+
+/** The headline's chart has room for one kind of saving. So these tables appear where some savings are estimated. */
+export function ByKindAndMonth({ of: { byAction, byKind, byMonth } }: Props) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const estimated = estimatedColumn(visit, byAction);
+  if (!estimated) return null;
+  const renderTable = (id: 'kinds' | 'months', label: string, rows: readonly (Figures & { name: string | null })[]) => (
+    <Table
+      id={id}
+      title={t(`results.tables.${id}`)}
+      rows={rows.filter(hasFigures)}
+      pageSize={pageSize}
+      columns={{
+        name: { label, value: 'name' },
+        members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
+        estimated,
+        saving: { label: t('results.saving'), value: 'saved', total: true, place: 'key' },
+      }}
+      empty={false}
+    />
+  );
+  const kinds = byKind.map((row) => ({ ...row, name: row.kind && t(`results.kinds.${row.kind}`) }));
+  const months = byMonth.map((row) => ({
+    ...row,
+    name: row.endsAt && format.monthAndYear(lastMomentBefore(row.endsAt)),
+  }));
+  return (
+    <>
+      {renderTable('kinds', t('common.type'), kinds)}
+      {renderTable('months', t('results.month'), months)}
+    </>
   );
 }

@@ -5,11 +5,16 @@ import { graphql } from '../../api/graphql';
 import { BarChart, Facts, LineChart, Stat, Stats } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { isZero } from '../money/amounts';
+import { Estimate, describeSaving } from './estimate';
 import { listAssociationLines } from './associations-part';
 
 export const figureFields = graphql(`
   fragment ThreeFigures on ResultRow {
     saved {
+      amount
+      currency
+    }
+    softSaved {
       amount
       currency
     }
@@ -77,15 +82,19 @@ export const Headline = (props: Props) => (
 const listMonths = ({ byMonth }: Props['of']) => byMonth.flatMap(({ endsAt }) => (endsAt ? { endsAt } : []));
 
 function SavingsStat({ of: results, savedLabel, before, isUnfinished, href }: Props) {
-  const { t, format } = useVisit();
-  const { saved, membersSaved } = results.total;
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { saved, softSaved, membersSaved } = results.total;
   const { runningCosts } = results;
   const associationLines = listAssociationLines(t, results.total);
-  const label = `${t('results.saving')} (${saved.currency})`;
-  const values = results.byMonth.map((month) => Number(month.saved.amount));
-  const note = before && t('results.before', { figure: format.money(before.saved) });
+  const isAllEstimated = !isZero(softSaved) && results.byMonth.every((month) => isZero(month.saved));
+  const label = `${t(isAllEstimated ? 'results.estimated' : 'results.saving')} (${saved.currency})`;
+  const values = results.byMonth.map((month) => Number((isAllEstimated ? month.softSaved : month.saved).amount));
+  const note = before && t('results.before', { figure: describeSaving(visit, before) });
   return (
-    <Stat label={savedLabel} href={href} value={saved} note={note} isSaved>
+    <Stat label={savedLabel} href={href} value={saved} isSaved>
+      <Estimate of={results.total} />
+{note && <p class="trend">{note}</p>}
       {values.length > 1 && <BarChart {...{ label, values, isUnfinished }} months={listMonths(results)} isSmall />}
       {associationLines.length === 0 ? (
         <small>{t('results.nothingBorne')}</small>

@@ -31,3 +31,13 @@ export function periodBefore(visit: Visit, { start, end }: Period): Period {
   const isByMonth = firstDay.day === 1 && measureLength('days').days >= 28;
   return { start: toTimestamp(firstDay.subtract(measureLength(isByMonth ? 'months' : 'days'))), end: start };
 }
+
+/** Results begin on the day of the founding or, if a recorded action is older, with the year of that action. */
+export function findStartOfResults(
+  visit: Visit,
+  association: Readonly<Record<'foundedAt' | 'resultsStartAt', string>>,
+) {
+  const foundingDay = getStartOfDay(visit, association.foundedAt);
+  const firstDay = getStartOfDay(visit, association.resultsStartAt);
+  return toTimestamp(firstDay.equals(foundingDay) ? foundingDay : firstDay.with({ month: 1, day: 1 }).startOfDay());
+}

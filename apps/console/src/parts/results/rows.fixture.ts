@@ -13,5 +13,5 @@ export const resultRow = (title: string, kind: string, amounts: Readonly<Record<
   kept: { k: 3, n: 4 },
   ...toAmounts('saved membersSaved borneByAssociation uncounted uncompared gained softSaved reportedSales', amounts),
   ...toAmounts('costAlone costTogether subsidy incomeAlone incomeTogether', amounts),
-  account: toAmounts('billed earned invested dividends dues unpaid writtenOff', amounts),
+  account: toAmounts('billed earned invested dividends dues unpaid writtenOff paidOutside earnedOutside', amounts),
 });

@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure } from '../../components';
 import { useMemberVisit } from '../../visit';
 import { isZero, sum, unlessZero } from '../money/amounts';
-import { Unproven } from './calculation';
+import { Estimate } from './estimate';
 
 export const worthFields = graphql(`
   fragment WorthFields on Enterprise {
@@ -72,7 +72,7 @@ export function WorthInBrief({ of: { results, stakes }, title, href }: Props) {
   return (
     <Card title={title} footer={<a href={href}>{t('benefits.title')}</a>}>
       {actions === 0 && isZero(saved) ? <small>{t('home.noSavingsYet')}</small> : <Figure value={saved} />}
-      <Unproven of={results} />
+      <Estimate of={results} />
       {facts.some(([, amount]) => amount) && <Facts of={facts} />}
     </Card>
   );
