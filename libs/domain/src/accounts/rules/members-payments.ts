@@ -21,7 +21,8 @@ export const listPayableDebts = ({ account }: Draft): Item[] =>
  * Lists the open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a
  * payment, so all debts that were billed on that day count too. Those that stayed in dispute all day don't.
  */
-function debtsKnownAt(draft: Draft, { paidAt = '' }: Item): Item[] {
+function debtsKnownAt(draft: Draft, { paidAt }: Item): Item[] {
+  if (!paidAt) return [];
   const { items } = draft.account;
   const endOfPaymentDay = Date.parse(paidAt) + days(1);
   const wasOnHold = (debt: Item) => Date.parse(findEndOfHold(items, debt, paidAt) ?? paidAt) >= endOfPaymentDay;

@@ -1,6 +1,6 @@
 // How a purchase ends: when everything is paid, or because a coordinator cancels it.
 import { Type } from '@sinclair/typebox';
-import { accept, daysAfter, described, ifSet } from '@jointly/kernel';
+import { accept, daysAfter, described, ifSet, type Command } from '@jointly/kernel';
 import {
   isSettledByCorrection,
   isStillTrue,
@@ -24,19 +24,23 @@ import { type Purchase } from '../../state/purchase';
 /** How long a purchase waits for the corrected bill of another joint action, whose money has settled one of its own. */
 const daysForCorrectedBill = 14;
 
+type AccountAndPool = Pick<CausingAccountLookups, 'account'> & PoolLookups;
+
+const withAccountAndPool = (command: Command<{ readonly purchaseId: string }>) => ({
+  ...withCausingAccount(command),
+  pool: sharingOutStream(command.association, command.data.purchaseId),
+});
+
 /** Ignores items that are neither a charge nor an invoice of the purchase. Repeating it changes nothing. */
 export const RecordSettlement = purchaseCommand({
   type: 'RecordSettlement',
   description:
     'The system records that a charge or an invoice is paid in full, or is open again. The last payment closes the purchase.',
   fields: { itemId: described(idSchema, 'The charge or invoice.'), settled: Type.Boolean() },
-  lookups: (command) => ({
-    ...withCausingAccount(command),
-    pool: sharingOutStream(command.association, command.data.purchaseId),
-  }),
+  lookups: withAccountAndPool,
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: ({ data, now }, purchase, known: CausingAccountLookups & PoolLookups) => {
+  decide: ({ data, now }, purchase, known: AccountAndPool) => {
     const item = purchase.charges.get(data.itemId) ?? purchase.invoices.get(data.itemId);
     // The account that caused this command may have changed since. Another command then reports its new status.
     const isUpToDate = isStillTrue(known, data.itemId, { settled: data.settled });
