@@ -1,4 +1,4 @@
-// Law 8. An auditor who sees only the events of a period, and its opening values, gets the server's figures.
+// Law 9. An auditor who sees only the events of a period, and its opening values, gets the server's figures.
 import { parseLogEntry, recomputePeriod, type PeriodSource } from '@jointly/audit';
 import { testAssociation, type World } from '@jointly/domain/testing';
 import { registry } from '@jointly/installation';
@@ -27,7 +27,7 @@ function chooseCuts({ log }: World, seed: number): Instant[] {
 }
 
 export const periodReplay: Law = {
-  title: 'Law 8, an auditor of a period gets the same',
+  title: 'Law 9, an auditor of a period gets the same',
   isSlow: true,
   check: ({ play: { world }, history }) =>
     withReadModels(world, [facts, accounts], async (open) => {
