@@ -1,4 +1,5 @@
 import { Client, proposals, verdict } from '../../support/harness/client';
+import { flour } from '../../support/scenes/flour';
 import { agreed, opened } from '../../support/scenes/mill';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { statutes } from '../../support/scenes/statutes';
@@ -49,7 +50,11 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
   const [entered] = (await treasurer.ask('{ accountItems(first: 1) { nodes { id } } }')).accountItems.nodes;
   const readings = ofAsset('readings(first: 1) { nodes { id } }');
   const [reading] = (await coordinator.ask(readings, { id: assetId })).sharedAsset.readings.nodes;
+  const recorded = await coordinator.does('recordJointAction', flour(village), `recordId ${proposals}`);
+  await treasurer.does('decide', verdict(recorded));
   const named: Named = {
+    recordId: recorded['recordId'],
+    recordedAction: recorded['recordId'],
     assetId,
     bookingId,
     seriesId,

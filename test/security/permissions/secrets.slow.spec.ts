@@ -4,7 +4,7 @@ import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-ser
 import { afterTest, step } from '../../support/harness/story';
 import { birr } from '../../support/scenes/village';
 import { answersTo, everyQuestion, filesIn, pagesFor } from './reading';
-import { markers, upload, villageWithSecrets, type Secret } from './secrets';
+import { markers, patternOf, upload, villageWithSecrets, type Secret } from './secrets';
 
 const books = ['COORDINATOR', 'TREASURER', 'AUDITOR'];
 const totals = ['AWARD_COMMITTEE', 'CDA', 'COMMISSION', 'INSPECTOR', 'VERIFIER'];
@@ -27,6 +27,9 @@ const readersOf: Readonly<Record<Secret, readonly string[]>> = {
   // Officers may compare it with its paper, but an agent is impartial and a rival is not asked to.
   'a pledge that waits': [...books, ...totals.filter((role) => role !== 'CDA'), 'MEDIATOR', 'owner'],
   'a basket': [...books, 'owner', 'INSPECTOR'],
+  'a row of a record': [...books, 'owner'],
+  'the bill of a record': books,
+  'a record that waits': [...books, ...totals],
   'a firm’s sales': [...books, 'owner'],
   'a dispute': [...books, 'owner', 'COMMISSION', 'MEDIATOR'],
   'a telephone number': ['COORDINATOR', 'TREASURER', 'owner'],
@@ -40,12 +43,6 @@ const readersOf: Readonly<Record<Secret, readonly string[]>> = {
   'a later member': [...inside, 'auditor of 2025'],
   'later minutes': [...inside, 'auditor of 2025'],
 };
-
-/** Finds a marker however it is written: 731.19 as "731,19" or in minor units, and 48271 as "48,271". */
-const patternOf = (marker: string): RegExp =>
-  /^[\d.]+$/.test(marker)
-    ? new RegExp(`(?<![\\w.-])(251)?${[...marker.replace('.', '')].join('[., ]?')}(?![\\w-])`)
-    : new RegExp(marker);
 
 test('Each confidential value of an association reaches exactly the people who may see it', async () => {
   // Lists with all fields of their entries cost more than one request may.

@@ -1,6 +1,7 @@
 // An association in which each kind of secret has a value that occurs nowhere else.
 import { Client, moveClock, proposals, verdict } from '../../support/harness/client';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
+import { flour, recordRows } from '../../support/scenes/flour';
 import { agreed, millPrices, opened } from '../../support/scenes/mill';
 import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../support/scenes/village';
 import { personOf, pressInService, slot } from '../../support/scenes/workshop';
@@ -20,6 +21,9 @@ export const markers = {
   'a pledge on paper': '375.83',
   'a pledge that waits': '264.91',
   'a basket': '9173',
+  'a row of a record': '62483',
+  'the bill of a record': 'MARKED-BILL',
+  'a record that waits': 'MARKED-UNAPPROVED',
   'a firm’s sales': '986.57',
   'a dispute': 'MARKED-DISPUTE',
   'a telephone number': '911472836',
@@ -35,6 +39,12 @@ export const markers = {
 } as const;
 
 export type Secret = keyof typeof markers;
+
+/** Finds a marker however it is written: 731.19 as "731,19" or in minor units, and 48271 as "48,271". */
+export const patternOf = (marker: string): RegExp =>
+  /^[\d.]+$/.test(marker)
+    ? new RegExp(`(?<![\\w.-])(251)?${[...marker.replace('.', '')].join('[., ]?')}(?![\\w-])`)
+    : new RegExp(marker);
 
 const paidAt = '2026-01-05T06:00:00Z';
 
@@ -70,6 +80,7 @@ export async function villageWithSecrets(server: SpawnedServer) {
 
   const money = await hideInMoney(server, village);
   const actions = await hideInActions(village);
+  await hideInRecords(server, village);
   await hideInRegister(server, village);
   const priceListId = await goOnWithoutLastMember(server, village);
   return { village, readers, ...money, ...actions, priceListId };
@@ -152,6 +163,15 @@ async function hideInActions(village: Village) {
   const { bookingId: lineId } = await owner.does('requestBooking', booking, 'bookingId');
   await owner.does('openDispute', { enterpriseId, lineId, reason: 'OTHER', statement: markers['a dispute'] });
   return { purchaseId, assetId };
+}
+
+async function hideInRecords(server: SpawnedServer, village: Village) {
+  const { coordinator } = village.by;
+  const rows = recordRows(village, Number(markers['a row of a record']), 200, 100, 50);
+  const bill = await upload(server, 'coordinator', markers['the bill of a record']);
+  const purchase = flour(village, { happenedAt: '2026-01-03T09:00:00Z', rows, evidence: bill });
+  await coordinator.doesApproved('recordJointAction', purchase);
+  await coordinator.does('recordJointAction', { ...purchase, title: markers['a record that waits'] });
 }
 
 async function hideInRegister(server: SpawnedServer, { by: { coordinator, treasurer }, clusterId, members }: Village) {

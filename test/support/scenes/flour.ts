@@ -3,7 +3,9 @@ import { birr, evidence, type Village } from './village';
 
 /** One row for each of the first members, with these quantities. */
 export const recordRows = ({ members }: Village, ...quantities: number[]) =>
-  quantities.map((quantity, index) => ({ enterpriseId: members[index]!.enterpriseId, quantity: String(quantity) }));
+  members
+    .slice(0, quantities.length)
+    .map(({ enterpriseId }, index) => ({ enterpriseId, quantity: String(quantities[index]) }));
 
 /** 600 kg cost 480 and 30 of freight. Alone, they would have cost 660. */
 export const flour = (village: Village, changes: object = {}) => ({

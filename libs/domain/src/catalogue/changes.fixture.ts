@@ -61,6 +61,7 @@ import {
   hourlyTariff,
 } from '../testing';
 import { EndMembership } from '../parties/enterprise/commands';
+import { storiesOfRecords } from './changed-records.fixture';
 import { storiesOfUses } from './changed-uses.fixture';
 
 const enterpriseId = memberId(1);
@@ -181,6 +182,7 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     return story;
   },
   ...storiesOfUses,
+  ...storiesOfRecords,
   'a dispute'() {
     const story = new AssetStory();
     const action = { kind: 'sharedAsset', id: story.id, part: story.uses(1, tomorrow(8), tomorrow(12)) };
