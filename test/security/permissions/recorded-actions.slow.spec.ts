@@ -1,5 +1,7 @@
 import { limits } from '../../../apps/api/src/core/graphql/execution/options';
+import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, moveClock, proposals, verdict, type Client } from '../../support/harness/client';
+import { jointly } from '../../support/harness/command-line';
 import { signedIn } from '../../support/harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
@@ -159,6 +161,12 @@ test('A recorded action shows each person only what they need', async () => {
       '{ replayPeriod(start: "2026-01-07T00:00:00Z") { agrees givenActions } }',
     );
     expect(replayPeriod).toEqual({ agrees: true, givenActions: 1 });
+  });
+
+  await step('leaves a log that verifies', async () => {
+    await caughtUp(server);
+    const { out } = await jointly(server.directory, ['audit', 'verify', server.directory, '--json']);
+    expect(JSON.parse(out).faults).toEqual([]);
   });
 
   await step('stays open to a former member that has a row, whose objection can be erased', async () => {

@@ -2,17 +2,18 @@
 import { WithdrawRecordedAction } from '../kinds/recorded-action';
 import { etb, RecordStory } from '../testing';
 
-const billed = { settlement: 'BILLED', tax: etb(60) } as const;
+const billed = { kind: 'CAMPAIGN', grant: etb(120), settlement: 'BILLED', tax: etb(60) } as const;
 
 export const storiesOfRecords = {
-  'a recorded purchase and its correction'() {
+  'a recorded campaign and its correction'() {
     const story = new RecordStory().records(billed);
     story.enters({ ...billed, corrects: story.id, rows: story.flour.rows.slice(1) });
     return story;
   },
   'a recorded campaign and its withdrawal'() {
-    const story = new RecordStory().records({ ...billed, kind: 'CAMPAIGN', grant: etb(120) });
+    const story = new RecordStory().records(billed);
     story.does(WithdrawRecordedAction, { reason: 'Entered twice.' });
+    story.approves();
     return story;
   },
 };

@@ -36,6 +36,17 @@ const notListed = Object.values({
       'reference',
     ].map((field) => `BookingRequested.${field}`),
   ],
+  'The proposal shows a record’s papers beside the list, and the API adds whether they prove the saving': [
+    ...['ChangeProposed.said', 'ChangeApproved.said'].flatMap((input) => [
+      `${input}.evidence`,
+      `${input}.comparisonEvidence`,
+    ]),
+    ...['ChangeProposed.personalValues', 'JointActionRecorded.comparisonEvidence', 'JointActionRecorded.isHard'],
+  ],
+  'It follows alike for every record from its approval': [
+    ...['dueAt', 'version', 'parts.answer', 'parts.objectUntil'].map((field) => `JointActionRecorded.${field}`),
+    'RecordedActionWithdrawn.dueAt',
+  ],
   'The statutes set it': [
     'VotesCounted.electorate',
     'VotesCounted.quorum',
@@ -83,7 +94,8 @@ const notListed = Object.values({
 /** The single values of an event by their paths. An amount, a price and a quantity are one value each. */
 function valuesIn(value: unknown, path = ''): [string, unknown][] {
   if (Array.isArray(value)) return value.flatMap((inner) => valuesIn(inner, path));
-  const isWhole = typeof value !== 'object' || value === null || 'currency' in value || 'unit' in value;
+  const isWhole =
+    typeof value !== 'object' || value === null || 'currency' in value || ('unit' in value && !('rows' in value));
   if (isWhole) return [[path, value]];
   return Object.entries(value).flatMap(([field, inner]) => valuesIn(inner, path ? `${path}.${field}` : field));
 }
@@ -178,6 +190,20 @@ describe('The approver of a proposal is shown', () => {
       end: [tomorrow(12), tomorrow(10)],
       bill: [etb(800), etb(400)],
     });
+  });
+
+  it('each member’s old and new share in a corrected record, also of a member that it removes', () => {
+    const { changes } = approvals.find((approval) =>
+      approval.effects.some(({ data }) => 'recordId' in data && data['version'] === 2),
+    )!;
+    const costs = changes
+      .filter(({ field }) => field === 'members')
+      .map(({ before, after }) => [before, after].map((row) => row.find(({ field }) => field === 'cost')?.value));
+    expect(costs).toEqual([
+      [etb(130), etb(260)],
+      [etb(65), etb(130)],
+      [etb(195), undefined],
+    ]);
   });
 
   it('the number of an account as text, and a tolerance as a share', () => {

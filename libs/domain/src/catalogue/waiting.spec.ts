@@ -153,12 +153,14 @@ describe('A second proposal', () => {
       MoveBidDeadline: [],
       MoveSaleDate: [],
       ReclassifyEnterprise: [],
+      RecordJointAction: [],
       RecordOffer: ['corrects'],
       RecordPastUse: ['corrects'],
       RetireAsset: [],
       RevokeRole: ['personId', 'role'],
       SetTariff: ['corrects'],
       WithdrawMarkLicence: ['enterpriseId'],
+      WithdrawRecordedAction: [],
     });
   });
 

@@ -82,7 +82,8 @@ const changesOfWithdrawal = {
     ...(current && pick(current, ['title', 'happenedAt', 'supplierId', 'partyName', 'partyMemberId', 'unit'])),
     postings: current && describePostings(current, undefined),
   }),
-  before: (_input: JsonObject, { current }: RecordedAction) => (current ? describeFigures(current, [current]) : {}),
+  before: (_input: JsonObject, { current }: RecordedAction) =>
+    current ? { ...pick(current, ['costs', 'grant']), ...describeFigures(current, [current]) } : {},
 };
 
 export const recordProposals: ProposalsOf<RecordedActionEvent, RecordedAction> = {
