@@ -1,4 +1,5 @@
 // Reads who took part in the joint actions that were recorded afterwards, and on which days.
+import { sortBy } from 'es-toolkit';
 import type { RecordedDays } from '@jointly/indicators';
 import type { Fact, Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
@@ -10,12 +11,10 @@ type Facts = Reader<typeof facts>;
 async function readStatements(reader: Facts): Promise<RecordedDays[]> {
   const rows = await reader.from('facts', { fact: 'recorded' }).select(['asOf', 'body', 'sequence']).execute();
   // Sorting here lets SQLite use the index of the column `fact`.
-  return rows
-    .toSorted((first, second) => first.sequence - second.sequence)
-    .map(({ asOf: recordedAt, body }) => {
-      const { action, enterprise, times } = JSON.parse(body) as Extract<Fact, { fact: 'recorded' }>;
-      return { actionId: action.id, enterprise, times, recordedAt };
-    });
+  return sortBy(rows, ['sequence']).map(({ asOf: recordedAt, body }) => {
+    const { action, enterprise, times } = JSON.parse(body) as Extract<Fact, { fact: 'recorded' }>;
+    return { actionId: action.id, enterprise, times, recordedAt };
+  });
 }
 
 /** Returns each member's part in each record, as it stood at `asOf` or stands now. */

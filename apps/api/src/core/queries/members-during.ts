@@ -22,7 +22,7 @@ export function listMembersDuring(
   return idsOf(enterprises.filter(({ kind, originalId }) => kind !== 'CONSORTIUM' && !originalId).filter(wasMember));
 }
 
-/** Moves the first admission back for those that count as members before it, since a record is older than their import. */
+/** Moves the first admission back where a record shows that members were entered late. */
 export async function withEarlierAdmissions(
   enterprises: readonly EnterpriseDocument[],
   { periods }: ReadModels,

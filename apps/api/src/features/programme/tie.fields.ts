@@ -110,7 +110,7 @@ const shuffleSecurely = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
   memberships.some(({ start, end }) => start <= at && (end === null || at < end));
 
-/** Returns a function that gives the graph at each next moment. The graph grows, and starts anew if a tie was replaced. */
+/** Returns a function that gives the graph at each next moment. The graph starts anew if a tie was replaced. */
 function growGraph(ids: readonly string[], allTies: readonly Tie[]) {
   let graph = new TieGraph(ids);
   let previousMoment = '';
