@@ -18,3 +18,6 @@ export function looksLikeTotal(cells: readonly Cell[]): boolean {
   if (!text || secondText || !totalWords.test(text)) return false;
   return text.replace(totalWords, '') === '' || !cells.some((cell) => typeof cell === 'string' && writtenDay(cell));
 }
+
+/** Whether a text is one of `totalWords` and nothing else. */
+export const isTotalWord = (text: string): boolean => totalWords.exec(wordsOf(text))?.[0] === wordsOf(text);

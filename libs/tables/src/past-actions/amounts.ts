@@ -1,0 +1,118 @@
+// Calculates the amounts of one action from the figures that its rows state, and checks them against each other.
+import { Decimal } from 'decimal.js';
+import { addUp, isAbout, largestFigure } from './figures';
+import type { FigureMeaning, Figures, ListedAction, Part, ReadLine } from './meanings';
+import type { Stated } from './scope';
+
+type Amounts = Pick<ListedAction, 'amount' | 'costs' | 'grant' | 'priceAlone' | 'parts'>;
+
+const sumOf = (parts: readonly Part[], meaning: FigureMeaning) => addUp(parts.map((part) => part[meaning]));
+
+const multiply = (price: string | undefined, quantity: Decimal.Value | undefined) =>
+  price && quantity ? new Decimal(price).times(quantity).toFixed() : undefined;
+
+/** Freight adds to the total of a purchase, and lowers that of a sale. */
+const signedCosts = ({ value }: ReadLine, { costs }: Figures) => addUp([costs]).times(value.head.kind === 'SALE' ? -1 : 1);
+
+/** Returns the amount without freight that a column "Total" gives. */
+function amountInTotal(first: ReadLine, figures: Figures): string | undefined {
+  const { total, costs } = figures;
+  const hasCosts = total && costs && first.ask('TOTAL_WITH_COSTS', ['YES', 'NO'], 'total') === 'YES';
+  return hasCosts ? new Decimal(total).minus(signedCosts(first, figures)).toFixed() : total;
+}
+
+/** Gives each part the amounts that follow from its own figures. */
+const completeParts = (first: ReadLine, { whole, parts }: Stated): Part[] =>
+  parts.map((part) => {
+    const price = part.price ?? (parts.some(({ amount }) => amount) ? whole.price : undefined);
+    const amount = part.amount ?? amountInTotal(first, part) ?? multiply(price, part.quantity);
+    return { ...part, amount, alone: part.alone ?? multiply(part.priceAlone, part.quantity) };
+  });
+
+/** Returns what the goods cost without freight. It refuses the line if a total in the list contradicts that. */
+function findAmount(first: ReadLine, { whole, parts }: Stated, decimals: number): string {
+  const quantity = sumOf(parts, 'quantity');
+  const byPrice = quantity.isZero() ? undefined : multiply(whole.price, quantity);
+  const byParts = parts.every(({ amount }) => amount) ? sumOf(parts, 'amount').plus(whole.grant ?? 0).toFixed() : undefined;
+  const amount = byParts ?? whole.amount ?? byPrice ?? amountInTotal(first, whole);
+  if (!amount || Number(amount) <= 0 || Number(amount) >= largestFigure) throw first.refuse('NO_ACTION_AMOUNT');
+
+  const fits = (figure: Decimal.Value) => isAbout(figure, amount, decimals, parts.length);
+  const refuseSum = (meaning: FigureMeaning, sum: string) =>
+    first.refuse('SUM_DIFFERS', meaning, { text: whole[meaning] ?? '', sum });
+  if (whole.quantity && !quantity.isZero() && !quantity.eq(whole.quantity)) throw refuseSum('quantity', quantity.toFixed());
+  if (whole.amount && !fits(whole.amount)) throw refuseSum('amount', amount);
+  if (whole.total && !fits(whole.total) && !fits(new Decimal(whole.total).minus(signedCosts(first, whole))))
+    throw refuseSum('total', amount);
+  if (byPrice && !fits(byPrice)) first.doubt('PRICE_DIFFERS', 'price', { sum: byPrice });
+  return amount;
+}
+
+/** If the members' amounts add up to the goods and the freight, the freight must not be added again. */
+function withoutIncludedCosts(first: ReadLine, { whole, parts }: Stated, decimals: number): Figures {
+  if (!whole.costs || !parts.every(({ amount }) => amount)) return whole;
+  const isSum = (figure: Decimal.Value) => isAbout(sumOf(parts, 'amount'), figure, decimals, parts.length);
+  const areIncluded = whole.amount
+    ? isSum(signedCosts(first, whole).plus(whole.amount))
+    : whole.total && isSum(whole.total) && amountInTotal(first, whole) !== whole.total;
+  return areIncluded ? { ...whole, amount: undefined, price: undefined, costs: undefined } : whole;
+}
+
+/** Shares the action's amount alone by size. Running sums are rounded, so that the parts add up. */
+function shareAlone({ whole: { alone }, parts }: Stated, size: FigureMeaning, decimals: number): readonly Part[] {
+  if (!alone || parts.some((part) => part.alone)) return parts;
+  const perUnit = new Decimal(alone).div(sumOf(parts, size));
+  const shareOf = (units: Decimal) => perUnit.times(units).toDecimalPlaces(decimals);
+  let unitsSoFar = new Decimal(0);
+  return parts.map((part) => {
+    const sharedBefore = shareOf(unitsSoFar);
+    unitsSoFar = unitsSoFar.plus(part[size] ?? 0);
+    return { ...part, alone: shareOf(unitsSoFar).minus(sharedBefore).toFixed() };
+  });
+}
+
+/** A comparison that is far off often comes from a price in a column of amounts, or the other way round. */
+function checkComparison(first: ReadLine, { whole, parts }: Stated, amount: string): void {
+  const amountsAlone = parts.map(({ alone, quantity }) => alone ?? multiply(whole.priceAlone, quantity));
+  const alone = addUp(amountsAlone);
+  if (alone.gte(largestFigure)) throw first.refuse('NOT_A_FIGURE', first.table.has('alone') ? 'alone' : 'priceAlone');
+  const isFarBelow = amountsAlone.every(Boolean) && alone.times(3).lt(amount);
+  if (isFarBelow || alone.div(3).gt(amount)) first.doubt('ALONE_FAR_OFF');
+}
+
+/** Takes the outsiders' parts out of an action, with their share of what all participants paid together. */
+function withoutOutsiders({ whole, parts }: Stated, amount: string, size: FigureMeaning): Amounts {
+  const isMember = ({ memberId }: Part) => memberId !== undefined;
+  const shareOf = (figure: Decimal.Value, sharing: readonly Part[]) =>
+    sumOf(sharing.filter(isMember), size).times(figure).div(sumOf(sharing, size)).toFixed();
+  const members = parts.filter(isMember);
+  const grant = whole.grant && shareOf(whole.grant, parts);
+  const unpriced = parts.filter((part) => !part.amount);
+  const rest = new Decimal(amount).minus(sumOf(parts, 'amount')).minus(whole.grant ?? 0);
+  const ownAmounts = members.map((part) => part.amount);
+  return {
+    amount: unpriced.some(isMember) ? addUp([...ownAmounts, grant, shareOf(rest, unpriced)]).toFixed() : undefined,
+    costs: whole.costs && shareOf(whole.costs, parts),
+    grant,
+    priceAlone: whole.priceAlone,
+    parts: members.map((part) => ({ memberId: part.memberId, quantity: part.quantity, amount: part.amount, alone: part.alone })),
+  };
+}
+
+/** The amounts are not rounded yet. A fault refuses the action's first line. @throws Unanswered */
+export function calculateAmounts(first: ReadLine, stated: Stated, decimals: number): Amounts {
+  const parts = completeParts(first, stated);
+  if (parts.some(({ quantity, amount }) => !quantity && !amount)) throw first.refuse('NO_SHARES');
+  const withSums = { ...stated.whole };
+  for (const meaning of ['costs', 'grant'] as const) {
+    if (!parts.some((part) => part[meaning])) continue;
+    withSums[meaning] = sumOf(parts, meaning).toFixed();
+    first.doubt('SHARED_ANEW', meaning);
+  }
+  const whole = withoutIncludedCosts(first, { whole: withSums, parts }, decimals);
+  const amount = findAmount(first, { whole, parts }, decimals);
+  const size = sumOf(parts, 'quantity').isZero() ? 'amount' : 'quantity';
+  const compared = { whole, parts: shareAlone({ whole, parts }, size, decimals) };
+  checkComparison(first, compared, amount);
+  return withoutOutsiders(compared, amount, size);
+}

@@ -1,0 +1,112 @@
+// Reads the quantities, prices and amounts in a list of past actions.
+import { Decimal } from 'decimal.js';
+import { compact, memoize } from 'es-toolkit';
+import { figureReader, type Figure } from '../list/figures';
+import { pricedPer } from '../price-list/words';
+import { isContainer, isMeasured, namesMeasure, namesOtherCurrency, usualDecimals } from '../units';
+import {
+  figureMeanings,
+  moneyMeanings,
+  type FigureMeaning,
+  type Figures,
+  type Line,
+  type PastActionsKnown,
+  type Table,
+} from './meanings';
+
+const mostDecimals = 6;
+/** Larger figures can't be calculated exactly in minor units. */
+export const largestFigure = 1e12;
+
+/** Whether a cell is empty or has only dashes. The accounting format adds a currency's sign, as in "€ -". */
+export const isBlank = (text: string): boolean => /^[-–—−\s\p{Sc}]*$|^n\/a$/iu.test(text);
+
+const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
+
+export const isOwnCurrency = (words: string, currency: string): boolean =>
+  words !== '' && namesMeasure(words, { currency });
+
+export const isMeasure = (words: string, currency: string): boolean =>
+  isUnit(words) || isOwnCurrency(words, currency) || namesOtherCurrency(words, currency);
+
+/** Finds the unit in a heading, such as "kg" in "Quantity (kg)", or "100 kg" in "Price per 100 kg". */
+export function findUnit(heading: string): string | undefined {
+  const words = heading.match(/(?:\d+ ?)?\p{L}+/gu) ?? [];
+  const withoutCount = (word: string) => word.replace(/^\d+ ?/, '');
+  return words.find((word) => isMeasured(withoutCount(word)) || isContainer(word))?.toLowerCase();
+}
+
+export const addUp = (figures: readonly (string | undefined)[]): Decimal => Decimal.sum(0, ...compact(figures));
+
+/** Whether two figures are equal, apart from the rounding of so many cells. */
+export const isAbout = (left: Decimal.Value, right: Decimal.Value, decimals: number, cellCount = 1): boolean =>
+  new Decimal(left)
+    .minus(right)
+    .abs()
+    .lte((cellCount / 2) * 10 ** -decimals);
+
+export class FigureCells {
+  private readonly readMoney;
+  private readonly readFine;
+  private readonly unitOfHeading = memoize(findUnit);
+
+  constructor(
+    private readonly table: Table,
+    private readonly known: PastActionsKnown,
+  ) {
+    const allCells = table.cells(...figureMeanings, ...(table.columns.share ?? []));
+    this.readMoney = figureReader(table.cells(...moneyMeanings), known.decimals, table.language, table.report);
+    // A quantity can have three decimals. So "1.250" is asked about in any language, unless other cells show the mark.
+    const anyLanguage = undefined;
+    this.readFine = figureReader(allCells, 3, anyLanguage, table.report);
+  }
+
+  /** Reads one cell. Undefined if it is blank or zero. */
+  read(line: Line, index: number, isMoney = false): Figure | undefined {
+    if (isBlank(line.text(index))) return undefined;
+    // In East Africa, "500/-" is 500 shillings.
+    const cell = line.text(index).endsWith('/-') ? line.text(index).replace('/-', '/=') : line.cell(index);
+    const figure = (isMoney ? this.readMoney : this.readFine)(cell);
+    if (!figure || Number(figure.value) >= largestFigure || figure.words.includes('%'))
+      throw line.refuse('NOT_A_FIGURE', index);
+    const value = new Decimal(figure.value).toDecimalPlaces(mostDecimals).toFixed();
+    if (value === '0') return undefined;
+    if (figure.isNegative) throw line.refuse('BELOW_ZERO', index);
+    return { ...figure, value };
+  }
+
+  /** Refuses a line unless the words beside an amount, its heading and the column of currencies fit the books. */
+  requireOwnCurrency(line: Line, index: number, words: string, heading: string): void {
+    const { currency } = this.known;
+    const isOwn = [words, line.text('currency')].every((text) => isBlank(text) || namesMeasure(text, { currency }));
+    if (!isOwn || namesOtherCurrency(heading, currency)) throw line.refuse('NO_BOOK_AMOUNT', index, { currency });
+  }
+
+  /** Reads all figures of a line that are in no member's column, and collects the units that they name. */
+  readAll(line: Line): { figures: Figures; units: string[] } {
+    const figures: Figures = {};
+    const units = isBlank(line.text('unit')) ? [] : [line.text('unit')];
+    for (const meaning of figureMeanings) {
+      const figure = this.readColumn(line, meaning);
+      if (figure) figures[meaning] = figure.value;
+      if (figure?.unit) units.push(figure.unit);
+    }
+    return { figures, units };
+  }
+
+  private readColumn(line: Line, meaning: FigureMeaning): { value: string; unit?: string | undefined } | undefined {
+    const [index] = this.table.columns[meaning] ?? [];
+    if (index === undefined) return undefined;
+    const isMoney = moneyMeanings.some((moneyMeaning) => moneyMeaning === meaning);
+    const { value, words = '' } = this.read(line, index, isMoney) ?? {};
+    if (!value) return undefined;
+    const heading = this.table.headingOf(index);
+    const unitOfHeading = isMoney ? undefined : this.unitOfHeading(heading);
+    if (meaning === 'quantity') return { value, unit: words || unitOfHeading };
+    // The total of the members' columns can be a quantity.
+    if (meaning === 'total' && !this.table.has('member') && isUnit(words)) return { value, unit: words };
+    const [perUnit = '', unit = unitOfHeading] = (isMoney ? null : pricedPer.exec(` ${words}`)) ?? [];
+    this.requireOwnCurrency(line, index, ` ${words}`.replace(perUnit, ''), heading);
+    return { value, unit };
+  }
+}

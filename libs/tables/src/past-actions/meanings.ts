@@ -1,0 +1,73 @@
+// What the columns of a list of past actions can mean, and what is read from them. All figures are decimal text.
+import type { TakenLine } from '../list/kind';
+import type { ListLine, ListTable } from '../list/table';
+
+/** These columns say which action a row belongs to. */
+export const headMeanings = ['date', 'kind', 'title', 'party', 'reference'] as const;
+export const moneyMeanings = ['amount', 'alone', 'costs', 'grant', 'total'] as const;
+export const figureMeanings = ['quantity', 'price', 'priceAlone', ...moneyMeanings] as const;
+
+/** `share` is any further column with figures. In a list without the column `member`, it is one member's column. */
+export const meanings = [...headMeanings, 'member', 'unit', ...figureMeanings, 'currency', 'share'] as const;
+
+/** `other` is a known heading whose column is not needed, such as "Notes". */
+export type Meaning = (typeof meanings)[number] | 'other';
+export type FigureMeaning = (typeof figureMeanings)[number];
+
+export const actionKinds = ['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const;
+
+export interface KnownParty {
+  readonly id: string;
+  readonly name: string | null;
+  readonly memberNumber?: string | null;
+  readonly village?: string | null;
+}
+
+export interface PastActionsKnown {
+  readonly currency: string;
+  readonly decimals: number;
+  readonly members: readonly KnownParty[];
+  readonly suppliers: readonly KnownParty[];
+  /** Whether a person sees the questions. Only then is a likely answer proposed. */
+  readonly isPreview?: boolean;
+}
+
+export interface Head {
+  /** Such as "2027-01-31". */
+  readonly day: string;
+  readonly kind: (typeof actionKinds)[number];
+  readonly title: string;
+  /** The supplier or buyer, as the list writes it. */
+  readonly party: string;
+  readonly supplierId?: string;
+  readonly partyMemberId?: string;
+  readonly reference: string;
+}
+
+/** An empty cell, a dash and a zero give no figure. */
+export type Figures = Partial<Record<FigureMeaning, string | undefined>>;
+
+/** What one participant bought, sold or used. One without an id is no member. */
+export interface Part extends Figures {
+  readonly memberId: string | undefined;
+}
+
+export interface ActionLine {
+  readonly head: Head;
+  /** The figures that are about the whole action. */
+  readonly whole: Figures;
+  readonly parts: readonly Part[];
+  /** The units that its cells and their headings name. */
+  readonly units: readonly string[];
+}
+
+export interface ListedAction extends Head, Pick<Figures, 'amount' | 'costs' | 'grant' | 'priceAlone'> {
+  /** The place of its first row. */
+  readonly place: string;
+  readonly unit: string | undefined;
+  readonly parts: readonly Pick<Part, 'memberId' | 'quantity' | 'amount' | 'alone'>[];
+}
+
+export type Table = ListTable<Meaning>;
+export type Line = ListLine<Meaning>;
+export type ReadLine = TakenLine<Meaning, ActionLine>;

@@ -1,0 +1,116 @@
+// Finds the members, suppliers and kinds that a list names. Only an equal name counts. Any other is asked about.
+import { compact, memoize, once, orderBy, uniq } from 'es-toolkit';
+import { readListHeadings } from '@jointly/languages';
+import { wordsOf } from '../headings';
+import { Unanswered, type Report } from '../list/report';
+import { actionKinds, type Head, type KnownParty, type Line, type PastActionsKnown } from './meanings';
+
+const mostOptions = 50;
+/** Further names are asked about once these are answered. */
+const mostOpenQuestions = 50;
+
+const toSubject = (text: string): string => wordsOf(text).slice(0, 80);
+const toLetters = (text: string): string => wordsOf(text).replaceAll(' ', '');
+
+/** An answer has room for 30 characters, so the end of the id stands for a party. */
+const toAnswer = ({ id }: KnownParty): string => id.slice(-16);
+
+/** Returns the function that lists the parties with a name or member number. Case, accents and marks are ignored. */
+export function nameFinder(parties: readonly KnownParty[]) {
+  const byName = new Map<string, KnownParty[]>();
+  for (const party of parties) {
+    const names = compact([party.name, party.memberNumber]).map(wordsOf);
+    for (const name of uniq(compact(names))) byName.set(name, [...(byName.get(name) ?? []), party]);
+  }
+  return (text: string): readonly KnownParty[] => byName.get(wordsOf(text)) ?? [];
+}
+
+/** Returns the function that orders the parties by the share of a name's pairs of letters that they have too. */
+function likenessRanker(parties: readonly KnownParty[]) {
+  const spelled = parties.flatMap((party) => (party.name ? { party, letters: toLetters(party.name) } : []));
+  return (text: string, leastLikeness = 0): KnownParty[] => {
+    const pairs = [...toLetters(text).matchAll(/(?=(..))/gu)].map(([, pair = '']) => pair);
+    const rated = spelled.map(({ party, letters }) => {
+      const comparedPairs = Math.max(1, Math.min(pairs.length, letters.length - 1));
+      return { party, id: party.id, likeness: pairs.filter((pair) => letters.includes(pair)).length / comparedPairs };
+    });
+    const alike = rated.filter(({ likeness }) => likeness >= leastLikeness);
+    return orderBy(alike, ['likeness', 'id'], ['desc', 'asc'])
+      .slice(0, mostOptions)
+      .map(({ party }) => party);
+  };
+}
+
+interface NameQuestion {
+  readonly code: string;
+  readonly values: Readonly<Record<string, string>>;
+  readonly listCandidates: () => readonly KnownParty[];
+}
+
+/** Asks which party is meant. Returns it, or one of the further options. @throws Unanswered */
+function askForParty<Option extends string>(report: Report, question: NameQuestion, furtherOptions: readonly Option[]) {
+  const { code, values, listCandidates } = question;
+  const openQuestions = report.questions.filter(({ answer }) => !answer);
+  const isOpen = openQuestions.some((open) => open.code === code);
+  if (isOpen || (openQuestions.length >= mostOpenQuestions && !report.given(code))) throw new Unanswered({ code, values });
+  const candidates = listCandidates();
+  const labels = candidates.map((party) => {
+    const label = compact([party.name, party.memberNumber, party.village]).join(' · ');
+    return [`label.${toAnswer(party)}`, label] as const;
+  });
+  const options = [...candidates.map(toAnswer), ...furtherOptions];
+  const answer = report.require(code, options, { ...values, ...Object.fromEntries(labels) });
+  return candidates.find((party) => toAnswer(party) === answer) ?? (answer as Option);
+}
+
+/**
+ * Returns the function that reads a member's name, in a cell or in the heading of a column. The person may answer that
+ * it is an outsider who took part, or that its figures are to be ignored.
+ */
+export function memberReader({ members }: PastActionsKnown, report: Report) {
+  const findMembers = nameFinder(members);
+  const rank = likenessRanker(members);
+  return (text: string, column = ''): { readonly memberId: string | undefined } | 'IGNORE' => {
+    const namesakes = findMembers(text);
+    if (namesakes.length === 1) return { memberId: namesakes[0]?.id };
+    const code = column ? `MEMBER_COLUMN:${column} ${toSubject(text)}`.trim() : `MEMBER:${toSubject(text)}`;
+    const listCandidates = () => (namesakes.length > 0 ? namesakes : rank(text));
+    const values = { text: text.slice(0, 80), letters: column };
+    const answer = askForParty(report, { code, values, listCandidates }, ['OUTSIDER', 'IGNORE']);
+    if (answer === 'IGNORE') return answer;
+    return { memberId: answer === 'OUTSIDER' ? undefined : answer.id };
+  };
+}
+
+/** A supplier or buyer who is not registered is just a name. It is asked about if it is this like a registered one. */
+const doubtfulLikeness = 0.7;
+
+export function partyReader({ members, suppliers }: PastActionsKnown, report: Report) {
+  const findSuppliers = nameFinder(suppliers);
+  const findMembers = nameFinder(members);
+  const rank = likenessRanker([...suppliers, ...members]);
+  const listCandidates = memoize((text: string) => rank(text, doubtfulLikeness));
+  const identify = (party: KnownParty) =>
+    suppliers.includes(party) ? { supplierId: party.id } : { partyMemberId: party.id };
+  return memoize((text: string): Pick<Head, 'supplierId' | 'partyMemberId'> => {
+    const [party, namesake] = [...findSuppliers(text), ...findMembers(text)];
+    if (party && !namesake) return identify(party);
+    if (listCandidates(text).length === 0) return {};
+    const question = { code: `PARTY:${toSubject(text)}`, values: { text }, listCandidates: () => listCandidates(text) };
+    const answer = askForParty(report, question, ['UNREGISTERED']);
+    return answer === 'UNREGISTERED' ? {} : identify(answer);
+  });
+}
+
+const getKindsByName = once(
+  () => new Map(readListHeadings('action-kinds').map(({ text, meaning }) => [wordsOf(text), meaning as Head['kind']])),
+);
+
+/** Reads the kind of an action. Without one, the person names the kind of all such rows, or of each title. */
+export function readKind(line: Line): Head['kind'] {
+  const text = line.text('kind');
+  if (wordsOf(text))
+    return getKindsByName().get(wordsOf(text)) ?? line.ask(`KIND_OF:${toSubject(text)}`, actionKinds, 'kind');
+  const answer = line.ask('KIND', [...actionKinds, 'BY_TITLE']);
+  return answer === 'BY_TITLE' ? line.ask(`KIND_OF:${toSubject(line.text('title'))}`, actionKinds, 'title') : answer;
+}
