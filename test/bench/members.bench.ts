@@ -2,11 +2,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { paper, signIn } from '../console/driver';
 import type { HttpPage } from '../console/driver/http-page';
 import { caughtUp } from '../support/harness/caught-up';
-import type { Client } from '../support/harness/client';
 import { SpawnedServer } from '../support/harness/spawned-server';
 import { found } from '../support/scenes/village';
 import { phoneOf } from '../api/messages/crowd';
 import type { Bench, Cost } from './figures';
+import { formFor, longestWait, open } from './long-forms';
 import { processorTime } from './processor-time';
 
 /** Every second member has no registration number, and gets a member number. */
@@ -15,30 +15,6 @@ function listOf(members: number): string {
     [`Press ${n}`, n % 2 === 0 ? `TIN${n}` : '', `Village ${n % 40}`, `Owner ${n}`, phoneOf(n)].join(';'),
   );
   return ['Business name;Registration number;Village;Contact person;Phone', ...rows].join('\n');
-}
-
-/** The fields that a browser sends with the first form for this mutation. Parsing long pages whole would take a minute. */
-function formFor(mutation: string, html: string): FormData | undefined {
-  const form = html.split('<form').find((part) => part.includes(`name="do" value="${mutation}"`));
-  if (!form) return undefined;
-  const fields = new FormData();
-  const markup = form.split('</form>')[0]!;
-  for (const [, name, options] of markup.matchAll(/<select name="([^"]*)"(.*?)<\/select>/gs)) {
-    const chosen = /<option[^>]* selected[^>]*>/.exec(options!) ?? /<option[^>]*>/.exec(options!);
-    fields.append(name!, / value="([^"]*)"/.exec(chosen?.[0] ?? '')?.[1] ?? '');
-  }
-  for (const [input] of markup.matchAll(/<input[^>]*(?:type="hidden"| checked| name="cell\.)[^>]*>/g)) {
-    const [name, value] = [/ name="([^"]*)"/, / value="([^"]*)"/].map((attribute) => attribute.exec(input)?.[1] ?? '');
-    if (name) fields.append(name, value!.replaceAll('&quot;', '"').replaceAll('&amp;', '&'));
-  }
-  return fields;
-}
-
-async function open(page: HttpPage, url: string, form?: FormData) {
-  const answer = await page.fetch(new URL(url), form);
-  const html = await answer.text();
-  if (!answer.ok) throw new Error(`${url} answered ${answer.status}: ${html.slice(-2_000)}`);
-  return { url: answer.url, html, reloadAfter: parseInt(answer.headers.get('refresh') ?? '') };
 }
 
 async function preview(page: HttpPage, home: string, members: number): Promise<FormData> {
@@ -67,20 +43,6 @@ async function approveAll(page: HttpPage, home: string, members: number): Promis
   for (let form: FormData | undefined; (form = formFor('decide', (await open(page, `${home}/tasks`, form)).html));)
     approved += form.getAll('each.decisions.*.').length;
   if (approved !== members) throw new Error(`${approved} of ${members} members were approved.`);
-}
-
-/** The longest time that somebody else waits for an answer meanwhile, in milliseconds. */
-async function longestWait(bystander: Client, work: Promise<unknown>): Promise<number> {
-  let longest = 0;
-  let isOver = false;
-  const over = work.finally(() => (isOver = true));
-  while (!isOver) {
-    const start = performance.now();
-    await bystander.ask('{ me { roles } }');
-    longest = Math.max(longest, performance.now() - start);
-    await Promise.race([over, pause(500)]);
-  }
-  return longest;
 }
 
 /** A coordinator imports a list through the pages of a server that has just started, and a treasurer approves it. */

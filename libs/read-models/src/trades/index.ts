@@ -1,2 +1,3 @@
+export { isSameInvoiceNumber, toNumberKey } from './invoice-numbers';
 export { toTradeTerms, trades, type Trade, type TradeTerms } from './projection';
 export { TradeQueries } from './queries';

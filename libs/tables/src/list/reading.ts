@@ -24,6 +24,7 @@ export interface Remark {
 
 /** A question to the person, because the list can be read in several ways. Without options, the answer is typed. */
 export interface Question extends Remark {
+  /** If an option stands for a name, `values` has that name as `label.<option>`. */
   readonly options: readonly string[];
   readonly answer: string | undefined;
 }

@@ -19,7 +19,7 @@ const mostDecimals = 6;
 export const largestFigure = 1e12;
 
 /** Whether a cell is empty or has only dashes. The accounting format adds a currency's sign, as in "€ -". */
-export const isBlank = (text: string): boolean => /^[-–—−\s\p{Sc}]*$|^n\/a$/iu.test(text);
+export const isBlank = (text: string): boolean => /^(?:\p{Sc}? ?[-–—−]+ ?\p{Sc}?|n\/a)?$/iu.test(text);
 
 const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
 

@@ -10,7 +10,8 @@ const mostOptions = 50;
 const mostOpenQuestions = 50;
 
 const toSubject = (text: string): string => wordsOf(text).slice(0, 80);
-const toLetters = (text: string): string => wordsOf(text).replaceAll(' ', '');
+/** The space in front lets the first letter count as a pair. */
+const toLetters = (text: string): string => ` ${wordsOf(text).replaceAll(' ', '')}`;
 
 /** An answer has room for 30 characters, so the end of the id stands for a party. */
 const toAnswer = ({ id }: KnownParty): string => id.slice(-16);
@@ -52,7 +53,8 @@ function askForParty<Option extends string>(report: Report, question: NameQuesti
   const { code, values, listCandidates } = question;
   const openQuestions = report.questions.filter(({ answer }) => !answer);
   const isOpen = openQuestions.some((open) => open.code === code);
-  if (isOpen || (openQuestions.length >= mostOpenQuestions && !report.given(code))) throw new Unanswered({ code, values });
+  if (isOpen || (openQuestions.length >= mostOpenQuestions && !report.given(code)))
+    throw new Unanswered({ code, values });
   const candidates = listCandidates();
   const labels = candidates.map((party) => {
     const label = compact([party.name, party.memberNumber, party.village]).join(' · ');

@@ -23,7 +23,7 @@ const actionsShownTo: typeof nodesShownTo = (viewer, ids, models) =>
 @Module({ providers: collectFields(jointActionFields, viewerActionsFields) })
 @RegisterEntities({
   shape: JointAction,
-  linkedAs: ['action'],
+  linkedAs: ['action', 'similarAction'],
   query: entityQuery([readModelsOfKinds()], actionsShownTo),
 })
 export class JointActionsModule {}

@@ -41,7 +41,7 @@ const completedRecord = defineQuery({
 });
 
 /** Sends a record for approval, with all the checks of the server. */
-export const sendRecord = async (work: MutationContext, record: SentRecord, keySuffix?: string): Promise<Outcome> =>
+const sendRecord = async (work: MutationContext, record: SentRecord, keySuffix?: string): Promise<Outcome> =>
   sendUnlessCounted(work, RecordJointAction, await work.ask(completedRecord, record), keySuffix);
 
 export const recordMutation = mutation(RecordJointAction, {

@@ -7,6 +7,8 @@ import { RegisterEntities } from '../../core/entities/register-entities';
 import { collectFields } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { RegisterKind } from '../joint-actions/kinds';
+import { importPastActions } from './import/import.mutations';
+import { pastActionList } from './import/preview.fields';
 import { recordedActionKind } from './kind';
 import * as proofFields from './proof.fields';
 import * as recordFields from './record.fields';
@@ -15,7 +17,14 @@ import * as similarFields from './repeats/similar.fields';
 import * as shareFields from './shares.fields';
 
 /** Two officers record a joint action that has happened. */
-@Module({ providers: [recordMutation, ...collectFields(proofFields, recordFields, shareFields, similarFields)] })
+@Module({
+  providers: [
+    recordMutation,
+    importPastActions,
+    pastActionList,
+    ...collectFields(proofFields, recordFields, shareFields, similarFields),
+  ],
+})
 @RegisterCommands(recordedAction, returns)
 @RegisterKind(recordedActionKind)
 @RegisterEntities({

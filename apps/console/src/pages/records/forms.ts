@@ -3,9 +3,11 @@ import { defineForm } from '../../forms/define-form';
 import { recordChecks } from './form/checks';
 import { askAboutNewerVersion } from './form/correction';
 import { askAboutPriceAlone } from './form/shares';
+import { requireShown } from '../../parts/lists/load-list';
 
 export const recordForms = [
   defineForm('confirmRecordedAction', { unguarded: 'confirmsShown' }),
+  defineForm('importPastActions', { unguarded: 'confirmsShown', checks: [requireShown] }),
   defineForm('objectToRecordedAction', { unguarded: 'statesChoice' }),
   defineForm('recordJointAction', {
     unguarded: 'confirmsShown',

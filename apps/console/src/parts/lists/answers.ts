@@ -41,9 +41,12 @@ const answersForOneList = [
   'SLASH_IN_PRICE PER',
 ];
 
+/** Nor are the answers to these questions remembered, whatever their subject. */
+const questionsForOneList = ['RECORD', 'KIND', 'CELLS', 'FIRST_ROW', 'REPEATED'];
+
 /** Whether an answer also holds for the next list. */
 export function isLasting({ question, answer }: Answer): boolean {
-  if (isAboutOneRow(question)) return false;
+  if (isAboutOneRow(question) || questionsForOneList.includes(withoutSubject(question))) return false;
   const questionAndAnswer = `${withoutSubject(question)} ${answer}`;
   const isForOneList = answersForOneList.includes(question) || answersForOneList.includes(questionAndAnswer);
   return !isForOneList;

@@ -37,6 +37,8 @@ interface Props<Value> extends MutationFormProps {
   /** The columns that show a row as it will be stored. A column with input fields needs the place `full`. */
   readonly columns: TableColumns<TakenRow<Value>>;
   readonly pageSize?: number;
+  /** What the rows come to. It stands before the button, in place of the rows or their samples. */
+  readonly overview?: ComponentChildren;
   /** The heading of the card that has the children and the button. */
   readonly title: ComponentChildren;
   /** The text of the button that imports the list. Without it, there is nothing to import. */
@@ -66,6 +68,7 @@ export function ListPreview<Value>({
   of: list,
   columns,
   pageSize,
+  overview,
   title,
   submit,
   followUp,
@@ -88,7 +91,7 @@ export function ListPreview<Value>({
   const settingsToOmitWrongRows = Object.fromEntries(wrongRows.map(({ place }) => [`out.${place}`, 'true']));
   const constants = useConstantNames(list);
   const isShort = rowsToImport.length <= mostShownWhole;
-  const showsAllRowsFirst = isShort && !asksInRows;
+  const showsAllRowsFirst = isShort && !asksInRows && !overview;
   const allRows = (
     <Rows
       group="TAKEN"
@@ -128,7 +131,7 @@ export function ListPreview<Value>({
         }
       />
       {showsAllRowsFirst && allRows}
-      {!isShort && <Shapes rows={rowsToImport} columns={columns} said={said} />}
+      {overview ?? (!isShort && <Shapes rows={rowsToImport} columns={columns} said={said} />)}
       <Card title={title}>
         <KeepingTyped>{children}</KeepingTyped>
         {doubtfulCount > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubtfulCount })}</Notice>}

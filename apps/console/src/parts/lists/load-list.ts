@@ -55,6 +55,8 @@ interface Options {
   readonly mostRows?: number;
   /** Whether a form without a list gives a list without rows. */
   readonly isOptional?: boolean;
+  /** Set if the kind asks about each unknown column with figures. Only columns that the person changes are confirmed then. */
+  readonly needsNoConfirmation?: boolean;
 }
 
 async function readContent(form: FormData) {
@@ -76,7 +78,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   { form, query, readList, isAlone }: MemberVisit,
   kind: ListKind<Meaning, Value, Known, Summary>,
   known: Known,
-  { owner = '', book = null, mostRows = Infinity, isOptional }: Options = {},
+  { owner = '', book = null, mostRows = Infinity, isOptional, needsNoConfirmation }: Options = {},
 ): Promise<LoadedList<Value, Summary> | string | undefined> {
   // The server can keep a long list in memory between previews. The form has `isExpired` if that list is gone.
   if (form?.has('isExpired')) return 'EXPIRED';
@@ -125,7 +127,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
     [...reading.questions, ...secondReading.questions, ...answeredQuestions],
     ({ code }) => code,
   );
-  const isConfirmed = !said['unconfirmed'] && areColumnsSettled(reading, choices);
+  const isConfirmed = !said['unconfirmed'] && areColumnsSettled(reading, needsNoConfirmation ? reading : choices);
   const carried = keepLongValues(isAlone, {
     ...content,
     ...(!isConfirmed && { isUnconfirmed: 'true' }),

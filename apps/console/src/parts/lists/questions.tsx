@@ -8,6 +8,8 @@ import type { LoadedList } from './load-list';
 import { withHeadings } from './rows';
 
 const longestHint = 500;
+/** More options are shown as a drop-down list. */
+const mostRadioButtons = 6;
 
 /**
  * Shows the questions about a list as a whole. Those about a column, the encoding, the sheet or the heading row have
@@ -44,18 +46,23 @@ function QuestionField({
   const { t } = useVisit();
   const [kind = '', subject = ''] = code.split(':');
   const labels = options.map(
-    (option) => [option, t.optional(`list.answers.${kind}.${option}`, values) ?? option] as const,
+    (option) =>
+      [
+        option,
+        t.optional(`list.answers.${kind}.${option}`, values) ?? `${values[`label.${option}`] ?? option}`,
+      ] as const,
   );
   // Until an option is chosen, the hint shows the whole row that the question is about.
   const showsRow = row && !answer && options.length > 0;
   const hint = showsRow && withHeadings({ cells: row.cells, headings: row.headings ?? [] }).slice(0, longestHint);
+  const look = labels.length > mostRadioButtons ? { blank: '' } : { type: 'radio' as const };
   return (
     <ListField
       name={`answer.${code}`}
       label={t.optional(`list.questions.${kind}.${subject}`, values) ?? t.optional(`list.questions.${kind}`, values)}
       hint={hint}
       value={answer}
-      {...(labels.length > 0 ? { type: 'radio', options: Object.fromEntries(labels) } : { size: 8 })}
+      {...(labels.length > 0 ? { ...look, options: Object.fromEntries(labels) } : { size: 8 })}
     />
   );
 }

@@ -9,7 +9,7 @@ import { ListField, remarkTexts, UpdateButton } from './fields';
 import type { Said } from './said';
 
 interface Props<PreviewRow> extends Pick<CardProps, 'action' | 'note' | 'count'> {
-  readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'TAKEN' | 'OTHER';
+  readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'ACTIONS' | 'TAKEN' | 'OTHER';
   readonly rows: readonly PreviewRow[];
   /** Without columns, each row is shown as the file has it. */
   readonly columns?: TableColumns<PreviewRow>;

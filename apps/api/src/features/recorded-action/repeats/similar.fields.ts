@@ -25,7 +25,7 @@ import { readModelsOfKinds } from '../../joint-actions/kinds';
 import { daysAround, loadTimeZone } from './days';
 import { loadPartyNames } from './parties';
 
-const similarWithinDays = 7;
+export const similarWithinDays = 7;
 const mostShown = 10;
 
 /** Lists the actions with the same total that have the same number, or the same party or members within seven days. */

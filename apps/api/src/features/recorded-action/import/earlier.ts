@@ -1,0 +1,61 @@
+// Compares an action in a list with the record that was entered for it before.
+import type { Static } from '@sinclair/typebox';
+import { compact, isEqual, omit } from 'es-toolkit';
+import { deriveRecordId, type RecordInput, type RecordShare } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { enumSchema } from '@jointly/kernel';
+import { wholeList, type RecordedActionDocument, type RecordVersionDocument } from '@jointly/read-models';
+import { loadPartyNames } from '../repeats/parties';
+
+export const statusSchema = enumSchema('ListedActionStatus', 'How an action in a list compares with the records.', {
+  NEW: 'It has no record yet.',
+  UNCHANGED: 'Its record has the same figures.',
+  DIFFERENT: 'Its record has other figures. The import needs an answer.',
+  CORRECTED: 'Its record had these figures, and was corrected. It stays so, unless the answer is SEND.',
+  REMOVED: 'Its record was rejected or withdrawn. It stays so, unless the answer is SEND.',
+});
+export type Status = Static<typeof statusSchema>;
+
+type Identity = Parameters<typeof deriveRecordId>[0];
+
+const listVersions = (record: RecordedActionDocument): RecordVersionDocument[] =>
+  compact([...record.earlierVersions, record, record.correction]);
+
+const isRemoved = ({ phase, correction }: RecordedActionDocument): boolean =>
+  (phase === 'REJECTED' || phase === 'WITHDRAWN') && !correction;
+
+/**
+ * Returns the function that finds an action's record. The id alone would miss it after a correction of its day or title,
+ * and after its supplier was registered. So each version is looked up too, by the name of its party.
+ */
+export async function loadRecordFinder(models: ReadModels) {
+  const { keyOf } = await loadPartyNames(models);
+  const identify = (action: Identity) => deriveRecordId({ ...omit(action, ['supplierId']), partyName: keyOf(action) });
+  const { entries } = await models.recordedActions.records(wholeList);
+  // Of two records with one identity, the later entry in the map wins.
+  const records = [...entries.filter(isRemoved), ...entries.filter((record) => !isRemoved(record))];
+  const byIdentity = new Map(
+    records.flatMap((record) => listVersions(record).map((version) => [identify(version), record] as const)),
+  );
+  const byId = new Map(records.map((record) => [record.id, record]));
+  return (input: RecordInput) => byId.get(deriveRecordId(input)) ?? byIdentity.get(identify(input));
+}
+
+const toFigures = (shares: readonly RecordShare[]) =>
+  new Map(
+    shares.map(({ enterpriseId, quantity, amount, saved }) => [enterpriseId, [quantity, amount.minor, saved?.minor]]),
+  );
+
+export function compareWithRecord(shares: readonly RecordShare[], record: RecordedActionDocument): Status {
+  if (isRemoved(record)) return 'REMOVED';
+  const hasSameFigures = ({ parts }: RecordVersionDocument) => isEqual(toFigures(parts), toFigures(shares));
+  if (hasSameFigures(record.correction ?? record)) return 'UNCHANGED';
+  return listVersions(record).some(hasSameFigures) ? 'CORRECTED' : 'DIFFERENT';
+}
+
+/** A list may replace only a record that has nothing that the list can't state, such as papers or bills. */
+export function canBeReplaced(record: RecordedActionDocument): boolean {
+  const { evidence, comparisonEvidence, settlement, tax, machineId, rows, correction } = record;
+  const hasMore = [evidence, comparisonEvidence, tax, machineId, correction].some(Boolean);
+  return !hasMore && settlement === 'OUTSIDE' && !rows.some(({ usedAt }) => usedAt);
+}

@@ -1,0 +1,93 @@
+// Imports a spreadsheet of past actions. Each action is one command, so it is entered wholly or not at all.
+import { setImmediate as letOthersGo } from 'node:timers/promises';
+import { Type } from '@sinclair/typebox';
+import { chunk } from 'es-toolkit';
+import { objectSchema, RecordJointAction, refusal, roundRefusal as listRefusal } from '@jointly/domain';
+import { MalformedCommand, type Outcome } from '@jointly/event-store';
+import { inputRefusal, optional, type Refusal } from '@jointly/kernel';
+import { pastActionLimits, UnreadableTable, type Question, type Remark } from '@jointly/tables';
+import { inParallel } from '../../../core/commands/each';
+import type { MutationContext } from '../../../core/commands/handler';
+import { mutation } from '../../../core/commands/mutation';
+import { listChoicesSchema } from '../../../core/fields/list-choices';
+import { defineQuery } from '../../../core/queries/query';
+import { actionsAtOnce, modelsOfPlan, planImport, type Plan } from './plan';
+import { mostCharacters, type SentList } from './reading';
+
+const mostRefusals = 50;
+const limits = `${pastActionLimits.rows} rows, and ${pastActionLimits.figures} figures in members’ columns`;
+
+const input = objectSchema({
+  text: optional(
+    Type.String({ maxLength: mostCharacters, must: 'have 10 million characters at most' }),
+    'Pasted cells, or the text of a .csv file.',
+  ),
+  file: optional(
+    Type.String({ maxLength: mostCharacters, must: 'be a file of 7 MB at most, as Base64' }),
+    'In place of `text`: an .xlsx, .xls, .ods or .csv file of 7 MB at most, as Base64.',
+  ),
+  choices: optional(listChoicesSchema, 'What the person says about columns, cells and names. See `pastActionList`.'),
+});
+
+const tooLong = (field: string) => inputRefusal(field, `must have at most ${limits}. Import the list in parts`);
+
+const questionRefusal = ({ code: question, values: { row = '1', text = '' }, options }: Question) =>
+  listRefusal('LIST_QUESTION_OPEN', { row, text, question, options: options.join(', ') });
+
+/** Lists all that stops an import. The path of a wrong row or a refused action is `rows.` and its row's number. */
+function listRefusals({ faults, questions, rows, actions }: Plan, field: string): Refusal[] {
+  const faultRefusal = ({ code, values }: Remark) =>
+    code === 'NO_COLUMN' ? inputRefusal(field, `must have a column "${values['meaning']}"`) : tooLong(field);
+  const rowRefusals = rows
+    .filter(({ status }) => status === 'WRONG')
+    .map(({ place, remarks }) =>
+      inputRefusal(`rows.${place}`, `can’t be read (${remarks[0]?.code}). Correct the row, or leave it out`),
+    );
+  return [
+    ...faults.map(faultRefusal),
+    ...questions.filter(({ answer }) => !answer).map(questionRefusal),
+    ...rowRefusals,
+    ...actions.flatMap((action) => (action.refusal ? { ...action.refusal, field: `rows.${action.listed.place}` } : [])),
+  ];
+}
+
+/** Returns the actions to send. @throws MalformedCommand */
+const checkedActions = defineQuery({
+  waitsFor: modelsOfPlan,
+  latest: true,
+  async answer(viewer, list: SentList, models) {
+    if (!viewer.isCoordinatorOrTreasurer)
+      throw new MalformedCommand([refusal('NOT_PERMITTED', { who: 'a coordinator or a treasurer' })]);
+    const field = list.file === undefined ? 'text' : 'file';
+    const plan = await planImport(viewer, list, models).catch((error: unknown) => {
+      if (!(error instanceof UnreadableTable)) throw error;
+      const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
+      throw new MalformedCommand([isTooLong ? tooLong(field) : listRefusal('PRICE_FILE_UNREADABLE', { field })]);
+    });
+    const refusals = listRefusals(plan, field);
+    if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, mostRefusals));
+    if (plan.actions.length === 0) throw new MalformedCommand([inputRefusal(field, 'must have at least one action')]);
+    return plan.actions.filter(({ isSent }) => isSent);
+  },
+});
+
+/** The plan has made the server's checks of `recordJointAction`, and each approval makes them again. */
+async function importActions(work: MutationContext, list: SentList): Promise<Outcome | undefined> {
+  let lastOutcome: Outcome | undefined;
+  for (const actions of chunk(await work.ask(checkedActions, list), actionsAtOnce)) {
+    await inParallel(actions, async (action) => {
+      lastOutcome = await work.send(RecordJointAction, action.input, action.recordId);
+    });
+    await letOthersGo();
+  }
+  return lastOutcome;
+}
+
+export const importPastActions = mutation(
+  {
+    type: 'ImportPastActions',
+    description: `A coordinator or treasurer sends the actions in a spreadsheet for approval, each as \`recordJointAction\` would. They post nothing, and their savings are estimates. A list has up to ${limits}. If a question is open or a row is refused, nothing is entered. Sending a list again adds only what is missing.`,
+    input,
+  },
+  { handle: (work, data) => importActions(work, data as SentList) },
+);

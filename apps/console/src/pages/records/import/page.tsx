@@ -1,0 +1,98 @@
+// Imports past actions from a spreadsheet. The officer sees a preview, and sends all its actions for approval at once.
+import { pastActionLimits, type ActionLine } from '@jointly/tables';
+import { Card, Download, Notice, type TableColumns } from '../../../components';
+import { listHeadings } from '../../../downloads/columns';
+import type { Page } from '../../../page';
+import { ListForm } from '../../../parts/lists/list-form';
+import { ListPreview, type TakenRow } from '../../../parts/lists/list-preview';
+import { choicesAsInput } from '../../../parts/lists/load-list';
+import { padToCurrencyDigits } from '../../../parts/money/amounts';
+import { withHeader } from '../../../parts/page-content';
+import { joinWithDots } from '../../../texts/join';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
+import { Actions, mayRepeat, needsAnswer } from './actions';
+import { loadPreview, type Preview } from './preview.query';
+
+const rowsOnPage = 10;
+
+/** The columns that show whose figures each row of the file has. */
+function rowColumns({ t, format }: MemberVisit, { members, currency }: Preview): TableColumns<TakenRow<ActionLine>> {
+  const names = format.namesById(members);
+  const describeParts = ({ value: { parts, units } }: TakenRow<ActionLine>) =>
+    parts.flatMap(({ memberId, quantity, amount }) => {
+      if (!memberId) return [];
+      const shownQuantity = quantity && format.quantity({ value: quantity, unit: units[0] ?? '' }).trim();
+      // With a quantity, the amount in a member's row may be that of the whole action.
+      const shownAmount = amount && !quantity && format.money(padToCurrencyDigits({ amount, currency }));
+      return `${names[memberId]} ${shownQuantity || shownAmount || ''}`;
+    });
+  return {
+    title: {
+      label: t('list.meanings.pastActions.title'),
+      value: ({ value }) => value.head.title,
+      note: ({ value: { head } }) => joinWithDots(format.dayAndYear(format.noonOf(head.day)), head.reference),
+    },
+    members: { label: t('common.members'), value: (row) => joinWithDots(...describeParts(row)), place: 'full' },
+  };
+}
+
+function ImportPreview(preview: Preview) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const { list, actions } = preview;
+  const count = actions.filter(({ isSent }) => isSent).length;
+  const keptCount = actions.filter(({ status, isSent }) => status !== 'NEW' && !isSent).length;
+  const similarCount = actions.filter(mayRepeat).length;
+  const hasOpenQuestion = actions.some(needsAnswer);
+  return (
+    <ListPreview
+      of={list}
+      overview={<Actions {...preview} />}
+      columns={rowColumns(visit, preview)}
+      pageSize={rowsOnPage}
+      title={t('common.sendForApproval')}
+      mutation="importPastActions"
+      values={choicesAsInput(list)}
+      submit={count > 0 && !hasOpenQuestion && t('recorded.import.submit', { count })}
+      then={linkTo('recorded')}
+      done={t('recorded.import.done', { count })}
+    >
+      <p>{t('recorded.import.effect')}</p>
+      {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
+      {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
+      {hasOpenQuestion && <Notice tone="wait">{t('recorded.import.unanswered')}</Notice>}
+    </ListPreview>
+  );
+}
+
+function Template() {
+  const { t } = useMemberVisit();
+  const sheet = () => ({ name: t('navigation.to.recorded'), head: listHeadings(t, 'pastActions'), rows: [] });
+  return (
+    <Card title={t('recorded.import.template')} action={<Download sheet={sheet} isBare />}>
+      <p>{t('recorded.import.templateHelp')}</p>
+    </Card>
+  );
+}
+
+export const importRecords: Page = async (visit) => {
+  const { t, linkTo } = visit;
+  if (!keepsBooks(visit)) return undefined;
+  const preview = visit.form && (await loadPreview(visit));
+  const isRead = typeof preview === 'object';
+  return withHeader(
+    { title: t('recorded.import.title'), back: [linkTo('recorded'), t('navigation.to.recorded')], isNarrow: !isRead },
+    isRead ? (
+      <ImportPreview {...preview} />
+    ) : (
+      <>
+        <ListForm
+          label={t('recorded.import.file')}
+          hint={t('recorded.import.help', pastActionLimits)}
+          fault={preview}
+        />
+        <Template />
+      </>
+    ),
+  );
+};
