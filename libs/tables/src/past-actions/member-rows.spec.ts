@@ -1,0 +1,81 @@
+import { utils, write } from '@e965/xlsx';
+import { read } from './reading.fixture';
+
+const flour = '2025-11-14;Purchase;Flour';
+/** Only the first row names the action. */
+const list = (headings: string, ...rows: string[]) => `Date;Kind;Title;Member;${headings}\n${flour};${rows.join('\n;;;')}`;
+
+describe('A list with a row for each member and action', () => {
+  it.each([
+    ['Date;Kind;Title;Party;Reference;Member;Quantity;Amount;Amount alone', 'SALE'],
+    ['Date;Type;Titre;Acheteur;N° facture;Adhérent;Qté;Montant;Montant seul', 'Vente'],
+    ['Fecha;Tipo;Concepto;Comprador;Factura;Socio;Cantidad;Importe;Importe por separado', 'venta'],
+    ['Datum;Art;Ware;Käufer;Rechnung;Mitglied;Menge;Betrag;Betrag allein', 'Verkauf'],
+    ['Datum;Soort;Omschrijving;Koper;Factuur;Lid;Aantal;Bedrag;Bedrag alleen', 'verkoop'],
+    ['Data;Tipo;Produto;Comprador;Fatura;Associado;Quantidade;Valor;Valor sozinho', 'Venda'],
+    ['Data;Tipo;Prodotto;Acquirente;Fattura;Socio;Quantità;Importo;Importo da solo', 'Vendita'],
+  ])('joins the rows of an action in any order under %s', async (headings, kind) => {
+    const rows = ['7;alder;3 kg;24,50;20', '8;Alder;1;9;', '7;Total Bakery;2 kg;16;12'];
+    const { actions, figures } = await read([headings, ...rows].join(`\n14/11/2025;${kind};Oats;NORTH MILL;`));
+    expect(figures).toEqual(['+: Alder 3/24.5/20, Total Bakery 2/16/12', '+: Alder 1/9/']);
+    expect(actions[0]).toMatchObject({ day: '2025-11-14', kind: 'SALE', supplierId: 'mill', reference: '7', unit: 'kg' });
+  });
+
+  it.each([
+    ['one price and freight', list('kg;Price;Freight', 'Alder;3;2;5', 'Cedar;1;;'), '8+5: Alder 3//, Cedar 1//'],
+    ['several prices', list('kg;Cost/kg;Shop price', 'Alder;3;2;4', 'Cedar;1;3;5'), '+: Alder 3/6/12, Cedar 1/3/5'],
+    ['a row for the action', list('kg;Amount;Alone', ';4;8;10', 'Alder;3;;', 'Cedar;1;;'), '8+: Alder 3//7.5, Cedar 1//2.5'],
+    ['dashes and a total', list('Amount;Freight', 'Oak;-;5', 'Cedar;4;', 'Damson;0;', 'Total;4;5'), '+5: Cedar /4/'],
+    ['a total for each member', list('kg;Total', 'Alder;3;6', 'Cedar;1;2'), '+: Alder 3/6/, Cedar 1/2/'],
+  ])('reads %s', async (_, text, figures) => {
+    expect(await read(text)).toMatchObject({ figures: [figures], open: [], wrong: [] });
+  });
+
+  it.each([
+    ['REPEATED:costs', 'ACTION', list('Amount;Freight', 'Alder;3;5', 'Cedar;1;5'), '+5: Alder /3/, Cedar /1/'],
+    ['REPEATED:costs', 'MEMBER', list('Amount;Freight', 'Alder;3;5', 'Cedar;1;5'), '+10: Alder /3/, Cedar /1/'],
+    ['REPEATED:amount', 'ACTION', list('kg;Amount', 'Alder;3;8', 'Cedar;1;8'), '8+: Alder 3//, Cedar 1//'],
+    ['MEMBER:aldr', 'Alder', list('Amount', 'Aldr;3'), '+: Alder /3/'],
+    ['MEMBER:elm', 'Elm8', list('Amount', 'Elm;3', 'M-7;1'), '+: Elm8 /3/, Elm7 /1/'],
+    ['MEMBER:oak', 'OUTSIDER', list('kg;Price;Freight', 'Oak;3;2;4', 'Cedar;1;;'), '2+1: Cedar 1//'],
+    ['PARTY:north mil', 'mill', list('Amount;Supplier', 'Alder;3;North Mil'), '+: Alder /3/'],
+    ['KIND_OF:order', 'SALE', list('Amount', 'Alder;3').replace('Purchase', 'Order'), '+: Alder /3/'],
+    ['UNUSED_FIGURES:F', 'IGNORE', list('Amount;Levy', 'Alder;3;1'), '+: Alder /3/'],
+    ['DECIMAL_MARK', 'COMMA', list('kg;Amount', 'Alder;1.250;30'), '+: Alder 1250/30/'],
+  ])('asks %s, and follows the answer %s', async (question, answer, text, figures) => {
+    expect((await read(text)).open).toEqual([question]);
+    expect(await read(text, { [question]: answer })).toMatchObject({ figures: [figures], open: [] });
+  });
+
+  it.each([
+    ['3 MEMBER_REPEATED', list('Amount', 'Alder;3', 'alder;4')],
+    ['3 BELOW_ZERO', list('Amount', 'Alder;3', 'Cedar;-4')],
+    ['3 NO_BOOK_AMOUNT', list('Amount', 'Alder;€3', 'Cedar;$4')],
+    ['3 NO_NAME', list('Amount', 'Alder;3', ';4')],
+    ['3 NO_DAY', `${list('Amount', 'Alder;3')}\n;;Sugar;Cedar;4`],
+    ['2 UNITS_DIFFER', list('kg;Price per 100 kg', 'Alder;3;80')],
+    ['2 NO_ACTION_AMOUNT', list('kg;Amount', 'Alder;3;', 'Cedar;1;2')],
+    ['3 ONLY_IN_TOTAL', list('Amount;Freight', 'Alder;3;', 'Total;3;5')],
+  ])('gives no part of an action after the fault %s', async (fault, text) => {
+    expect(await read(text)).toMatchObject({ wrong: [fault], actions: [] });
+  });
+
+  it('leaves out a whole action with one of its members, but not with a repeated row', async () => {
+    const text = `${list('Amount', 'Alder;3', 'Alder;3')}\n2025-11-15;Sale;Oats;Cedar;1\n;;;Damson;2`;
+    for (const row of ['4', '5']) expect((await read(text, {}, { leftOut: ['3', row] })).figures).toEqual(['+: Alder /3/']);
+  });
+
+  it('counts a merged amount once, and asks what it is for', async () => {
+    const lines = list('kg;Amount', 'Alder;3;8', 'Cedar;1;').split('\n');
+    const sheet = utils.aoa_to_sheet(lines.map((line) => line.split(';')));
+    sheet['!merges'] = ['A2:A3', 'C2:C3', 'F2:F3'].map((cells) => utils.decode_range(cells));
+    const file = write(utils.book_new(sheet), { type: 'buffer' }) as Uint8Array;
+    expect((await read(file)).open).toEqual(['FIRST_ROW:amount']);
+    expect((await read(file, { 'FIRST_ROW:amount': 'ACTION' })).figures).toEqual(['8+: Alder 3//, Cedar 1//']);
+  });
+
+  it('refuses 5,001 rows without reading one', async () => {
+    const text = list('Amount', ...Array<string>(5_001).fill('Oak;3'));
+    expect(await read(text)).toMatchObject({ faults: [{ code: 'TOO_MANY_ACTIONS' }], rows: [], open: [] });
+  });
+});
