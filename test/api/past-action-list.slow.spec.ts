@@ -1,0 +1,66 @@
+import { proposals, verdict } from '../support/harness/client';
+import { SpawnedServer } from '../support/harness/spawned-server';
+import { afterTest, step } from '../support/harness/story';
+import { evidence, found } from '../support/scenes/village';
+
+const list = (...rows: string[]) => ['Date;Kind;Supplier;Title;Invoice;Presser 0 ETB;Presser 1 ETB', ...rows].join('\n2025-11-14;Purchase;North Mill;');
+const answering = (question: string, answer: string) => ({ answers: [{ question, answer }] });
+const fields = 'status isSent similarRow recordedAction { id } question { code options } refusal { code }';
+
+test('A program imports a spreadsheet of past actions again and again', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const { by, members } = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = by;
+  const preview = async (text: string) =>
+    (await coordinator.ask(`query ($text: String) { pastActionList(text: $text) { actions { ${fields} } } }`, { text })).pastActionList.actions;
+  const send = (text: string, choices = {}) => coordinator.does('importPastActions', { text, choices }, proposals);
+  const flour = list('Flour;1;30;10');
+
+  await step('enters nothing for a member, beyond the limit, or with a refused action', async () => {
+    expect(await members[0]!.by.isRefused('importPastActions', { text: flour })).toBe('NOT_PERMITTED');
+    const tooLong = await coordinator.say('importPastActions', { text: list(...Array<string>(5_001).fill('Oil;;1;1')) });
+    expect(tooLong.userErrors).toMatchObject([{ message: expect.stringContaining('5000 rows') }]);
+    const twice = await coordinator.say('importPastActions', { text: list('Flour;1;30;10', 'Wheat;001;30;10') });
+    expect(twice.userErrors).toMatchObject([{ code: 'INVOICE_RECORDED', path: 'rows.3' }]);
+    expect(await preview(list('Flour;1;30;10', 'Wheat;;30;10'))).toMatchObject([{ status: 'NEW' }, { similarRow: '2' }]);
+  });
+
+  await step('adds only what is missing, also after the supplier was registered', async () => {
+    await treasurer.does('decide', verdict(await send(flour)));
+    await coordinator.does('registerSupplier', { name: 'North Mill' });
+    const added = await send(list('Flour;1;30;10', 'Salt;;3;1'));
+    expect(added['proposals']).toHaveLength(1);
+    await treasurer.does('decide', verdict(added, 'AGAINST', 'We never bought it.'));
+    expect(await preview(list('Wheat;1;5;5'))).toMatchObject([{ refusal: { code: 'INVOICE_RECORDED' } }]);
+  });
+
+  await step('brings back a rejected or withdrawn record only on request', async () => {
+    const salt = list('Salt;;3;1');
+    expect((await send(salt))['proposals']).toEqual([]);
+    const [{ question, recordedAction }] = await preview(salt);
+    await treasurer.does('decide', verdict(await send(salt, answering(question.code, 'SEND'))));
+    await coordinator.doesApproved('withdrawRecordedAction', { recordId: recordedAction.id, reason: 'A mistake.' });
+    expect(await preview(salt)).toMatchObject([{ status: 'REMOVED', isSent: false }]);
+  });
+
+  await step('asks about other figures, and does not undo the correction', async () => {
+    const text = list('Flour;1;30;20');
+    expect(await coordinator.isRefused('importPastActions', { text })).toBe('LIST_QUESTION_OPEN');
+    expect((await send(text, answering('RECORD', 'KEEP')))['proposals']).toEqual([]);
+    const [{ question }] = await preview(text);
+    await treasurer.does('decide', verdict(await send(text, answering(question.code, 'SEND'))));
+    expect(await preview(text)).toMatchObject([{ status: 'UNCHANGED' }]);
+    expect(await preview(flour)).toMatchObject([{ status: 'CORRECTED', isSent: false }]);
+  });
+
+  await step('finds a record by its corrected title, and never replaces one with a paper', async () => {
+    const [{ recordedAction, question }] = await preview(flour);
+    const rows = members.map(({ enterpriseId }) => ({ enterpriseId, amount: { amount: '25', currency: 'ETB' } }));
+    const rye = { kind: 'PURCHASE', title: 'Rye', happenedAt: '2025-11-14T09:00:00Z', partyName: 'North Mill', rows };
+    await coordinator.doesApproved('recordJointAction', { ...rye, settlement: 'OUTSIDE', evidence, corrects: recordedAction.id });
+    expect(await preview(list('Rye;;25;25'))).toMatchObject([{ status: 'UNCHANGED' }]);
+    const replacing = { text: list('Rye;;25;26'), choices: answering(question.code, 'SEND') };
+    expect(await coordinator.isRefused('importPastActions', replacing)).toBe('LIST_QUESTION_OPEN');
+  });
+});
