@@ -3,15 +3,16 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { download, flawsOf, lookAt } from '../browser/browser';
-import { openTask, signIn, type Page } from '../driver';
+import { download, flawsOf } from '../browser/browser';
+import { openTask, signIn } from '../driver';
 import { HttpPage } from '../driver/http-page';
 import { press } from './record-form';
 
 const members = range(6).map((index) => `Presser ${index}`);
 const headings = ['Date', 'Kind', 'What', 'Supplier', 'Unit', 'Price', 'Shop price', ...members].join(';');
-const lastYear = range(1, 31).map((day) => `${day}/10/2025;Purchase;Seed ${day};Seed Union;kg;8.00;10.00;${day};2;3;4;-;0`);
-const shot = (page: Page, name: string) => lookAt(page, async (s) => { for (const width of [360, 1280]) { await s.setViewportSize({ width, height: 2000 }); await s.screenshot({ path: `/tmp/sheet-${name}-${width}.png` }); } }); // SHOT
+const lastYear = range(1, 31).map(
+  (day) => `${day}/10/2025;Purchase;Seed ${day};Seed Union;kg;8.00;10.00;${day};2;3;4;-;0`,
+);
 
 test('Two officers enter last year from a spreadsheet', async () => {
   const server = await SpawnedServer.here();
@@ -31,27 +32,36 @@ test('Two officers enter last year from a spreadsheet', async () => {
     const forms = jest.spyOn(HttpPage.prototype, 'submit');
     afterTest(async () => forms.mockRestore());
     await preview([headings, ...lastYear]);
-    await shot(coordinator, 'a'); // SHOT
     await press(coordinator, 'Send 30 actions for approval');
     await coordinator.getByText('30 actions are entered.').waitFor();
     await openTask(treasurer, 'Approve 30 past actions');
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     expect(forms).toHaveBeenCalledTimes(3);
     await caughtUp(server);
-    const { recordedActions } = await village.by.treasurer.ask('{ recordedActions(first: 50) { nodes { phase isHard saved { amount } } } }');
-    const expected = range(1, 31).map((day) => ({ phase: 'RECORDED', isHard: false, saved: { amount: `${2 * (day + 9)}.00` } }));
+    const { recordedActions } = await village.by.treasurer.ask(
+      '{ recordedActions(first: 50) { nodes { phase isHard saved { amount } } } }',
+    );
+    const expected = range(1, 31).map((day) => ({
+      phase: 'RECORDED',
+      isHard: false,
+      saved: { amount: `${2 * (day + 9)}.00` },
+    }));
     expect(new Set(recordedActions.nodes)).toEqual(new Set(expected));
   });
 
   await step('the next preview asks about a name and other figures, and shows repeats and refusals', async () => {
     const [first = '', second = '', third = ''] = lastYear;
-    const rows = [first, second.replace('8.00', '7.00'), third.replace('Seed 3', 'Linseed'), first.replace('1/10/2025', '20/10/2015')];
+    const rows = [
+      first,
+      second.replace('8.00', '7.00'),
+      third.replace('Seed 3', 'Linseed'),
+      first.replace('1/10/2025', '20/10/2015'),
+    ];
     await preview([headings.replace('Presser 1', 'Preser 1'), ...rows]);
     await coordinator.getByLabel('Whose figures are in column I').selectOption('Presser 1');
     await press(coordinator, 'Update preview');
     await coordinator.getByText('The action that begins in this row can’t be recorded.').waitFor();
     await coordinator.getByText('May be the same as “Seed 3”').waitFor();
-    await shot(coordinator, 'b'); // SHOT
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByLabel('Leave out row 5').check();
     await press(coordinator, 'Update preview');
@@ -65,10 +75,11 @@ test('Two officers enter last year from a spreadsheet', async () => {
   await step('the template of each language is read without a question', async () => {
     for (const language of ['en', 'fr', 'es']) {
       await coordinator.goto(`${address}?language=${language}`);
-      if (language === 'en') await shot(coordinator, 'c'); // SHOT
       const template = (await download(coordinator, 'CSV')).text.trim().replaceAll(',', ';');
       await preview([template, '2025-11-14;Purchase;Flour;Mill;7;Presser 0;3;kg;24;33;4', ';;;;;Presser 1;1;kg;8;11;']);
-      expect(await coordinator.getByRole('row').filter({ hasText: 'Mill' }).first().innerText()).toMatch(/36\.00.*8\.00/s);
+      expect(await coordinator.getByRole('row').filter({ hasText: 'Mill' }).first().innerText()).toMatch(
+        /36\.00.*8\.00/s,
+      );
       await coordinator.getByRole('button', { name: 'Send 1 action for approval' }).waitFor();
     }
   });

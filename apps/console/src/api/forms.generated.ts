@@ -1250,6 +1250,11 @@ export const forms = {
     { name: 'role', type: 'Role', isRequired: true, codes: Role },
     { name: 'scope', type: 'AuditScopeInput', fields: AuditScopeInput },
   ] as Fields,
+  importPastActions: [
+    { name: 'choices', type: 'ListChoicesInput', fields: ListChoicesInput },
+    { name: 'file', type: 'String' },
+    { name: 'text', type: 'String' },
+  ] as Fields,
   importPriceListFile: [
     { name: 'book', type: 'ID' },
     { name: 'choices', type: 'ListChoicesInput', fields: ListChoicesInput },
