@@ -4156,6 +4156,7 @@ export type introspection_types = {
       'recordShares': { name: 'recordShares'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordShare'; ofType: null; }; }; } };
       'recordedAction': { name: 'recordedAction'; type: { kind: 'OBJECT'; name: 'RecordedAction'; ofType: null; } };
       'recordedActions': { name: 'recordedActions'; type: { kind: 'OBJECT'; name: 'RecordedActionConnection'; ofType: null; } };
+      'recordsBilledUntil': { name: 'recordsBilledUntil'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedAction'; ofType: null; }; }; } };
       'reliability': { name: 'reliability'; type: { kind: 'OBJECT'; name: 'Reliability'; ofType: null; } };
       'reliabilityForecasts': { name: 'reliabilityForecasts'; type: { kind: 'OBJECT'; name: 'ForecastCheck'; ofType: null; } };
       'rememberedListChoices': { name: 'rememberedListChoices'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RememberedListChoices'; ofType: null; }; }; } };

@@ -120,6 +120,10 @@ const readRowAbout = (request: FormData, { path }: Refusal): string | undefined 
 function nameRow(request: FormData, { path }: Refusal): string | undefined {
   // The row of the path `payments.3.amount` is `payments.3`.
   const row = /^\w+\.\d+/.exec(path ?? '')?.[0] ?? '';
-  const about = request.get('about') ?? request.get(`${row}.reference`) ?? request.get(`${row}.name`);
+  const about =
+    request.get('about') ??
+    request.get(`${row}.about`) ??
+    request.get(`${row}.reference`) ??
+    request.get(`${row}.name`);
   return (about as string | null) ?? undefined;
 }

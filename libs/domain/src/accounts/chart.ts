@@ -113,3 +113,7 @@ export const openingKind = 'openingList';
 /** Whether an item, or a fact about one, comes from a joint action. Dues and opening items do not. */
 export const isJointAction = ({ kind }: { readonly kind: string }): boolean =>
   kind !== duesKind && kind !== openingKind;
+
+/** Whether an item comes from a joint action that was recorded afterwards. The member has not promised to pay it. */
+export const isOfRecord = ({ action }: { readonly action?: { readonly kind: string } }): boolean =>
+  action?.kind === 'recordedAction';

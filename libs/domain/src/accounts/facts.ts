@@ -10,6 +10,7 @@ import { getMatches } from './state/balances';
 import { ownCharges } from './state/continued-bills';
 import { billsOfDebt } from './state/debts';
 import { differenceId } from './state/item-ids';
+import { billsForSameThing } from './state/same-thing';
 
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every
@@ -29,6 +30,10 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
   WaiverChanged: noFacts,
   // The facts of the purchase say when a prepayment is billed.
   PrepaymentBilled: noFacts,
+  RecordAnswerNoted: (_before, { data, association }, account, timeZone) => {
+    const billIds = billsForSameThing(account.items, data).map(({ itemId }) => itemId);
+    return factsAboutItems(account, billIds, association, timeZone);
+  },
   PaymentReported: noFacts,
   PaymentNoticeWithdrawn: noFacts,
   PaymentNoticeDismissed: noFacts,

@@ -36,6 +36,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
   ...evidenceFolds,
   ...noticeFolds,
   WaiverChanged: documentsUnchanged,
+  RecordAnswerNoted: documentsUnchanged,
   PrepaymentBilled: documentsUnchanged,
   ObligationLapsed: (event, tables) => tables.items.update(event.data.itemId, { lapsedAt: event.occurredAt }),
 };

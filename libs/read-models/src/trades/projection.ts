@@ -17,9 +17,11 @@ import { toNumberKey } from './invoice-numbers';
 
 const comparedFields = ['kind', 'happenedAt', 'supplierId', 'partyName', 'reference', 'machineId'] as const;
 
-/** Only records have a title and rows. */
+/** Only records have a title, rows and a settlement. */
 export interface TradeTerms
-  extends Pick<RecordStatement, (typeof comparedFields)[number]>, Partial<Pick<RecordStatement, 'title' | 'rows'>> {
+  extends
+    Pick<RecordStatement, (typeof comparedFields)[number]>,
+    Partial<Pick<RecordStatement, 'title' | 'rows' | 'settlement'>> {
   /** The total, in minor units. */
   readonly minor: number;
 }
@@ -55,7 +57,7 @@ type Event = RecordedActionEvent | ChangeEvent | BulkPurchaseEvent | RoundEvent 
 export function toTradeTerms(statement: RecordStatement): TradeTerms {
   const { currency } = orThrow(statement.amount ?? statement.rows[0]?.amount, 'an amount of the record');
   const { minor } = calculateRecordTotal(statement, currency);
-  return { ...pick(statement, [...comparedFields, 'title', 'rows']), minor };
+  return { ...pick(statement, [...comparedFields, 'title', 'rows', 'settlement']), minor };
 }
 
 /** Changes the trades of the action that an event is about. */
@@ -104,17 +106,19 @@ class TradeWriter {
   }
 }
 
-type Fold<Type extends Event['type']> = (event: RecordedOfType<Event, Type>, writer: TradeWriter) => void;
+type EventOf<Type extends Event['type']> = RecordedOfType<Event, Type>;
 
-const addInvoice: Fold<'InvoiceRecorded' | 'RoundInvoiceRecorded'> = ({ data, occurredAt }, writer) => {
+const addInvoice = ({ data, occurredAt }: EventOf<'InvoiceRecorded' | 'RoundInvoiceRecorded'>, writer: TradeWriter) => {
   const { invoiceId, supplierId, number: reference, total, invoicedAt: happenedAt = occurredAt } = data;
   writer.add(invoiceId, { kind: 'PURCHASE', happenedAt, supplierId, reference, minor: total.minor });
 };
 
-const addLot: Fold<'SaleLotJudged' | 'SaleLotBilledAgain'> = ({ data, occurredAt: happenedAt }, writer) =>
-  writer.add(data.lotId, { kind: 'SALE', happenedAt, supplierId: data.buyerId, minor: data.difference.minor });
+const addLot = (
+  { data, occurredAt: happenedAt }: EventOf<'SaleLotJudged' | 'SaleLotBilledAgain'>,
+  writer: TradeWriter,
+) => writer.add(data.lotId, { kind: 'SALE', happenedAt, supplierId: data.buyerId, minor: data.difference.minor });
 
-const folds: { readonly [Type in Event['type']]?: Fold<Type> } = {
+const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer: TradeWriter) => void } = {
   ChangeProposed({ data: { command, said } }, writer) {
     if (command === RecordJointAction.type) writer.put('waiting', toTradeTerms(said as RecordStatement), 'WAITING');
   },

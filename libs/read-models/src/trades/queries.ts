@@ -1,4 +1,5 @@
 import type { Period } from '@jointly/indicators';
+import type { Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import type { Reader } from '../reader';
 import { isSameInvoiceNumber, toNumberKey } from './invoice-numbers';
@@ -19,6 +20,12 @@ export class TradeQueries {
   within({ from, until }: Period, filter: Pick<Trade, 'minor'> | Pick<Trade, 'kind'>): Promise<Trade[]> {
     const inPeriod = sql`AND "happenedAt" >= ${from} AND "happenedAt" < ${until}`;
     return this.reader.find('trades', { ...filter, status }, inPeriod);
+  }
+
+  /** The latest 20 billed records up to this time. */
+  billedUntil(at: Instant): Promise<Trade[]> {
+    const rest = sql`AND "happenedAt" <= ${at} AND document ->> 'settlement' = 'BILLED' ORDER BY "happenedAt" DESC LIMIT 20`;
+    return this.reader.find('trades', { status: 'COUNTED' }, rest);
   }
 
   /** The version of a record that waits for approval. */

@@ -13,6 +13,7 @@ import { recordedActionKind } from './kind';
 import * as proofFields from './proof.fields';
 import * as recordFields from './record.fields';
 import { recordMutation, returns } from './record.mutations';
+import * as openingFields from './repeats/opening.fields';
 import * as similarFields from './repeats/similar.fields';
 import * as shareFields from './shares.fields';
 
@@ -22,7 +23,7 @@ import * as shareFields from './shares.fields';
     recordMutation,
     importPastActions,
     pastActionList,
-    ...collectFields(proofFields, recordFields, shareFields, similarFields),
+    ...collectFields(proofFields, recordFields, shareFields, openingFields, similarFields),
   ],
 })
 @RegisterCommands(recordedAction, returns)

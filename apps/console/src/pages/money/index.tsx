@@ -6,6 +6,7 @@ import { confirm } from './payments/confirm';
 import { correctionPage } from './correct';
 import { itemPage } from './items/item';
 import { route, needsId } from '../../page';
+import { paymentsOfRecord } from './payments/of-record';
 
 const itemOrCorrection = (visit: MemberVisit, id: string, part?: string) =>
   part === 'correct' ? correctionPage(visit, id) : itemPage(visit, id);
@@ -15,7 +16,7 @@ const itemOrCorrection = (visit: MemberVisit, id: string, part?: string) =>
  * at `/money/<id of the consortium>`.
  */
 export const money = route(
-  { confirm, items: needsId(itemOrCorrection), batches: needsId(batchPage) },
+  { confirm, items: needsId(itemOrCorrection), batches: needsId(batchPage), recorded: needsId(paymentsOfRecord) },
   (visit, part?: string, rest?: string) => {
     if (part?.startsWith('consortium_')) return books(visit, part, rest);
     const firm = firmShown(visit);

@@ -5,6 +5,7 @@ export * from './dispute-item';
 export * from './enter-payment';
 export * from './enter-transfer';
 export * from './evidence';
+export * from './follow-record';
 export * from './free-advances';
 export * from './own-entries';
 export * from './post-obligation';

@@ -1,4 +1,5 @@
 // Events of an account that move no money, but matter for the member's record: evidence, and paying ahead.
+import { Type } from '@sinclair/typebox';
 import { defineEvent, described, moneySchema, personal } from '@jointly/kernel';
 import { amountSchema, idSchema, instantSchema, listSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
@@ -43,4 +44,10 @@ export const PrepaymentBilled = defineEvent(
   'PrepaymentBilled',
   'A member’s prepayment covered its whole bill, so no further debt was posted.',
   { ...ofAccount, action: wholeActionSchema },
+);
+
+export const RecordAnswerNoted = defineEvent(
+  'RecordAnswerNoted',
+  'A member’s confirmation of a recorded action began or ended. While it lasts, an overdue bill for that action prevents a good record.',
+  { ...ofAccount, action: wholeActionSchema, isConfirmed: Type.Boolean() },
 );

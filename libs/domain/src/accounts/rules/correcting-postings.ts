@@ -9,6 +9,7 @@
 import { orderBy, partition, sortBy } from 'es-toolkit';
 import { money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { isOfRecord } from '../chart';
 import type { NewItem } from '../events';
 import { currentDueDate, findOriginalItemId, type Item, type Items } from '../state/account';
 import { findChainId } from '../state/continued-bills';
@@ -37,6 +38,13 @@ export const nextItemId = ({ events }: Postings, { itemId }: Obligation): string
 const nextReversal = (postings: Postings, obligation: Obligation, reversedId: string, limit: number): NewItem =>
   buildReversal(postings.account, nextItemId(postings, obligation), reversedId, limit);
 
+/** A member keeps what it was paid for a recorded sale. If that was too much, it gets a bill with the usual term. */
+function calculateCreditToTakeBack({ account }: Postings, creditId: string, now: Instant): number {
+  const credit = getOrThrow(account.items, creditId);
+  const keepsPayout = isOfRecord(credit) && account.whose.party.kind === 'MEMBER';
+  return keepsPayout ? credit.open : calculateRestorableAmount(account, creditId, now);
+}
+
 /** Takes as much of the amount as possible off earlier items, and returns the rest. Both are in minor units. */
 export function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: number, now: Instant): number {
   let remainingAmount = minor;
@@ -48,7 +56,7 @@ export function reduceEarlierItems(postings: Postings, obligation: Obligation, m
     const lowersDebt = remainingAmount < 0 && getOrThrow(postings.account.items, id).minor > 0;
     if (lowersDebt) remainingAmount += useUpReductions(postings, obligation, id, -remainingAmount);
     const restoresDebt = remainingAmount > 0 && obligation.corrects;
-    const limit = restoresDebt ? calculateRestorableAmount(postings.account, id, now) : Infinity;
+    const limit = restoresDebt ? calculateCreditToTakeBack(postings, id, now) : Infinity;
     const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(remainingAmount), limit));
     const hasSameSignAsRest = reversal.amount.minor * remainingAmount > 0;
     if (!hasSameSignAsRest) continue;

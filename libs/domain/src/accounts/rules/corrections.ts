@@ -4,6 +4,7 @@
 // dispute lowered a bill.
 import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
+import { isOfRecord } from '../chart';
 import type { OpenAccount } from '../state/account';
 import { findChainId, firstBill, partsOfBill } from '../state/continued-bills';
 import { isPrepayment, deferralId, isChangeByDispute, toObligationId, wholeBillId } from '../state/item-ids';
@@ -11,7 +12,7 @@ import type { Item, Items } from '../state/items';
 import { reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal } from './postings';
-import { billsForSameThing, itemsForSameThing, sharesDocument } from '../state/same-thing';
+import { billsForSameThing, itemsForSameThing, originalsForSameThing, sharesDocument } from '../state/same-thing';
 import { falseFirst, trueFirst } from './sort-keys';
 
 const toId = ({ itemId }: Item): string => itemId;
@@ -31,6 +32,8 @@ export function listItemsToReduce(items: Items, obligation: Obligation, minor: n
   const { undoes, corrects } = obligation;
   const undoneIds = undoes !== undefined && items.has(undoes) ? [undoes] : [];
   if (!corrects) return undoneIds.flatMap((id) => cancelledTogether(items, id));
+  // A record has one amount for each party. Its latest change goes first, so that the rest keeps its due date.
+  if (isOfRecord(obligation)) return originalsForSameThing(items, obligation).map(toId).reverse();
   if (minor > 0) return uniq([...undoneIds, ...creditsToTakeBack(items, obligation).map(toId)]);
   return listBillsToLower(items, obligation, undoneIds);
 }

@@ -10,7 +10,7 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 import type { AssociationRules } from '../../party-states/association/rules';
-import { isJointAction } from '../chart';
+import { isJointAction, isOfRecord } from '../chart';
 import type { NewItem } from '../events';
 import { ledgerAccountSchema, mostFormerDocuments, type Party, type Action } from '../events/schemas';
 import { dateField } from '../state/dates';
@@ -81,7 +81,8 @@ export function newDebt(
   now: Instant,
   { graceDays, paymentDueDays, paymentReference: reference }: AssociationRules,
 ): NewItem {
-  const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
+  const wasPromised = isJointAction(action) && !isOfRecord({ action });
+  const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && wasPromised;
   // The present formula of reliability does not use `reference`, but the event requires it.
   const observedField = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
   const isCostToPay = against === 'cost' && amount.minor < 0;

@@ -70,6 +70,8 @@ export interface OpenAccount {
   readonly waivers?: Map<string, number>;
   /** The purchases whose bill a prepayment covered in full. */
   readonly prepaidBills?: Set<string>;
+  /** The recorded actions with items here whose part the member has confirmed. */
+  readonly confirmedRecords?: Set<string>;
   /** A member's latest payments that named no bill. */
   readonly unnamedPayments?: readonly { readonly itemId: string; readonly paidAt: Instant }[];
   /** The notices of payment by the ids of their bills, in the order in which each bill got its first notice. */

@@ -1,6 +1,7 @@
 // Decides which debt a new bill belongs to. A posting records the answer in `debtId`. Earlier releases did not, so the
 // fold finds it for their postings in the same way.
 import { maxBy } from 'es-toolkit';
+import { isOfRecord } from '../chart';
 import type { NewItem, Party } from '../events';
 import { itemsForSameThing, listDocumentNumbers, sharesDocument } from './same-thing';
 import { billsOfDebt, findDebtId } from './debts';
@@ -39,6 +40,7 @@ function findEarlierBill(
   bill: NewItem,
   { corrects, namedId, isNewInvoice = false }: Intent,
 ): Item | undefined {
+  if (isOfRecord(bill)) return listEarlierBills(items, bill)[0];
   const isOwedToParty = bill.amount.minor < 0;
   if (isOwedToParty && party.kind === 'MEMBER') return undefined;
   const linkedBill = [bill.continues?.billId, wholeBillId(bill.itemId), namedId]

@@ -96,6 +96,10 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
     ...account,
     prepaidBills: prepaidBills.add(action.id),
   }),
+  RecordAnswerNoted: ({ confirmedRecords = Set<string>(), ...account }, { data: { action, isConfirmed } }) => ({
+    ...account,
+    confirmedRecords: isConfirmed ? confirmedRecords.add(action.id) : confirmedRecords.delete(action.id),
+  }),
   PaymentReported: ({ notices = OrderedMap<string, Notice>(), ...account }, { data, recordedAt: reportedAt }) => ({
     ...account,
     notices: notices.set(data.itemId, {

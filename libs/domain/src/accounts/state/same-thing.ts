@@ -17,6 +17,10 @@ export const isForSameThing = (item: Item, { action, against }: Thing): boolean 
 export const itemsForSameThing = (items: Items, obligation: Thing): Item[] =>
   itemsOfAction(items, obligation.action).filter((item) => isForSameThing(item, obligation));
 
+/** Bills and credits, without their corrections. */
+export const originalsForSameThing = (items: Items, obligation: Thing): Item[] =>
+  itemsForSameThing(items, obligation).filter(({ undoes }) => undoes === undefined);
+
 export const billsForSameThing = (items: Items, obligation: Thing): Item[] =>
   itemsForSameThing(items, obligation).filter(({ undoes, minor }) => undoes === undefined && minor > 0);
 

@@ -1,10 +1,27 @@
 // What a billed record makes each party owe, and when a record may be billed.
 import { groupBy, sumBy } from 'es-toolkit';
-import { inputRefusal, money, newId, orThrow, type CommandId, type Currency, type Refusal } from '@jointly/kernel';
+import {
+  ifSet,
+  inputRefusal,
+  lookUpFurther,
+  money,
+  newId,
+  orThrow,
+  type AssociationId,
+  type EnterpriseId,
+  type CommandId,
+  type Currency,
+  type Refusal,
+} from '@jointly/kernel';
+import { isOpeningList } from '../../accounts/dues-and-opening-lists/opening';
+import { batchStream, type Batches } from '../../accounts/dues-and-opening-lists/state';
 import type { Party } from '../../accounts/events';
 import { memberParty, ownAccount, supplierParty } from '../../accounts/settlement/postings';
 import { getRules, type AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
+import { noSuch } from '../../framework/refusals';
+import { enterpriseStream, supplierStream } from '../../framework/streams';
+import type { CreditorLookups } from '../../joint-action/creditor';
 import type { RecordPosting } from './events';
 import { refusal } from './refusals';
 import { calculateRecordShares, calculateRecordTotal } from './shares';
@@ -46,19 +63,54 @@ export function listDebtChanges({ before, after, currency }: RecordChange): Debt
     .filter(({ minor }) => minor !== 0);
 }
 
-export const buildPostings = (commandId: CommandId, change: RecordChange): RecordPosting[] =>
-  listDebtChanges(change).map(({ party, minor }) => ({
-    itemId: newId('charge', commandId, party.id),
-    party,
-    amount: money(minor, change.currency),
-  }));
+/** A party that is no longer billed has its items taken back on their own day. */
+export function buildPostings(commandId: CommandId, change: RecordChange): RecordPosting[] {
+  const { before, after, currency } = change;
+  const newDebts = new Map(listDebts(after, currency).map(({ party, minor }) => [party.id, minor]));
+  return listDebtChanges(change).map(({ party, minor }) => {
+    const { happenedAt: datedAt, reference } = orThrow(newDebts.has(party.id) ? after : before, 'the billed version');
+    // A reduction with the number would keep that number in use after a withdrawal.
+    const raisesInvoice = party.kind === 'SUPPLIER' && minor * (newDebts.get(party.id) ?? 0) > 0;
+    const posting = { itemId: newId('charge', commandId, party.id), party, amount: money(minor, currency), datedAt };
+    return raisesInvoice ? { ...posting, ...ifSet({ document: reference }) } : posting;
+  });
+}
 
-export function billingRefusal(
+/** An erased party can neither pay nor be paid, so its difference goes to the book's own account. */
+export function markErased(postings: readonly RecordPosting[], id: AssociationId, known: AssociationLookups) {
+  const parties = postings.flatMap(({ party }) => (party.kind === 'BOOK' ? [] : party));
+  const streamOf = (party: Party) =>
+    party.kind === 'SUPPLIER' ? supplierStream(id, party.id) : enterpriseStream(id, party.id as EnterpriseId);
+  const streams = Object.fromEntries(parties.map((party) => [party.id, streamOf(party)]));
+  const states = lookUpFurther<{ readonly status: string }>(known, streams);
+  return postings.map((posting): RecordPosting =>
+    states[posting.party.id]?.state.status === 'ERASED' ? { ...posting, isErased: true } : posting,
+  );
+}
+
+/** A record that is billed already can be corrected, even if an opening list or an erasure came later. */
+export function billingRefusal(id: AssociationId, { before, after }: RecordChange, known: CreditorLookups) {
+  if (after?.settlement !== 'BILLED') return undefined;
+  const isNew = (field: keyof RecordStatement) => before?.settlement !== 'BILLED' || before[field] !== after[field];
+  if (isNew('supplierId') && known.creditor.state.status === 'ERASED') return noSuch('supplier', 'supplierId');
+  return invoiceRefusal(after, known) ?? (isNew('happenedAt') ? openingRefusal(id, after, known) : undefined);
+}
+
+/** The opening list has all that was owed until its day. */
+function openingRefusal(id: AssociationId, { happenedAt, rows }: RecordStatement, known: AssociationLookups) {
+  const { book } = lookUpFurther<Batches>(known, { book: batchStream(id) });
+  const days = [happenedAt, ...rows.flatMap(({ usedAt }) => usedAt ?? [])];
+  const list = book?.state.batches
+    .filter((batch) => batch.isApproved && isOpeningList(batch) && batch.postings.lines.length > 0)
+    .find(({ postings }) => days.some((day) => day <= postings.datedAt));
+  return list && refusal('BILLED_BEFORE_OPENING', { day: list.postings.datedAt });
+}
+
+function invoiceRefusal(
   statement: RecordStatement & { readonly evidence?: unknown },
   { association }: AssociationLookups,
 ): Refusal | undefined {
-  const { kind, settlement, supplierId, machineId, evidence } = statement;
-  if (settlement !== 'BILLED') return undefined;
+  const { kind, supplierId, machineId, evidence } = statement;
   if (machineId)
     return inputRefusal('settlement', 'must be OUTSIDE. Bill the uses of a registered machine on its page');
   if (!supplierId) return inputRefusal('supplierId', 'must name a registered supplier or buyer, to post its invoice');

@@ -16,6 +16,7 @@ import {
   idSchema,
   instantSchema,
   objectSchema,
+  optionalFlag,
   personIdSchema,
   positiveIntegerSchema,
   reasonSchema,
@@ -38,7 +39,14 @@ const partSchema = objectSchema({ ...recordShareFields, ...recordAnswerFields })
 /** A member's share with its answer. */
 export type RecordPart = Static<typeof partSchema>;
 
-const postingSchema = objectSchema({ itemId: idSchema, party: partySchema, amount: moneySchema });
+const postingSchema = objectSchema({
+  itemId: idSchema,
+  party: partySchema,
+  amount: moneySchema,
+  datedAt: instantSchema,
+  document: recordStatementFields.reference,
+  isErased: optionalFlag('The party was erased, so this goes to the book’s own account.'),
+});
 /** A change of what a party owes. It is negative if the party owes less, or is owed more. */
 export type RecordPosting = Static<typeof postingSchema>;
 
@@ -47,6 +55,8 @@ const decisionFields = {
   enteredBy: personIdSchema,
   approvedBy: Type.Array(personIdSchema),
   postings: Type.Array(postingSchema),
+  /** The parties that have items of an earlier version. */
+  accountsToUpdate: Type.Array(partySchema),
   dueAt: instantSchema,
 };
 

@@ -30,7 +30,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { clusterExists, type ClusterLookups } from '../../programme/lookups';
 import { toPart } from './answers';
 import { lookUpFirms, lookUpMembers, needsApprovals } from './approvals';
-import { billingRefusal, buildPostings } from './billing';
+import { billingRefusal, buildPostings, markErased } from './billing';
 import { ageRefusal, datesRefusal } from './dates';
 import type { RecordedActionEvent } from './events';
 import { recordFiguresRefusal } from './figures';
@@ -90,7 +90,7 @@ const namesMembers: RecordPolicy = ({ association, data }, state, known) => {
   });
 };
 
-const isValidStatement: RecordPolicy = ({ data, now }, state, known) => {
+const isValidStatement: RecordPolicy = ({ association, data, now }, state, known) => {
   const { currency, timeZone } = requireExisting(known.association.state);
   if (data.supplierId && data.partyName) return inputRefusal('partyName', 'must be left out for a registered party');
   const keepsItsDay = findCurrentVersion(state)?.happenedAt === data.happenedAt;
@@ -98,20 +98,21 @@ const isValidStatement: RecordPolicy = ({ data, now }, state, known) => {
     (keepsItsDay ? undefined : ageRefusal(data.happenedAt, now, timeZone)) ??
     recordFiguresRefusal(data, currency) ??
     datesRefusal(data, now, timeZone) ??
-    billingRefusal(data, known)
+    billingRefusal(association, { before: findCurrentVersion(state), after: data, currency }, known)
   );
 };
 
 /** The fields that say who decided on a change, and what it posts. The term of a bill starts with the approval. */
 function describeDecision(
-  { id, actor: enteredBy, now }: Command<unknown>,
-  { recordId, approvedBy, current: before }: RecordedAction,
-  { association }: AssociationLookups,
+  { id, association, actor: enteredBy, now }: Command<unknown>,
+  { recordId, approvedBy, billedParties, current: before }: RecordedAction,
+  known: AssociationLookups,
   after?: RecordStatement,
 ) {
-  const postings = buildPostings(id, { before, after, currency: requireExisting(association.state).currency });
-  const dueAt = daysAfter(now, getRules(association).paymentDueDays);
-  return { recordId, enteredBy, approvedBy: [...approvedBy], postings, dueAt };
+  const { currency } = requireExisting(known.association.state);
+  const postings = markErased(buildPostings(id, { before, after, currency }), association, known);
+  const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+  return { recordId, enteredBy, approvedBy: [...approvedBy], postings, accountsToUpdate: [...billedParties], dueAt };
 }
 
 function recordedEvent(command: Command<RecordInput>, record: RecordedAction, known: Lookups): RecordedActionEvent {

@@ -1,21 +1,25 @@
-import { ifSet } from '@jointly/kernel';
-import { postDebt } from '../../accounts/settlement/postings';
+import type { Party } from '../../accounts/events';
+import { memberParty, ownAccount, postDebt } from '../../accounts/settlement/postings';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import type { RecordedActionEvent, RecordVersion } from './events';
 
 /** Posts what a billed record, its correction or its withdrawal changes on each account. It never posts a payment. */
 export const recordSettlementProcess = defineProcessManager<RecordedActionEvent>('record-settlement', {
-  JointActionRecorded: ({ data }) => postChanges(data),
-  RecordedActionWithdrawn: ({ data }) => postChanges(data),
+  JointActionRecorded: ({ data }) => [...followRecord(data, data.accountsToUpdate), ...postChanges(data)],
+  RecordedActionWithdrawn: ({ data }) => [...followRecord(data, data.accountsToUpdate), ...postChanges(data)],
+  RecordedActionConfirmed: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
+  RecordedActionObjectedTo: ({ data }) => followRecord(data, [memberParty(data.enterpriseId)]),
 });
 
-type Decided = Pick<RecordVersion, 'recordId' | 'postings' | 'dueAt'> &
-  Partial<Pick<RecordVersion, 'happenedAt' | 'reference'>>;
+type OfRecord = Pick<RecordVersion, 'recordId'>;
 
-function postChanges({ recordId, postings, dueAt, happenedAt: datedAt, reference }: Decided): Reaction[] {
-  const action = { kind: 'recordedAction', id: recordId };
-  return postings.flatMap(({ party, ...item }) => {
-    const document = party.kind === 'SUPPLIER' ? reference : undefined;
-    return postDebt(party, { ...item, action, dueAt, datedAt, corrects: true, ...ifSet({ document }) });
+const actionOf = ({ recordId: id }: OfRecord) => ({ kind: 'recordedAction', id });
+
+const followRecord = (record: OfRecord, parties: readonly Party[]): Reaction[] =>
+  parties.map((party) => ({ type: 'FollowRecord', data: { party, action: actionOf(record) } }));
+
+const postChanges = ({ postings, dueAt, ...record }: Pick<RecordVersion, 'recordId' | 'postings' | 'dueAt'>) =>
+  postings.flatMap(({ party, isErased, ...item }) => {
+    const action = { ...actionOf(record), ...(isErased && { part: party.id }) };
+    return postDebt(isErased ? ownAccount() : party, { ...item, action, dueAt, corrects: true });
   });
-}

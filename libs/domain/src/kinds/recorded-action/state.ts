@@ -1,6 +1,7 @@
 // The state of a recorded action: the version that counts, and the one change that may wait for approval.
-import { union } from 'es-toolkit';
+import { union, uniqBy } from 'es-toolkit';
 import { parseStreamId, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import type { Party } from '../../accounts/events';
 import type { Absent } from '../../framework/existing';
 import { evolveByType } from '../../framework/fold-table';
 import { isAboutChange, type HasChanges } from '../../framework/proposed-changes';
@@ -14,6 +15,8 @@ export interface RecordedAction extends HasChanges {
   /** The version that counts, with the members' answers. Absent before the first approval and after a withdrawal. */
   readonly current?: RecordVersion;
   readonly versionCount: number;
+  /** The parties to whose accounts any version has posted. */
+  readonly billedParties: readonly Party[];
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
 }
@@ -43,6 +46,7 @@ const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent
     clusterId: data.clusterId,
     current: data,
     versionCount: data.version,
+    billedParties: uniqBy([...record.billedParties, ...data.postings.map(({ party }) => party)], ({ id }) => id),
   }),
   RecordedActionWithdrawn: ({ current: _, ...record }) => record,
   RecordPartlyApproved: (record, { metadata }) => withApproval(record, metadata.actor),
@@ -55,6 +59,7 @@ export const newRecord = (recordId: string, { clusterId }: RecordStatement): Rec
   recordId,
   clusterId,
   versionCount: 0,
+  billedParties: [],
   approvedBy: [],
 });
 

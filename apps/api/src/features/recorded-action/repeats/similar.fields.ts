@@ -61,9 +61,8 @@ export const similarToRecord = defineField(recordedActionShape, 'similarActions'
   waitsFor,
   async answer(viewer, { id }, models) {
     const [record] = await models.recordedActions.recordsById([id]);
-    return record
-      ? showSimilar(viewer, toTradeTerms((record.correction ?? record) as RecordStatement), models, id)
-      : [];
+    const version = record?.correction ?? record;
+    return version ? showSimilar(viewer, toTradeTerms({ ...version, rows: [...version.rows] }), models, id) : [];
   },
 });
 

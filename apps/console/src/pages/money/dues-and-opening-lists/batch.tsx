@@ -17,6 +17,7 @@ import { BatchBadge, batchFields, describePeriod } from './batch.query';
 import { MendRun } from './mend-run';
 import { withHeader } from '../../../parts/page-content';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
+import { warnOfBilledRecords } from './billed-before';
 
 const document = graphql(
   `
@@ -114,6 +115,7 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
       actions: <Actions {...props} />,
     },
     <>
+      {!dues && !batch.book && status === 'PROPOSED' && (await warnOfBilledRecords(visit, batch.datedAt))}
       <ProposalsToDecide all={proposalsToDecide} />
       {proposal && !viewerDecides && (
         <Notice tone="wait">{t(status === 'PROPOSED' ? 'batch.waits' : 'batch.reversalWaits')}</Notice>

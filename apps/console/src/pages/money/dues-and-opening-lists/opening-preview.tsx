@@ -14,6 +14,7 @@ import type { Book } from '../book';
 import { less, plus } from '../../../parts/money/amounts';
 import { opening, type OpenRow, type Party } from './opening-rows';
 import { Typed } from './typed';
+import { warnOfBilledRecords } from './billed-before';
 
 const membersDocument = graphql(`
   query MembersToOpen($after: String) {
@@ -95,6 +96,7 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
   }));
   // A book can be opened with balances alone, so an empty list is no fault.
   const isListEmpty = 'text' in list.content && list.content.text === '';
+  const datedAt = format.moment(typedForm.text('opening.day'), 'start');
   return (
     <ListPreview
       of={isListEmpty ? { ...list, faults: [] } : list}
@@ -115,6 +117,7 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
       {/* The `was.` fields have the previewed texts, so that the server notices a change since the preview. */}
       <Hidden values={mapKeys(typedForm.fields('opening.'), (_, name) => `was.${name}`)} />
       <BalanceFields currency={currency} typed={typedForm} />
+      {!book && datedAt && typeof datedAt === 'string' && (await warnOfBilledRecords(visit, datedAt))}
       {lines.length > 0 ? (
         <BalanceSheet lines={lines} currency={currency} />
       ) : (

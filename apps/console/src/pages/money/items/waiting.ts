@@ -60,7 +60,7 @@ export function loadWaiting({ query }: MemberVisit, book: string, partyId: strin
  * @param debtBillIds the ids of all bills of the item's debt
  */
 export const waitingFor = (
-  item: Item,
+  item: Pick<Item, 'id' | 'party' | 'inFavourOf' | 'open'>,
   waitingEntries: readonly Waiting[],
   debtBillIds: readonly string[] = [item.id],
 ): Waiting[] =>

@@ -1,0 +1,82 @@
+// The items of a recorded action follow its day and invoice number, and the member's answer. Amounts change by
+// `PostObligation`. This command reads the record's present state, so that repeating it changes nothing.
+import { accept, ifSet, money, partId, type Instant, type StreamState } from '@jointly/kernel';
+import { recordedActionStream } from '../../framework/streams';
+import type { AccountEvent, Action, Party } from '../events';
+import { buildReversal, Postings } from '../rules/postings';
+import { currentDueDate, type Item, type OpenAccount } from '../state/account';
+import { getMatches } from '../state/balances';
+import { findDebtId } from '../state/debts';
+import { cancellationId } from '../state/item-ids';
+import { requireItemDate } from '../state/items';
+import { originalsForSameThing } from '../state/same-thing';
+import { systemCommand } from './system-command';
+
+interface Version {
+  readonly settlement: string;
+  readonly happenedAt: Instant;
+  readonly supplierId?: string;
+  readonly reference?: string;
+  readonly parts: readonly { readonly enterpriseId: string; readonly answer: string }[];
+}
+type RecordLookups = { readonly record: StreamState<{ readonly current?: Version }> };
+
+type Details = { readonly datedAt: Instant; readonly document?: string };
+
+const findAnswer = (version: Version | undefined, { id }: Party) =>
+  version?.parts.find(({ enterpriseId }) => enterpriseId === id)?.answer;
+
+/** What the party's items have to say. Undefined if the record no longer bills it. */
+function findDetails(version: Version | undefined, party: Party): Details | undefined {
+  if (version?.settlement !== 'BILLED') return undefined;
+  const { happenedAt: datedAt, supplierId, reference: document } = version;
+  if (party.id === supplierId) return { datedAt, ...ifSet({ document }) };
+  return party.kind === 'BOOK' || findAnswer(version, party) ? { datedAt } : undefined;
+}
+
+/** Takes an item back on its own day, and posts it again. It keeps its debt, its due date and what settled it. */
+function postAgain(postings: Postings, item: Item, details: Details): void {
+  const { account } = postings;
+  const { items, currency } = account;
+  const itemId = partId('charge', item.itemId, String(items.size));
+  const settlingIds = getMatches(account, item.itemId)
+    .filter(({ minor }) => minor > 0)
+    .map(({ debit, credit }) => (debit === item.itemId ? credit : debit));
+  const reversal = buildReversal(account, cancellationId(itemId), item.itemId);
+  postings.post({ ...reversal, datedAt: requireItemDate(item) });
+  const amount = money(-reversal.amount.minor, currency);
+  const kept = ifSet({ action: item.action, dueAt: currentDueDate(items, item), debtId: findDebtId(items, item) });
+  postings.post({ itemId, kind: 'OBLIGATION', amount, ...kept, ...details }, settlingIds);
+}
+
+function restatingEvents(account: OpenAccount, items: readonly Item[], details: Details, now: Instant) {
+  const isOutdated = ({ datedAt, document }: Item) => datedAt !== details.datedAt || document !== details.document;
+  // What a dispute restores later on an older bill stays there.
+  if (!items.slice(-1).some(isOutdated)) return [];
+  const matchesOnce = true;
+  const postings = new Postings(account, now, {}, matchesOnce);
+  for (const item of items) if (item.left > 0 && isOutdated(item)) postAgain(postings, item, details);
+  return postings.events;
+}
+
+function answerEvents({ whose, confirmedRecords }: OpenAccount, action: Action, isConfirmed: boolean): AccountEvent[] {
+  const wasConfirmed = confirmedRecords?.has(action.id) ?? false;
+  return isConfirmed === wasConfirmed ? [] : [{ type: 'RecordAnswerNoted', data: { ...whose, action, isConfirmed } }];
+}
+
+export const FollowRecord = systemCommand({
+  type: 'FollowRecord',
+  description:
+    'The system gives the items of a recorded action its corrected day and invoice number, and notes whether the member has confirmed its part.',
+  lookups: ({ association, data }) => ({ record: recordedActionStream(association, data.action.id) }),
+  decide: ({ now, data: { party, action } }, account, { record }: RecordLookups) => {
+    if (account.status === 'ABSENT') return accept();
+    const items = originalsForSameThing(account.items, { action });
+    if (items.length === 0) return accept();
+    const details = findDetails(record.state.current, party);
+    return accept<AccountEvent>(
+      ...(details ? restatingEvents(account, items, details, now) : []),
+      ...answerEvents(account, action, findAnswer(record.state.current, party) === 'CONFIRMED'),
+    );
+  },
+});
