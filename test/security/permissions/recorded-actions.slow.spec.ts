@@ -41,9 +41,14 @@ test('A recorded action shows each person only what they need', async () => {
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
   const { coordinator, treasurer } = village.by;
-  for (const [index, officer] of [coordinator, treasurer].entries()) {
+  for (const [index, officer] of (['coordinator', 'treasurer'] as const).entries()) {
     const { by, enterpriseId } = village.members[index]!;
-    await by.does('appointDelegate', { enterpriseId, personId: await personOf(officer), scopes: ['COMMIT'] });
+    await by.does('appointDelegate', {
+      enterpriseId,
+      personId: await personOf(village.by[officer]),
+      login: { subject: `${officer}@village` },
+      scopes: ['COMMIT'],
+    });
   }
   const rival = village.members[2]!;
   const standIn = village.members[3]!.by;
@@ -161,6 +166,15 @@ test('A recorded action shows each person only what they need', async () => {
       '{ replayPeriod(start: "2026-01-07T00:00:00Z") { agrees givenActions } }',
     );
     expect(replayPeriod).toEqual({ agrees: true, givenActions: 1 });
+  });
+
+  await step('is open to the auditor of the period in which it happened, although it was entered later', async () => {
+    const lookUntil = async (end: string) => {
+      const permit = { role: 'AUDITOR', scope: { purpose: 'Year', end }, end: '2026-12-01T00:00:00Z' };
+      return look(await giveRole(server, village, `auditor-${end.slice(0, 10)}`, permit), 'evidence { path }');
+    };
+    expect(await lookUntil('2026-01-01T00:00:00Z')).toEqual({ evidence: paper });
+    expect(await lookUntil('2025-11-01T00:00:00Z')).toBeNull();
   });
 
   await step('leaves a log that verifies', async () => {

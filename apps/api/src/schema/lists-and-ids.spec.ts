@@ -50,7 +50,8 @@ it('Every object within an entity, a page or a payload has an id, except the typ
       'Lines of a document that never changes':
         'ArticleChange ArticleSection BatchLine EditedRow FreeLine InvoiceLine MemberInvoiceLine MemberInvoiceTax OfferCharge PutAside SkippedOccurrence SupplyTerms',
       'Records that are only added to': 'CashBookLine GatePrices JournalEntry LogEntry ReadingCorrection StatementLine',
-      'Lists that are replaced as a whole': 'BidderAnswer CollectionPlace LawRule RoundExtra StatutesRule',
+      'Lists that are replaced as a whole':
+        'BidderAnswer CollectionPlace LawRule RecordedPart RecordedRow RoundExtra StatutesRule',
       'Figures that are computed':
         'ActionResult AgedDebt ClusterMonth ConsortiumYear DeclineCount MemberParticipation Participation PlaceGoods Readiness Reliability ResultRow Stake Savings TargetResult UninvoicedCost',
       'Views of things that have ids':

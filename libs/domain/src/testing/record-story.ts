@@ -1,4 +1,4 @@
-import { daysBefore, parseStreamId, type PersonId, type StreamId } from '@jointly/kernel';
+import { daysBefore, ifSet, parseStreamId, type PersonId, type StreamId } from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
 import { associationStream, enterpriseStream, recordedActionStream } from '../framework/streams';
 import { RecordJointAction, type RecordedAction, type RecordInput } from '../kinds/recorded-action';
@@ -71,7 +71,11 @@ export class RecordStory extends Story<'recordId'> {
   approves(actor = treasurer, standIn: { readonly memberId?: string } = {}): Answer {
     const { command, changeId, said, ...opened } = this.events.findLast(({ type }) => type === 'ChangeProposed')!.data;
     const approval = allCommands.find(({ type }) => type === `Approve${command as string}`)!;
-    return this.world.ask(approval, { changeId, said, opened, ...standIn }, actor);
+    return this.world.ask(
+      approval,
+      { changeId, said, opened, ...ifSet({ reason: opened['reason'] }), ...standIn },
+      actor,
+    );
   }
 
   /** Enters and approves the purchase of flour, with these changes. Both steps must be accepted. */

@@ -90,6 +90,7 @@ function listDatingSteps(observation: Exclude<Observation, { kind: 'paper' | 'me
   if ('steps' in observation) return observation.steps;
   if (observation.kind === 'purchase') return [observation.award ?? observation.opened];
   if (observation.kind === 'round') return observation.order ? [observation.order.step] : [];
+  if (observation.kind === 'record') return [observation, { ...observation, at: observation.happenedAt }];
   return [observation];
 }
 

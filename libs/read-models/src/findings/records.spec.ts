@@ -76,6 +76,8 @@ describe('Among recorded actions, the findings show', () => {
     story.does(ConfirmYearChange, { yearChangeId: idIn(closing, 'yearChangeId') });
     expect(await foundBy('UNUSUAL_RECORDS', story)).toEqual([]);
     withdraw(story).records({ title: 'Sugar', happenedAt }).records(daysAgo(story, 1));
+    const lastYear = { end: instant('2025-12-31T21:00:00Z') };
+    expect(await foundBy('UNUSUAL_RECORDS', story, lastYear)).toHaveLength(1);
     expect(await foundBy('UNUSUAL_RECORDS', story)).toMatchObject([{ variant: 'CLOSED_YEAR', count: 2 }]);
   });
 

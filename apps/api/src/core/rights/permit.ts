@@ -1,9 +1,10 @@
 // Decides what an auditor's permit "opens", which means lets the auditor read. A permit can be limited to a period, to
 // named joint actions, or both. Each access under a permit, called a "look", is recorded in the log.
 import type { VisibleScope } from '@jointly/audit';
-import { associationBook, bookOf, titledStream } from '@jointly/domain';
+import { associationBook, bookOf, isWithin, titledStream } from '@jointly/domain';
 import { getOrAdd, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
+import { loadRecordedAction } from '../queries/states';
 import { sendLook } from './inspect';
 import type { OpensUnderPermit, Viewer } from './viewer';
 
@@ -31,6 +32,7 @@ export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadMo
   const firstAndLastEvent = (stream && log.endsOf(stream)) ?? [];
   const [firstEventAt, lastEventAt] = firstAndLastEvent.map((body) => readLeafBody(body).recordedAt);
   if (!firstEventAt || !lastEventAt) return false;
+  if (id.startsWith('recorded_') && (await countsInPeriod(id, scope, models))) return true;
   const { start, end } = scope;
   const beganAfterPeriod = end && end <= firstEventAt;
   if (beganAfterPeriod) return false;
@@ -41,6 +43,12 @@ export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadMo
   if (isConsortium) return true;
   const mentionsInPeriod = await history.events.count({ about: id, start, end });
   return mentionsInPeriod > 0;
+}
+
+/** A recorded action counts in the results of its own day, however much later it was entered. */
+async function countsInPeriod(recordId: string, scope: VisibleScope, models: ReadModels): Promise<boolean> {
+  const record = await loadRecordedAction(recordId, models);
+  return record.status !== 'ABSENT' && record.current !== undefined && isWithin(scope, record.current.happenedAt);
 }
 
 /** Returns a function that checks an id against the permit and records the look. It does so once for each id. */
