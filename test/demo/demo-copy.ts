@@ -55,7 +55,10 @@ function visitAsOrganisers({ url, tokens }: Ready): Promise<Visitor[]> {
     };
     const answer = await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) });
     const code = JSON.parse(await answer.text()).data.giveOwnSignInCode.signInSheets.at(-1).codes[0].half;
-    return { ...(await visitWith(`${url}/enter/${code}`)), interest: /^\/\w+\/(sales|campaigns|equipment|consortia)/ };
+    return {
+      ...(await visitWith(`${url}/enter/${code}`)),
+      interest: /^\/\w+\/(sales|campaigns|recorded|equipment|consortia)/,
+    };
   });
 }
 

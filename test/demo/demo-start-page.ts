@@ -40,7 +40,7 @@ export async function expectStartPage({ startPage: page }: Ready): Promise<void>
     const sights = linksIn(html).filter((link) => link.startsWith('/see/'));
     const shown = await mapAsync(sights, (link) => follow(new URL(link, page)));
     const kinds = shown.map(({ path }) => path.split('/')[2]);
-    expect(kinds).toEqual(['purchases', 'equipment', 'sales', 'campaigns', 'consortia']);
+    expect(kinds).toEqual(['purchases', 'equipment', 'sales', 'campaigns', 'recorded', 'consortia']);
     expect(shown.map(({ status }) => status)).toEqual(sights.map(() => 200));
     expect(shown.at(-1)?.text).toMatch(/New purchase[^]*Stools for Hamburg[^]*?Complete[^]*?Varnish[^]*?Complete/);
   });

@@ -187,6 +187,16 @@ describe('The demo installation', () => {
     ]);
   });
 
+  it('has three past actions: a billed one, a proven one and an estimated one', async () => {
+    const query = '{ recordedActions(first: 5) { nodes { kind stage isHard saved { amount } } } }';
+    const { data } = await ask(query, ready.tokens['atuntaqui']!['coordinator']!);
+    expect(data!['recordedActions'].nodes).toEqual([
+      { kind: 'MACHINE', stage: 'SETTLING', isHard: false, saved: { amount: '90.00' } },
+      { kind: 'PURCHASE', stage: 'CLOSED', isHard: true, saved: { amount: '204.00' } },
+      { kind: 'SALE', stage: 'CLOSED', isHard: false, saved: { amount: '105.00' } },
+    ]);
+  });
+
   it('has a company of oil pressers that passed its votes and owes about 16,000 birr to a founder who left', async () => {
     const { coordinator: asked } = ready.tokens['pressers']!;
     const { data } = await ask(example('how-a-consortium-decided'), asked!, ready.variables);

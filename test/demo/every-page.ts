@@ -38,7 +38,7 @@ export async function visitWith(link: string): Promise<Visitor> {
 }
 
 /** Matches the path of a joint action's main page. */
-const jointAction = /\/(purchase|round|sale|asset|campaign|consortium)_\w+$/;
+const jointAction = /\/(purchase|round|sale|asset|campaign|recorded|consortium)_\w+$/;
 
 export const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/\d+/g, '/$1');
 

@@ -14,6 +14,7 @@ import { shareEquipment } from './play/equipment/story';
 import { foundExportCompany } from './play/export-company/story';
 import { goToFair } from './play/fair';
 import { markShoes } from './play/mark';
+import { recordPastActions } from './play/past-actions';
 import { electLeader, inviteAuditor } from './play/people';
 import { planAhead, prepareRefinery, revisePlan } from './play/programme';
 import { orderSupplies } from './play/rounds';
@@ -105,6 +106,7 @@ async function playAllStories(url: string, directory: string, progress: Progress
   await prepareRefinery(cast, clock.now);
   const auditor = await inviteAuditor(cast, clock, createActor);
   await orderSupplies(consortia.guarantees.cast, clock, progress);
+  await recordPastActions(equipment.cuttingTable.cast, clock);
 
   await waitForReadModels(url);
   return {

@@ -10,7 +10,7 @@ export const greatestHeight = 1_800;
 
 /** Whether this is the first page of a joint action or a consortium. */
 export const isFirstPage = (place: string): boolean =>
-  /^\/\w+\/(purchases|rounds|sales|equipment|campaigns|marks|consortia)\/[a-z]+_\w+(\?for=\w+)?$/.test(place);
+  /^\/\w+\/(purchases|rounds|sales|equipment|campaigns|recorded|marks|consortia)\/[a-z]+_\w+(\?for=\w+)?$/.test(place);
 
 /** The + and − of a quantity and the currencies are fields, and a hidden button only answers the Enter key. */
 const isCounted = (button: Element): boolean => isVisible(button) && !button.closest('.stepper, .as, .hide');

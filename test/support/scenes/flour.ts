@@ -24,3 +24,12 @@ export const flour = (village: Village, changes: object = {}) => ({
   comparisonEvidence: { uri: 'file:receipt.jpg', sha256: 'c'.repeat(64) },
   ...changes,
 });
+
+/** A numbered purchase without papers, as an import enters it. Each number has another total. */
+export const importedFlour = (village: Village, number: number) =>
+  flour(village, {
+    title: `Flour ${number}`,
+    amount: birr(400 + number),
+    evidence: undefined,
+    comparisonEvidence: undefined,
+  });

@@ -57,6 +57,7 @@ import { consortiumSummary } from './consortium/summary';
 import { saleSummary } from './joint-sale/summary';
 import { roundSummary } from './order-round/summary';
 import { markSummary } from './quality-mark/summary';
+import { recordSummary } from './records/summary';
 import { assetSummary } from './shared-asset/summary';
 
 /** The audit pages show a past joint action by its summary. Each key is the prefix of the ids of one kind. */
@@ -66,6 +67,7 @@ const audit = auditPages({
   asset: assetSummary,
   sale: saleSummary,
   campaign: campaignSummary,
+  recorded: recordSummary,
   consortium: consortiumSummary,
   mark: markSummary,
 });

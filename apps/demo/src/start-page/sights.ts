@@ -51,6 +51,13 @@ export function listSights(played: Played): Sight[] {
       path: `/campaigns/${campaignId}`,
     },
     {
+      name: 'recorded',
+      title: 'Record what happened',
+      about: 'Garment makers agreed on a purchase, a sale and a hired machine by phone. Each took one form afterwards.',
+      ...garmentMakers,
+      path: '/recorded',
+    },
+    {
       name: 'consortium',
       title: 'Run a company together',
       about: 'Eight workshops own an export company. It has bought varnish and sold stools. Start its next purchase.',

@@ -1,5 +1,5 @@
 // The campaign of the garment makers: a fair that they attend together.
-const dollars = (amount: number) => ({ amount: amount.toFixed(2), currency: 'USD' });
+export const dollars = (amount: number) => ({ amount: amount.toFixed(2), currency: 'USD' });
 
 /** The fair is in Quito, where Atuntaqui is not known yet. */
 export const fair = {

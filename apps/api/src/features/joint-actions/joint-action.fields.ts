@@ -57,6 +57,9 @@ class JointActionsArgs extends SortedPageArgs {
   @OptionalArg([String], 'Only those of these types, such as "BulkPurchase".')
   types?: string[] | null;
 
+  @OptionalArg(Boolean, 'True to leave out the actions that were recorded afterwards.')
+  withoutRecords?: boolean | null;
+
   @OptionalArg(ActionOrder, 'The order. Absent for the newest first.')
   orderBy?: keyof typeof actionOrders | null;
 }
@@ -121,9 +124,10 @@ function matchesFilter(action: Listed, filter: JointActionsArgs, models: ReadMod
 
 /** Reads a page of each kind's list, and merges them into one page. */
 async function readNewestFirst(viewer: Viewer, filter: JointActionsArgs, page: PageArgs, models: ReadModels) {
-  const { types, supplierId } = filter;
+  const { types, supplierId, withoutRecords } = filter;
   const wantedKinds = kinds()
     .filter(({ type }) => !types?.length || types.includes(type))
+    .filter(({ type }) => !withoutRecords || type !== 'RecordedAction')
     .filter(({ supplierOf }) => !supplierId || supplierOf);
   const pages = await mapAsync(wantedKinds, (kind) => readPageOfKind(kind, viewer, filter, page, models));
   // `since` is the number of a joint action's first event, so a higher number is newer.

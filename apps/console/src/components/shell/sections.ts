@@ -151,7 +151,7 @@ function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | und
 }
 
 const hasAnyAction = (lists: Lists): boolean =>
-  entries.some(({ page, group }) => group === 'actions' && lists[page]?.nodes.length);
+  entries.some(({ page, group }) => group === 'actions' && page !== 'recorded' && lists[page]?.nodes.length);
 
 /** The entries of the navigation for this viewer. Only those that are among `pages` are offered. */
 export async function sectionsFor(visit: MemberVisit, server: Server, pages: readonly string[]): Promise<Section[]> {

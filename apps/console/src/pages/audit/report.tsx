@@ -5,6 +5,7 @@ import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import type { JSX } from 'preact';
 import { loadAll } from '../../api/all';
+import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Checks, Facts, Notice, PrintSheet, Table } from '../../components';
 import { balanceFields, listFigures } from '../../parts/money/balance';
@@ -90,8 +91,12 @@ const totalsDocument = graphql(
 /** For a permit that is limited to some joint actions, the API returns only those. */
 const actionsDocument = graphql(
   `
-    query AuditedActions {
-      jointActions(first: 100) {
+    query AuditedActions($after: String) {
+      jointActions(first: 100, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
         nodes {
           title
           results {
@@ -121,10 +126,8 @@ function listSavingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, 
 
 /** Shows the savings of each joint action. It is for a permit that covers some joint actions, but not the books. */
 async function loadSavingsOfActions(visit: AuditVisit) {
-  const { jointActions } = await visit.query(actionsDocument);
-  const lines = orThrow(jointActions, 'the joint actions').nodes.flatMap(({ title, results }) =>
-    results ? listSavingLines(visit, results, title) : [],
-  );
+  const actions = await loadAll(async (after) => (await visit.query(actionsDocument, { after })).jointActions);
+  const lines = actions.flatMap(({ title, results }) => (results ? listSavingLines(visit, results, title) : []));
   return <Facts of={lines} />;
 }
 

@@ -122,7 +122,7 @@ export const campaignDocument = graphql(
           title
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
     }

@@ -99,7 +99,7 @@ export const consortiumDocument = graphql(
         ...FoundingFields
         ...RejectedPapers
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
     }

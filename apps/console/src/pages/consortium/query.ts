@@ -159,7 +159,7 @@ export const meetingDocument = graphql(
           }
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
     }

@@ -24,7 +24,7 @@ const document = graphql(
       bookSummary @include(if: $keepsBooks) {
         ...BalanceFields
       }
-      running: jointActions(first: 8, stages: [PREPARING, GATHERING, RUNNING, SETTLING]) {
+      running: jointActions(first: 8, stages: [PREPARING, GATHERING, RUNNING, SETTLING], withoutRecords: true) {
         nodes {
           __typename
           id

@@ -116,7 +116,7 @@ export const saleDocument = graphql(
           ...StageFields
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
     }

@@ -247,7 +247,7 @@ const staffDocument = graphql(
           }
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
       suppliers(first: 100, search: $supplier) {

@@ -26,7 +26,7 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
   const plannedActionIds = new Set(activities.flatMap((activity) => activity.actions.map(({ id }) => id)));
   const actionRow = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
     <Task title={title} href={linkTo(folders[__typename], id)} note={result}>
-      <Badge>{t(`programme.actionStages.${stage}`)}</Badge>
+      <Badge>{t(__typename === 'RecordedAction' ? 'recorded.badge' : `programme.actionStages.${stage}`)}</Badge>
     </Task>
   );
   const trainingRows = (belongsHere: (activity: string | null) => boolean) =>

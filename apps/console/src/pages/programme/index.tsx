@@ -78,7 +78,8 @@ async function clusterPage(
   // only if the request is meant for that form.
   const showsPlanForm = isPlanner && tab === 'plan' && asksForPlanForm(visit);
   const people = showsPlanForm ? await loadPeople(visit) : undefined;
-  const jointActions = data.jointActions?.nodes ?? [];
+  const records = data.records?.nodes.filter(({ stage }) => stage === 'SETTLING' || stage === 'CLOSED') ?? [];
+  const jointActions = [...(data.jointActions?.nodes ?? []), ...records];
   const badge = <Badge>{t(`code.${cluster.stage}`)}</Badge>;
   const body = (
     <>

@@ -207,7 +207,18 @@ export const programmeDocument = graphql(
           status
         }
       }
-      jointActions(first: 100, clusterId: $id) {
+      records: jointActions(first: 100, clusterId: $id, types: ["RecordedAction"]) {
+        pageInfo {
+          hasNextPage
+        }
+        nodes {
+          __typename
+          id
+          title
+          stage
+        }
+      }
+      jointActions(first: 100, clusterId: $id, withoutRecords: true) {
         nodes {
           __typename
           id

@@ -76,7 +76,7 @@ export const markDocument = graphql(
           }
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
       waiting: proposals(first: 20, statuses: [OPEN], kinds: [CHANGE], about: $id) {

@@ -95,12 +95,16 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
 }
 
 export function HitRow({ hit: { subject, isSeenAsMember } }: { readonly hit: Hit }) {
-  const { t, linkTo } = useMemberVisit();
+  const { t, format, linkTo } = useMemberVisit();
   if (subject?.__typename === 'Enterprise') return <Member of={subject} />;
   if (subject?.__typename === 'Supplier') return <Supplier of={subject} />;
   if (subject?.__typename === 'MemberInvoice') return <Invoice of={subject} />;
   if (subject?.__typename === 'AccountItem') return <Item of={subject} isSeenAsMember={isSeenAsMember} />;
   if (!subject || !('title' in subject)) return null;
   const folder = folders[subject.__typename];
-  return <Task title={subject.title} note={t(`navigation.to.${folder}`)} href={linkTo(folder, subject.id)} />;
+  const note =
+    subject.__typename === 'RecordedAction'
+      ? joinWithCommas(t('recorded.badge'), format.dayAndYear(subject.happenedAt))
+      : t(`navigation.to.${folder}`);
+  return <Task title={subject.title} note={note} href={linkTo(folder, subject.id)} />;
 }

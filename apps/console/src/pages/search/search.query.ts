@@ -27,6 +27,9 @@ const hitsFields = graphql(`
         ... on JointAction {
           title
         }
+        ... on RecordedAction {
+          happenedAt
+        }
         ... on QualityMark {
           title
         }

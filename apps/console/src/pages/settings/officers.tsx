@@ -70,7 +70,7 @@ const document = graphql(`
         name
       }
     }
-    jointActions(first: 100) {
+    jointActions(first: 100, withoutRecords: true) {
       nodes {
         id
         title

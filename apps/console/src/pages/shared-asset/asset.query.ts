@@ -255,7 +255,7 @@ export const assetDocument = graphql(
           ...WeekFields
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
     }

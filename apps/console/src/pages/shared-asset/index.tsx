@@ -8,6 +8,8 @@ import { isCoordinator, type MemberVisit } from '../../visit';
 import { memberRateInWords } from './tariff';
 import { loadBooks, seesAsOfficer, startButtons, whoseBook } from '../../parts/joint-actions/books';
 import { withHeader } from '../../parts/page-content';
+import { recordColumns } from '../../parts/records/columns';
+import { loadRecordsOfKind, RecordLink } from '../../parts/records/listed';
 import { route, forCoordinators } from '../../page';
 import type { PageContent } from '../../frame';
 
@@ -52,35 +54,46 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
   // officers of its owner.
   const books = await loadBooks(visit);
   const rows = assets.filter((listed) => seesAsOfficer(visit, books, listed.id) || !isCalledOff(listed));
+  const records = await loadRecordsOfKind(visit, 'MACHINE');
   const title = t('equipment.title');
   const addButtons = startButtons(visit, 'equipment', books, isCoordinator(visit));
 
   return withHeader(
     { title, actions: rows.length > 0 && addButtons },
-    <Table
-      name={title}
-      rows={rows}
-      hasSearch={rows.length > 10}
-      empty={
-        <EmptyState icon="equipment" title={t('equipment.empty')} action={addButtons}>
-          {t('equipment.addHelp')}
-        </EmptyState>
-      }
-      columns={{
-        name: {
-          label: t('common.name'),
-          value: 'title',
-          href: (row) => linkTo('equipment', row.id),
-          note: (row) => whoseBook(visit, books, row.id),
-        },
-        price: { label: t('equipment.prices.member'), value: (row) => memberRateInWords(visit, row), place: 'full' },
-        status: {
-          label: t('funding.status'),
-          value: (row) => t(`equipment.phases.${getPhase(row)}`),
-          cell: (row) => <PhaseBadge of={row} />,
-          place: 'key',
-        },
-      }}
-    />,
+    <>
+      <Table
+        name={title}
+        rows={rows}
+        hasSearch={rows.length > 10}
+        empty={
+          <EmptyState icon="equipment" title={t('equipment.empty')} action={addButtons}>
+            {t('equipment.addHelp')}
+          </EmptyState>
+        }
+        columns={{
+          name: {
+            label: t('common.name'),
+            value: 'title',
+            href: (row) => linkTo('equipment', row.id),
+            note: (row) => whoseBook(visit, books, row.id),
+          },
+          price: { label: t('equipment.prices.member'), value: (row) => memberRateInWords(visit, row), place: 'full' },
+          status: {
+            label: t('funding.status'),
+            value: (row) => t(`equipment.phases.${getPhase(row)}`),
+            cell: (row) => <PhaseBadge of={row} />,
+            place: 'key',
+          },
+        }}
+      />
+      <Table
+        id="recorded"
+        title={t('recorded.badge')}
+        rows={records}
+        columns={recordColumns(visit, records)}
+        empty={false}
+      />
+      <RecordLink kind="MACHINE" />
+    </>,
   );
 }

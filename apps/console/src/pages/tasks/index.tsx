@@ -11,6 +11,8 @@ import { entriesPerPage, loadOwnEntries } from '../../parts/approvals/own-entrie
 import { sheetFields, toCodesRequest, type Sheet } from '../../parts/approvals/approve-codes';
 import { ApprovalQueue } from '../../parts/approvals/queue';
 import { isAboutPerson, listRequestsAboutPeople } from './approve-people';
+import { listRecordRequests } from './approve-records';
+import { recordRequestFields, type RecordRequest } from '../../parts/records/request';
 import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { decidedRequests } from './decided';
@@ -23,7 +25,7 @@ import { joinWithCommas } from '../../texts/join';
 const document = graphql(
   `
     query Approvals {
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
         person {
           id
@@ -41,12 +43,15 @@ const document = graphql(
           }
         }
       }
+      records: proposals(aboutRecords: true) {
+        ...RecordRequestFields
+      }
       signInSheets {
         ...SheetFields
       }
     }
   `,
-  [proposalFields, sheetFields],
+  [proposalFields, recordRequestFields, sheetFields],
 );
 
 const othersDocument = graphql(
@@ -55,7 +60,7 @@ const othersDocument = graphql(
       stuck {
         ...OthersTaskFields
       }
-      proposals(first: 50, statuses: [OPEN]) {
+      proposals(first: 50, statuses: [OPEN], aboutRecords: false) {
         id
         kind
         noApprover
@@ -97,7 +102,7 @@ function readSkippedEntries({ address }: MemberVisit): number {
 }
 
 interface TaskCounts {
-  readonly approvals: readonly Proposal[];
+  readonly approvals: readonly Partial<Pick<Proposal, 'id' | 'samePaper'>>[];
   readonly otherTasks: number;
   /** Whether more proposals may wait than the API has listed. */
   readonly isTruncated: boolean;
@@ -114,8 +119,9 @@ function summarise({ t }: MemberVisit, { approvals, otherTasks, isTruncated }: T
 
 async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { proposals, signInSheets } = await visit.query(document);
-  const approvals = (proposals ?? []).filter(hasCard);
+  const { proposals, records, signInSheets } = await visit.query(document);
+  const withCards = (proposals ?? []).filter(hasCard);
+  const approvals = [...withCards, ...(records ?? [])];
   const approvalIds = new Set(approvals.map(({ id }) => id));
   // A proposal with a card is not listed among the other tasks again.
   const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !approvalIds.has(subject?.id ?? ''));
@@ -125,7 +131,7 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isTruncated })} />
-      <Approvals all={approvals} sheets={signInSheets ?? []} waiting={waiting} />
+      <Approvals all={withCards} records={records ?? []} sheets={signInSheets ?? []} waiting={waiting} />
       {(toDos.length > 0 || approvals.length === 0) && (
         <Card title={approvals.length > 0 && t('tasks.others')} isFlush>
           <ToDos all={toDos} />
@@ -139,12 +145,13 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
 
 interface ApprovalsProps {
   readonly all: readonly Proposal[];
+  readonly records: readonly RecordRequest[];
   readonly sheets: readonly Sheet[];
   readonly waiting: readonly Waiting[];
 }
 
-/** Requests about people come first, then those for sign-in codes, and then all others. */
-function Approvals({ all, sheets, waiting }: ApprovalsProps) {
+/** Requests about people come first, then those for sign-in codes, then all others, and last the recorded actions. */
+function Approvals({ all, records, sheets, waiting }: ApprovalsProps) {
   const visit = useMemberVisit();
   const aboutPeople = all.filter(isPersonToApprove);
   const forCodes = all.filter(({ kind }) => kind === 'SIGN_IN');
@@ -153,6 +160,7 @@ function Approvals({ all, sheets, waiting }: ApprovalsProps) {
     ...listRequestsAboutPeople(visit, { proposals: aboutPeople, sheets }),
     ...forCodes.map((proposal) => toCodesRequest(visit, proposal, sheets)),
     ...listRequests(visit, remaining, (proposal) => <ProposalContext proposal={proposal} waiting={waiting} />),
+    ...listRecordRequests(visit, records),
   ];
   return <ApprovalQueue requests={requests} mostCards={3} subjectOf={({ id }) => findPlace(waiting, id)?.title} />;
 }

@@ -83,9 +83,15 @@ interface CardProps {
   readonly proposal: Proposal;
   /** Beside the changes, such as a link to the joint action. */
   readonly aside?: ComponentChildren;
+  /** Replaces the question that follows from the proposal's kind. */
+  readonly title?: string;
+  /** The name of its paper. */
+  readonly paper?: string;
+  /** A further warning. */
+  readonly doubt?: ComponentChildren;
 }
 
-export function ApprovalCard({ proposal, aside }: CardProps) {
+export function ApprovalCard({ proposal, aside, doubt, ...words }: CardProps) {
   const visit = useVisit();
   const { t, format } = visit;
   // An `obstacle` is the reason why the proposal can't be approved at present.
@@ -101,10 +107,11 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
     <Approval
       proposal={proposal}
       title={title}
+      {...words}
       aside={aside}
       pricesOf={setsPrices ? getAction(proposal)?.id : undefined}
       isImpossible={Boolean(obstacle)}
-      isDoubtful={warnings.length > 0 || isDearer(changes ?? [])}
+      isDoubtful={warnings.length > 0 || Boolean(doubt) || isDearer(changes ?? [])}
       {...(invoiceNumber && { paper: t('approval.invoicePaper', { number: invoiceNumber }) })}
       {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
     >
@@ -113,6 +120,7 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
           {format.refusal(obstacle)}
         </Notice>
       )}
+      {doubt}
       <Warnings of={{ warnings }} />
       <Changes of={{ changes: shownChanges }} stated={stated} />
       {unchangedTerms.length > 0 && <small>{t('approval.otherTermsStay')}</small>}

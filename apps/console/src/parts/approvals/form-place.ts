@@ -50,6 +50,8 @@ const formsOfAssociation: Readonly<Record<string, readonly string[]>> = {
  * add a second record. A correction is entered again on the row of the record that it corrects.
  */
 export function linkToForm({ linkTo }: MemberVisit, entry: Entry): string | undefined {
+  if (entry.mutation === 'recordJointAction' && entry.recordedAction?.phase !== 'RECORDED')
+    return withQuery(linkTo('recorded', 'new'), { corrects: entry.recordedAction?.id ?? '' });
   if (entry.isCorrection) return undefined;
   const mutation = entry.mutation ?? '';
   const actionPath = getDecisionPath(entry);

@@ -1,4 +1,5 @@
 // The lists of purchases, sales, campaigns and consortia.
+import { orderBy } from 'es-toolkit';
 import type { TadaDocumentNode } from 'gql.tada';
 import { loadAll, type Connection } from '../../api/all';
 import { EmptyState, Table, type IconName } from '../../components';
@@ -8,6 +9,7 @@ import { mayPropose, type MemberVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 import { loadBooks, seesAsOfficer, startButtons, whoseBook, type Books } from './books';
 import { PeriodForm, readPeriod } from '../pickers/period';
+import { loadRecordsOfKind, nameParty, RecordLink } from '../records/listed';
 import { withHeader } from '../page-content';
 
 interface ListedAction {
@@ -17,6 +19,8 @@ interface ListedAction {
   readonly isOver: boolean;
   /** Set if it was called off before it bound anybody. Only officers see it then. */
   readonly isCalledOff?: boolean;
+  readonly isRecorded?: boolean;
+  /** For a recorded action, this is the day on which it happened. */
   readonly openedAt?: string;
   readonly supplier?: string | null | undefined;
   readonly dueAt?: StageProgress['dueAt'];
@@ -34,6 +38,24 @@ export function toListRow<Row extends { readonly phase: string }>(
 
 type Kind = 'purchases' | 'sales' | 'campaigns' | 'consortia';
 
+const recordKinds = { purchases: 'PURCHASE', sales: 'SALE', campaigns: 'CAMPAIGN' } as const;
+
+/** Adds the actions of this kind that were recorded afterwards, in the order of their days. */
+async function withRecords(visit: MemberVisit, kind: Kind, actions: readonly ListedAction[]) {
+  const records = kind === 'consortia' ? [] : await loadRecordsOfKind(visit, recordKinds[kind]);
+  if (records.length === 0) return actions;
+  const rows = records.map((record): ListedAction => ({
+    id: record.id,
+    title: record.title,
+    stage: visit.t('recorded.badge'),
+    isOver: true,
+    isRecorded: true,
+    openedAt: record.happenedAt,
+    supplier: kind === 'purchases' ? nameParty(visit, record) : undefined,
+  }));
+  return orderBy([...actions, ...rows], ['openedAt'], ['desc']);
+}
+
 /** The page with all joint actions of one kind. */
 export const jointActionList =
   <Row,>(
@@ -47,7 +69,7 @@ export const jointActionList =
     const books = kind === 'consortia' ? [] : await loadBooks(visit);
     const rows = nodes.map((row) => describe(row, visit));
     const visibleRows = rows.filter(({ id, isCalledOff }) => !isCalledOff || seesAsOfficer(visit, books, id));
-    return listPage(visit, kind, icon, visibleRows, books);
+    return listPage(visit, kind, icon, await withRecords(visit, kind, visibleRows), books);
   };
 
 /** A longer list gets a search, filters and a choice of period. */
@@ -85,6 +107,7 @@ function listPage(
     { title, actions: buttons },
     <>
       {isLong && hasOpeningDates && <PeriodForm />}
+      {kind !== 'consortia' && <RecordLink kind={recordKinds[kind]} />}
       <Table
         name={title}
         rows={[...running, ...ended]}
@@ -94,7 +117,7 @@ function listPage(
           title: {
             label: t('common.title'),
             value: 'title',
-            href: (action) => linkTo(kind, action.id),
+            href: (action) => linkTo(action.isRecorded ? 'recorded' : kind, action.id),
             note: ({ id, dueAt }) =>
               joinWithDots(
                 whoseBook(visit, books, id),

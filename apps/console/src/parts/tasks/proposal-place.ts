@@ -13,8 +13,8 @@ function findFunded(subject: Proposal['subject']) {
 }
 
 /** The joint action or quality mark that a proposal is about. */
-const findAction = ({ purchase, round, sale, consortium, campaign, asset, mark, subject }: Proposal) =>
-  purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark ?? findFunded(subject);
+const findAction = ({ purchase, round, sale, consortium, campaign, asset, mark, recordedAction, subject }: Proposal) =>
+  purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark ?? recordedAction ?? findFunded(subject);
 
 interface Titled {
   readonly title: string;

@@ -68,6 +68,12 @@ export const proposalTaskFields = graphql(`
         title
       }
     }
+    recordedAction {
+      __typename
+      id
+      title
+      phase
+    }
     mark {
       __typename
       id
@@ -128,6 +134,9 @@ export const toDoFields = graphql(
           }
         }
         ... on Consortium {
+          title
+        }
+        ... on RecordedAction {
           title
         }
         ... on QualityMark {

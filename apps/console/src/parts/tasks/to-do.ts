@@ -29,6 +29,7 @@ const icons: Readonly<Partial<Record<string, IconName>>> = {
   OrderRound: 'basket',
   Proposal: 'paper',
   QualityMark: 'audit',
+  RecordedAction: 'clock',
   SharedAsset: 'equipment',
   SupplyAgreement: 'basket',
 };
@@ -39,12 +40,19 @@ const groups = [
   { name: 'codes', title: 'people.confirm.kinds.SIGN_IN', path: ['tasks'], icon: 'phone' },
   { name: 'payments', title: 'task.confirmPayments', path: ['money', 'confirm'], icon: 'money' },
   { name: 'reversals', title: 'task.confirmReversals', path: ['money', 'confirm'], icon: 'money' },
+  { name: 'records', title: 'task.approveRecords', path: ['tasks'], icon: 'clock' },
 ] as const;
 
 const kindsAboutPeople = ['CONTACT', 'CORRECTION', 'LOGIN', 'MANDATE', 'ROLE'];
 
 const findTerm = ({ subject }: Waiting, name: string): string | undefined =>
   subject?.__typename === 'Proposal' ? subject.terms.find(({ field }) => field === name)?.value : undefined;
+
+/** Whether the task is to approve a new record. A delegate who stands in does not get the record itself. */
+export function isAboutNewRecord({ subject }: Waiting): boolean {
+  if (subject?.__typename !== 'Proposal' || subject.kind !== 'CHANGE') return false;
+  return subject.terms[0]?.value === 'RecordJointAction' && subject.recordedAction?.phase !== 'RECORDED';
+}
 
 /** How many people would get a code to sign in. */
 const countCodes = (task: Waiting): number => Number(findTerm(task, 'people'));
@@ -58,6 +66,7 @@ function findGroup(task: Waiting): (typeof groups)[number]['name'] | 'refunds' |
     return isRefund ? 'refunds' : undefined;
   }
   if (subject?.__typename !== 'Proposal') return undefined;
+  if (isAboutNewRecord(task)) return 'records';
   if (subject.kind === 'PAYMENT') return findTerm(task, 'kind') === 'REVERSAL' ? 'reversals' : 'payments';
   if (subject.kind === 'SIGN_IN' && countCodes(task) > 0) return 'codes';
   return kindsAboutPeople.includes(subject.kind) ? 'people' : undefined;

@@ -182,7 +182,7 @@ export const memberDocument = graphql(
           }
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
     }

@@ -213,7 +213,7 @@ export const staffDocument = graphql(
           }
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
       suppliers(first: 100, search: $supplier, isBuyer: false) {

@@ -142,7 +142,7 @@ export const agreementDocument = graphql(
           }
         }
       }
-      proposals {
+      proposals(aboutRecords: false) {
         ...ProposalFields
       }
     }

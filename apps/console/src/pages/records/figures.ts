@@ -1,0 +1,78 @@
+// The figures of one version of a record, as its page and a replay show them.
+import { present, type TableColumns } from '../../components';
+import type { SummaryFigure } from '../../parts/joint-actions/summary';
+import { nameColumn } from '../../parts/members/member-column';
+import { isAboveZero } from '../../parts/money/amounts';
+import { nameParty } from '../../parts/records/listed';
+import { joinWithCommas } from '../../texts/join';
+import type { Visit } from '../../visit';
+import type { Part, Version } from './query';
+
+export function listRecordFigures(visit: Visit, version: Version): SummaryFigure[] {
+  const { t, format } = visit;
+  const { kind, priceAlone, unit, comparedAt, approvedAt } = version;
+  const price = priceAlone && format.money(priceAlone);
+  const approvers = format.list(version.approvers.map(format.name));
+  return present<SummaryFigure>([
+    [t('recorded.page.happenedAt'), format.dayAndYear(version.happenedAt)],
+    [t(kind === 'SALE' ? 'recorded.page.buyer' : 'common.supplier'), nameParty(visit, version)],
+    [t('recorded.page.partyMember', { kind }), version.partyMember && format.name(version.partyMember)],
+    [t('recorded.kinds.MACHINE'), version.machine?.title],
+    [t('common.invoiceNumber'), version.reference],
+    [t('recorded.page.total'), version.total],
+    [t('recorded.page.costs', { kind }), version.costs],
+    [t('recorded.page.tax'), version.tax],
+    [t('recorded.page.grant'), version.grant],
+    price && [t('recorded.page.priceAlone'), unit ? t('common.currencyPerUnit', { currency: price, unit }) : price],
+    comparedAt && [t('recorded.page.comparedAt'), format.dayAndYear(comparedAt)],
+    [t('navigation.to.money'), t(`recorded.page.settlement.${version.settlement}`)],
+    [t('recorded.page.enteredBy'), joinWithCommas(format.name(version.enteredBy), format.day(version.enteredAt))],
+    approvedAt && [t('common.approvedBy'), joinWithCommas(approvers, format.day(approvedAt))],
+  ]);
+}
+
+export const getQuantity = ({ unit }: Version, quantity: string | null) =>
+  quantity && (unit ? { value: quantity, unit } : Number(quantity));
+
+/** Lists the days on which a member used the machine, each with its hours. */
+export function listUses({ format }: Visit, { rows }: Version, { enterprise }: Part): string {
+  const uses = rows.filter((row) => row.usedAt && row.enterprise?.id === enterprise?.id);
+  const describe = (day: string, hours: string | null) => (hours ? `${day} (${format.number(hours)})` : day);
+  return joinWithCommas(...uses.map(({ usedAt, quantity }) => usedAt && describe(format.shortDay(usedAt), quantity)));
+}
+
+/** A part to which its member objects saves nothing, until officers have answered. */
+export const getCountedSaving = ({ answer, saved }: Part) => (answer === 'OBJECTED' ? null : saved);
+
+export const answerTones = { NONE: undefined, CONFIRMED: 'good', OBJECTED: 'bad', UPHELD: undefined } as const;
+
+export function partColumns(visit: Visit, version: Version): TableColumns<Part> {
+  const { t } = visit;
+  const { kind, parts } = version;
+  const isCompared = parts.some(({ alone }) => alone);
+  return {
+    member: { ...nameColumn(visit), note: (part) => listUses(visit, version, part) },
+    quantity: parts.some(({ quantity }) => quantity) && {
+      label: t('common.quantity'),
+      value: ({ quantity }) => getQuantity(version, quantity),
+      total: true,
+    },
+    amount: { label: t('recorded.page.cost', { kind }), value: 'amount', total: true },
+    tax: parts.some(({ tax }) => isAboveZero(tax)) && { label: t('recorded.page.tax'), value: 'tax', total: true },
+    grant: parts.some(({ subsidy }) => isAboveZero(subsidy)) && {
+      label: t('recorded.page.grant'),
+      value: 'subsidy',
+      total: true,
+    },
+    alone: isCompared && { label: t('recorded.page.alone'), value: 'alone', total: true },
+    saved: isCompared && { label: t('recorded.page.saved', { kind }), value: getCountedSaving, total: true },
+    answer: parts.some(({ answer }) => answer !== 'NONE') && {
+      label: t('recorded.page.answer'),
+      value: ({ answer }) => t(`recorded.answers.${answer}`),
+      tone: ({ answer }) => answerTones[answer],
+      note: ({ objection }) => objection,
+      place: 'full',
+      isSelfExplanatory: true,
+    },
+  };
+}

@@ -1,0 +1,98 @@
+// Officers enter a member's objection from paper, and answer objections by correcting or upholding the record.
+import { flattenObject, pickBy } from 'es-toolkit';
+import { withQuery } from '../../address/with-query';
+import { Checkbox, Hidden, Input, LinkButton, MenuForm, Row } from '../../components';
+import { NextStepCard } from '../../parts/tasks/next-steps';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import type { Corrected } from './form/correction';
+import type { Part, RecordProps } from './query';
+
+export const linkToCorrection = ({ linkTo }: MemberVisit, id: string): string =>
+  withQuery(linkTo('recorded', 'new'), { corrects: id });
+
+export function ObjectionFromPaper({ record, part }: RecordProps & { readonly part: Part }) {
+  const { t, format } = useMemberVisit();
+  const { answer, objectUntil, enterprise } = part;
+  if (answer === 'OBJECTED' || answer === 'UPHELD' || !objectUntil || objectUntil < format.now) return null;
+  return (
+    <MenuForm
+      title={t('recorded.page.enterObjection')}
+      mutation="objectToRecordedAction"
+      values={{ recordId: record.id, enterpriseId: enterprise?.id }}
+    >
+      <Input name="reason" label={t('recorded.page.whatIsWrong')} />
+      <Input name="evidence" label={t('recorded.page.signedObjection')} required />
+    </MenuForm>
+  );
+}
+
+/** To uphold a record, an officer states it again as it is. Returns the fields of that form. */
+function restate({ format }: Visit, record: Corrected, currency: string): Record<string, string> {
+  const { kind, title, happenedAt, partyName, reference, unit, comparedAt, settlement } = record;
+  const typed = (money: { readonly amount: string } | null) =>
+    money && { amount: format.typed(money.amount), currency };
+  const cited = (paper: Corrected['evidence']) => paper?.uri && { uri: paper.uri, sha256: paper.sha256 };
+  const input = {
+    ...{ kind, title, happenedAt, partyName, reference, unit, comparedAt, settlement },
+    seenVersion: record.version,
+    clusterId: record.cluster?.id,
+    supplierId: record.supplier?.id,
+    partyMemberId: record.partyMember?.id,
+    machineId: record.machine?.id,
+    amount: typed(record.amount),
+    costs: typed(record.costs),
+    tax: typed(record.tax),
+    grant: typed(record.grant),
+    priceAlone: typed(record.priceAlone),
+    evidence: cited(record.evidence),
+    comparisonEvidence: cited(record.comparisonEvidence),
+    rows: record.rows.map(({ enterprise, usedAt, quantity, amount, alone }) => ({
+      enterpriseId: enterprise?.id,
+      usedAt,
+      quantity: quantity && format.typed(quantity),
+      amount: typed(amount),
+      alone: typed(alone),
+    })),
+  };
+  return pickBy(flattenObject(input), Boolean);
+}
+
+export function AnswerObjections({ record, statement }: RecordProps & { readonly statement: Corrected }) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const { objections } = statement;
+  const quote = ({ enterprise, objection }: (typeof objections)[number]) => (
+    <>
+      <b>{format.name(enterprise)}</b> {objection && <q>{objection}</q>}
+    </>
+  );
+  return (
+    <NextStepCard title={t('step.recordJointAction.title')} note={t('recorded.page.answerHelp')}>
+      {objections.map((objection) => (
+        <p>{quote(objection)}</p>
+      ))}
+      <Row>
+        <LinkButton href={linkToCorrection(visit, record.id)} look="primary">
+          {t('recorded.page.correct')}
+        </LinkButton>
+        <MenuForm
+          title={t('recorded.page.uphold')}
+          note={t('recorded.page.upholdHelp')}
+          mutation="recordJointAction"
+          values={{ corrects: record.id }}
+          unguarded="confirmsShown"
+          submit={t('common.sendForApproval')}
+          done={t('frame.saved')}
+          button="plain"
+        >
+          <Hidden values={restate(visit, statement, record.currency)} />
+          {objections.map((objection) => (
+            <Checkbox name="upholds" value={objection.enterprise?.id ?? ''} checked>
+              {quote(objection)}
+            </Checkbox>
+          ))}
+        </MenuForm>
+      </Row>
+    </NextStepCard>
+  );
+}

@@ -1,0 +1,70 @@
+// A member's own part in a record, which it can confirm or object to.
+import { maySend } from '../../api/mutations';
+import { Button, Card, Facts, Input, MenuForm, MutationForm, Notice, RestsOn, Row } from '../../components';
+import { writeValue } from '../../components/table/columns';
+import { isAboveZero } from '../../parts/money/amounts';
+import { useVisit } from '../../visit';
+import { answerTones, getQuantity, listUses } from './figures';
+import type { Part, RecordProps } from './query';
+
+type PartProps = RecordProps & { readonly part: Part };
+
+export function OwnPart({ record, part }: PartProps) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  return (
+    <Card title={t('recorded.page.yourPart')}>
+      <Facts
+        of={[
+          [t('common.quantity'), writeValue(getQuantity(record, part.quantity), format)],
+          [t('common.date'), listUses(visit, record, part)],
+          [t('recorded.page.cost', { kind: record.kind }), part.amount],
+          isAboveZero(part.tax) && [t('recorded.page.tax'), part.tax],
+          isAboveZero(part.subsidy) && [t('recorded.page.grant'), part.subsidy],
+          [t('recorded.page.alone'), part.alone],
+        ]}
+      />
+      {record.phase === 'RECORDED' && <Answer record={record} part={part} />}
+    </Card>
+  );
+}
+
+function Answer({ record, part }: PartProps) {
+  const { t, format } = useVisit();
+  const { answer, objection, objectUntil, enterprise, ...figures } = part;
+  const values = { recordId: record.id, enterpriseId: enterprise?.id };
+  const mayObject = answer !== 'OBJECTED' && maySend(record, 'objectToRecordedAction');
+  const isUnanswered = answer === 'NONE';
+  return (
+    <>
+      {isUnanswered ? (
+        mayObject && objectUntil && <p>{t('recorded.page.objectUntil', { day: format.lastDay(objectUntil) })}</p>
+      ) : (
+        <Notice tone={answerTones[answer]}>
+          {t(`recorded.ownAnswers.${answer}`)} {answer !== 'CONFIRMED' && objection && <q>{objection}</q>}
+        </Notice>
+      )}
+      <Row>
+        {answer !== 'CONFIRMED' && maySend(record, 'confirmRecordedAction') && (
+          <MutationForm mutation="confirmRecordedAction" values={values}>
+            <RestsOn facts={[figures, record.settlement, record.happenedAt]} />
+            <Button look={isUnanswered ? 'primary' : undefined}>
+              {t(answer === 'OBJECTED' ? 'recorded.page.confirmAfterAll' : 'recorded.page.confirm')}
+            </Button>
+          </MutationForm>
+        )}
+        {mayObject && (
+          <MenuForm
+            title={t('recorded.page.object')}
+            note={t('recorded.page.objectHelp', { settlement: record.settlement })}
+            mutation="objectToRecordedAction"
+            values={values}
+            button={isUnanswered ? 'plain' : undefined}
+          >
+            <Input name="reason" label={t('recorded.page.whatIsWrong')} />
+          </MenuForm>
+        )}
+      </Row>
+    </>
+  );
+}

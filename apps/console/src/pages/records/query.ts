@@ -1,0 +1,71 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { moneyFields } from '../../parts/joint-actions/summary';
+import { recordRequestFields } from '../../parts/records/request';
+import { dueFields } from '../../parts/tasks/due';
+
+/** A record and its earlier versions have the same fields, but share no GraphQL type. */
+const versionFields = `
+  kind title happenedAt partyName reference unit comparedAt settlement isHard enteredAt approvedAt
+  supplier { name } partyMember { name } machine { title } enteredBy { name } approvers { name }
+  costs { ...MoneyFields } tax { ...MoneyFields } grant { ...MoneyFields } total { ...MoneyFields }
+  saved { ...MoneyFields } priceAlone { amount currency } evidence { path } comparisonEvidence { path }
+  rows { enterprise { id } usedAt quantity }
+  parts {
+    enterprise { id name } quantity answer objection objectUntil
+    amount { ...MoneyFields } tax { ...MoneyFields } subsidy { ...MoneyFields }
+    alone { ...MoneyFields } saved { ...MoneyFields }
+  }
+`;
+
+export const shownRecordFields = graphql(
+  `
+    fragment ShownRecordFields on RecordedAction {
+      id phase currency withdrawnAt withdrawalReason
+      ${versionFields}
+      earlierVersions { ${versionFields} }
+    }
+  ` as const,
+  [moneyFields],
+);
+
+export const recordDocument = graphql(
+  `
+    query RecordPage($id: ID!, $firm: ID) {
+      recordedAction(id: $id) {
+        ...ShownRecordFields
+        ...DueFields
+        proof
+        viewerActions(enterpriseId: $firm) {
+          command
+          refusal {
+            code
+          }
+        }
+        proposals {
+          ...RecordRequestFields
+          mayWithdraw
+          mayReject
+          noApprover
+        }
+      }
+      toDecide: proposals(aboutRecords: true, about: $id) {
+        id
+      }
+      rejected: proposals(statuses: [REJECTED], about: $id, first: 1) {
+        reason
+        isWithdrawn
+      }
+    }
+  `,
+  [shownRecordFields, dueFields, recordRequestFields],
+);
+
+export type RecordData = ResultOf<typeof recordDocument>;
+export type ShownRecord = NonNullable<RecordData['recordedAction']>;
+export type Version = ShownRecord['earlierVersions'][number];
+export type Part = Version['parts'][number];
+
+export interface RecordProps {
+  readonly record: ShownRecord;
+}

@@ -1,0 +1,112 @@
+// `/recorded/<id>`: a record with all its parts for officers and auditors, and with its own part for a member.
+import { maySend } from '../../api/mutations';
+import { Badge, Card, MenuFormWithReason, MenuLink, Notice, Table } from '../../components';
+import type { PageContent } from '../../frame';
+import { withHeader } from '../../parts/page-content';
+import { mayRecord, nameParty } from '../../parts/records/listed';
+import { RecordApprovalCard } from '../../parts/records/request';
+import { Waiting } from '../../parts/tasks/due';
+import { joinWithDots } from '../../texts/join';
+import { isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { getCountedSaving, partColumns } from './figures';
+import { loadCorrected } from './form/correction';
+import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './objections';
+import { OwnPart } from './own-part';
+import { recordDocument, type RecordProps, type ShownRecord } from './query';
+import { Ending, Saving, WaitingRequest } from './standing';
+import { EarlierVersions, Statement } from './versions';
+
+export async function recordPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format, linkTo } = visit;
+  const firm = isStaff(visit) ? undefined : visit.firm;
+  const data = await visit.query(recordDocument, { id, firm: firm?.id ?? null });
+  const { recordedAction: record, toDecide } = data;
+  // A delegate who stands in sees a new record only on its card.
+  if (!record) return toDecide?.length ? { title: '', body: null, movedTo: linkTo('tasks') } : undefined;
+  const [request] = record.proposals;
+  const approvalCard = request && Boolean(toDecide?.length) && <RecordApprovalCard of={request} />;
+  const header = {
+    back: [linkTo('recorded'), t('navigation.to.recorded')] as const,
+    title: record.title,
+    note: joinWithDots(t(`recorded.kinds.${record.kind}`), nameParty(visit, record), format.day(record.happenedAt)),
+    badge: <Badge>{t('recorded.badge')}</Badge>,
+    isNarrow: Boolean(firm),
+  };
+  if (approvalCard && record.phase === 'WAITING') return withHeader(header, approvalCard);
+  return withHeader(
+    header,
+    <>
+      <Ending record={record} rejected={data.rejected} />
+      {approvalCard}
+      {!firm && <Waiting of={record} />}
+      {request && !approvalCard && <WaitingRequest of={request} />}
+      {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
+      <Card title={t('common.details')}>
+        <Statement of={record} />
+      </Card>
+      <EarlierVersions record={record} />
+    </>,
+  );
+}
+
+function ForMember({ record, firm }: RecordProps & { readonly firm: Firm }) {
+  const { t } = useMemberVisit();
+  const part = record.parts.find(({ enterprise }) => enterprise?.id === firm.id);
+  if (!part) return <Notice>{t('recorded.page.noPart')}</Notice>;
+  return (
+    <>
+      <Saving record={record} saved={getCountedSaving(part)} />
+      <OwnPart record={record} part={part} />
+    </>
+  );
+}
+
+/** A longer table of members gets a search. */
+const longestShortTable = 20;
+
+async function forOfficers(visit: MemberVisit, record: ShownRecord) {
+  const { phase, parts, proposals } = record;
+  const takesObjections = mayRecord(visit) && phase === 'RECORDED';
+  const needsAnswer = takesObjections && proposals.length === 0 && parts.some(({ answer }) => answer === 'OBJECTED');
+  const statement = needsAnswer && (await loadCorrected(visit, record.id));
+  return (
+    <>
+      {statement && <AnswerObjections record={record} statement={statement} />}
+      <Saving record={record} saved={record.saved} />
+      <Table
+        title={visit.t('common.members')}
+        rows={parts}
+        columns={partColumns(visit, record)}
+        hasSearch={parts.length > longestShortTable}
+        menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
+        empty={false}
+      />
+      {mayRecord(visit) && <CorrectOrWithdraw record={record} />}
+    </>
+  );
+}
+
+function CorrectOrWithdraw({ record }: RecordProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { id, phase, settlement, proposals } = record;
+  // Only one change waits at a time, and only its sender can replace it.
+  const mayCorrect = proposals.every(({ mayWithdraw, mutation }) => mayWithdraw && mutation === 'recordJointAction');
+  const hasEnded = phase === 'REJECTED' || phase === 'WITHDRAWN';
+  return (
+    <>
+      {mayCorrect && (
+        <MenuLink href={linkToCorrection(visit, id)} label={t(hasEnded ? 'ownEntries.again' : 'mend.correct')} />
+      )}
+      {proposals.length === 0 && maySend(record, 'withdrawRecordedAction') && (
+        <MenuFormWithReason
+          title={t('mend.withdraw')}
+          note={t('recorded.page.withdrawHelp', { settlement })}
+          mutation="withdrawRecordedAction"
+          values={{ recordId: id }}
+          isDangerous
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+// Where a record stands: what waits for approval, why it has ended, and what it saved.
+import { Card, Notice, Stat, Stats } from '../../components';
+import { Changes } from '../../parts/approvals/changes';
+import { Warnings } from '../../parts/approvals/warnings';
+import { WithdrawOrReject } from '../../parts/approvals/withdraw-or-reject';
+import { isAboveZero } from '../../parts/money/amounts';
+import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
+import { useVisit } from '../../visit';
+import type { RecordData, RecordProps, ShownRecord } from './query';
+import { Papers } from './versions';
+
+/** A request, for somebody who can't approve it. The page itself shows the figures of a new record. */
+export function WaitingRequest({ of: request }: { readonly of: ShownRecord['proposals'][number] }) {
+  const { t, format } = useVisit();
+  const sort = getRequestSort(request);
+  const byline = t('decision.from', {
+    name: format.name(request.proposedBy),
+    day: format.shortDay(request.proposedAt),
+  });
+  return (
+    <>
+      {request.noApprover && <Notice tone="bad">{t('frame.noApprover')}</Notice>}
+      <ApprovalsSoFar of={request} />
+      <SimilarActions of={request} />
+      <Warnings of={request} />
+      {sort !== 'entry' && (
+        <Card title={t(`recorded.waiting.${sort}`)} note={byline}>
+          <Changes of={request} stated={['command']} />
+          <Papers of={request} />
+          <small>{t('recorded.page.countsUntil')}</small>
+        </Card>
+      )}
+      <WithdrawOrReject proposal={request} title={t('decision.withdrawRequest')} />
+    </>
+  );
+}
+
+export function Ending({ record, rejected }: RecordProps & Pick<RecordData, 'rejected'>) {
+  const { t, format } = useVisit();
+  const { phase, withdrawnAt, withdrawalReason } = record;
+  if (withdrawnAt)
+    return <Notice title={t('recorded.page.withdrawn', { day: format.day(withdrawnAt) })}>{withdrawalReason}</Notice>;
+  if (phase !== 'REJECTED') return null;
+  const [rejection] = rejected ?? [];
+  return <Notice title={t('recorded.page.rejected')}>{!rejection?.isWithdrawn && rejection?.reason}</Notice>;
+}
+
+/** Shows the saving of all members or of one, and why it is proven or estimated. */
+export function Saving({ record, saved }: RecordProps & Pick<ShownRecord, 'saved'>) {
+  const { t } = useVisit();
+  const { kind, phase, proof } = record;
+  if (phase === 'REJECTED' || phase === 'WITHDRAWN') return null;
+  const reason = t(`recorded.proof.${proof}`);
+  if (!saved) return proof === 'NOT_COMPARED' ? <Notice>{reason}</Notice> : null;
+  const isSaved = phase === 'RECORDED' && isAboveZero(saved);
+  return (
+    <Stats isLarge>
+      <Stat label={t('recorded.page.saved', { kind })} value={saved} note={reason} isSaved={isSaved} />
+    </Stats>
+  );
+}

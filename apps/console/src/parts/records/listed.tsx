@@ -1,0 +1,97 @@
+// Recorded actions as rows: of their own list, and of the lists of purchases, sales, campaigns and equipment.
+import { orderBy } from 'es-toolkit';
+import { loadAll } from '../../api/all';
+import { graphql, type ResultRow } from '../../api/graphql';
+import { withQuery } from '../../address/with-query';
+import { MenuLink } from '../../components';
+import { uses } from '../../components/shell/sections';
+import { isStaff, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { moneyFields } from '../joint-actions/summary';
+
+const document = graphql(
+  `
+    query ListRecords($after: String, $kind: RecordedActionKind, $isForFirm: Boolean!) {
+      recordedActions(first: 100, after: $after, kind: $kind) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          id
+          kind
+          title
+          phase
+          happenedAt
+          reference
+          isHard
+          partyName
+          supplier {
+            name
+          }
+          partyMember {
+            name
+          }
+          total {
+            ...MoneyFields
+          }
+          saved {
+            ...MoneyFields
+          }
+          answers: parts @skip(if: $isForFirm) {
+            answer
+          }
+          parts @include(if: $isForFirm) {
+            answer
+            enterprise {
+              id
+            }
+            amount {
+              ...MoneyFields
+            }
+            saved {
+              ...MoneyFields
+            }
+          }
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+
+export type ListedRecord = ResultRow<typeof document, 'recordedActions'>;
+type Kind = ListedRecord['kind'];
+
+/** Gives the record a member's own figures in place of the totals. Returns nothing if the member had no part. */
+function keepOwnPart(record: ListedRecord, firmId: string): ListedRecord[] {
+  const part = record.parts?.find(({ enterprise }) => enterprise?.id === firmId);
+  if (!part || record.phase === 'WAITING' || record.phase === 'REJECTED') return [];
+  return [{ ...record, total: part.amount, saved: part.answer === 'OBJECTED' ? null : part.saved, answers: [part] }];
+}
+
+/** Loads the records by the day on which they happened, the latest first. A member gets those in which it took part. */
+export async function loadRecords(visit: MemberVisit, kind: Kind | null = null): Promise<ListedRecord[]> {
+  if (!uses(visit, 'recorded')) return [];
+  const firm = isStaff(visit) ? undefined : visit.firm;
+  const filter = { kind, isForFirm: Boolean(firm) };
+  const records = await loadAll(async (after) => (await visit.query(document, { after, ...filter })).recordedActions);
+  return orderBy(firm ? records.flatMap((record) => keepOwnPart(record, firm.id)) : records, ['happenedAt'], ['desc']);
+}
+
+/** Loads the records that count, for the list of their kind. */
+export const loadRecordsOfKind = async (visit: MemberVisit, kind: Kind): Promise<ListedRecord[]> =>
+  (await loadRecords(visit, kind)).filter(({ phase }) => phase === 'RECORDED');
+
+export function nameParty({ format }: Visit, record: Pick<ListedRecord, 'supplier' | 'partyName' | 'partyMember'>) {
+  const party = record.supplier ?? record.partyName ?? record.partyMember;
+  return party ? format.name(party) : undefined;
+}
+
+export const mayRecord = (visit: MemberVisit): boolean => isStaff(visit) && keepsBooks(visit);
+
+/** The entry of a list's menu that records a past action of its kind. */
+export function RecordLink({ kind }: { readonly kind: Kind }) {
+  const visit = useMemberVisit();
+  if (!mayRecord(visit)) return null;
+  return <MenuLink href={withQuery(visit.linkTo('recorded', 'new'), { kind })} label={visit.t('recorded.record')} />;
+}

@@ -1,0 +1,121 @@
+// The request to approve one record, its correction or its withdrawal.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Checks, Notice, PaperLink } from '../../components';
+import { useMemberVisit, type Visit } from '../../visit';
+import { ApprovalCard } from '../approvals/approval-card';
+import { getNewValue, proposalFields } from '../approvals/proposal';
+import { folders } from '../joint-actions/folders';
+import { moneyFields } from '../joint-actions/summary';
+
+/** `recordedAction` is null for a delegate who stands in on a new record. */
+export const recordRequestFields = graphql(
+  `
+    fragment RecordRequestFields on Proposal {
+      ...ProposalFields
+      mutation
+      comparisonEvidence {
+        path
+      }
+      recordApproval {
+        approvers {
+          name
+        }
+        officersNeeded
+        needsImpartialApproval
+      }
+      recordedAction {
+        id
+        kind
+        title
+        phase
+        happenedAt
+        settlement
+        partyName
+        supplier {
+          name
+        }
+        partyMember {
+          name
+        }
+        saved {
+          ...MoneyFields
+        }
+        similarActions {
+          __typename
+          id
+          title
+        }
+      }
+    }
+  `,
+  [proposalFields, moneyFields],
+);
+
+export type RecordRequest = ResultOf<typeof recordRequestFields>;
+type RequestProps = { readonly of: RecordRequest };
+
+export function getRequestSort({ mutation, recordedAction }: RecordRequest) {
+  if (mutation === 'withdrawRecordedAction') return 'withdrawal';
+  return recordedAction?.phase === 'RECORDED' ? 'correction' : 'entry';
+}
+
+export function askAboutRecord({ t }: Visit, request: RecordRequest): string {
+  const title = request.recordedAction?.title ?? getNewValue(request.changes ?? [], 'title')[0]?.text ?? '';
+  return t(`recorded.ask.${getRequestSort(request)}`, { title });
+}
+
+export const listSimilarActions = (request: RecordRequest) =>
+  getRequestSort(request) === 'withdrawal' ? [] : (request.recordedAction?.similarActions ?? []);
+
+export function SimilarActions({ of: request }: RequestProps) {
+  const { t, linkTo } = useMemberVisit();
+  const actions = listSimilarActions(request);
+  if (actions.length === 0) return null;
+  return (
+    <Notice tone="bad" title={t('recorded.page.similar')}>
+      {t('recorded.page.similarHelp')}{' '}
+      {actions.map(({ __typename, id, title }, index) => [
+        index > 0 && ', ',
+        <a href={linkTo(folders[__typename], id)}>{title}</a>,
+      ])}
+    </Notice>
+  );
+}
+
+/** Says who has approved, and why that is not enough. It shows nothing where one approval will do. */
+export function ApprovalsSoFar({ of: { recordApproval } }: RequestProps) {
+  const { t, format } = useMemberVisit();
+  const { approvers = [], officersNeeded: count = 0, needsImpartialApproval } = recordApproval ?? {};
+  if (approvers.length === 0 && count <= 1) return null;
+  const names = format.list(approvers.map(format.name));
+  return (
+    <Checks
+      of={[
+        names && { tone: 'good', text: t('recorded.page.approvedBy', { names }) },
+        count > 0 && { tone: 'wait', text: t('recorded.page.officersNeeded', { count }) },
+        needsImpartialApproval && { tone: 'wait', text: t('recorded.page.needsImpartial') },
+      ]}
+    />
+  );
+}
+
+export function RecordApprovalCard({ of: request }: RequestProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const pricePaper = request.comparisonEvidence?.path;
+  return (
+    <ApprovalCard
+      proposal={request}
+      title={askAboutRecord(visit, request)}
+      paper={t('recorded.page.bill')}
+      doubt={listSimilarActions(request).length > 0 && <SimilarActions of={request} />}
+      aside={
+        <>
+          {pricePaper && <PaperLink href={pricePaper}>{t('recorded.page.pricePaper')}</PaperLink>}
+          <ApprovalsSoFar of={request} />
+        </>
+      }
+    />
+  );
+}
