@@ -54,7 +54,7 @@ export function findMissingApprovals(waiting: WaitingRecord, firmsOf: FirmsOf) {
   return { officersNeeded, needsImpartialApproval, isComplete: officersNeeded === 0 && !needsImpartialApproval };
 }
 
-export const recordProofSchema = enumSchema('ExpectedProof', 'How an approval makes a record’s saving count.', {
+export const recordProofSchema = enumSchema('RecordProof', 'Whether the saving of a record is proven.', {
   PROVEN: 'The bill and a separate paper with the price alone prove it.',
   LACKS_PAPERS: 'It is an estimate. A paper is missing, or the price alone is not from the 30 days before.',
   APPROVER_SELLS: 'It is an estimate, since everybody who approves the sale has a part in it.',
@@ -65,7 +65,7 @@ export const recordProofSchema = enumSchema('ExpectedProof', 'How an approval ma
 export function judgeRecordProof(
   statement: RecordStatement,
   firmsOfApprovers: readonly (readonly EnterpriseId[])[],
-  { currency, timeZone }: ActiveAssociation,
+  { currency, timeZone }: Pick<ActiveAssociation, 'currency' | 'timeZone'>,
 ): Static<typeof recordProofSchema> {
   if (!calculateRecordShares(statement, currency).some(({ alone }) => alone)) return 'NOT_COMPARED';
   if (!hasProofOfSaving(statement, timeZone)) return 'LACKS_PAPERS';
