@@ -8,6 +8,7 @@ import { wholeAssociation } from '@jointly/projections';
 import { sql } from 'kysely';
 import { parseFields, selectFields } from '../some-fields';
 import { unindexed, type Reader } from '../reader';
+import { itemField } from './conditions';
 import type { ItemDocument } from './documents';
 import type { accounts } from './projection';
 
@@ -76,10 +77,23 @@ export class PromptnessQueries {
       .execute();
     const items = rows.map((row) => parseFields<Item>(selectedFields, row.fields));
     const writtenOffIds = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
+    const recordedIds = await this.listRecordedIds(from);
     return items.flatMap((item) => {
+      if (recordedIds.has(item.settlesId ?? item.id)) return [];
       const { id, partyId, actionId } = item;
       const cases = [...listCases(item, writtenOffIds.has(id), timeZone)];
       return cases.map((observation) => ({ ...observation, partyId, actionId }));
     });
+  }
+
+  /** An action that was recorded afterwards promised nothing. So its items and their payments are no cases. */
+  private async listRecordedIds(from: Instant): Promise<ReadonlySet<string>> {
+    const rows = await this.reader
+      .from('items', { kind: ['CHARGE', 'CREDIT', 'INVOICE'] })
+      .select(itemField<string>('id').as('id'))
+      .where('lastAt', '>=', daysBefore(from, daysToPay))
+      .where(sql<boolean>`${itemField('actionId')} GLOB 'recorded_*'`)
+      .execute();
+    return new Set(rows.map(({ id }) => id));
   }
 }

@@ -3,8 +3,16 @@
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { recordShape, type MemberRecord } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
 import { described, money, moneySchema } from '@jointly/kernel';
-import { accounts, defineDocument, enterpriseShape, standingAt, type ItemDocument } from '@jointly/read-models';
+import {
+  accounts,
+  defineDocument,
+  enterpriseShape,
+  recordedActions,
+  standingAt,
+  type ItemDocument,
+} from '@jointly/read-models';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
@@ -16,15 +24,15 @@ const unpaidBillsShape = defineDocument('UnpaidBills', 'How many bills a member 
 
 export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
   description:
-    'Its overdue and its written-off bills. `Reliability.overdue` counts disputed ones too. Null for a viewer who may not see this enterprise’s figures.',
+    'Its overdue and its written-off bills, without those of recorded actions that it has not confirmed. `Reliability.overdue` counts disputed ones too. Null for a viewer who may not see this enterprise’s figures.',
   type: unpaidBillsShape,
   nullable: true,
   cost: 5,
-  waitsFor: [accounts],
+  waitsFor: [accounts, recordedActions],
   async answer(viewer, { id }, models) {
     if (!(await viewer.sees(id))) return null;
     const now = models.clock.now();
-    const bills = await models.accounts.unpaidBills(id, now);
+    const bills = await withoutUnconfirmed(await models.accounts.unpaidBills(id, now), models);
     const dueClock = await models.accounts.dueClock(now);
     return {
       overdue: countDebts(bills.filter((bill) => standingAt(bill, dueClock) === 'OVERDUE')),
@@ -32,6 +40,17 @@ export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
     };
   },
 });
+
+/** The bill of a recorded action counts against a member only if the member has confirmed its part. */
+async function withoutUnconfirmed(bills: readonly ItemDocument[], models: ReadModels) {
+  const records = await models.recordedActions.recordsById(bills.flatMap(({ actionId }) => actionId ?? []));
+  return bills.filter(({ actionId, partyId }) => {
+    const record = records.find(({ id }) => id === actionId);
+    if (!record) return true;
+    const part = record.parts.find(({ enterpriseId }) => enterpriseId === partyId);
+    return record.phase === 'RECORDED' && part?.answer === 'CONFIRMED';
+  });
+}
 
 /** A corrected bill has several items, and counts once. */
 const countDebts = (bills: readonly ItemDocument[]): number =>

@@ -1,0 +1,54 @@
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { flour, recordRows } from '../../support/scenes/flour';
+import { birr, found } from '../../support/scenes/village';
+
+test('The bills of a record change nobody’s record until a member confirms its part', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = village.by;
+  const billed = flour(village, { settlement: 'BILLED', rows: recordRows(village, 1, 1, 1, 1) });
+  const entered = await coordinator.does('recordJointAction', billed, `recordId ${proposals}`);
+  const { recordId } = entered;
+  await treasurer.does('decide', verdict(entered));
+  const { by: member, enterpriseId } = village.members[0]!;
+  const ask = (query: string, by = treasurer) => caughtUp(server).then(() => by.ask(query));
+  const billOf = async (by = member) => (await ask('{ myObligations { id paymentReference } }', by)).myObligations[0];
+
+  await step('finds a bill by its first payment reference, after its day was corrected', async () => {
+    const { paymentReference } = await billOf();
+    await coordinator.doesApproved('recordJointAction', {
+      ...billed,
+      corrects: recordId,
+      happenedAt: '2026-01-02T09:00:00Z',
+    });
+    const { bankRows } = await ask(
+      `{ bankRows(text: "2026-01-04;${paymentReference};127.50") { certainty items { id } } }`,
+    );
+    expect(bankRows).toEqual([{ certainty: 'SURE', items: [{ id: (await billOf()).id }] }]);
+  });
+
+  await step('leaves the invoice and the payments out of the association’s record', async () => {
+    for (const { by, enterpriseId: id } of village.members.slice(1)) {
+      const payment = { direction: 'IN', amount: birr(100), paidAt: '2025-11-20T09:00:00Z', reference: 'Flour' };
+      const payments = [{ ...payment, party: { kind: 'MEMBER', id }, obligationId: (await billOf(by)).id }];
+      await coordinator.doesApproved('enterPayments', { payments });
+    }
+    await moveClock(server, '2026-04-20T09:00:00Z');
+    const { associationRecord } = await ask(
+      '{ associationRecord { quarters { suppliersPaid { n } recordedPromptly { n } } } }',
+    );
+    expect(associationRecord.quarters).toEqual([{ suppliersPaid: null, recordedPromptly: null }]);
+  });
+
+  await step('counts an overdue bill from the confirmation on', async () => {
+    const query = `{ enterprise(id: "${enterpriseId}") { reliability { n overdue } unpaidBills { overdue } } }`;
+    const withOverdue = (overdue: number) => ({ reliability: { n: 0, overdue }, unpaidBills: { overdue } });
+    expect((await ask(query)).enterprise).toEqual(withOverdue(0));
+    await member.does('confirmRecordedAction', { recordId, enterpriseId });
+    expect((await ask(query)).enterprise).toEqual(withOverdue(1));
+  });
+});
