@@ -8,6 +8,7 @@ import { RecordApprovalCard } from '../../parts/records/request';
 import { Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { Bills, loadBills } from './bills';
 import { getCountedSaving, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './objections';
@@ -41,6 +42,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
       {!firm && <Waiting of={record} />}
       {request && !approvalCard && <WaitingRequest of={request} />}
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
+      <Bills of={await loadBills(visit, id)} />
       <Card title={t('common.details')}>
         <Statement of={record} />
       </Card>
