@@ -2,6 +2,7 @@ import { range } from 'es-toolkit';
 import { signIn } from '../console/driver';
 import type { HttpPage } from '../console/driver/http-page';
 import { caughtUp } from '../support/harness/caught-up';
+import type { Client } from '../support/harness/client';
 import { SpawnedServer } from '../support/harness/spawned-server';
 import { found } from '../support/scenes/village';
 import type { Bench, Cost } from './figures';
@@ -36,6 +37,12 @@ const lists = {
   columns: withMemberColumns,
 };
 
+async function countRecords(officer: Client, after?: string): Promise<number> {
+  const page = 'recordedActions(first: 100, after: $after) { nodes { id } pageInfo { hasNextPage endCursor } }';
+  const { nodes, pageInfo } = (await officer.ask(`query ($after: String) { ${page} }`, { after })).recordedActions;
+  return nodes.length + (pageInfo.hasNextPage ? await countRecords(officer, pageInfo.endCursor) : 0);
+}
+
 async function measure(name: string, { lines, actionCount }: ReturnType<typeof withMemberRows>): Promise<Cost> {
   const server = await SpawnedServer.start();
   try {
@@ -53,9 +60,8 @@ async function measure(name: string, { lines, actionCount }: ReturnType<typeof w
     );
     await caughtUp(server);
     const used = [processorTime([server.pid]) - before];
-    const { recordedActions } = await village.by.treasurer.ask('{ recordedActions(first: 1) { totalCount } }');
-    if (recordedActions.totalCount !== actionCount)
-      throw new Error(`${recordedActions.totalCount} of ${actionCount} actions were entered.`);
+    const entered = await countRecords(village.by.treasurer);
+    if (entered !== actionCount) throw new Error(`${entered} of ${actionCount} actions were entered.`);
     const note = `processor time, ${previewTime.toFixed(1)} s of it for the preview; others wait ${wait.toFixed(0)} ms at most`;
     return {
       name: `${name}: ${actionCount} past actions in ${lines.length - 1} rows`,

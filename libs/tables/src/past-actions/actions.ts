@@ -2,7 +2,7 @@
 import { groupBy } from 'es-toolkit';
 import { Unanswered } from '../list/report';
 import { endOfLine } from '../list/table';
-import { namesMeasure } from '../units';
+import { isMeasured, namesMeasure } from '../units';
 import { calculateAmounts } from './amounts';
 import type { Head, ListedAction, ReadLine } from './meanings';
 import { separateFigures } from './scope';
@@ -10,7 +10,9 @@ import { separateFigures } from './scope';
 const longestUnit = 20;
 
 const nameAction = ({ kind, day, title, supplierId, partyMemberId, party, reference }: Head): string =>
-  JSON.stringify([kind, day, title, supplierId ?? partyMemberId ?? party, reference]).toLowerCase().replaceAll(' ', '');
+  JSON.stringify([kind, day, title, supplierId ?? partyMemberId ?? party, reference])
+    .toLowerCase()
+    .replaceAll(' ', '');
 
 /** Refuses each line that repeats a member of its action. Where members have columns, an action has one line. */
 function refuseRepeats(lines: readonly ReadLine[]): void {
@@ -25,15 +27,21 @@ function refuseRepeats(lines: readonly ReadLine[]): void {
   if (lines.some(({ status }) => status === 'WRONG')) throw endOfLine;
 }
 
+/** "KG." becomes "kg". */
+function tidyUnit(text: string): string {
+  const unit = text.replaceAll(/[Ａ-ｚ]/g, (letter) => letter.normalize('NFKC')).replace(/\.$/, '');
+  return isMeasured(unit) ? unit.toLowerCase() : unit;
+}
+
 const withoutPlural = (unit: string): string => unit.toLowerCase().replace(/(?<=..)s$/, '');
 
 function findOnlyUnit(first: ReadLine, lines: readonly ReadLine[]): string | undefined {
-  const [unit] = lines.flatMap(({ value }) => value.units);
+  const [unit] = lines.flatMap(({ value }) => value.units).map(tidyUnit);
   if (!unit) return undefined;
   if (unit.length > longestUnit) throw first.refuse('TEXT_TOO_LONG', 'unit', { most: longestUnit });
   const differs = (name: string) => withoutPlural(name) !== withoutPlural(unit) && !namesMeasure(name, { unit });
   for (const line of lines) {
-    const text = line.value.units.find(differs);
+    const text = line.value.units.map(tidyUnit).find(differs);
     if (text) throw line.refuse('UNITS_DIFFER', 'unit', { text, unit });
   }
   return unit;
@@ -43,7 +51,8 @@ function toAction(first: ReadLine, lines: readonly ReadLine[], decimals: number)
   const { head, whole } = first.value;
   const hasMembers = lines.some(({ value }) => value.parts.some(({ memberId }) => memberId));
   if (!hasMembers) {
-    if ((whole.amount ?? whole.total) && lines.every(({ value }) => value.parts.length === 0)) throw first.refuse('NO_SHARES');
+    if ((whole.amount ?? whole.total) && lines.every(({ value }) => value.parts.length === 0))
+      throw first.refuse('NO_SHARES');
     for (const line of lines) line.skip('NO_PART');
     return [];
   }

@@ -1,5 +1,6 @@
 // Calculates the amounts of one action from the figures that its rows state, and checks them against each other.
 import { Decimal } from 'decimal.js';
+import { sortBy } from 'es-toolkit';
 import { addUp, isAbout, largestFigure } from './figures';
 import type { FigureMeaning, Figures, ListedAction, Part, ReadLine } from './meanings';
 import type { Stated } from './scope';
@@ -12,7 +13,8 @@ const multiply = (price: string | undefined, quantity: Decimal.Value | undefined
   price && quantity ? new Decimal(price).times(quantity).toFixed() : undefined;
 
 /** Freight adds to the total of a purchase, and lowers that of a sale. */
-const signedCosts = ({ value }: ReadLine, { costs }: Figures) => addUp([costs]).times(value.head.kind === 'SALE' ? -1 : 1);
+const signedCosts = ({ value }: ReadLine, { costs }: Figures) =>
+  addUp([costs]).times(value.head.kind === 'SALE' ? -1 : 1);
 
 /** Returns the amount without freight that a column "Total" gives. */
 function amountInTotal(first: ReadLine, figures: Figures): string | undefined {
@@ -33,14 +35,19 @@ const completeParts = (first: ReadLine, { whole, parts }: Stated): Part[] =>
 function findAmount(first: ReadLine, { whole, parts }: Stated, decimals: number): string {
   const quantity = sumOf(parts, 'quantity');
   const byPrice = quantity.isZero() ? undefined : multiply(whole.price, quantity);
-  const byParts = parts.every(({ amount }) => amount) ? sumOf(parts, 'amount').plus(whole.grant ?? 0).toFixed() : undefined;
+  const byParts = parts.every(({ amount }) => amount)
+    ? sumOf(parts, 'amount')
+        .plus(whole.grant ?? 0)
+        .toFixed()
+    : undefined;
   const amount = byParts ?? whole.amount ?? byPrice ?? amountInTotal(first, whole);
   if (!amount || Number(amount) <= 0 || Number(amount) >= largestFigure) throw first.refuse('NO_ACTION_AMOUNT');
 
   const fits = (figure: Decimal.Value) => isAbout(figure, amount, decimals, parts.length);
   const refuseSum = (meaning: FigureMeaning, sum: string) =>
     first.refuse('SUM_DIFFERS', meaning, { text: whole[meaning] ?? '', sum });
-  if (whole.quantity && !quantity.isZero() && !quantity.eq(whole.quantity)) throw refuseSum('quantity', quantity.toFixed());
+  if (whole.quantity && !quantity.isZero() && !quantity.eq(whole.quantity))
+    throw refuseSum('quantity', quantity.toFixed());
   if (whole.amount && !fits(whole.amount)) throw refuseSum('amount', amount);
   if (whole.total && !fits(whole.total) && !fits(new Decimal(whole.total).minus(signedCosts(first, whole))))
     throw refuseSum('total', amount);
@@ -64,11 +71,19 @@ function shareAlone({ whole: { alone }, parts }: Stated, size: FigureMeaning, de
   const perUnit = new Decimal(alone).div(sumOf(parts, size));
   const shareOf = (units: Decimal) => perUnit.times(units).toDecimalPlaces(decimals);
   let unitsSoFar = new Decimal(0);
-  return parts.map((part) => {
+  // The order of the rows or columns must not move a cent.
+  return sortBy(parts, [({ memberId }) => memberId ?? '']).map((part) => {
     const sharedBefore = shareOf(unitsSoFar);
     unitsSoFar = unitsSoFar.plus(part[size] ?? 0);
     return { ...part, alone: shareOf(unitsSoFar).minus(sharedBefore).toFixed() };
   });
+}
+
+/** Where members have only amounts, a price alone counts for the quantity of the whole action. */
+function withAmountAlone(whole: Figures, amount: string): Figures {
+  const quantity = whole.quantity ?? (whole.price && new Decimal(amount).div(whole.price));
+  const alone = whole.alone ?? multiply(whole.priceAlone, quantity);
+  return alone ? { ...whole, alone, priceAlone: undefined } : whole;
 }
 
 /** A comparison that is far off often comes from a price in a column of amounts, or the other way round. */
@@ -95,7 +110,12 @@ function withoutOutsiders({ whole, parts }: Stated, amount: string, size: Figure
     costs: whole.costs && shareOf(whole.costs, parts),
     grant,
     priceAlone: whole.priceAlone,
-    parts: members.map((part) => ({ memberId: part.memberId, quantity: part.quantity, amount: part.amount, alone: part.alone })),
+    parts: members.map((part) => ({
+      memberId: part.memberId,
+      quantity: part.quantity,
+      amount: part.amount,
+      alone: part.alone,
+    })),
   };
 }
 
@@ -112,7 +132,8 @@ export function calculateAmounts(first: ReadLine, stated: Stated, decimals: numb
   const whole = withoutIncludedCosts(first, { whole: withSums, parts }, decimals);
   const amount = findAmount(first, { whole, parts }, decimals);
   const size = sumOf(parts, 'quantity').isZero() ? 'amount' : 'quantity';
-  const compared = { whole, parts: shareAlone({ whole, parts }, size, decimals) };
+  const withAlone = size === 'amount' ? withAmountAlone(whole, amount) : whole;
+  const compared = { whole: withAlone, parts: shareAlone({ whole: withAlone, parts }, size, decimals) };
   checkComparison(first, compared, amount);
   return withoutOutsiders(compared, amount, size);
 }

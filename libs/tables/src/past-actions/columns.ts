@@ -48,6 +48,8 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     if (isDoubtful && meaning !== 'date' && hasFigures(index)) return 'share';
     // "Goods" can name the goods, or be their cost.
     if (meaning === 'title' && table.hasMostly(index, isFigure)) return 'share';
+    // "Paid" can also say yes or no.
+    if (meaning === 'amount' && table.isFilled(index) && !/\p{N}/u.test(table.cells(index).join(''))) return undefined;
     if (meaning === 'member' && namedColumns.size > 0) return table.columns.title ? undefined : 'title';
     return refine(meaning, table.headingOf(index));
   };

@@ -67,7 +67,7 @@ export class FigureCells {
     // In East Africa, "500/-" is 500 shillings.
     const cell = line.text(index).endsWith('/-') ? line.text(index).replace('/-', '/=') : line.cell(index);
     const figure = (isMoney ? this.readMoney : this.readFine)(cell);
-    if (!figure || Number(figure.value) >= largestFigure || figure.words.includes('%'))
+    if (!figure || Number(figure.value) >= largestFigure || /[%*?~<>+]/.test(figure.words))
       throw line.refuse('NOT_A_FIGURE', index);
     const value = new Decimal(figure.value).toDecimalPlaces(mostDecimals).toFixed();
     if (value === '0') return undefined;

@@ -77,15 +77,17 @@ function rowReader(table: Table, known: PastActionsKnown): (line: Line) => Actio
     return () => undefined;
   }
   const hasMemberRows = table.has('member');
-  const entries = new Set([...table.lines, ...table.leftOut].filter((line) => !isTotal(line) && !isNote(line)));
-  const firstLines = findFirstLines(hasMemberRows ? [...entries] : []);
+  const lines = [...table.lines, ...table.leftOut].filter((line) => !isTotal(line));
+  const entries = new Set(lines.filter((line) => !isNote(line)));
+  const firstLines = findFirstLines(hasMemberRows ? lines : []);
   const incompleteLines = findIncompleteLines(table, firstLines);
-  const hasCosts = [...entries].some((line) => line.text('costs'));
+  const hasCosts = lines.some((line) => line.text('costs'));
   const readHead = headReader(table, known);
   const readFigures = hasMemberRows ? memberRowReader(table, known, firstLines) : memberColumnsReader(table, known);
   return (line) => {
     if (!hasCosts && /[1-9]/.test(line.text('costs'))) throw line.refuse('ONLY_IN_TOTAL', 'costs');
     if (!entries.has(line)) throw line.skip(isTotal(line) ? 'TOTAL' : 'NO_PART');
+    if (line === table.lines[0] && !/\p{N}/u.test(line.cells.join(''))) throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
     const head = readHead(line, firstLines.get(line) ?? line);
     const figures = readFigures(line);
@@ -105,7 +107,8 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
   countsOnce: ['quantity', ...moneyMeanings, 'share'],
   decide,
   rowReader,
-  shapeOf: ({ value: { head, whole, parts } }) => [head.kind, Object.keys(whole), Object.keys(parts[0] ?? {})].join(' '),
+  shapeOf: ({ value: { head, whole, parts } }) =>
+    [head.kind, Object.keys(whole), Object.keys(parts[0] ?? {})].join(' '),
   check(lines, { decimals }, report) {
     // A sheet can have several tables, and the limits are for all of them.
     const { rows, figures } = pastActionLimits;

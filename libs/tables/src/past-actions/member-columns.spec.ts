@@ -1,6 +1,7 @@
 import { read } from './reading.fixture';
 
-const list = (headings: string, ...rows: string[]) => [`Date;Kind;What;${headings}`, ...rows].join('\n2025-11-14;Purchase;Flour;');
+const list = (headings: string, ...rows: string[]) =>
+  [`Date;Kind;What;${headings}`, ...rows].join('\n2025-11-14;Purchase;Flour;');
 
 describe('A list with a column for each member', () => {
   it.each([
@@ -11,6 +12,7 @@ describe('A list with a column for each member', () => {
     ['Alder;Cedar;Alone', '6 €;2 €;10', '+: Alder /6/7.5, Cedar /2/2.5'],
     ['Alder kg;Alder €;Cedar kg;Cedar EUR', '3;6;1;2', '+: Alder 3/6/, Cedar 1/2/'],
     ['Amount;Freight;Alder €;Cedar €', '8;4;9;3', '+: Alder /9/, Cedar /3/'],
+    ['Price;Shop price;Cedar €;Alder €', '2;3;2;6', '+: Alder /6/9, Cedar /2/3'],
     ['Amount;Grant;Alder €;Cedar €', '8;4;3;1', '+: Alder /3/, Cedar /1/'],
   ])('needs no answer for %s with %s', async (headings, row, figures) => {
     const text = `Our purchases\n\n${list(headings, row)}\nTOTAL;;;${row}`;
@@ -44,6 +46,7 @@ describe('A list with a column for each member', () => {
     ['2 SUM_DIFFERS', list('Amount;Alder kg;Quantity', '8;3;4')],
     ['2 NOT_A_FIGURE', list('Alder €;Cedar €', '3;some')],
     ['2 MEMBER_HAS_TWO_COLUMNS', list('Alder €;ALDER €', '3;1')],
+    ['2 NOT_A_FIGURE', list('Amount;Alder kg', '8;3?')],
     ['2 NO_SHARES', list('Amount;Alder', '8;')],
     ['3 ACTION_REPEATED', list('Alder €', '3', '4')],
   ])('refuses row %s', async (fault, text) => {

@@ -4,7 +4,7 @@ import { columnName } from '../choices';
 import { Unanswered, unlessUnanswered } from '../list/report';
 import { namesOtherCurrency } from '../units';
 import { headingSplitter } from './columns';
-import { addUp, FigureCells, findUnit, isAbout, isBlank, isOwnCurrency } from './figures';
+import { addUp, FigureCells, findUnit, isAbout, isBlank, isMeasure, isOwnCurrency } from './figures';
 import type { ActionLine, Figures, Line, Part, PastActionsKnown, Table } from './meanings';
 import { memberReader } from './names';
 
@@ -63,7 +63,7 @@ export function memberColumnsReader(table: Table, known: PastActionsKnown) {
     );
     const parts = new Map<string | number, Part>();
     for (const { index, owner, value, words } of cells) {
-      const content = words ? contentOfWords(words) : findContent();
+      const content = isMeasure(words, currency) ? contentOfWords(words) : findContent();
       if (!owner) throw new Unanswered({ code: 'MEMBER_COLUMN', values: {} });
       if (content === 'amount') figureCells.requireOwnCurrency(line, index, words, '');
       else units.push(words);
@@ -72,7 +72,11 @@ export function memberColumnsReader(table: Table, known: PastActionsKnown) {
       if (parts.get(key)?.[content]) throw line.refuse('MEMBER_HAS_TWO_COLUMNS', index);
       parts.set(key, { ...parts.get(key), ...owner, [content]: value });
     }
-    return { whole: withoutSumOfQuantities(figures, [...parts.values()]), parts: [...parts.values()], units: compact(units) };
+    return {
+      whole: withoutSumOfQuantities(figures, [...parts.values()]),
+      parts: [...parts.values()],
+      units: compact(units),
+    };
   };
 }
 

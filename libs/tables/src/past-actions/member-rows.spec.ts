@@ -3,7 +3,8 @@ import { read } from './reading.fixture';
 
 const flour = '2025-11-14;Purchase;Flour';
 /** Only the first row names the action. */
-const list = (headings: string, ...rows: string[]) => `Date;Kind;Title;Member;${headings}\n${flour};${rows.join('\n;;;')}`;
+const list = (headings: string, ...rows: string[]) =>
+  `Date;Kind;Title;Member;${headings}\n${flour};${rows.join('\n;;;')}`;
 
 describe('A list with a row for each member and action', () => {
   it.each([
@@ -18,14 +19,29 @@ describe('A list with a row for each member and action', () => {
     const rows = ['7;alder;3 kg;24,50;20', '8;Alder;1;9;', '7;Total Bakery;2 kg;16;12'];
     const { actions, figures } = await read([headings, ...rows].join(`\n14/11/2025;${kind};Oats;NORTH MILL;`));
     expect(figures).toEqual(['+: Alder 3/24.5/20, Total Bakery 2/16/12', '+: Alder 1/9/']);
-    expect(actions[0]).toMatchObject({ day: '2025-11-14', kind: 'SALE', supplierId: 'mill', reference: '7', unit: 'kg' });
+    expect(actions[0]).toMatchObject({
+      day: '2025-11-14',
+      kind: 'SALE',
+      supplierId: 'mill',
+      reference: '7',
+      unit: 'kg',
+    });
   });
 
   it.each([
     ['one price and freight', list('kg;Price;Freight', 'Alder;3;2;5', 'Cedar;1;;'), '8+5: Alder 3//, Cedar 1//'],
     ['several prices', list('kg;Cost/kg;Shop price', 'Alder;3;2;4', 'Cedar;1;3;5'), '+: Alder 3/6/12, Cedar 1/3/5'],
-    ['a row for the action', list('kg;Amount;Alone', ';4;8;10', 'Alder;3;;', 'Cedar;1;;'), '8+: Alder 3//7.5, Cedar 1//2.5'],
+    [
+      'a row for the action',
+      list('kg;Amount;Alone', ';4;8;10', 'Alder;3;;', 'Cedar;1;;'),
+      '8+: Alder 3//7.5, Cedar 1//2.5',
+    ],
     ['dashes and a total', list('Amount;Freight', 'Oak;-;5', 'Cedar;4;', 'Damson;0;', 'Total;4;5'), '+5: Cedar /4/'],
+    [
+      'units in any spelling',
+      list('Qty;Amount;Paid', 'Alder;3 KG.;6;yes', 'Cedar;1 ｋｇ;2;no'),
+      '+: Alder 3/6/, Cedar 1/2/',
+    ],
     ['a total for each member', list('kg;Total', 'Alder;3;6', 'Cedar;1;2'), '+: Alder 3/6/, Cedar 1/2/'],
   ])('reads %s', async (_, text, figures) => {
     expect(await read(text)).toMatchObject({ figures: [figures], open: [], wrong: [] });
@@ -53,6 +69,8 @@ describe('A list with a row for each member and action', () => {
     ['3 NO_BOOK_AMOUNT', list('Amount', 'Alder;€3', 'Cedar;$4')],
     ['3 NO_NAME', list('Amount', 'Alder;3', ';4')],
     ['3 NO_DAY', `${list('Amount', 'Alder;3')}\n;;Sugar;Cedar;4`],
+    ['4 NO_DAY', `${list('Amount', 'Alder;3')}\n;;Sugar;;\n;;;Cedar;4`],
+    ['2 SECOND_HEADINGS', list('Amount', 'Alder;3').replace('\n', '\n;;;;USD\n')],
     ['2 UNITS_DIFFER', list('kg;Price per 100 kg', 'Alder;3;80')],
     ['2 NO_ACTION_AMOUNT', list('kg;Amount', 'Alder;3;', 'Cedar;1;2')],
     ['3 ONLY_IN_TOTAL', list('Amount;Freight', 'Alder;3;', 'Total;3;5')],
@@ -62,7 +80,8 @@ describe('A list with a row for each member and action', () => {
 
   it('leaves out a whole action with one of its members, but not with a repeated row', async () => {
     const text = `${list('Amount', 'Alder;3', 'Alder;3')}\n2025-11-15;Sale;Oats;Cedar;1\n;;;Damson;2`;
-    for (const row of ['4', '5']) expect((await read(text, {}, { leftOut: ['3', row] })).figures).toEqual(['+: Alder /3/']);
+    for (const row of ['4', '5'])
+      expect((await read(text, {}, { leftOut: ['3', row] })).figures).toEqual(['+: Alder /3/']);
   });
 
   it('counts a merged amount once, and asks what it is for', async () => {

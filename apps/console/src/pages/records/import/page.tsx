@@ -44,6 +44,7 @@ function ImportPreview(preview: Preview) {
   const keptCount = actions.filter(({ status, isSent }) => status !== 'NEW' && !isSent).length;
   const similarCount = actions.filter(mayRepeat).length;
   const hasOpenQuestion = actions.some(needsAnswer);
+  const isEmpty = list.faults.length === 0 && list.rows.every(({ status }) => status === 'SKIPPED');
   return (
     <ListPreview
       of={list}
@@ -57,7 +58,7 @@ function ImportPreview(preview: Preview) {
       then={linkTo('recorded')}
       done={t('recorded.import.done', { count })}
     >
-      <p>{t('recorded.import.effect')}</p>
+      <p>{t(isEmpty ? 'recorded.import.empty' : 'recorded.import.effect')}</p>
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
       {hasOpenQuestion && <Notice tone="wait">{t('recorded.import.unanswered')}</Notice>}
