@@ -88,10 +88,18 @@ function selectField(
   return everyField(schema, type, given, inside, descend).map((selection) => `${asked} { ${selection} }`);
 }
 
+const someDay = '"2025-12-01T00:00:00Z"';
+const someBirr = '{ amount: "10", currency: "ETB" }';
+
 /** Arguments whose names mean something else in other fields. */
 const valuesByField: Readonly<Record<string, Given>> = {
   contractCorrection: { prices: '["3"]' },
   knownArticles: { supplierId: '"supplier_1"' },
+  recordShares: {
+    figures: `{ kind: PURCHASE, happenedAt: ${someDay}, amount: ${someBirr}, rows: [{ enterpriseId: "enterprise_1", quantity: "1" }] }`,
+  },
+  recordsBilledUntil: { datedAt: someDay },
+  similarActions: { kind: 'PURCHASE', happenedAt: someDay, total: someBirr },
   tariffDifferences: { tariffId: '"tariff_1"', basis: 'HOUR', member: '"30"', nonMember: '"40"', minimumCharge: '"0"' },
 };
 
