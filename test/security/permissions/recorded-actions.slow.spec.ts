@@ -154,7 +154,7 @@ test('A recorded action shows each person only what they need', async () => {
     expect(await listed(auditor)).toEqual([{ title: 'Wheat flour' }]);
     expect(await look(auditor, 'evidence { path }')).toEqual({ evidence: paper });
     const { logEntries, replayAction } = await auditor.ask(`{
-      logEntries(first: 1, type: "JointActionRecorded") { nodes { topic summary happenedAt within { name } papers { path } } }
+      logEntries(first: 1, aboutId: "${recordId}", type: "JointActionRecorded") { nodes { topic summary happenedAt within { name } papers { path } } }
       replayAction(actionId: "${recordId}") { state { field } }
     }`);
     const summary = expect.stringContaining('The past action “Flour” was recorded');

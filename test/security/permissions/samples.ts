@@ -44,6 +44,11 @@ const byField: Readonly<Record<string, unknown>> = {
 /** Optional fields that a sample needs, since the input must have either them or an alternative. */
 const alsoNeeded: ReadonlySet<string> = new Set(['GrantRoleInput.personId']);
 
+/** Inputs whose required fields are not enough. */
+const wholeInputs: Readonly<Record<string, object>> = {
+  ImportPastActionsInput: { text: 'Date,Kind,Title,Member,Amount\n2025-11-14,Purchase,Salt,Presser 0,10' },
+};
+
 /** Builds a valid value for a field. An input object gets its required fields, and `evidence` if it takes that. */
 export function sample(field: string, type: GraphQLInputType, named: Named): unknown {
   if (isNonNullType(type)) return sample(field, type.ofType, named);
@@ -51,6 +56,7 @@ export function sample(field: string, type: GraphQLInputType, named: Named): unk
   if (isEnumType(type)) return type.getValues()[0]!.name;
   if (!isInputObjectType(type))
     return type.name === 'ID' ? (named[field] ?? 'none') : (byField[`${type.name} ${field}`] ?? byType[type.name]);
+  if (type.name in wholeInputs) return wholeInputs[type.name];
   const needed = Object.values(type.getFields()).filter(
     (inputField) =>
       isRequiredInputField(inputField) ||

@@ -84,7 +84,7 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
   );
   return {
     ...ofDecision,
-    'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectUntil']))),
+    'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectionEndsAt']))),
     totals: [stated.total, calculateRecordTotal(after, currency)],
     proofs: [stated.isHard, stated.isHard && proof === 'PROVEN'],
   };

@@ -44,7 +44,7 @@ const notListed = Object.values({
     ...['ChangeProposed.personalValues', 'JointActionRecorded.comparisonEvidence', 'JointActionRecorded.isHard'],
   ],
   'It follows alike for every record from its approval': [
-    ...['dueAt', 'version', 'parts.answer', 'parts.objectUntil'].map((field) => `JointActionRecorded.${field}`),
+    ...['dueAt', 'version', 'parts.answer', 'parts.objectionEndsAt'].map((field) => `JointActionRecorded.${field}`),
     'RecordedActionWithdrawn.dueAt',
   ],
   'The statutes set it': [

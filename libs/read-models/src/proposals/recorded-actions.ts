@@ -14,10 +14,10 @@ export function describeProposedRecord(event: Recorded, approvedTotal: Money | u
   if (!('rows' in said)) return { fields: { amount: approvedTotal ?? null }, lists: [] };
   const input = said as RecordInput;
   const amount = calculateRecordTotal(input, readRecordCurrency(input));
-  const comparisonEvidence = withSealPlaces<unknown>(
+  const comparisonEvidence = withSealPlaces(
     input.comparisonEvidence,
     event,
-  ) as ProposalDocument['comparisonEvidence'];
+  ) as unknown as ProposalDocument['comparisonEvidence'];
   const lists = [input.evidence, ...(input.rows.some(({ alone }) => alone) ? [input.comparisonEvidence] : [])];
   return { fields: { amount, ...ifSet({ comparisonEvidence }) }, lists: lists.flatMap((paper) => paper?.sha256 ?? []) };
 }

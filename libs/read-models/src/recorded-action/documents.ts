@@ -34,7 +34,7 @@ export type RecordedActionPhase = Static<typeof phases>;
 const part = defineDocument('RecordedPart', 'What a recorded action cost or earned a member, and what it saved.', {
   ...recordShareFields,
   answer: recordAnswerFields.answer,
-  objectUntil: optional(instantSchema, 'Until when it may object. Null before the approval.'),
+  objectionEndsAt: optional(instantSchema, 'Until when it may object. Null before the approval.'),
   objection: optional(sealedText, 'Why it objected. Null if it did not, or if that was erased.'),
 });
 
@@ -74,7 +74,7 @@ export const recordedActionShape = defineDocument(
     openedAt,
     correction: managersOnly(optional(version), 'The correction that waits for approval.'),
     earlierVersions: described(Type.Array(version), 'The approved versions that were replaced, the oldest first.'),
-    withdrawnAt: optional(instantSchema, 'When it was withdrawn.'),
+    withdrawnAt: optional(instantSchema, 'When its withdrawal was approved. Null while it counts.'),
     withdrawalReason: managersOnly(optional(sealedText), 'Why it was withdrawn.'),
   },
 );

@@ -12,13 +12,13 @@ export interface PartChange extends Pick<Version, 'title' | 'kind' | 'happenedAt
   readonly part: Part;
 }
 
-const figuresOf = (part: Part) => omit(part, ['answer', 'objection', 'objectUntil']);
+const figuresOf = (part: Part) => omit(part, ['answer', 'objection', 'objectionEndsAt']);
 
 function compareParts(before: Part | undefined, after: Part): PartChange['change'] | undefined {
   if (!before) return 'ENTERED';
   if (before.answer === 'OBJECTED' && after.answer === 'UPHELD') return 'UPHELD';
   // A member is asked again after a change of the day or of the billing too.
-  const isAskedAgain = after.answer !== 'OBJECTED' && before.objectUntil !== after.objectUntil;
+  const isAskedAgain = after.answer !== 'OBJECTED' && before.objectionEndsAt !== after.objectionEndsAt;
   return isAskedAgain || !isEqual(figuresOf(before), figuresOf(after)) ? 'CORRECTED' : undefined;
 }
 

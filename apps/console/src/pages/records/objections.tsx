@@ -12,8 +12,8 @@ export const linkToCorrection = ({ linkTo }: MemberVisit, id: string): string =>
 
 export function ObjectionFromPaper({ record, part }: RecordProps & { readonly part: Part }) {
   const { t, format } = useMemberVisit();
-  const { answer, objectUntil, enterprise } = part;
-  if (answer === 'OBJECTED' || answer === 'UPHELD' || !objectUntil || objectUntil < format.now) return null;
+  const { answer, objectionEndsAt, enterprise } = part;
+  if (answer === 'OBJECTED' || answer === 'UPHELD' || !objectionEndsAt || objectionEndsAt < format.now) return null;
   return (
     <MenuForm
       title={t('recorded.page.enterObjection')}

@@ -31,14 +31,15 @@ export function OwnPart({ record, part }: PartProps) {
 
 function Answer({ record, part }: PartProps) {
   const { t, format } = useVisit();
-  const { answer, objection, objectUntil, enterprise, ...figures } = part;
+  const { answer, objection, objectionEndsAt, enterprise, ...figures } = part;
   const values = { recordId: record.id, enterpriseId: enterprise?.id };
   const mayObject = answer !== 'OBJECTED' && maySend(record, 'objectToRecordedAction');
   const isUnanswered = answer === 'NONE';
   return (
     <>
       {isUnanswered ? (
-        mayObject && objectUntil && <p>{t('recorded.page.objectUntil', { day: format.lastDay(objectUntil) })}</p>
+        mayObject &&
+        objectionEndsAt && <p>{t('recorded.page.objectionEndsAt', { day: format.lastDay(objectionEndsAt) })}</p>
       ) : (
         <Notice tone={answerTones[answer]}>
           {t(`recorded.ownAnswers.${answer}`)} {answer !== 'CONFIRMED' && objection && <q>{objection}</q>}

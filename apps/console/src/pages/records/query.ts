@@ -12,7 +12,7 @@ const versionFields = `
   saved { ...MoneyFields } priceAlone { amount currency } evidence { path } comparisonEvidence { path }
   rows { enterprise { id } usedAt quantity }
   parts {
-    enterprise { id name } quantity answer objection objectUntil
+    enterprise { id name } quantity answer objection objectionEndsAt
     amount { ...MoneyFields } tax { ...MoneyFields } subsidy { ...MoneyFields }
     alone { ...MoneyFields } saved { ...MoneyFields }
   }

@@ -18,7 +18,7 @@ const hasPart: RecordRule<ByEnterprise> = ({ current }, { data }) =>
   findPart(current, data.enterpriseId) ? undefined : noSuch('participant', 'enterpriseId');
 
 const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) => {
-  const { answer, objectUntil: until = now } = findPart(current, data.enterpriseId) ?? {};
+  const { answer, objectionEndsAt: until = now } = findPart(current, data.enterpriseId) ?? {};
   if (answer === 'UPHELD') return refusal('ALREADY_DECIDED', { status: 'decided', field: 'enterpriseId' });
   return now > until ? refusal('TOO_LATE_TO_OBJECT', { until }) : undefined;
 };
@@ -57,7 +57,7 @@ type Correction = RecordStatement & { readonly upholds?: readonly EnterpriseId[]
  * ends only if the officers change the member's own rows, or say that they uphold its part.
  */
 export function toPart(share: RecordShare, before: RecordVersion | undefined, after: Correction, now: Instant) {
-  const unanswered: RecordPart = { ...share, answer: 'NONE', objectUntil: daysAfter(now, daysToObject) };
+  const unanswered: RecordPart = { ...share, answer: 'NONE', objectionEndsAt: daysAfter(now, daysToObject) };
   const earlier = findPart(before, share.enterpriseId);
   if (!before || !earlier) return unanswered;
   const ownRows = ({ rows }: RecordStatement) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
@@ -65,6 +65,6 @@ export function toPart(share: RecordShare, before: RecordVersion | undefined, af
   const isObjected = earlier.answer === 'OBJECTED';
   if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...unanswered, answer: earlier.answer };
   const hasSameTerms = before.settlement === after.settlement && before.happenedAt === after.happenedAt;
-  if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectUntil']), share)) return unanswered;
+  if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt']), share)) return unanswered;
   return isObjected ? { ...earlier, answer: 'UPHELD' as const } : earlier;
 }

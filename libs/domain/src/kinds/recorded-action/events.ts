@@ -32,7 +32,7 @@ export const recordAnswerFields = {
     OBJECTED: 'It has objected. Its part is left out of the results.',
     UPHELD: 'It had objected, and two officers upheld the record.',
   }),
-  objectUntil: described(instantSchema, 'Until when it may object.'),
+  objectionEndsAt: described(instantSchema, 'Until when it may object.'),
 };
 
 const partSchema = objectSchema({ ...recordShareFields, ...recordAnswerFields });

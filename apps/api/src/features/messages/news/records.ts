@@ -28,7 +28,7 @@ function toNews(changes: readonly PartChange[], latest: PartChange): FoundNews {
     at: happenedAt,
     count: changes.length,
     recordedParts: changes.slice(-mostListed).map(describePart),
-    ...(part.objectUntil && { dueAt: part.objectUntil }),
+    ...(part.objectionEndsAt && { dueAt: part.objectionEndsAt }),
   };
 }
 
