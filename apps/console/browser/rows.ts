@@ -13,9 +13,9 @@
 
   // Only the outputs are replaced, so the cursor and the chosen files stay.
   document.addEventListener('input', ({ target }) => {
-    const { form } = target as HTMLInputElement;
+    const { form, type } = target as HTMLInputElement;
     const rows = form?.querySelector('.shares');
-    if (!form || !rows) return;
+    if (!form || !rows || /checkbox|radio|file|textarea/.test(type)) return;
     rows.ariaBusy = 'true';
     clearTimeout(timer);
     const ownTimer = setTimeout(async () => {

@@ -46,7 +46,7 @@ describe('The form for a past action, without scripts', () => {
     await open();
     expect(await page.locator('[type=radio][checked]').count()).toBe(0);
     await page.getByText('Tax and more').click();
-    await fill(page, { ...flour, Supplier: 'North Mill', 'Tax on': '51', 'Date of that': '2025-12-02' });
+    await fill(page, { ...flour, Supplier: 'North Mill', 'Tax on': '51' });
     await page.getByLabel('Invoice or receipt').setInputFiles(paper);
     await page.getByLabel('Paper with the shop price').setInputFiles(receipt);
     await fill(rowOf(page, 'Presser 1'), { Quantity: '400 kg' });
@@ -55,6 +55,8 @@ describe('The form for a past action, without scripts', () => {
     for (const button of ['Sale', 'Machine', 'Purchase', 'Add rows']) await press(page, button);
     await fill(rowOf(page, 'Row 5'), { Member: 'presser 1', Quantity: '200' });
     await page.getByLabel('Bill members').check();
+    expect(await send()).toContain('Enter the date of the paper');
+    await fill(page, { 'Date of that': '2025-12-02' });
     expect(await send()).toContain('Billing needs a registered supplier');
     await page.getByLabel('Settled outside').check();
     expect(await send()).toContain('Presser 1: This member has a row already');
@@ -98,6 +100,8 @@ describe('The form for a past action, without scripts', () => {
     await page.getByLabel('Paper with the shop price').setInputFiles(receipt);
     await paste('Presser 0\t400\nPresser 1\t200');
     await send();
+    // The sugar had the same supplier, day and total.
+    expect(await page.locator('.notice.bad').innerText()).toContain('Sugar');
     const recordId = shownId();
     const correct = async (freight: string) => {
       await open(`?corrects=${recordId}`);
@@ -129,9 +133,12 @@ describe('The form for a past action, without scripts', () => {
     expect((await load('parts { answer }')).parts).toEqual([{ answer: 'UPHELD' }, { answer: 'NONE' }]);
   });
 
-  it('takes mixed goods by value', async () => {
+  it('takes mixed goods by value, also of a former member', async () => {
+    const { enterpriseId } = village.members[1]!;
+    await village.by.coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Moved away' });
     await begin('Groceries');
-    await fill(page, { 'Goods in all': '', 'Shop price': '', Unit: '' });
+    expect(await rowOf(page, 'Presser 1').count()).toBe(0);
+    await fill(page, { 'Cost of goods': '', 'Shop price': '', Unit: '' });
     await paste('Name;Amount alone;Value\nPresser 0;250,50;200\nPresser 1;120;100');
     expect(await send()).toBe('');
     expect(await load('saved { amount }')).toEqual({ saved: { amount: '40.50' } });

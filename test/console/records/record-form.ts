@@ -21,7 +21,7 @@ export const flour = {
   'What did you buy': 'Flour',
   Supplier: 'seed union',
   'Bought on': '2025-12-14',
-  'Goods in all': '480',
+  'Cost of goods': '480',
   Freight: '30',
   'Shop price': '1.10',
   Unit: 'kg',

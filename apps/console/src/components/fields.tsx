@@ -159,7 +159,7 @@ const isIsoDay = (text: string): boolean => text >= '0001' && new Date(text).toJ
 type ControlProps = Omit<FieldProps, 'label'> & { readonly id?: string; readonly isChoiceGone?: boolean };
 
 /** Renders the HTML element of a field. A list with only one choice is shown as a text that can't be changed. */
-function Control({ name, type, options, blank, value, placeholder, isChoiceGone, ...attributes }: ControlProps) {
+function Control({ name, type, options, blank, value, placeholder, list, isChoiceGone, ...attributes }: ControlProps) {
   const { format } = useVisit();
   const choices = options && listOptions(format, options);
   if (choices && !isChoiceGone && isOnlyChoice(choices, { blank, required: attributes.required }))
@@ -195,7 +195,7 @@ function Control({ name, type, options, blank, value, placeholder, isChoiceGone,
   // A browser would empty a date field whose value is no date.
   const inputType = type === 'date' && value && !isIsoDay(value) ? 'text' : type;
   const kind: object =
-    type === 'decimal' ? { inputMode: 'decimal', size: 8, autocomplete: 'off' } : { type: inputType };
+    type === 'decimal' ? { inputMode: 'decimal', size: 8, autocomplete: 'off' } : { type: inputType, list };
   return <input {...kind} name={name} value={value} placeholder={placeholder} {...attributes} />;
 }
 

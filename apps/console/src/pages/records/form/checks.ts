@@ -86,6 +86,11 @@ const recogniseSupplier: Check = async (request, visit) => {
   return request;
 };
 
+const requireDateOfComparison: Check = (request) => {
+  const isUndated = listAttached(request, 'comparisonEvidence').length > 0 && !request.get('comparedAt.start');
+  return isUndated ? refuse('COMPARISON_NEEDS_DATE', 'comparedAt') : request;
+};
+
 /** The API refuses the same, but in the words of its fields. */
 const explainBilling: Check = (request) => {
   if (request.get('settlement') !== 'BILLED') return request;
@@ -101,6 +106,7 @@ export const recordChecks = [
   recogniseSupplier,
   citeEarlierPaper,
   citingEarlierPaper('comparisonEvidence'),
+  requireDateOfComparison,
   explainBilling,
 ].map(
   (check): Check =>

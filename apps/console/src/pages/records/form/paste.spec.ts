@@ -31,6 +31,7 @@ test.each([
   ['the decimal mark of the whole column', 'Alder\t1.250\nElm\t2,5', ['Alder||1,250||', 'Elm||2.5||']],
   ['days', '03/11/2025\tAlder\t2\n14/11/2025\tAlder\t1', ['Alder|2025-11-03|2||', 'Alder|2025-11-14|1||']],
   ['unclear cells, which stay as written', 'Alder\t03/11/2025\t-2', ['Alder|03/11/2025|-2||']],
+  ['a column of unreadable figures, which stays', 'Alder\t1.3E+03\t20', ['Alder||1.3E+03|20|']],
   ['names alone', 'Alder\nElm', ['Alder||||', 'Elm||||']],
   ['figures alone, which are refused', '3\n4', 'PASTE_WITHOUT_NAMES'],
   ['an unknown column, which is refused', 'Name\tkg\tPrice per kg\nAlder\t3\t2', 'PASTE_COLUMN_UNCLEAR'],

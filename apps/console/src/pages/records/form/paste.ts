@@ -36,16 +36,17 @@ const meanings = ['quantity', 'amount', 'alone'] as const;
 type Meaning = (typeof meanings)[number];
 
 const isDay = (cell: string): boolean => writtenDay(cell) !== undefined;
-const isFigure = (cell: string): boolean => !isDay(cell) && writtenFigure(cell) !== undefined;
+/** An unreadable figure, such as 1.3E+03, counts too. Its field then refuses it, and it is not lost unseen. */
+const isFigure = (cell: string): boolean => !isDay(cell) && (/^\d/.test(cell) || writtenFigure(cell) !== undefined);
 
 export function readPastedRows(text: string, known: Known): TypedRow[] | Unclear {
   const lines = splitIntoLines(text);
   if (lines.length > mostRowsInForm) return unclear('RECORD_TOO_MANY_ROWS', { most: String(mostRows) });
   const { names, columns } = findTable(lines, known.members);
   if (!names.some((name) => /\p{L}/u.test(name))) return unclear('PASTE_WITHOUT_NAMES', {});
-  const dayColumn = columns.find(({ cells }) => cells.some(isDay) && !cells.some(isFigure));
+  const dayColumn = columns.find(({ cells }) => cells.filter(isDay).length > cells.filter(isFigure).length);
   const days = readDays(dayColumn?.cells ?? []);
-  const figureColumns = columns.filter(({ cells }) => cells.some(isFigure));
+  const figureColumns = columns.filter((column) => column !== dayColumn && column.cells.some(isFigure));
   const figures: Partial<Record<Meaning, Cells>> = {};
   for (const [index, { heading, cells }] of figureColumns.entries()) {
     const goesByOrder = figureColumns.length === 1 || figureColumns.every((column) => !column.heading);

@@ -1,5 +1,6 @@
 // The part of the form that says who took part, with each member's cost and saving.
 import { Checkbox, Field, Hidden, Row, Stack, showsNextRow } from '../../../components';
+import { readText } from '../../../forms/form-text';
 import { useVisit } from '../../../visit';
 import type { Names } from './names';
 import type { Outputs } from './shares';
@@ -20,6 +21,8 @@ export function MemberRows({ form, members, outputs }: RowsProps) {
   const rows = readRows(form);
   const hasOwnUnit = kind === 'MACHINE' && !['h', ''].includes(readUnit(form));
   const quantityLabel = hasOwnUnit ? readUnit(form) : t('recorded.form.quantity', { kind });
+  // Without scripts, the focus brings the person back from the top of the page.
+  const isBackAtRows = ['rows', 'update'].includes(readText(form, 'ask'));
   return (
     <section class="shares stack tight">
       <h2>{t('recorded.form.who')}</h2>
@@ -35,7 +38,7 @@ export function MemberRows({ form, members, outputs }: RowsProps) {
       </output>
       <Checkbox name="hasOwnAmounts">{t('recorded.form.ownAmounts', { kind })}</Checkbox>
       <Row>
-        <button {...askButton} value="rows">
+        <button {...askButton} value="rows" id="add-rows" autofocus={isBackAtRows}>
           {t('recorded.form.addRows')}
         </button>
         <button {...askButton} value="update" class="without-script">
