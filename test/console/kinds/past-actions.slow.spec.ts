@@ -4,7 +4,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour, importedFlour, recordRows } from '../../support/scenes/flour';
-import { appoint, birr, found } from '../../support/scenes/village';
+import { birr, found } from '../../support/scenes/village';
 import { choose, menuEntries, openTask, send, signIn, type Page } from '../driver';
 import { begin } from '../results/own-bills';
 import { approve, follow } from './mending';
@@ -38,8 +38,8 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
   await step('the list of purchases, the search and the replay have it', async () => {
     expect(await read(coordinator, '/purchases')).toMatch(/Flour.*Seed Union.*Recorded afterwards/);
     expect(await read(coordinator, '/sales')).not.toContain('Flour');
-    expect(await read(coordinator, '/search?q=510')).toContain('Flour Recorded afterwards');
-    expect(await read(member, '/search?q=510')).not.toContain('Flour');
+    expect(await read(coordinator, '/search?text=510')).toContain('Flour Recorded afterwards');
+    expect(await read(member, '/search?text=510')).not.toContain('Flour');
     expect(await read(coordinator, `/audit/replay?of=${recordId}`)).toMatch(/Saved \(proven\).*150.00/);
   });
 
@@ -73,7 +73,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     await enter(flour(village, { corrects: recordId, settlement: 'BILLED', rows: recordRows(village, 300, 100, 200) }));
     expect(await read(coordinator, path)).toContain('A new version waits for approval');
     await approve(treasurer, home + path);
-    expect(await read(treasurer, path)).toMatch(/Record payments.*Earlier version 2/);
+    expect(await read(treasurer, path)).toMatch(/Open bills.*Earlier version 2/);
     const { recordedAction } = await village.by.treasurer.ask(`{ recordedAction(id: "${recordId}") { stage } }`);
     expect(recordedAction.stage).toBe('SETTLING');
   });
@@ -84,7 +84,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     expect(await read(treasurer, path)).toMatch(/Withdraw the record of “Flour”.*Entered twice/);
     await approve(treasurer, home + path);
     expect(await read(member, path)).toContain('no longer counts');
-    expect(await read(coordinator, path)).not.toContain('Record payments');
+    expect(await read(coordinator, path)).not.toContain('Open bills');
     expect(await menuEntries(coordinator)).not.toContain('Withdraw');
   });
 });
@@ -110,7 +110,7 @@ test('Imported records are one task, are approved 50 at a time, and hide no othe
 
   await treasurer.goto(`${home}/recorded/${recordId}`);
   await send(treasurer, 'Reject request', { Why: 'It is there already.' });
-  expect(await read(coordinator, `/recorded/${recordId}`)).toMatch(/was not approved.*It is there already/);
+  expect(await read(coordinator, `/recorded/${recordId}`)).toContain('was not approved');
 });
 
 test('A delegate who stands in approves a record without seeing a competitor’s row', async () => {
@@ -118,20 +118,22 @@ test('A delegate who stands in approves a record without seeing a competitor’s
   afterTest(() => server.discard());
   const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
   const { coordinator, treasurer } = village.by;
-  const [officersFirm, , , standIn] = village.members;
-  const { me } = await coordinator.ask('{ me { person { id } } }');
-  const officer = { ...officersFirm!, personId: me.person.id, login: { subject: 'coordinator@village' } };
-  await appoint(village, officer, { enterpriseId: officer.enterpriseId, scopes: ['COMMIT'] });
+  for (const [index, officer] of (['coordinator', 'treasurer'] as const).entries()) {
+    const { by, enterpriseId } = village.members[index]!;
+    const { me } = await village.by[officer].ask('{ me { person { id } } }');
+    const login = { subject: `${officer}@village` };
+    await by.does('appointDelegate', { enterpriseId, personId: me.person.id, login, scopes: ['COMMIT'] });
+  }
   const [ownRow, ...otherRows] = recordRows(village, 300, 200, 100);
   await coordinator.does('recordJointAction', importedFlour(village, 1));
   const input = flour(village, { rows: [{ ...ownRow, amount: birr(100) }, ...otherRows] });
   await treasurer.does('decide', verdict(await coordinator.does('recordJointAction', input, proposals)));
 
-  const [page] = await signIn(server, village, [standIn!.by]);
+  const [page] = await signIn(server, village, [village.members[3]!.by]);
   await openTask(page, 'Approve 1 past action');
   const card = await page.getByRole('main').innerText();
   expect(card).toMatch(/Did “Flour” happen like this[^]*Presser 0[^]*Approved so far by treasurer/);
-  expect(card).not.toContain('Presser 1');
+  expect(card).not.toContain('Presser 2');
   await approve(page, page.url());
   await caughtUp(server);
   const { recordedActions } = await treasurer.ask('{ recordedActions(first: 2) { nodes { phase } } }');

@@ -1,19 +1,26 @@
 // Says why the saving of a record is proven or estimated, also to people who may not open its papers.
 import { judgeRecordProof, recordProofSchema } from '@jointly/domain';
 import { orThrow } from '@jointly/kernel';
-import { directory, recordedActions, recordedActionShape } from '@jointly/read-models';
+import { directory, recordedActions, recordedActionShape, type RecordedActionDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
+import { defineQuery } from '../../core/queries/query';
+
+const proofOfPapers = defineQuery({
+  waitsFor: [recordedActions, directory],
+  async answer(_viewer, { id }: { readonly id: string }, models) {
+    const record = orThrow((await models.recordedActions.recordsById([id]))[0], 'the record');
+    const association = orThrow(await models.directory.association(), 'the association');
+    const oneApproverWithoutFirm = [[]];
+    return { byPapers: judgeRecordProof({ ...record, rows: [...record.rows] }, oneApproverWithoutFirm, association) };
+  },
+});
 
 export const proof = defineField(recordedActionShape, 'proof', {
   description: 'Whether its saving is proven, or why not. Before the approval, this is only about its papers.',
   type: recordProofSchema,
-  waitsFor: [recordedActions, directory],
-  async answer(_viewer, { id }, models) {
-    const record = orThrow((await models.recordedActions.recordsById([id]))[0], 'the record');
-    if (record.isHard) return 'PROVEN';
-    const association = orThrow(await models.directory.association(), 'the association');
-    const oneApproverWithoutFirm = [[]];
-    const proofByPapers = judgeRecordProof(record, oneApproverWithoutFirm, association);
-    return proofByPapers === 'PROVEN' && record.approvedAt ? 'APPROVER_SELLS' : proofByPapers;
+  async resolve({ id, isHard, approvedAt }: RecordedActionDocument, { ask }) {
+    if (isHard) return 'PROVEN';
+    const { byPapers } = await ask(proofOfPapers, { id });
+    return byPapers === 'PROVEN' && approvedAt ? 'APPROVER_SELLS' : byPapers;
   },
 });

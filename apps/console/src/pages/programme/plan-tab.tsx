@@ -1,5 +1,5 @@
 // The first tab of a cluster's page: its plan, with the activities, the targets and the plan's other versions.
-import { unionBy } from 'es-toolkit';
+import { difference, unionBy } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
 import { Card, Columns, EmptyState, MenuStep, Notice, Stack, Task, TaskCard } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
@@ -27,9 +27,10 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
   const plan = showsCurrentPlan ? plans.at(-1) : plans.find((candidate) => candidate.version === version);
   const formTitle = chooseFormTitle(visit, plan, version);
   const otherPlans = plans.filter((candidate) => candidate !== plan);
-  // `actions` has only the newest ones, and an import of past actions can fill that list.
+  // There can be hundreds of records. Only the newest are shown, and those that the plan names.
+  const olderRecords = actions.filter(({ __typename }) => __typename === 'RecordedAction').slice(5);
   const shownActions = unionBy(
-    actions,
+    difference(actions, olderRecords),
     plan?.activities.flatMap((activity) => activity.actions) ?? [],
     (action) => action.id,
   );

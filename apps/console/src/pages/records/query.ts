@@ -52,17 +52,12 @@ export const recordDocument = graphql(
       toDecide: proposals(aboutRecords: true, about: $id) {
         id
       }
-      rejected: proposals(statuses: [REJECTED], about: $id, first: 1) {
-        reason
-        isWithdrawn
-      }
     }
   `,
   [shownRecordFields, dueFields, recordRequestFields],
 );
 
-export type RecordData = ResultOf<typeof recordDocument>;
-export type ShownRecord = NonNullable<RecordData['recordedAction']>;
+export type ShownRecord = NonNullable<ResultOf<typeof recordDocument>['recordedAction']>;
 export type Version = ShownRecord['earlierVersions'][number];
 export type Part = Version['parts'][number];
 

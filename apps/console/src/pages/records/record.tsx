@@ -20,8 +20,7 @@ import { EarlierVersions, Statement } from './versions';
 export async function recordPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
   const firm = isStaff(visit) ? undefined : visit.firm;
-  const data = await visit.query(recordDocument, { id, firm: firm?.id ?? null });
-  const { recordedAction: record, toDecide } = data;
+  const { recordedAction: record, toDecide } = await visit.query(recordDocument, { id, firm: firm?.id ?? null });
   // A delegate who stands in sees a new record only on its card.
   if (!record) return toDecide?.length ? { title: '', body: null, movedTo: linkTo('tasks') } : undefined;
   const [request] = record.proposals;
@@ -37,7 +36,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
   return withHeader(
     header,
     <>
-      <Ending record={record} rejected={data.rejected} />
+      <Ending record={record} />
       {approvalCard}
       {!firm && <Waiting of={record} />}
       {request && !approvalCard && <WaitingRequest of={request} />}

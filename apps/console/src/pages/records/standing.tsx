@@ -4,14 +4,15 @@ import { Changes } from '../../parts/approvals/changes';
 import { Warnings } from '../../parts/approvals/warnings';
 import { WithdrawOrReject } from '../../parts/approvals/withdraw-or-reject';
 import { isAboveZero } from '../../parts/money/amounts';
-import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
-import { useVisit } from '../../visit';
-import type { RecordData, RecordProps, ShownRecord } from './query';
+import { ApprovalsSoFar, getRequestSort, SimilarActions, withOrderedChanges } from '../../parts/records/request';
+import { useMemberVisit, useVisit } from '../../visit';
+import type { RecordProps, ShownRecord } from './query';
 import { Papers } from './versions';
 
 /** A request, for somebody who can't approve it. The page itself shows the figures of a new record. */
 export function WaitingRequest({ of: request }: { readonly of: ShownRecord['proposals'][number] }) {
-  const { t, format } = useVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const sort = getRequestSort(request);
   const byline = t('decision.from', {
     name: format.name(request.proposedBy),
@@ -25,7 +26,7 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
       <Warnings of={request} />
       {sort !== 'entry' && (
         <Card title={t(`recorded.waiting.${sort}`)} note={byline}>
-          <Changes of={request} stated={['command']} />
+          <Changes of={withOrderedChanges(visit, request)} />
           <Papers of={request} />
           <small>{t('recorded.page.countsUntil')}</small>
         </Card>
@@ -35,14 +36,12 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
   );
 }
 
-export function Ending({ record, rejected }: RecordProps & Pick<RecordData, 'rejected'>) {
+export function Ending({ record }: RecordProps) {
   const { t, format } = useVisit();
   const { phase, withdrawnAt, withdrawalReason } = record;
   if (withdrawnAt)
     return <Notice title={t('recorded.page.withdrawn', { day: format.day(withdrawnAt) })}>{withdrawalReason}</Notice>;
-  if (phase !== 'REJECTED') return null;
-  const [rejection] = rejected ?? [];
-  return <Notice title={t('recorded.page.rejected')}>{!rejection?.isWithdrawn && rejection?.reason}</Notice>;
+  return phase === 'REJECTED' ? <Notice title={t('recorded.page.rejected')} /> : null;
 }
 
 /** Shows the saving of all members or of one, and why it is proven or estimated. */

@@ -1,40 +1,37 @@
 // Records without papers and bills, as an import makes them, are approved in one table. Any other has its own card.
-import { difference, groupBy } from 'es-toolkit';
+import { difference, flatMapAsync, groupBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
-import { Button, Table } from '../../components';
-import { ChangesInBrief } from '../../parts/approvals/changes';
+import { Button, Facts, Table } from '../../components';
 import { RejectForm } from '../../parts/approvals/decisions';
 import type { ApprovalRequest } from '../../parts/approvals/queue';
 import { Warnings } from '../../parts/approvals/warnings';
 import { nameParty } from '../../parts/records/listed';
-import {
-  askAboutRecord,
-  listSimilarActions,
-  RecordApprovalCard,
-  SimilarActions,
-  type RecordRequest,
-} from '../../parts/records/request';
+import { askAboutRecord, listSimilarActions, RecordApprovalCard, SimilarActions } from '../../parts/records/request';
 import { joinWithDots } from '../../texts/join';
-import { useMemberVisit, type Visit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+import { requestDocument, waitingRecordsDocument, type WaitingRecord } from './waiting-records.query';
 
 /** The API lists no more waiting records than this at once. */
 const mostListed = 50;
 
-const isPlain = ({ recordedAction: record, evidence, comparisonEvidence, obstacle }: RecordRequest): boolean =>
+const isPlain = ({ recordedAction: record, evidence, comparisonEvidence, obstacle }: WaitingRecord): boolean =>
   record?.phase === 'WAITING' && record.settlement === 'OUTSIDE' && !evidence && !comparisonEvidence && !obstacle;
 
-const hasWarning = (request: RecordRequest): boolean =>
+const hasWarning = (request: WaitingRecord): boolean =>
   request.warnings.length > 0 || listSimilarActions(request).length > 0;
 
-export function listRecordRequests(visit: Visit, requests: readonly RecordRequest[]): ApprovalRequest[] {
-  const byProposer = groupBy(requests.filter(isPlain), ({ proposedBy }) => `by ${proposedBy?.name}`);
+async function loadCard(visit: MemberVisit, { id }: WaitingRecord): Promise<ApprovalRequest[]> {
+  const { node } = await visit.query(requestDocument, { id });
+  if (node?.__typename !== 'Proposal') return [];
+  return [{ proposals: [node], title: askAboutRecord(visit, node), card: <RecordApprovalCard of={node} /> }];
+}
+
+export async function loadRecordRequests(visit: MemberVisit): Promise<ApprovalRequest[]> {
+  const requests = (await visit.query(waitingRecordsDocument)).proposals ?? [];
+  const byProposer = groupBy(requests.filter(isPlain), ({ proposedBy }) => `by ${proposedBy?.id}`);
   const lists = Object.values(byProposer).filter((list) => list.length > 1);
   return [
-    ...difference(requests, lists.flat()).map((request) => ({
-      proposals: [request],
-      title: askAboutRecord(visit, request),
-      card: <RecordApprovalCard of={request} />,
-    })),
+    ...(await flatMapAsync(difference(requests, lists.flat()), (request) => loadCard(visit, request))),
     ...lists.map((list) => {
       const title = visit.t('recorded.ask.list', { count: list.length });
       const card = <ApproveRecords all={list} title={title} mayHaveMore={requests.length === mostListed} />;
@@ -44,7 +41,7 @@ export function listRecordRequests(visit: Visit, requests: readonly RecordReques
 }
 
 interface ListProps {
-  readonly all: readonly RecordRequest[];
+  readonly all: readonly WaitingRecord[];
   readonly title: string;
   readonly mayHaveMore: boolean;
 }
@@ -75,10 +72,11 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
           label: t('common.title'),
           value: ({ record }) => record.title,
           href: ({ record }) => linkTo('recorded', record.id),
-          note: ({ record }) => joinWithDots(t(`recorded.kinds.${record.kind}`), nameParty(visit, record)),
+          note: ({ record }) =>
+            joinWithDots(t(`recorded.kinds.${record.kind}`), nameParty(visit, record), record.reference),
         },
-        day: { label: t('common.date'), value: ({ record }) => ({ at: record.happenedAt }), place: 'key' },
-        total: { label: t('recorded.page.total'), value: 'amount' },
+        day: { label: t('common.date'), value: ({ record }) => ({ at: record.happenedAt }) },
+        total: { label: t('recorded.page.total'), value: ({ record }) => record.total },
         saved: { label: t('recorded.page.saved', { kind: 'ANY' }), value: ({ record }) => record.saved, total: true },
         details: {
           label: t('common.details'),
@@ -92,13 +90,30 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
   );
 }
 
-const Details = ({ of: request }: { readonly of: RecordRequest }) => (
-  <>
-    <SimilarActions of={request} />
-    <Warnings of={request} />
-    <details>
-      <summary>{useMemberVisit().t('recorded.page.allFigures')}</summary>
-      <ChangesInBrief of={request} stated={['command', 'title', 'kind', 'happenedAt', 'settlement', 'proof']} />
-    </details>
-  </>
-);
+function Details({ of: request }: { readonly of: WaitingRecord }) {
+  const { t, format } = useMemberVisit();
+  const { kind, unit, parts, tax, grant, partyMember } = orThrow(request.recordedAction, 'a listed record');
+  const describe = ({ quantity, amount, alone }: (typeof parts)[number]) =>
+    joinWithDots(
+      quantity && format.quantity({ value: quantity, unit: unit ?? '' }),
+      `${t('recorded.page.cost', { kind })} ${format.exact(amount)}`,
+      alone && `${t('recorded.page.alone')} ${format.exact(alone)}`,
+    );
+  return (
+    <>
+      <SimilarActions of={request} />
+      <Warnings of={request} />
+      <details>
+        <summary>{t('recorded.page.allFigures', { count: parts.length })}</summary>
+        <Facts
+          of={[
+            ...parts.map((part) => [format.name(part.enterprise), describe(part)] as const),
+            [t('recorded.page.tax'), tax],
+            [t('recorded.page.grant'), grant],
+            partyMember && [t('recorded.page.partyMember', { kind }), format.name(partyMember)],
+          ]}
+        />
+      </details>
+    </>
+  );
+}

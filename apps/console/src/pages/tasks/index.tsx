@@ -9,10 +9,9 @@ import { listRequests, proposalFields, RejectForm } from '../../parts/approvals/
 import { OwnEntries } from '../../parts/approvals/own-entries';
 import { entriesPerPage, loadOwnEntries } from '../../parts/approvals/own-entries.query';
 import { sheetFields, toCodesRequest, type Sheet } from '../../parts/approvals/approve-codes';
-import { ApprovalQueue } from '../../parts/approvals/queue';
+import { ApprovalQueue, type ApprovalRequest } from '../../parts/approvals/queue';
 import { isAboutPerson, listRequestsAboutPeople } from './approve-people';
-import { listRecordRequests } from './approve-records';
-import { recordRequestFields, type RecordRequest } from '../../parts/records/request';
+import { loadRecordRequests } from './approve-records';
 import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
 import type { Waiting } from '../../parts/tasks/to-do.query';
 import { decidedRequests } from './decided';
@@ -43,15 +42,12 @@ const document = graphql(
           }
         }
       }
-      records: proposals(aboutRecords: true) {
-        ...RecordRequestFields
-      }
       signInSheets {
         ...SheetFields
       }
     }
   `,
-  [proposalFields, recordRequestFields, sheetFields],
+  [proposalFields, sheetFields],
 );
 
 const othersDocument = graphql(
@@ -119,9 +115,10 @@ function summarise({ t }: MemberVisit, { approvals, otherTasks, isTruncated }: T
 
 async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { proposals, records, signInSheets } = await visit.query(document);
+  const { proposals, signInSheets } = await visit.query(document);
   const withCards = (proposals ?? []).filter(hasCard);
-  const approvals = [...withCards, ...(records ?? [])];
+  const records = await loadRecordRequests(visit);
+  const approvals = [...withCards, ...records.flatMap((request) => request.proposals)];
   const approvalIds = new Set(approvals.map(({ id }) => id));
   // A proposal with a card is not listed among the other tasks again.
   const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !approvalIds.has(subject?.id ?? ''));
@@ -131,7 +128,7 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isTruncated })} />
-      <Approvals all={withCards} records={records ?? []} sheets={signInSheets ?? []} waiting={waiting} />
+      <Approvals all={withCards} records={records} sheets={signInSheets ?? []} waiting={waiting} />
       {(toDos.length > 0 || approvals.length === 0) && (
         <Card title={approvals.length > 0 && t('tasks.others')} isFlush>
           <ToDos all={toDos} />
@@ -145,7 +142,7 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
 
 interface ApprovalsProps {
   readonly all: readonly Proposal[];
-  readonly records: readonly RecordRequest[];
+  readonly records: readonly ApprovalRequest[];
   readonly sheets: readonly Sheet[];
   readonly waiting: readonly Waiting[];
 }
@@ -160,7 +157,7 @@ function Approvals({ all, records, sheets, waiting }: ApprovalsProps) {
     ...listRequestsAboutPeople(visit, { proposals: aboutPeople, sheets }),
     ...forCodes.map((proposal) => toCodesRequest(visit, proposal, sheets)),
     ...listRequests(visit, remaining, (proposal) => <ProposalContext proposal={proposal} waiting={waiting} />),
-    ...listRecordRequests(visit, records),
+    ...records,
   ];
   return <ApprovalQueue requests={requests} mostCards={3} subjectOf={({ id }) => findPlace(waiting, id)?.title} />;
 }

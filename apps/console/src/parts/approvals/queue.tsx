@@ -7,9 +7,11 @@ import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, withParameter, type Visit } from '../../visit';
 import type { Proposal } from './proposal';
 
+type QueuedProposal = Pick<Proposal, 'id' | 'proposedBy' | 'proposedAt'>;
+
 /** One proposal, or several that are approved together. */
 export interface ApprovalRequest {
-  readonly proposals: readonly Proposal[];
+  readonly proposals: readonly QueuedProposal[];
   readonly title: string;
   readonly card: ComponentChildren;
 }
@@ -26,7 +28,7 @@ interface QueueProps {
   /** Further requests are only counted. The page "Tasks" lists all. */
   readonly mostLines?: number;
   /** Names the joint action of a proposal, on a page that has several. */
-  readonly subjectOf?: (proposal: Proposal) => string | undefined;
+  readonly subjectOf?: (proposal: QueuedProposal) => string | undefined;
 }
 
 export function ApprovalQueue({ requests, mostCards, mostLines = Infinity, subjectOf }: QueueProps) {
@@ -52,7 +54,7 @@ export function ApprovalQueue({ requests, mostCards, mostLines = Infinity, subje
 
 interface LineProps {
   readonly title: string;
-  readonly proposal: Proposal;
+  readonly proposal: QueuedProposal;
   readonly subject: string | undefined;
 }
 

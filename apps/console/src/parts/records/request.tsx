@@ -1,12 +1,13 @@
 // The request to approve one record, its correction or its withdrawal.
+import { isEqual, sortBy } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Checks, Notice, PaperLink } from '../../components';
-import { useMemberVisit, type Visit } from '../../visit';
+import { uses } from '../../components/shell/sections';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { ApprovalCard } from '../approvals/approval-card';
 import { getNewValue, proposalFields } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
-import { moneyFields } from '../joint-actions/summary';
 
 /** `recordedAction` is null for a delegate who stands in on a new record. */
 export const recordRequestFields = graphql(
@@ -26,21 +27,8 @@ export const recordRequestFields = graphql(
       }
       recordedAction {
         id
-        kind
         title
         phase
-        happenedAt
-        settlement
-        partyName
-        supplier {
-          name
-        }
-        partyMember {
-          name
-        }
-        saved {
-          ...MoneyFields
-        }
         similarActions {
           __typename
           id
@@ -49,13 +37,14 @@ export const recordRequestFields = graphql(
       }
     }
   `,
-  [proposalFields, moneyFields],
+  [proposalFields],
 );
 
 export type RecordRequest = ResultOf<typeof recordRequestFields>;
+type WithRecord = Pick<RecordRequest, 'mutation' | 'recordedAction'>;
 type RequestProps = { readonly of: RecordRequest };
 
-export function getRequestSort({ mutation, recordedAction }: RecordRequest) {
+export function getRequestSort({ mutation, recordedAction }: WithRecord) {
   if (mutation === 'withdrawRecordedAction') return 'withdrawal';
   return recordedAction?.phase === 'RECORDED' ? 'correction' : 'entry';
 }
@@ -65,10 +54,10 @@ export function askAboutRecord({ t }: Visit, request: RecordRequest): string {
   return t(`recorded.ask.${getRequestSort(request)}`, { title });
 }
 
-export const listSimilarActions = (request: RecordRequest) =>
+export const listSimilarActions = (request: WithRecord) =>
   getRequestSort(request) === 'withdrawal' ? [] : (request.recordedAction?.similarActions ?? []);
 
-export function SimilarActions({ of: request }: RequestProps) {
+export function SimilarActions({ of: request }: { readonly of: WithRecord }) {
   const { t, linkTo } = useMemberVisit();
   const actions = listSimilarActions(request);
   if (actions.length === 0) return null;
@@ -100,13 +89,29 @@ export function ApprovalsSoFar({ of: { recordApproval } }: RequestProps) {
   );
 }
 
+/** The order in which one reads a bill. Other fields come last. */
+const fieldOrder =
+  `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference amount costs
+  tax grant total settlement unit priceOfOthers priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
+
+/** Orders the changes, and leaves out those that the heading states or that go without saying. */
+export function withOrderedChanges(visit: MemberVisit, request: RecordRequest): RecordRequest {
+  const obvious = ['command', 'title', !uses(visit, 'clusters') && 'clusterId'];
+  const changes = request.changes?.filter(
+    ({ field, before, after }) => !obvious.includes(field) || (before.length > 0 && !isEqual(before, after)),
+  );
+  if (!changes) return request;
+  const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
+  return { ...request, changes: sortBy(changes, [({ field }) => placeOf(field)]) };
+}
+
 export function RecordApprovalCard({ of: request }: RequestProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const pricePaper = request.comparisonEvidence?.path;
   return (
     <ApprovalCard
-      proposal={request}
+      proposal={withOrderedChanges(visit, request)}
       title={askAboutRecord(visit, request)}
       paper={t('recorded.page.bill')}
       doubt={listSimilarActions(request).length > 0 && <SimilarActions of={request} />}

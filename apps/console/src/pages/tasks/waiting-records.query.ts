@@ -1,0 +1,91 @@
+import { graphql, type ResultRow } from '../../api/graphql';
+import { warningFields } from '../../parts/approvals/warnings';
+import { moneyFields } from '../../parts/joint-actions/summary';
+import { recordRequestFields } from '../../parts/records/request';
+
+/** What the table of records shows. It does without `changes`, which are slow for 50 records. */
+export const waitingRecordsDocument = graphql(
+  `
+    query WaitingRecords {
+      proposals(aboutRecords: true) {
+        id
+        mutation
+        proposedAt
+        proposedBy {
+          id
+          name
+        }
+        obstacle {
+          code
+        }
+        evidence {
+          path
+        }
+        comparisonEvidence {
+          path
+        }
+        ...WarningFields
+        recordedAction {
+          id
+          kind
+          title
+          phase
+          happenedAt
+          settlement
+          reference
+          unit
+          partyName
+          supplier {
+            name
+          }
+          partyMember {
+            name
+          }
+          total {
+            ...MoneyFields
+          }
+          saved {
+            ...MoneyFields
+          }
+          tax {
+            ...MoneyFields
+          }
+          grant {
+            ...MoneyFields
+          }
+          parts {
+            enterprise {
+              name
+            }
+            quantity
+            amount {
+              ...MoneyFields
+            }
+            alone {
+              ...MoneyFields
+            }
+          }
+          similarActions {
+            __typename
+            id
+            title
+          }
+        }
+      }
+    }
+  `,
+  [warningFields, moneyFields],
+);
+export type WaitingRecord = ResultRow<typeof waitingRecordsDocument, 'proposals'>;
+
+export const requestDocument = graphql(
+  `
+    query RecordRequest($id: ID!) {
+      node(id: $id) {
+        __typename
+        ...RecordRequestFields
+      }
+    }
+  `,
+  [recordRequestFields],
+);
