@@ -5,7 +5,6 @@ import { orThrow } from '@jointly/kernel';
 import type { ResultOf } from 'gql.tada';
 import type { JSX } from 'preact';
 import { loadAll } from '../../api/all';
-import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Checks, Facts, Notice, PrintSheet, Table } from '../../components';
 import { balanceFields, listFigures } from '../../parts/money/balance';
