@@ -136,7 +136,7 @@ describe('The form for a past action, without scripts', () => {
   it('takes mixed goods by value, also of a former member', async () => {
     const { enterpriseId } = village.members[1]!;
     await village.by.coordinator.doesApproved('endMembership', { enterpriseId, reason: 'Moved away' });
-    await begin('Groceries');
+    await begin(' Groceries');
     expect(await rowOf(page, 'Presser 1').count()).toBe(0);
     await fill(page, { 'Cost of goods': '', 'Shop price': '', Unit: '' });
     await paste('Name;Amount alone;Value\nPresser 0;250,50;200\nPresser 1;120;100');

@@ -65,6 +65,7 @@ const nameMembers: Check = async (form, visit) => {
   const unit = readUnit(form);
   const currency = readText(form, 'amount.currency');
   for (const field of unusedFields[kind]) request.delete(field);
+  for (const field of ['title', 'partyName', 'reference']) request.set(field, readText(form, field).trim());
   request.set('unit', unit);
   request.set('partyMemberId', partyMemberId);
   for (const [index, { enterpriseId }] of rows.entries()) {
@@ -76,7 +77,7 @@ const nameMembers: Check = async (form, visit) => {
 };
 
 const recogniseSupplier: Check = async (request, visit) => {
-  const typed = readText(request, 'partyName').trim();
+  const typed = readText(request, 'partyName');
   const suppliers = await loadSupplierNames(visit);
   if (suppliers.isShared(typed)) return refuseShared(typed, 'partyName', suppliers);
   const supplierId = suppliers.findId(typed);

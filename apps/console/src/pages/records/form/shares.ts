@@ -52,7 +52,9 @@ const document = graphql(`
 
 /** Reads the fields as they will be read when the form is sent. `doubts` are the texts that are unclear. */
 function readFigures({ format, who }: MemberVisit, form: FormData, rows: readonly TypedRow[]) {
-  const [kind, unit, currency] = [readKind(form), readUnit(form), who.association?.currency ?? ''];
+  const kind = readKind(form);
+  const unit = readUnit(form);
+  const currency = who.association?.currency ?? '';
   const doubts: Unclear[] = [];
   const ifClear = (reading: string | Unclear): string | null => {
     if (typeof reading === 'string') return reading || null;
