@@ -4564,8 +4564,8 @@ export type introspection_types = {
       'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'answer': { name: 'answer'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'RecordAnswer'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
-      'objectionEndsAt': { name: 'objectionEndsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'objection': { name: 'objection'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'objectionEndsAt': { name: 'objectionEndsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

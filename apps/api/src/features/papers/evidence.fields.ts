@@ -5,7 +5,7 @@
 // by citing its hash.
 
 import { bookOf } from '@jointly/domain';
-import { orThrow, systemActor, type SealPlace } from '@jointly/kernel';
+import { orThrow, systemActor, type PersonId, type SealPlace, type StoredEvent } from '@jointly/kernel';
 import { evidence as evidenceShape, history, proposals, topicOf } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { eventAt } from '../../core/queries/event-at';
@@ -42,6 +42,10 @@ async function mayOpenList(viewer: Viewer, { stream, seesLists }: Citation): Pro
   return topicOf(stream) === 'MONEY' ? seesBook : viewerAtStream.seesTotals;
 }
 
+/** A record's papers come from the officer who entered it. Its last approver may be a delegate who never saw them. */
+const findCiter = ({ type, data, metadata }: StoredEvent): PersonId =>
+  type === 'JointActionRecorded' ? (data['enteredBy'] as PersonId) : metadata.actor;
+
 /** Whether the viewer may open a paper from the event in which they found it. */
 const mayOpen = defineQuery({
   waitsFor: [history, proposals],
@@ -55,7 +59,7 @@ const mayOpen = defineQuery({
     // The log can have events from releases that let anybody cite any hash. So the right of the person who cited the
     // paper is checked here too.
     const [citingMention] = await models.history.mentions('EVENT', [eventId]);
-    const person = citingMention && eventAt(citingMention.sequence, models).event.metadata.actor;
+    const person = citingMention && findCiter(eventAt(citingMention.sequence, models).event);
     if (person === undefined) return false;
     return person === systemActor || mayCite.answer(viewer, { person, sha256 }, models);
   },
