@@ -26,7 +26,7 @@ test('The bills of a record change nobody’s record until a member confirms its
       happenedAt: '2026-01-02T09:00:00Z',
     });
     const { bankRows } = await ask(
-      `{ bankRows(text: "2026-01-04;${paymentReference};127.50") { certainty items { id } } }`,
+      `{ bankRows(text: "2026-01-04;CASH ${paymentReference};127.50") { certainty items { id } } }`,
     );
     expect(bankRows).toEqual([{ certainty: 'SURE', items: [{ id: (await billOf()).id }] }]);
   });
