@@ -115,7 +115,8 @@ describeInBrowser('Two officers record what six members did last month', () => {
 
   it('takes pasted rows, and shows the cents that will be recorded while one types', async () => {
     await fill(coordinator, { ...flour, 'What did you buy': 'Yeast', 'Shop price': '50', Freight: '' });
-    await rowOf(coordinator, 'Presser 0')
+    await coordinator
+      .getByRole('group', { name: 'Presser 0', exact: true })
       .getByLabel('Quantity')
       .evaluate((field) => {
         const clipboardData = new DataTransfer();
