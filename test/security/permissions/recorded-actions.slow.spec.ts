@@ -107,7 +107,8 @@ test('A recorded action shows each person only what they need', async () => {
       false,
     ]);
     const ids = [recordId, rival.enterpriseId, entered['proposals'][0].id, corrected['proposals'][0].id];
-    const [id, partyId] = [`"${recordId}"`, `"${rival.enterpriseId}"`];
+    const id = JSON.stringify(recordId);
+    const partyId = JSON.stringify(rival.enterpriseId);
     const about = { id, actionId: id, purchaseId: id, partyId, enterpriseId: partyId };
     const answers = await answersTo(await everyQuestion(server, coordinator, ids, about), [coordinator, standIn]);
     answers.get(standIn)!.push(...(await pagesFor(await signedIn(server, standIn), ['/village'])));
