@@ -1,7 +1,8 @@
 // The open bills of a record. Bookkeepers see all of them, and a member sees its own.
 import { graphql } from '../../api/graphql';
-import { Badge, LinkButton, Table } from '../../components';
+import { Badge, LinkButton, Notice, Row, Table } from '../../components';
 import { loadOpenDebts, nameDebtor, type OpenDebt } from '../../parts/money/open-debts';
+import { NextStepCard } from '../../parts/tasks/next-steps';
 import { firmShown, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
@@ -33,23 +34,39 @@ export async function loadBills(visit: MemberVisit, recordId: string) {
   return { recordId, mayApprove, debts: debts.map((debt) => ({ ...debt, waits: listWaiting(debt).length > 0 })) };
 }
 
-export function Bills({ of: { recordId, debts, mayApprove } }: { readonly of: Awaited<ReturnType<typeof loadBills>> }) {
+type Props = { readonly of: Awaited<ReturnType<typeof loadBills>> };
+
+/** Leads a bookkeeper to the one form that enters all payments, or to the one that approves them. */
+export function PaymentStep({ of: { recordId, debts, mayApprove } }: Props) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  if (!keepsBooks(visit) || debts.length === 0) return null;
+  if (!mayApprove && debts.every(({ waits }) => waits))
+    return <Notice tone="wait">{t('recorded.bills.entered')}</Notice>;
+  const title = t(mayApprove ? 'recorded.bills.approve' : 'recorded.bills.enter');
+  return (
+    <NextStepCard title={title}>
+      <Row>
+        <LinkButton
+          href={mayApprove ? linkTo('money', 'confirm') : linkTo('money', 'recorded', recordId)}
+          look="primary"
+        >
+          {title}
+        </LinkButton>
+      </Row>
+    </NextStepCard>
+  );
+}
+
+export function Bills({ of: { debts } }: Props) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const nextStep = mayApprove ? (
-    <LinkButton href={linkTo('money', 'confirm')} look="primary">
-      {t('recorded.bills.approve')}
-    </LinkButton>
-  ) : (
-    <LinkButton href={linkTo('money', 'recorded', recordId)}>{t('recorded.bills.enter')}</LinkButton>
-  );
   return (
     <Table
       id="bills"
       title={t('recorded.bills.title')}
       rows={debts}
-      pageSize={10}
-      action={keepsBooks(visit) && nextStep}
+      outcome={debts.length > 1 && String(debts.length)}
       empty={false}
       columns={{
         party: {

@@ -8,7 +8,7 @@ import { RecordApprovalCard } from '../../parts/records/request';
 import { Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
-import { Bills, loadBills } from './bills';
+import { Bills, loadBills, PaymentStep } from './bills';
 import { getCountedSaving, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './objections';
@@ -33,15 +33,18 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
     isNarrow: Boolean(firm),
   };
   if (approvalCard && record.phase === 'WAITING') return withHeader(header, approvalCard);
+  const bills = await loadBills(visit, id);
+  const dueSteps = record.dueSteps.filter(({ command }) => command !== 'enterPayments');
   return withHeader(
     header,
     <>
       <Ending record={record} />
       {approvalCard}
-      {!firm && <Waiting of={record} />}
+      {!firm && <Waiting of={{ dueSteps }} />}
+      {!request && <PaymentStep of={bills} />}
       {request && !approvalCard && <WaitingRequest of={request} />}
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
-      <Bills of={await loadBills(visit, id)} />
+      <Bills of={bills} />
       <Card title={t('common.details')}>
         <Statement of={record} />
       </Card>

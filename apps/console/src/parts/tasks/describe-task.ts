@@ -64,7 +64,8 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   }
   if (command === 'enterPayments') {
     const debtorNote = task.isPayout ? nameDebtor(visit, task.book) : undefined;
-    return { ...words, ...describePayments(visit, task), about: debtorNote };
+    const formOfRecord = subject?.__typename === 'RecordedAction' && { path: ['money', 'recorded', subject.id] };
+    return { ...words, ...describePayments(visit, task), ...formOfRecord, about: debtorNote };
   }
   if (!subject) return undefined;
   const { id } = subject;
