@@ -4,7 +4,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { flour, importedFlour, recordRows } from '../../support/scenes/flour';
-import { birr, found } from '../../support/scenes/village';
+import { birr, found, giveRole } from '../../support/scenes/village';
 import { choose, menuEntries, openTask, send, signIn, type Page } from '../driver';
 import { begin } from '../results/own-bills';
 import { approve, follow } from './mending';
@@ -19,11 +19,11 @@ async function beginWithOfficers() {
     return (await page.getByRole('main').innerText()).replaceAll(/\s+/g, ' ');
   }
   const enter = (input: object) => village.by.coordinator.does('recordJointAction', input, `recordId ${proposals}`);
-  return { village, member, coordinator, treasurer, home, read, enter };
+  return { server, village, member, coordinator, treasurer, home, read, enter };
 }
 
 test('A record is approved, objected to, upheld, corrected and withdrawn on its page', async () => {
-  const { village, member, coordinator, treasurer, home, read, enter } = await beginWithOfficers();
+  const { server, village, member, coordinator, treasurer, home, read, enter } = await beginWithOfficers();
   const { recordId } = await enter(flour(village));
   const path = `/recorded/${recordId}`;
 
@@ -57,7 +57,9 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     await openTask(coordinator, 'Answer an objection');
     await follow(coordinator, 'Uphold the record');
     await send(coordinator, 'Send for approval');
-    expect(await read(treasurer, '/tasks')).not.toContain('Answer an objection');
+    const tasks = await read(treasurer, '/tasks');
+    expect(tasks).toContain('Presser 0 objects. We took less.');
+    expect(tasks).not.toContain('Answer an objection');
     await approve(treasurer, home + path);
     expect(await read(coordinator, path)).toMatch(/Saved 150.00.*Proven/);
     expect(await read(member, path)).toContain('upheld the record');
@@ -76,6 +78,24 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     expect(await read(treasurer, path)).toMatch(/Open bills.*Earlier version 2/);
     const { recordedAction } = await village.by.treasurer.ask(`{ recordedAction(id: "${recordId}") { stage } }`);
     expect(recordedAction.stage).toBe('SETTLING');
+  });
+
+  await step('auditors see everything, and an inspector sees no member’s part', async () => {
+    const invite = (login: string, scope: object) =>
+      giveRole(server, village, login, {
+        role: 'AUDITOR',
+        scope: { purpose: 'Grant', ...scope },
+        end: '2026-03-01T00:00:00Z',
+      });
+    const auditors = [await invite('all@audit', {}), await invite('one@audit', { actions: [recordId] })];
+    const [inspector, ...pages] = await signIn(server, village, [village.by.inspector, ...auditors]);
+    for (const page of pages) {
+      expect(await read(page, '/recorded')).toContain('Flour');
+      expect(await read(page, path)).toMatch(/Presser 1.*14 November 2025.*Billed in.*Almaz.*Earlier version 1/);
+      expect(await menuEntries(page)).not.toContain('Correct');
+    }
+    const text = await read(inspector, path);
+    expect([text.includes('Flour'), text.includes('Presser')]).toEqual([true, false]);
   });
 
   await step('it is withdrawn', async () => {

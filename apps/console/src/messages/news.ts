@@ -112,7 +112,7 @@ function describeRecordedParts({ t, format }: MemberVisit, news: News, withAmoun
     const figures = quantity ? t('message.amountFor', { amount, quantity: format.quantity(quantity).trim() }) : amount;
     return count > 1 ? `${title}, ${format.day(at)}: ${figures}.` : t('message.recordedPart', { kind, figures });
   });
-  const deadline = became !== 'RECORD_UPHELD' && dueAt && t('message.objectBy', { day: format.lastDay(dueAt) });
+  const deadline = became !== 'RECORD_UPHELD' && dueAt && t('message.objectBy', { day: format.deadline(dueAt) });
   if (count === 1) return { sentences: [...lines, deadline] };
   const rest = withAmounts && count > lines.length && t('message.more', { count: count - lines.length });
   return { sentences: [deadline], details: [...lines, rest] };

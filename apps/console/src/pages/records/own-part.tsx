@@ -39,7 +39,7 @@ function Answer({ record, part }: PartProps) {
     <>
       {isUnanswered ? (
         mayObject &&
-        objectionEndsAt && <p>{t('recorded.page.objectionEndsAt', { day: format.lastDay(objectionEndsAt) })}</p>
+        objectionEndsAt && <p>{t('recorded.page.objectionEndsAt', { day: format.deadline(objectionEndsAt) })}</p>
       ) : (
         <Notice tone={answerTones[answer]}>
           {t(`recorded.ownAnswers.${answer}`)} {answer !== 'CONFIRMED' && objection && <q>{objection}</q>}

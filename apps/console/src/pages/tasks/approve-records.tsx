@@ -1,7 +1,7 @@
 // Records without papers and bills, as an import makes them, are approved in one table. Any other has its own card.
 import { difference, flatMapAsync, groupBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
-import { Button, Facts, Table } from '../../components';
+import { Button, Facts, Stack, Table } from '../../components';
 import { RejectForm } from '../../parts/approvals/decisions';
 import type { ApprovalRequest } from '../../parts/approvals/queue';
 import { Warnings } from '../../parts/approvals/warnings';
@@ -96,11 +96,11 @@ function Details({ of: request }: { readonly of: WaitingRecord }) {
   const describe = ({ quantity, amount, alone }: (typeof parts)[number]) =>
     joinWithDots(
       quantity && format.quantity({ value: quantity, unit: unit ?? '' }),
-      `${t('recorded.page.cost', { kind })} ${format.exact(amount)}`,
-      alone && `${t('recorded.page.alone')} ${format.exact(alone)}`,
+      `${t('recorded.page.cost', { kind })}\u00a0${format.exact(amount)}`,
+      alone && `${t('recorded.page.alone')}\u00a0${format.exact(alone)}`,
     );
   return (
-    <>
+    <Stack isTight>
       <SimilarActions of={request} />
       <Warnings of={request} />
       <details>
@@ -114,6 +114,6 @@ function Details({ of: request }: { readonly of: WaitingRecord }) {
           ]}
         />
       </details>
-    </>
+    </Stack>
   );
 }

@@ -29,6 +29,13 @@ export const recordRequestFields = graphql(
         id
         title
         phase
+        parts {
+          answer
+          objection
+          enterprise {
+            name
+          }
+        }
         similarActions {
           __typename
           id
@@ -41,7 +48,10 @@ export const recordRequestFields = graphql(
 );
 
 export type RecordRequest = ResultOf<typeof recordRequestFields>;
-type WithRecord = Pick<RecordRequest, 'mutation' | 'recordedAction'>;
+interface WithRecord {
+  readonly mutation: string | null;
+  readonly recordedAction: Omit<NonNullable<RecordRequest['recordedAction']>, 'parts'> | null;
+}
 type RequestProps = { readonly of: RecordRequest };
 
 export function getRequestSort({ mutation, recordedAction }: WithRecord) {
@@ -105,6 +115,15 @@ export function withOrderedChanges(visit: MemberVisit, request: RecordRequest): 
   return { ...request, changes: sortBy(changes, [({ field }) => placeOf(field)]) };
 }
 
+/** Whoever approves the answer to an objection has to hear the member too. */
+function Objections({ of: { recordedAction } }: RequestProps) {
+  const { t, format } = useMemberVisit();
+  const parts = recordedAction?.parts.filter(({ answer }) => answer === 'OBJECTED') ?? [];
+  return parts.map(({ enterprise, objection }) => (
+    <Notice title={t('recorded.page.objects', { name: format.name(enterprise) })}>{objection}</Notice>
+  ));
+}
+
 export function RecordApprovalCard({ of: request }: RequestProps) {
   const visit = useMemberVisit();
   const { t } = visit;
@@ -119,6 +138,7 @@ export function RecordApprovalCard({ of: request }: RequestProps) {
         <>
           {pricePaper && <PaperLink href={pricePaper}>{t('recorded.page.pricePaper')}</PaperLink>}
           <ApprovalsSoFar of={request} />
+          <Objections of={request} />
         </>
       }
     />
