@@ -13,7 +13,7 @@ import { getCountedSaving, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './objections';
 import { OwnPart } from './own-part';
-import { recordDocument, type RecordProps, type ShownRecord } from './query';
+import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
 import { Ending, Saving, WaitingRequest } from './standing';
 import { EarlierVersions, Statement } from './versions';
 
@@ -77,7 +77,7 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
     <>
       {statement && <AnswerObjections record={record} statement={statement} />}
       <Saving record={record} saved={record.saved} />
-      <Table
+      <Table<Part>
         title={visit.t('common.members')}
         rows={parts}
         columns={partColumns(visit, record)}
