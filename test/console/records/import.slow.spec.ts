@@ -11,7 +11,7 @@ import { press } from './record-form';
 const members = range(6).map((index) => `Presser ${index}`);
 const headings = ['Date', 'Kind', 'What', 'Supplier', 'Unit', 'Price', 'Shop price', ...members].join(';');
 const lastYear = range(1, 31).map(
-  (day) => `${day}/10/2025;Purchase;Seed ${day};Seed Union;kg;8.00;10.00;${day};2;3;4;-;0`,
+  (day) => `${day}.10.2025;Purchase;Seed ${day};Seed Union;kg;8.00;10.00;${day};2;3;4;-;0`,
 );
 
 test('Two officers enter last year from a spreadsheet', async () => {
@@ -55,7 +55,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
       first,
       second.replace('8.00', '7.00'),
       third.replace('Seed 3', 'Linseed'),
-      first.replace('1/10/2025', '20/10/2015'),
+      first.replace('1.10.2025', '20.10.2015'),
     ];
     await preview([headings.replace('Presser 1', 'Preser 1'), ...rows]);
     await coordinator.getByLabel('Whose figures are in column I').selectOption('Presser 1');

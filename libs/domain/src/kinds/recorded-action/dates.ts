@@ -1,5 +1,5 @@
 // The days of a record: which ones are allowed, and whether the price alone is recent enough to be proof.
-import { instant, type Instant, type Refusal } from '@jointly/kernel';
+import { daysBefore, instant, type Instant, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../framework/first-refusal';
 import { oldestDays } from '../../joint-action/baseline';
 import { calendarLater, localTime } from '../../parts/time-zone';
@@ -35,6 +35,9 @@ export function datesRefusal({ happenedAt, comparedAt, rows }: Dated, now: Insta
 }
 
 export function ageRefusal(happenedAt: Instant, now: Instant, timeZone: string): Refusal | undefined {
+  // The calendar is slow, and an import asks thousands of times.
+  const isSurelyRecent = happenedAt > daysBefore(now, oldestMonths * 30);
+  if (isSurelyRecent) return undefined;
   const firstDay = startOfDay(calendarLater(now, { months: -oldestMonths }, timeZone), timeZone);
   return happenedAt < firstDay ? refusal('TOO_OLD_TO_RECORD') : undefined;
 }

@@ -38,7 +38,7 @@ export async function loadRecordFinder(models: ReadModels) {
     records.flatMap((record) => listVersions(record).map((version) => [identify(version), record] as const)),
   );
   const byId = new Map(records.map((record) => [record.id, record]));
-  return (input: RecordInput) => byId.get(deriveRecordId(input)) ?? byIdentity.get(identify(input));
+  return (id: string, input: RecordInput) => byId.get(id) ?? byIdentity.get(identify(input));
 }
 
 const toFigures = (shares: readonly RecordShare[]) =>

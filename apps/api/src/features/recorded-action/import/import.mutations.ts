@@ -4,17 +4,23 @@ import { Type } from '@sinclair/typebox';
 import { chunk } from 'es-toolkit';
 import { objectSchema, RecordJointAction, refusal, roundRefusal as listRefusal } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { inputRefusal, optional, type Refusal } from '@jointly/kernel';
+import { inputRefusal, inputRefusals, optional, type Refusal } from '@jointly/kernel';
 import { pastActionLimits, UnreadableTable, type Question, type Remark } from '@jointly/tables';
+import { defineMutation } from '../../../core/commands/define-mutation';
 import { inParallel } from '../../../core/commands/each';
 import type { MutationContext } from '../../../core/commands/handler';
-import { mutation } from '../../../core/commands/mutation';
+import { payloadType } from '../../../core/commands/payload';
 import { listChoicesSchema } from '../../../core/fields/list-choices';
+import { domainData } from '../../../core/graphql/types/input';
+import type { Envelope } from '../../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../../core/queries/query';
 import { actionsAtOnce, modelsOfPlan, planImport, type Plan } from './plan';
 import { mostCharacters, type SentList } from './reading';
 
+const name = 'ImportPastActions';
 const mostRefusals = 50;
+/** One `decide` takes this many, and looking for the approvers of thousands would hold up the server. */
+const mostProposals = 50;
 const limits = `${pastActionLimits.rows} rows, and ${pastActionLimits.figures} figures in members’ columns`;
 
 const input = objectSchema({
@@ -73,6 +79,8 @@ const checkedActions = defineQuery({
 
 /** The plan has made the server's checks of `recordJointAction`, and each approval makes them again. */
 async function importActions(work: MutationContext, list: SentList): Promise<Outcome | undefined> {
+  const malformedFields = inputRefusals(input, list);
+  if (malformedFields.length > 0) throw new MalformedCommand(malformedFields);
   let lastOutcome: Outcome | undefined;
   for (const actions of chunk(await work.ask(checkedActions, list), actionsAtOnce)) {
     await inParallel(actions, async (action) => {
@@ -83,11 +91,19 @@ async function importActions(work: MutationContext, list: SentList): Promise<Out
   return lastOutcome;
 }
 
-export const importPastActions = mutation(
+export const importPastActions = defineMutation(
   {
-    type: 'ImportPastActions',
-    description: `A coordinator or treasurer sends the actions in a spreadsheet for approval, each as \`recordJointAction\` would. They post nothing, and their savings are estimates. A list has up to ${limits}. If a question is open or a row is refused, nothing is entered. Sending a list again adds only what is missing.`,
+    type: name,
+    description: `A coordinator or treasurer sends the actions in a spreadsheet for approval, each as \`recordJointAction\` would. They post nothing, and their savings are estimates. A list has up to ${limits}. If a question is open or a row is refused, nothing is entered. Sending a list again adds only what is missing. The payload has the first ${mostProposals} proposals.`,
     input,
   },
-  { handle: (work, data) => importActions(work, data as SentList) },
+  {
+    type: payloadType({ name }),
+    async resolve(envelope: Envelope, { run }) {
+      const answer = await run(envelope, domainData(input, envelope), (work, data) =>
+        importActions(work, data as SentList),
+      );
+      return { ...answer, commands: answer.commands?.slice(0, mostProposals) ?? [] };
+    },
+  },
 );

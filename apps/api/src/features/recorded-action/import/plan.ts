@@ -7,7 +7,6 @@ import {
   recordFiguresRefusal,
   RecordJointAction,
   type RecordInput,
-  type RecordShare,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { inputRefusals, orThrow, type Refusal } from '@jointly/kernel';
@@ -30,7 +29,6 @@ export interface PlannedAction {
   readonly listed: ListedAction;
   readonly input: RecordInput;
   readonly recordId: string;
-  readonly shares: readonly RecordShare[];
   readonly status: Status;
   readonly question?: Question;
   /** Whether the import sends it for approval, unless it is refused. */
@@ -38,10 +36,9 @@ export interface PlannedAction {
   readonly refusal?: Refusal | undefined;
 }
 
-function planAsNew(listed: ListedAction, input: RecordInput, currency: string): PlannedAction {
-  const refusal = inputRefusals(RecordJointAction.input, input)[0] ?? recordFiguresRefusal(input, currency);
-  const shares = refusal ? [] : calculateRecordShares(input, currency);
-  return { listed, input, recordId: deriveRecordId(input), shares, status: 'NEW', isSent: true, refusal };
+function planAsNew(listed: ListedAction, input: RecordInput): PlannedAction {
+  const [refusal] = inputRefusals(RecordJointAction.input, input);
+  return { listed, input, recordId: deriveRecordId(input), status: 'NEW', isSent: true, refusal };
 }
 
 /** A list corrects only figures. These fields stay as the record has them. */
@@ -56,7 +53,9 @@ const keptFields = [
 ] as const;
 
 function planBesideRecord(action: PlannedAction, record: RecordedActionDocument, { choices }: SentList): PlannedAction {
-  const status = compareWithRecord(action.shares, record);
+  const refusal = action.refusal ?? recordFiguresRefusal(action.input, record.currency);
+  if (refusal) return { ...action, refusal };
+  const status = compareWithRecord(calculateRecordShares(action.input, record.currency), record);
   if (status === 'UNCHANGED') return { ...action, recordId: record.id, status, isSent: false };
   const code = `RECORD:${record.id}`;
   const options = canBeReplaced(record) ? ['KEEP', 'SEND'] : ['KEEP'];
@@ -75,16 +74,16 @@ export async function planImport(viewer: Viewer, list: SentList, models: ReadMod
   const toRecord = recordMaker(association);
   const findRecord = await loadRecordFinder(models);
   const twinRefusal = await loadTwinCheck(models);
-  const findRefusal = async ({ input, refusal }: PlannedAction) =>
+  const findRefusal = async ({ input, recordId, refusal }: PlannedAction) =>
     refusal ??
     (await refusalNow(RecordJointAction, input, viewer, models)) ??
     (await repeatedRecordRefusal(input, models)) ??
-    twinRefusal(input);
+    twinRefusal(recordId, input);
 
   const actions: PlannedAction[] = [];
   for (const listed of reading.summary ?? []) {
-    const asNew = planAsNew(listed, await completeRecord(toRecord(listed), models), association.currency);
-    const record = asNew.refusal ? undefined : findRecord(asNew.input);
+    const asNew = planAsNew(listed, await completeRecord(toRecord(listed), models));
+    const record = findRecord(asNew.recordId, asNew.input);
     const action = record ? planBesideRecord(asNew, record, list) : asNew;
     actions.push(action.isSent ? { ...action, refusal: await findRefusal(action) } : action);
     if (actions.length % actionsAtOnce === 0) await letOthersGo();

@@ -3,7 +3,7 @@ import { setImmediate as letOthersGo } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { MaxLength } from 'class-validator';
 import { compact } from 'es-toolkit';
-import { calculateRecordTotal, idSchema, recordStatementFields } from '@jointly/domain';
+import { calculateRecordShares, calculateRecordTotal, idSchema, recordStatementFields } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, moneySchema, nullable, sumMoney } from '@jointly/kernel';
 import { defineDocument, toTradeTerms } from '@jointly/read-models';
@@ -108,10 +108,8 @@ function showRemarks({ faults, notes, rows }: Plan) {
   return [...show(faults, true), ...show(notes, false), ...ofRows];
 }
 
-function showAction(
-  { listed, input, recordId, shares, status, question, isSent, refusal }: PlannedAction,
-  currency: string,
-) {
+function showAction({ listed, input, recordId, status, question, isSent, refusal }: PlannedAction, currency: string) {
+  const shares = refusal ? [] : calculateRecordShares(input, currency);
   const savings = compact(shares.map(({ saved }) => saved));
   return {
     row: listed.place,

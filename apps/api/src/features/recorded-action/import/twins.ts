@@ -1,5 +1,5 @@
 // Compares the actions of one list with each other, since the read models know none of them yet.
-import { calculateRecordTotal, deriveRecordId, recordRefusal, type RecordInput } from '@jointly/domain';
+import { calculateRecordTotal, recordRefusal, type RecordInput } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { getOrAdd, type Refusal } from '@jointly/kernel';
 import { isSameInvoiceNumber, toNumberKey } from '@jointly/read-models';
@@ -13,8 +13,7 @@ export async function loadTwinCheck(models: ReadModels) {
   const { keyOf } = await loadPartyNames(models);
   const ids = new Set<string>();
   const numbersByKey = new Map<string, string[]>();
-  return (input: RecordInput): Refusal | undefined => {
-    const id = input.corrects ?? deriveRecordId(input);
+  return (id: string, input: RecordInput): Refusal | undefined => {
     if (ids.has(id)) return recordRefusal('ALREADY_RECORDED');
     ids.add(id);
     const { kind, reference } = input;

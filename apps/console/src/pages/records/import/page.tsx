@@ -30,7 +30,7 @@ function rowColumns({ t, format }: MemberVisit, { members, currency }: Preview):
     title: {
       label: t('list.meanings.pastActions.title'),
       value: ({ value }) => value.head.title,
-      note: ({ value: { head } }) => joinWithDots(format.dayAndYear(format.noonOf(head.day)), head.reference),
+      note: ({ value }) => joinWithDots(format.dayAndYear(format.noonOf(value.head.day)), value.head.reference),
     },
     members: { label: t('common.members'), value: (row) => joinWithDots(...describeParts(row)), place: 'full' },
   };
