@@ -9,10 +9,10 @@ import { registry } from '@jointly/installation';
 import { createSealer, deriveSecrets } from '@jointly/privacy';
 import { MemoryKeyStore } from '@jointly/privacy/testing';
 import { AnswerCache, openReadModel, rebuildProjections, type AnyProjection } from '@jointly/projections';
-import { facts, IndicatorQueries, Reader, ResultQueries, type ReadModels } from '@jointly/read-models';
+import { facts, IndicatorQueries, PeriodQueries, Reader, ResultQueries, type ReadModels } from '@jointly/read-models';
 import { appendLog } from './data-directory';
 
-export type Figures = Pick<ReadModels, 'results' | 'indicators'>;
+export type Figures = Pick<ReadModels, 'results' | 'indicators' | 'periods'>;
 
 type OpenReader = <Model extends AnyProjection>(model: Model) => Reader<Model>;
 
@@ -42,6 +42,7 @@ export async function withReadModels<Answer>(
 export const createFigureQueries = (reader: Reader<typeof facts>): Figures => ({
   results: new ResultQueries(reader),
   indicators: new IndicatorQueries(reader),
+  periods: new PeriodQueries(reader),
 });
 
 export const withFigures = <Answer>(world: World, read: (figures: Figures) => Promise<Answer>): Promise<Answer> =>

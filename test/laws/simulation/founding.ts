@@ -7,6 +7,9 @@ import type { Dice } from './dice';
 import { SimulatedWorld } from './simulated-world';
 
 export const foundedAt = instant('2026-10-05T08:00:00Z');
+/** No record is about an earlier day. */
+export const resultsStartAt = instant('2025-06-01T00:00:00Z');
+export const timeZone = 'Africa/Addis_Ababa';
 /** Midnight in Addis Ababa. */
 export const yearEndsAt = instant('2026-12-31T21:00:00Z');
 

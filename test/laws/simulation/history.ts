@@ -14,6 +14,7 @@ import { machine } from './moves/machine';
 import { paymentMoves } from './moves/payments';
 import { purchase } from './moves/purchase';
 import { afterInvoice } from './moves/purchase-settling';
+import { record } from './moves/record';
 import { round } from './moves/round';
 import { afterBilling } from './moves/round-settling';
 import { sale } from './moves/sale';
@@ -26,7 +27,12 @@ const businessMoves = mapKeys(mapValues(omit(movesByKind, ['consortium']), inCon
   nameBusinessSubject(kind),
 );
 const commonMoves = { disputes: disputeMoves, payments: paymentMoves, association: associationMoves };
-const subjects: Readonly<Record<string, Moves>> = { ...movesByKind, ...businessMoves, ...commonMoves };
+const subjects: Readonly<Record<string, Moves>> = {
+  ...movesByKind,
+  ...businessMoves,
+  ...commonMoves,
+  record: movesOf(record),
+};
 
 type Step = readonly [subject: string, move: string, seed: number, manner: Manner];
 
@@ -89,7 +95,7 @@ const anyBusiness = fc.oneof(
 );
 
 /** Histories have all kinds, one kind, one joint action, or the business of a consortium. Each is equally likely. */
-export const anyHistory: fc.Arbitrary<History> = fc.record({
+const anyBeginning: fc.Arbitrary<History> = fc.record({
   steps: fc.oneof(
     anySteps(Object.keys(movesByKind), 80),
     fc.oneof(...Object.keys(movesByKind).map((kind) => anySteps([kind, kind, kind], 50))),
@@ -99,6 +105,19 @@ export const anyHistory: fc.Arbitrary<History> = fc.record({
   seed: anySeed,
 });
 
+/**
+ * Half of the histories go on with records, mixed with some of their earlier moves. These steps have a random stream
+ * of their own, so a new move of records changes no beginning.
+ */
+function addRecords({ seed, steps }: History): History {
+  if (seed % 2 === 1) return { seed, steps };
+  const earlierMoves = steps.map(([subject, move]) => [subject, move] as const);
+  const groups = ['record', 'record', 'record', 'record', ...Object.keys(commonMoves)].map(listMoves);
+  return { seed, steps: [...steps, ...fc.sample(anyStepFrom([...groups, earlierMoves]), { seed, numRuns: 25 })] };
+}
+
+export const anyHistory = anyBeginning.map(addRecords);
+
 const buildTour = (moves: readonly (readonly [string, string])[]): History => ({
   seed: 0,
   steps: moves.map((move) => [...move, 0, 'after a rejection']),
@@ -107,6 +126,7 @@ const buildTour = (moves: readonly (readonly [string, string])[]): History => ({
 /** A tour is a fixed history that plays each move once, with its plainest choices. So no command is played by luck. */
 export const tours: Readonly<Record<string, History>> = {
   ...mapValues(movesByKind, (_, kind) => buildTour(listMoves(kind))),
+  record: buildTour(listMoves('record')),
   business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
   'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),
 };

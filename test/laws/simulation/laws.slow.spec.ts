@@ -21,7 +21,7 @@ describe('The simulation', () => {
   });
 
   it.each(Object.entries(tours))('finds no broken invariant in the scripted tour of %s', async (name, tour) => {
-    const finding = await findBreach(tour, name === 'all kinds' ? laws : quickLaws);
+    const finding = await findBreach(tour, ['all kinds', 'record'].includes(name) ? laws : quickLaws);
     expect(finding?.report).toBeUndefined();
   });
 

@@ -53,6 +53,8 @@ export class Play {
   interception: Interception | undefined;
   /** If set, this person sends all commands. The law that nobody helps themselves uses it. */
   onlyActor: PersonId | undefined;
+  /** These people are asked first to decide on a proposal. */
+  firstApprovers: readonly PersonId[] = [];
   /** The consortium in whose book the present move acts. Absent if it may act in any book. */
   book: string | undefined;
   /** If set, members pledge so much that no single pledge or grant decides whether a target is reached. */
@@ -147,8 +149,10 @@ export class Play {
    */
   decide(proposal: Proposal, verdict: 'approve' | 'reject'): boolean {
     const delegates = proposal.enterpriseId ? [delegateOf(proposal.enterpriseId)] : [];
+    const people = [...this.firstApprovers, ...officers, ...delegates];
     const eventCount = this.world.log.length;
-    const { refusal } = this.sendStep(proposal[verdict], proposal, [...officers, ...delegates]);
+    const { refusal, events } = this.sendStep(proposal[verdict], proposal, people);
+    if (events.some(({ type }) => type === 'RecordPartlyApproved')) return this.decide(proposal, verdict);
     for (const next of this.proposalsSince(eventCount)) this.decide(next, verdict);
     return !refusal;
   }

@@ -1,4 +1,4 @@
-// Accounts, payments, dues, years and disputes.
+// Accounts, payments, dues, years, disputes and recorded actions.
 import { by, final, sentAgain, type Area } from '../ways';
 
 export const money: Area = {
@@ -32,4 +32,9 @@ export const money: Area = {
   AddDisputeStatement: final('The other side and the mediators have read it. A further statement can put it right.'),
   WithdrawDispute: by('OpenDispute'),
   ProposeDisputeOutcome: sentAgain(),
+
+  RecordJointAction: by('RecordJointAction.corrects', 'WithdrawRecordedAction'),
+  WithdrawRecordedAction: by('RecordJointAction'),
+  ObjectToRecordedAction: by('ConfirmRecordedAction', 'RecordJointAction.upholds'),
+  ConfirmRecordedAction: by('ObjectToRecordedAction'),
 };

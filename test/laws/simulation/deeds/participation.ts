@@ -5,6 +5,7 @@ import {
   listTakenQuantities,
   listTakerBaskets,
   type Purchase,
+  type RecordedAction,
   type Round,
   type Sale,
 } from '@jointly/domain';
@@ -24,6 +25,7 @@ export const listParticipation = (world: SimulatedWorld): Participation[] => [
   ...listMachineShares(world),
   ...listTransfers(world),
   ...listBallots(world),
+  ...listStates<RecordedAction>(world, 'recordedAction').flatMap(listRows),
 ];
 
 /** Returns each purchase as it last was with a complete delivery. A recount counts once it is complete too. */
@@ -131,6 +133,15 @@ const listTransfers = (world: SimulatedWorld): Participation[] =>
 function listBallots(world: SimulatedWorld): Participation[] {
   const ballots = keepLatest(listEvents(world, 'BallotCast'), ({ data }) => `${data.meetingId} ${data.enterpriseId}`);
   return ballots.map(({ data, occurredAt: at }) => ({ actionId: data.consortiumId, member: data.enterpriseId, at }));
+}
+
+/** Each row of a record counts on its day, unless its member objects. */
+function listRows({ recordId: actionId, current }: RecordedAction): Participation[] {
+  if (!current) return [];
+  const objectors = current.parts.filter(({ answer }) => answer === 'OBJECTED').map(({ enterpriseId }) => enterpriseId);
+  return current.rows
+    .filter(({ enterpriseId }) => !objectors.includes(enterpriseId))
+    .map(({ enterpriseId: member, usedAt: at = current.happenedAt }) => ({ actionId, member, at }));
 }
 
 /**

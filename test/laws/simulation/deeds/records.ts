@@ -23,6 +23,7 @@ type KnownEvent = RecordedEvent<
   | domain.EnterpriseEvent
   | domain.FundingEvent
   | domain.JointSaleEvent
+  | domain.RecordedActionEvent
   | domain.RoundEvent
   | domain.SharedAssetEvent
 >;

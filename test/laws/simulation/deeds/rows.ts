@@ -9,11 +9,12 @@ import {
   rowsByMember,
   rowsByMonth,
   totalRow,
+  withEarlierStarts,
 } from '@jointly/indicators';
 import type { Period, ResultRow } from '@jointly/indicators';
 import { Decimal, type Instant } from '@jointly/kernel';
 import type { Figures } from '../figures';
-import { members } from '../founding';
+import { foundedAt, members } from '../founding';
 import { requireSame } from '../laws/law';
 import type { Play } from '../play';
 import { listEvents, type Commitment, type Participation } from './records';
@@ -25,8 +26,12 @@ export interface Expected {
 
 const isWithin = ({ from, until }: Period, at: Instant): boolean => at >= from && at < until;
 
-/** An enterprise counts if it was a member at the period's start, or after any change within it. */
-function listMembers({ world }: Play, period: Period): string[] {
+/**
+ * An enterprise counts if it was a member at the period's start, or after any change within it. If somebody took part
+ * before the founding, the group is older than its register, and all founders count for that time.
+ */
+function listMembers({ world }: Play, { participation }: Expected, period: Period): string[] {
+  if (period.from < foundedAt && participation.some(({ at }) => at < foundedAt)) return members;
   return members.filter((member) => {
     const changes = listEvents(world, 'MemberAdmitted', 'MembershipEnded').filter(
       ({ data }) => data.enterpriseId === member,
@@ -36,19 +41,27 @@ function listMembers({ world }: Play, period: Period): string[] {
   });
 }
 
+const kindsOfRecords = { PURCHASE: 'BULK_PURCHASE', SALE: 'JOINT_SALE', CAMPAIGN: 'CAMPAIGN', MACHINE: 'SHARED_ASSET' };
+
+function listStreams({ world }: Play, kind: string): string[] {
+  const records = listEvents(world, 'JointActionRecorded').filter(({ data }) => kindsOfRecords[data.kind] === kind);
+  const ownStreams = [...world.streams].filter((stream) => stream.startsWith(camelCase(kind)));
+  return [...ownStreams, ...records.map(({ stream }) => stream)];
+}
+
 /** Counts what a row should show. A row may be limited to a month, a kind, a joint action or a member. */
 function countRow(play: Play, expected: Expected, whole: Period, row: ResultRow) {
   const period = { from: row.startsAt ?? whole.from, until: row.endsAt ?? whole.until };
-  const streamsOfKind = [...play.world.streams].filter((stream) => stream.startsWith(camelCase(row.kind ?? '')));
+  const streamsOfKind = row.kind && listStreams(play, row.kind);
   const isInRow = ({ at, actionId, member }: Participation) =>
     isWithin(period, at) &&
     actionId === (row.actionId ?? actionId) &&
     member === (row.enterpriseId ?? member) &&
-    (!row.kind || streamsOfKind.some((stream) => stream.endsWith(`.${actionId}`)));
+    (!streamsOfKind || streamsOfKind.some((stream) => stream.endsWith(`.${actionId}`)));
   const deeds = expected.participation.filter(isInRow);
   const commitments = expected.commitments.filter(isInRow);
   const participants = uniq(deeds.map(({ member }) => member));
-  const memberCount = row.enterpriseId ? 1 : uniq([...participants, ...listMembers(play, period)]).length;
+  const memberCount = row.enterpriseId ? 1 : uniq([...participants, ...listMembers(play, expected, period)]).length;
   return {
     participants: toRatio(participants.length, memberCount),
     actions: uniq(deeds.map(({ actionId }) => actionId)).length,
@@ -64,7 +77,8 @@ const countKept = (commitments: readonly Commitment[]) =>
 /** @param monthEnds the moments at which the period is cut. The last one is its end. */
 export async function checkRows(play: Play, figures: Figures, expected: Expected, from: Instant, monthEnds: Instant[]) {
   const period = { from, until: monthEnds.at(-1)! };
-  const memberships = await figures.indicators.memberships(play.world.log.length);
+  const admissions = await figures.indicators.memberships(play.world.log.length);
+  const memberships = withEarlierStarts(admissions, await figures.periods.earlierStarts());
   const lines = await figures.results.lines({}, { period });
   const sheet = {
     lines,
@@ -86,7 +100,9 @@ export async function checkRows(play: Play, figures: Figures, expected: Expected
     const title = `The row of ${subject} from ${row.startsAt ?? from} until ${row.endsAt ?? period.until}`;
     requireSame(title, shown, countRow(play, expected, period, row), play);
   }
-  const withoutRow = listMembers(play, period).filter((id) => !memberRows.some((row) => row.enterpriseId === id));
+  const withoutRow = listMembers(play, expected, period).filter(
+    (id) => !memberRows.some((row) => row.enterpriseId === id),
+  );
   requireSame('The members without a row', withoutRow, [], play);
 }
 

@@ -3,7 +3,7 @@
 import { countBy, flatMapAsync, groupBy, uniq } from 'es-toolkit';
 import { isPrepayment } from '@jointly/domain';
 import type { ResultLine } from '@jointly/indicators';
-import { earliest, later, type EnterpriseId } from '@jointly/kernel';
+import { earliest, type EnterpriseId } from '@jointly/kernel';
 import { listItems, type AccountItem } from '../books';
 import { countsForTrust, judgeDebts } from '../deeds/debts';
 import { judgeDuties } from '../deeds/duties';
@@ -13,7 +13,7 @@ import { checkRecords, checkRows, type Expected } from '../deeds/rows';
 import { playSequel } from '../deeds/sequel';
 import { Dice } from '../dice';
 import { withFigures, type Figures } from '../figures';
-import { foundedAt, members, yearEndsAt } from '../founding';
+import { members, resultsStartAt, yearEndsAt } from '../founding';
 import type { Play } from '../play';
 import { requireSame, type Law } from './law';
 
@@ -48,7 +48,7 @@ async function checkPlay(play: Play, figures: Figures, dice: Dice): Promise<void
   // A cut at the very moment of a deed or a due date shows on which side it counts.
   const moments = [now, ...[...expected.participation, ...commitments].map(({ at }) => at)];
   const cuts = uniq([yearEndsAt, dice.pick(moments), dice.pick(moments), play.inDays(1), play.inDays(2)]).sort();
-  await checkRows(play, figures, expected, later(foundedAt, -1), cuts);
+  await checkRows(play, figures, expected, resultsStartAt, cuts);
   await checkRows(play, figures, expected, cuts[0]!, cuts.slice(1, 3));
 }
 

@@ -9,7 +9,7 @@ import { Client } from '../../../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../../../support/harness/spawned-server';
 import { reader, writeDataDirectory } from '../data-directory';
 import { addUpResultLines, withFigures } from '../figures';
-import { foundedAt } from '../founding';
+import { resultsStartAt } from '../founding';
 import type { Play } from '../play';
 import { requireSame, requireThat, type Law } from './law';
 
@@ -17,7 +17,7 @@ import { requireSame, requireThat, type Law } from './law';
 const selectAmounts = (names: string): string => names.replace(/\w+/g, '$& { amount }');
 
 const buildResultsQuery = (end: string): string => `{
-  results(periodStartsAt: "${foundedAt}", periodEndsAt: "${end}") {
+  results(periodStartsAt: "${resultsStartAt}", periodEndsAt: "${end}") {
     total { ...Row } byMonth { ...Row } byKind { ...Row } byAction { ...Row }
     byMember { ...Row enterprise { reliability { expected } results { saved { amount } } } }
   }

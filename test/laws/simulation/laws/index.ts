@@ -1,4 +1,5 @@
 import { allIsListed } from './all-is-listed';
+import { anyWay } from './any-way';
 import { besideThePoint } from './beside-the-point';
 import { deedsAndDebts } from './deeds-and-debts';
 import { enteredAgain } from './entered-again';
@@ -10,6 +11,7 @@ import { ownFirm } from './own-firm';
 import { partsAddUp } from './parts-add-up';
 import { periodReplay } from './period-replay';
 import { pocket } from './pocket';
+import { recordedAgain } from './recorded-again';
 import { storedTotals } from './stored-totals';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
@@ -30,6 +32,7 @@ export const laws: readonly Law[] = [
   partsAddUp,
   ...besideThePoint,
   enteredAgain,
+  recordedAgain,
   mendedMistake,
   noDeadEnd,
   ownFirm,
@@ -39,5 +42,6 @@ export const laws: readonly Law[] = [
   everyReader,
   periodReplay,
   deedsAndDebts,
+  anyWay,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -8,9 +8,10 @@ import { addTo } from '@jointly/kernel';
 import { listDebts, listItems } from '../books';
 import { Dice } from '../dice';
 import { payDebts } from '../endings/ending';
-import { mistakes } from '../mistakes';
+import { mistakes, runningMistakes } from '../mistakes';
 import { Erring, listVariants, pauseAt, type Variant } from '../mistakes/erring';
 import type { Episode, Mistakes } from '../mistakes/mistake';
+import { recordMistakes } from '../mistakes/records';
 import { deductPayments, readAllFigures } from '../mistakes/traces';
 import { resolve } from '../moves/consortium-meetings';
 import { listActions, listBooks } from '../moves/course';
@@ -22,10 +23,13 @@ import { allExcept, requireSame, type Law } from './law';
 
 export const mendedMistake: Law = {
   title: 'Law 4, a mended mistake leaves no trace',
-  async check({ history: { seed }, play }) {
+  async check({ history: { seed, steps }, play }) {
     const dice = new Dice(seed);
-    const [name, mistake] = dice.pick(Object.entries(mistakes));
-    await requireNoTrace(play, name, dice.pick(listVariants(mistake)), seed);
+    const hasRecords = steps.some(([subject]) => subject === 'record');
+    for (const group of hasRecords ? [runningMistakes, recordMistakes] : [runningMistakes]) {
+      const [name, mistake] = dice.pick(Object.entries(group));
+      await requireNoTrace(play, name, dice.pick(listVariants(mistake)), seed);
+    }
   },
 };
 

@@ -8,6 +8,7 @@ import { purchaseEnding, roundEnding } from '../endings/buying';
 import { consortiumEnding } from '../endings/consortium';
 import { campaignEnding, machineEnding } from '../endings/funded';
 import { payDebts } from '../endings/ending';
+import { recordEnding } from '../endings/record';
 import { saleEnding } from '../endings/sale';
 import { withReadModels } from '../figures';
 import { advance } from '../moves/course';
@@ -15,7 +16,15 @@ import { attempt, type Play } from '../play';
 import { Breach, type Law } from './law';
 
 /** A consortium comes last, since its book holds other joint actions. */
-const endings = [purchaseEnding, roundEnding, saleEnding, machineEnding, campaignEnding, consortiumEnding];
+const endings = [
+  purchaseEnding,
+  roundEnding,
+  saleEnding,
+  machineEnding,
+  campaignEnding,
+  recordEnding,
+  consortiumEnding,
+];
 
 /** The days that pass after each attempt. Together, they are longer than any deadline that the moves set. */
 const pauses = [0, 0, 1, 35, 35, 100, 1, 1];

@@ -12,7 +12,7 @@ import type { ResultLine, ResultRow, ResultSheet } from '@jointly/indicators';
 import { days, instant, later, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { Dice } from '../dice';
 import { addUpResultLines, type Figures } from '../figures';
-import { foundedAt, members, yearEndsAt } from '../founding';
+import { foundedAt, members, resultsStartAt, yearEndsAt } from '../founding';
 import { requireSame, requireThat, type Law, type Played } from './law';
 
 export const partsAddUp: Law = {
@@ -20,7 +20,7 @@ export const partsAddUp: Law = {
   async check(played) {
     const { results } = played.figures;
     const ends = chooseCuts(played);
-    const periods = ends.map((until, index) => ({ from: ends[index - 1] ?? foundedAt, until }));
+    const periods = ends.map((until, index) => ({ from: ends[index - 1] ?? resultsStartAt, until }));
     const whole = await results.lines();
     const parts = await mapAsync(periods, (period) => results.lines({}, { period }));
     requireSum(`the periods that end at ${ends.join(', ')}`, parts.map(addUpResultLines), whole);
@@ -31,12 +31,12 @@ export const partsAddUp: Law = {
   },
 };
 
-/** Chooses where periods end: at the year's end, on two random days, at a random event, and just after the history. */
+/** Periods end at the founding, at the year's end, on two random days, at a random event, and after the history. */
 function chooseCuts({ history, play }: Played): Instant[] {
   const dice = new Dice(history.seed + 1);
   const anyMoment = () => dice.pick(play.world.log).recordedAt;
   const anyDay = () => instant(`${later(anyMoment(), days(1)).slice(0, 10)}T00:00:00Z`);
-  return uniq([yearEndsAt, anyDay(), anyDay(), anyMoment(), play.inDays(1)]).sort();
+  return uniq([foundedAt, yearEndsAt, anyDay(), anyDay(), anyMoment(), play.inDays(1)]).sort();
 }
 
 async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<void> {

@@ -3,9 +3,11 @@ import { campaignMistakes, machineMistakes } from './funded';
 import type { Mistakes } from './mistake';
 import { moneyMistakes } from './money';
 import { priceAloneMistakes } from './prices-alone';
+import { recordMistakes } from './records';
 import { consortiumMistakes, markMistakes, saleMistakes } from './selling';
 
-export const mistakes: Mistakes = {
+/** The mistakes in what is entered while it happens. */
+export const runningMistakes: Mistakes = {
   ...moneyMistakes,
   ...purchaseMistakes,
   ...roundMistakes,
@@ -16,3 +18,5 @@ export const mistakes: Mistakes = {
   ...markMistakes,
   ...priceAloneMistakes,
 };
+
+export const mistakes: Mistakes = { ...runningMistakes, ...recordMistakes };

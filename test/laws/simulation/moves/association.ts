@@ -27,6 +27,11 @@ export function leave(play: Play): void {
   if (!play.dice.oneIn(4)) play.officer(domain.AdmitMember, { enterpriseId });
 }
 
+export function closeYear(play: Play): void {
+  play.world.passTime(yearEndsAt);
+  play.officer(domain.CloseYear, { yearEndsAt, cashCounted: etb(0), isBankCompared: true });
+}
+
 export const associationMoves: Moves = {
   ...markMoves,
   'the books get an opening list': (play) => {
@@ -81,9 +86,6 @@ export const associationMoves: Moves = {
   },
   'days pass': (play) => play.wait(play.dice.pick([1, 5, 12])),
   'months pass': (play) => play.wait(play.dice.pick([40, 40, 130])),
-  'the year is closed': (play) => {
-    play.world.passTime(yearEndsAt);
-    play.officer(domain.CloseYear, { yearEndsAt, cashCounted: etb(0), isBankCompared: true });
-  },
+  'the year is closed': closeYear,
   'the year is reopened': (play) => play.officer(domain.ReopenYear, { yearEndsAt, reason }),
 };

@@ -7,8 +7,10 @@ import { NothingToDo } from '../dice';
 import { created, type Play } from '../play';
 import { reason, type Moves } from './course';
 
-function dispute(play: Play) {
-  const bills = listItems(play.world).filter((item) => isMembersBill(item) && item.left > 0 && !item.disputed);
+/** A member disputes a bill of this joint action, or any bill. */
+export function dispute(play: Play, actionId?: string) {
+  const items = listItems(play.world).filter(({ action }) => actionId === undefined || action?.id === actionId);
+  const bills = items.filter((item) => isMembersBill(item) && item.left > 0 && !item.disputed);
   // The plainest choice is a bill that mediators have not seen yet.
   const sorted = sortBy(bills, [({ decidedBy = [] }) => decidedBy.length]);
   const { whose, itemId: lineId, action, dues, left } = play.dice.pick(sorted);
@@ -26,7 +28,7 @@ function dispute(play: Play) {
   return { enterpriseId, action, left, disputeId: created(play.member(domain.OpenDispute, claim), 'disputeId') };
 }
 
-function lowerBill(play: Play, { left, ...disputed }: ReturnType<typeof dispute>): void {
+export function lowerBill(play: Play, { left, ...disputed }: ReturnType<typeof dispute>): void {
   const amount = money(Math.round(left * play.dice.pick([0.5, 0, 0.9])), 'ETB');
   play.officer(domain.ProposeDisputeOutcome, { ...disputed, amount, grounds: reason });
 }

@@ -2,17 +2,20 @@
 import { sumBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { testAssociation } from '@jointly/domain/testing';
+import type { ResultLine } from '@jointly/indicators';
 import { sumAmounts, type RecordedEvent } from '@jointly/kernel';
 import { sumChargedItems, sumPayable } from '../../books';
 import { saleOf } from '../../moves/sale-state';
 import { requireSame, requireThat } from '../law';
 import { paperReaders, type Paper } from './papers';
 import { isRent, sumAmount, type MemberPocket, type Pocket } from './pocket';
+import { billOf, isObjected } from './record';
 
 export function checkComparisons(pocket: MemberPocket, whole: Pocket): void {
   const { kind } = pocket.action;
   if (kind === 'jointSale') return checkSale(pocket, whole);
   if (kind === 'campaign') return checkCampaign(pocket, whole);
+  if (kind === 'recordedAction') return checkRecord(pocket);
   const papers = paperReaders[kind]?.(pocket) ?? [];
   for (const paper of papers) checkPaper(pocket, paper);
   const otherLines = pocket.lines.filter(({ action }) => !papers.some(({ part }) => part === action.part));
@@ -112,6 +115,30 @@ function checkSale(pocket: MemberPocket, whole: Pocket): void {
   // An overpayment that is written off is lost, as goods are whose bill is written off.
   const { lost } = readChanges(pocket);
   requireSame(`The proceeds of ${name}`, shown, { alone: share.alone.minor, received: -sumPayable(debts) - lost });
+}
+
+/** Returns the amounts that a member's part in a record should show. Those that are absent should be zero. */
+function calculateRecordedAmounts(pocket: MemberPocket): ResultLine['amounts'] {
+  const { record, member } = pocket;
+  const part = record?.parts.find(({ enterpriseId }) => enterpriseId === member);
+  if (!record || !part?.alone || isObjected(part)) return {};
+  const bill = billOf(record, part);
+  const { lost, reduced } = readChanges(pocket);
+  if (record.kind === 'SALE') {
+    const income = { incomeAlone: part.alone.minor, incomeTogether: reduced - bill };
+    return record.isHard ? income : { softSaved: income.incomeTogether - income.incomeAlone };
+  }
+  const goodsShare = lost <= 0 || bill === reduced ? 1 : Math.max(0, 1 - lost / (bill - reduced));
+  const costAlone = part.alone.minor * goodsShare;
+  const costTogether = part.amount.minor * (1 - reduced / Math.max(1, bill)) * goodsShare;
+  const subsidy = part.subsidy.minor * goodsShare;
+  return record.isHard ? { costAlone, costTogether, subsidy } : { softSaved: costAlone - costTogether - subsidy };
+}
+
+function checkRecord(pocket: MemberPocket): void {
+  const expected = calculateRecordedAmounts(pocket);
+  for (const name of ['costAlone', 'costTogether', 'subsidy', 'incomeAlone', 'incomeTogether', 'softSaved'] as const)
+    requireNear(`The ${name} of ${pocket.name}`, sumAmount(pocket.lines, name), expected[name] ?? 0);
 }
 
 function checkCampaign(pocket: MemberPocket, whole: Pocket): void {

@@ -3,6 +3,7 @@
 import { uniqBy } from 'es-toolkit';
 import { isJointAction } from '@jointly/domain';
 import { listPostings } from '../../books';
+import { listEvents } from '../../deeds/records';
 import { Dice } from '../../dice';
 import { withFigures, type Figures } from '../../figures';
 import { members } from '../../founding';
@@ -28,7 +29,12 @@ export const pocket: Law = {
 
 async function checkPlay(play: Play, figures: Figures): Promise<void> {
   const lines = await figures.results.lines();
-  const actions = [...lines, ...listPostings(play.world)].flatMap(({ action }) => action ?? []).filter(isJointAction);
+  const records = listEvents(play.world, 'JointActionRecorded').map(({ data }) => ({
+    action: { kind: 'recordedAction', id: data.recordId },
+  }));
+  const actions = [...lines, ...records, ...listPostings(play.world)]
+    .flatMap(({ action }) => action ?? [])
+    .filter(isJointAction);
   const pockets = uniqBy(actions, ({ id }) => id).map((action) => readPocket(play, action, lines));
   for (const whole of pockets) {
     for (const member of members) {

@@ -18,7 +18,7 @@ export function checkMember(pocket: MemberPocket, whole: Pocket): void {
   if (pocket.action.kind === 'sharedAsset') checkStakes(pocket, whole);
 }
 
-function checkAccount({ name, action, lines, debts, invoices, prepaid }: MemberPocket): void {
+function checkAccount({ name, action, lines, debts, invoices, prepaid, paidOutside }: MemberPocket): void {
   const { account } = addUpResultLines(lines);
   if (!account) throw new Error('The row has no account.');
   const { billed, invested, earned, dividends, unpaid, writtenOff } = account;
@@ -26,11 +26,17 @@ function checkAccount({ name, action, lines, debts, invoices, prepaid }: MemberP
   const net = billed.minor + invested.minor - earned.minor - dividends.minor;
   requireSame(
     `The account of ${name}`,
-    { net, unpaid: unpaid.minor, writtenOff: writtenOff.minor },
+    {
+      net,
+      unpaid: unpaid.minor,
+      writtenOff: writtenOff.minor,
+      paidOutside: account.paidOutside.minor - account.earnedOutside.minor,
+    },
     {
       net: sumChargedItems(debts),
       unpaid: sumBy(bills, ({ open }) => open),
       writtenOff: sumBy(bills, ({ lost }) => lost),
+      paidOutside,
     },
   );
   if (action.kind !== 'bulkPurchase' && action.kind !== 'orderRound') return;
@@ -40,11 +46,12 @@ function checkAccount({ name, action, lines, debts, invoices, prepaid }: MemberP
 }
 
 /** Everything that a member pays or gets is a cost, a proceed, or uncompared. */
-function checkPaid({ name, counts, lines, debts, uninvoiced, prepaid, forgivenPrepayment }: MemberPocket): void {
+function checkPaid(pocket: MemberPocket): void {
+  const { name, counts, lines, debts, uninvoiced, prepaid, forgivenPrepayment, paidOutside } = pocket;
   const { costTogether, incomeTogether, uncompared } = addUpResultLines(lines.filter((line) => !isStake(line)));
   const bills = debts.filter((debt) => !isStake(debt) && !isRent(debt));
   const toCome = sumBy(uninvoiced, ({ amount, replaces }) => amount.minor - (replaces?.amount.minor ?? 0));
-  const paid = counts ? sumPayable(bills) + toCome - (prepaid - forgivenPrepayment) : 0;
+  const paid = counts ? sumPayable(bills) + paidOutside + toCome - (prepaid - forgivenPrepayment) : 0;
   requireSame(`The costs of ${name}`, { paid: costTogether.minor - incomeTogether.minor + uncompared.minor }, { paid });
 }
 

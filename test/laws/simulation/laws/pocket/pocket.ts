@@ -2,14 +2,20 @@
 import { clamp, sumBy } from 'es-toolkit';
 import type { ResultLine } from '@jointly/indicators';
 import { sumAmounts, sumMinor, type ActionRef, type EnterpriseId } from '@jointly/kernel';
-import { listInvoices, listItems, listPostings } from '../../books';
+import { listInvoices, listItems, listPostings, type AccountItem } from '../../books';
 import { assetOf } from '../../moves/machine-bookings';
 import { purchaseOf } from '../../moves/purchase-settling';
+import { findVersion } from '../../moves/record';
 import type { Play } from '../../play';
+import { sumPaidOutside } from './record';
 
 /** A called guarantee and an advance on a grant are loans, and a grant is a gift. They pay for nothing by themselves. */
 const isLoanOrGrant = ({ action, against }: { action?: ActionRef; against?: string }): boolean =>
   /^(guarantee|funding)_/.test(action?.part ?? '') && against !== 'capital';
+
+/** A recorded fair names no grantor, so its grant is on the book's own account. */
+const isRecordedGrant = ({ action, whose }: AccountItem): boolean =>
+  action?.id.startsWith('recorded_campaign_') === true && !['MEMBER', 'SUPPLIER'].includes(whose.party.kind);
 
 export function readPocket(play: Play, { kind, id }: ActionRef, allLines: readonly ResultLine[]) {
   const items = listItems(play.world).filter(({ action, undoes }) => action?.id === id && undoes === undefined);
@@ -22,12 +28,13 @@ export function readPocket(play: Play, { kind, id }: ActionRef, allLines: readon
     /** Whether anything is used up. A campaign holds its value until it ends, and a consortium's business is overhead. */
     counts: kind !== 'consortium' && !isRunningCampaign,
     lines: allLines.filter(({ action }) => action.id === id),
-    debts: items.filter((item) => item.kind === 'OBLIGATION' && !isLoanOrGrant(item)),
+    debts: items.filter((item) => item.kind === 'OBLIGATION' && !isLoanOrGrant(item) && !isRecordedGrant(item)),
     grants: items.filter((item) => item.kind === 'OBLIGATION' && item.against === 'grant'),
     advances: items.filter((item) => item.kind === 'PAYMENT'),
     postings: listPostings(play.world).filter((posting) => posting.action?.id === id && !isLoanOrGrant(posting)),
     invoices: listInvoices(play.world, id),
     events,
+    record: kind === 'recordedAction' ? findVersion(play, id) : undefined,
     /** The charges that wait for a monthly invoice. */
     uninvoiced: kind === 'sharedAsset' ? (assetOf(play, id).uninvoiced ?? []) : [],
   };
@@ -50,6 +57,7 @@ export function narrowToMember(whole: Pocket, member: EnterpriseId) {
     postings,
     invoices: whole.invoices.filter(({ enterpriseId }) => enterpriseId === member),
     uninvoiced: whole.uninvoiced.filter(({ enterpriseId }) => enterpriseId === member),
+    paidOutside: sumPaidOutside(whole.record, member),
     /** The prepayment that no bill has used, and how much of it was taken off or written off. */
     prepaid,
     forgivenPrepayment: clamp(reduced + writtenOff, 0, prepaid),

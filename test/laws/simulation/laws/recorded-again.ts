@@ -1,0 +1,43 @@
+// Law 3. No figure moves if a record gets a new title, or is withdrawn and entered again.
+import { ObjectToRecordedAction } from '@jointly/domain';
+import { Dice } from '../dice';
+import { listActions, reason } from '../moves/course';
+import { correcting, findVersion, record, withdrawRecord } from '../moves/record';
+import type { Play } from '../play';
+import { requireSameFigures } from './beside-the-point';
+import type { Law } from './law';
+
+export const recordedAgain: Law = {
+  title: 'Law 3, a record that is renamed or entered again',
+  async check({ history: { seed }, play }) {
+    const plain = play.fork().step('officers catch up, and days pass', catchUp, seed);
+    const recordIds = listActions(plain, record.kind).filter((id) => findVersion(plain, id));
+    if (recordIds.length === 0) return;
+    const dice = new Dice(seed);
+    const recordId = dice.pick(recordIds);
+    const [title, change] = dice.pick(Object.entries(changes));
+    // Whether a sale's gain is hard depends on who gave the last approval, so the same person approves again.
+    plain.firstApprovers = findVersion(plain, recordId)?.approvedBy.toReversed() ?? [];
+    const changed = plain.fork().step(title, (fork) => change(fork, recordId));
+    // An opening list that came later can forbid billing that day again.
+    if (findVersion(changed, recordId)) await requireSameFigures(changed, plain);
+  },
+};
+
+function catchUp(play: Play): void {
+  for (const proposal of play.waiting) play.decide(proposal, 'approve');
+  play.wait(play.dice.pick([40, 1]));
+}
+
+/** Members are asked again, and those that had objected do so again. */
+function enterAgain(play: Play, recordId: string): void {
+  const objections = findVersion(play, recordId)?.parts.filter(({ answer }) => answer === 'OBJECTED') ?? [];
+  withdrawRecord(play, recordId);
+  correcting((old) => old)(play, recordId);
+  for (const { enterpriseId } of objections) play.member(ObjectToRecordedAction, { recordId, enterpriseId, reason });
+}
+
+const changes = {
+  'the record is withdrawn and entered again': enterAgain,
+  'the record gets a new title': correcting((old) => ({ ...old, title: 'Renamed' })),
+};

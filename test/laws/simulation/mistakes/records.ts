@@ -1,0 +1,66 @@
+// Joint actions that are recorded afterwards.
+import * as domain from '@jointly/domain';
+import { etb, paper, price } from '@jointly/domain/testing';
+import { daysBefore } from '@jointly/kernel';
+import { listActions } from '../moves/course';
+import { correcting, moveFirstRow, otherParty, otherSettlement, record } from '../moves/record';
+import { moveToDay, scaleAmounts, withdrawRecord } from '../moves/record';
+import { corrects, courseOf, mistakeIn, wrongMember, type Episode, type Mistake, type Mistakes } from './mistake';
+
+type Spoil = Mistake<domain.RecordInput>['spoil'];
+
+const withRecord = (detour?: string): Episode => ({ act: courseOf(record, detour) });
+
+const corrected = (spoil: Spoil, detour?: string) =>
+  mistakeIn(domain.RecordJointAction, { episode: withRecord(detour), spoil, correction: corrects('recordId') });
+
+const enteredAgain = (spoil: Spoil) =>
+  mistakeIn(domain.RecordJointAction, {
+    episode: withRecord(),
+    spoil,
+    withdraw: ({ play, recorded }) => withdrawRecord(play, recorded('recordId')),
+  });
+
+const addCosts = correcting((old) => ({ ...old, costs: etb(50) }));
+
+/** The record exists already, and this has happened to it. A second correction mends the first. */
+const inCorrection = (spoil: Spoil, detour?: string) =>
+  mistakeIn(domain.RecordJointAction, {
+    episode: {
+      prepare: courseOf(record, detour),
+      act: (play) => void addCosts(play, listActions(play, record.kind)[0] ?? ''),
+    },
+    spoil,
+  });
+
+const wrongDay: Spoil = (right) => moveToDay(right, daysBefore(right.happenedAt, 40));
+
+export const recordMistakes: Mistakes = {
+  'a record has a wrong amount': corrected(scaleAmounts),
+  'a record has a wrong amount, and is paid': corrected(scaleAmounts, 'everybody pays'),
+  'a record has a wrong tax': corrected((_right, factor) => ({ tax: etb(100 * factor) })),
+  'a record has a wrong price alone': corrected((_right, factor) => ({ priceAlone: price(String(10 * factor)) })),
+  'a record has the wrong paper': corrected(() => ({ comparisonEvidence: paper })),
+  'a record has the wrong member': corrected(moveFirstRow),
+  'a record has the wrong choice about money': corrected(otherSettlement),
+  'a record has a wrong amount, and is withdrawn': enteredAgain(scaleAmounts),
+  'a record has a wrong day, and is withdrawn': enteredAgain(wrongDay),
+  'a record has the wrong supplier, and is withdrawn': enteredAgain(otherParty),
+  'a record’s correction has a wrong day': inCorrection(wrongDay),
+  'a paid record’s correction has the wrong supplier': inCorrection(otherParty, 'everybody pays'),
+  'a record’s correction has a wrong amount after a dispute': inCorrection(
+    scaleAmounts,
+    'mediators lower one of its bills',
+  ),
+  'a record’s correction has a wrong amount after a write-off': inCorrection(
+    scaleAmounts,
+    'one of its debts is written off',
+  ),
+  'the wrong member objects to a record': mistakeIn(domain.ObjectToRecordedAction, {
+    episode: withRecord('a member objects'),
+    spoil: wrongMember,
+    withdraw: ({ play, wrong: { recordId, enterpriseId } }) =>
+      play.member(domain.ConfirmRecordedAction, { recordId, enterpriseId }),
+    isOnePerMember: true,
+  }),
+};
