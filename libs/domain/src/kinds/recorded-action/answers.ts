@@ -20,7 +20,7 @@ const hasPart: RecordRule<ByEnterprise> = ({ current }, { data }) =>
 const mayStillObject: RecordRule<ByEnterprise> = ({ current }, { data, now }) => {
   const { answer, objectionEndsAt: until = now } = findPart(current, data.enterpriseId) ?? {};
   if (answer === 'UPHELD') return refusal('ALREADY_DECIDED', { status: 'decided', field: 'enterpriseId' });
-  return now > until ? refusal('TOO_LATE_TO_OBJECT', { until }) : undefined;
+  return now >= until ? refusal('TOO_LATE_TO_OBJECT', { until }) : undefined;
 };
 
 export const ObjectToRecordedAction = memberRecordCommand({
@@ -66,5 +66,6 @@ export function toPart(share: RecordShare, before: RecordVersion | undefined, af
   if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...unanswered, answer: earlier.answer };
   const hasSameTerms = before.settlement === after.settlement && before.happenedAt === after.happenedAt;
   if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt']), share)) return unanswered;
-  return isObjected ? { ...earlier, answer: 'UPHELD' as const } : earlier;
+  // The time to object ends too. Otherwise the member could confirm its part, and then object again.
+  return isObjected ? { ...earlier, answer: 'UPHELD' as const, objectionEndsAt: now } : earlier;
 }

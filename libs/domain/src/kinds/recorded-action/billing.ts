@@ -18,7 +18,6 @@ import { batchStream, type Batches } from '../../accounts/dues-and-opening-lists
 import type { Party } from '../../accounts/events';
 import { memberParty, ownAccount, supplierParty } from '../../accounts/settlement/postings';
 import { getRules, type AssociationLookups } from '../../authority';
-import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
 import { enterpriseStream, supplierStream } from '../../framework/streams';
 import type { CreditorLookups } from '../../joint-action/creditor';
@@ -88,12 +87,17 @@ export function markErased(postings: readonly RecordPosting[], id: AssociationId
   );
 }
 
-/** A record that is billed already can be corrected, even if an opening list or an erasure came later. */
-export function billingRefusal(id: AssociationId, { before, after }: RecordChange, known: CreditorLookups) {
+/** A record that is billed already can be corrected, even if an opening list, a lower limit or an erasure came later. */
+export function billingRefusal(id: AssociationId, change: RecordChange, known: CreditorLookups) {
+  const { before, after } = change;
   if (after?.settlement !== 'BILLED') return undefined;
   const isNew = (field: keyof RecordStatement) => before?.settlement !== 'BILLED' || before[field] !== after[field];
   if (isNew('supplierId') && known.creditor.state.status === 'ERASED') return noSuch('supplier', 'supplierId');
-  return invoiceRefusal(after, known) ?? (isNew('happenedAt') ? openingRefusal(id, after, known) : undefined);
+  return (
+    invoiceRefusal(after) ??
+    sealedBidsRefusal(change, known) ??
+    (isNew('happenedAt') ? openingRefusal(id, after, known) : undefined)
+  );
 }
 
 /** The opening list has all that was owed until its day. */
@@ -106,17 +110,20 @@ function openingRefusal(id: AssociationId, { happenedAt, rows }: RecordStatement
   return list && refusal('BILLED_BEFORE_OPENING', { day: list.postings.datedAt });
 }
 
-function invoiceRefusal(
-  statement: RecordStatement & { readonly evidence?: unknown },
-  { association }: AssociationLookups,
-): Refusal | undefined {
-  const { kind, supplierId, machineId, evidence } = statement;
+function invoiceRefusal(statement: RecordStatement & { readonly evidence?: unknown }): Refusal | undefined {
+  const { supplierId, machineId, evidence } = statement;
   if (machineId)
     return inputRefusal('settlement', 'must be OUTSIDE. Bill the uses of a registered machine on its page');
   if (!supplierId) return inputRefusal('supplierId', 'must name a registered supplier or buyer, to post its invoice');
-  if (!evidence) return refusal('EVIDENCE_NEEDED');
+  return evidence ? undefined : refusal('EVIDENCE_NEEDED');
+}
+
+function sealedBidsRefusal({ before, after, currency }: RecordChange, { association }: AssociationLookups) {
   const { sealedBidsAbove: limit } = getRules(association);
-  if (kind === 'SALE' || !limit?.minor) return undefined;
-  const total = calculateRecordTotal(statement, requireExisting(association.state).currency);
-  return total.minor > limit.minor ? refusal('TOO_LARGE_TO_BILL', { limit }) : undefined;
+  if (after?.kind === 'SALE' || !limit?.minor) return undefined;
+  const billedBy = (version?: RecordStatement) =>
+    version?.settlement === 'BILLED' ? calculateRecordTotal(version, currency).minor : 0;
+  return billedBy(after) > Math.max(limit.minor, billedBy(before))
+    ? refusal('TOO_LARGE_TO_BILL', { limit })
+    : undefined;
 }

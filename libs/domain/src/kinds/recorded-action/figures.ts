@@ -67,5 +67,10 @@ function totalRefusal(statement: RecordStatement, currency: Currency): Refusal |
   const total = calculateRecordTotal(statement, currency);
   if (kind === 'SALE' && costs && costs.minor > total.minor) return refusal('COSTS_ABOVE_SALE');
   const alone = priceAlone && inMinor(priceTimes(priceAlone, sumRowQuantities(rows)), currency);
-  return amountRefusal(new Decimal(total.minor), 'amount') ?? (alone && amountRefusal(alone, 'priceAlone'));
+  const aloneInRows = Decimal.sum(...rows.map((row) => row.alone?.minor ?? 0));
+  return (
+    amountRefusal(new Decimal(total.minor), 'amount') ??
+    amountRefusal(aloneInRows, 'rows') ??
+    (alone && amountRefusal(alone, 'priceAlone'))
+  );
 }

@@ -1,7 +1,18 @@
 import { daysAfter, daysBefore } from '@jointly/kernel';
 import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction } from '.';
 import { passDays } from '../../accounts/trust.fixture';
-import { delegateOf, etb, memberId, RecordStory, secondTreasurer, supplierId, treasurer } from '../../testing';
+import { associationStream } from '../../framework/streams';
+import type { ActiveAssociation } from '../../party-states/association/state';
+import {
+  delegateOf,
+  etb,
+  memberId,
+  RecordStory,
+  secondTreasurer,
+  supplierId,
+  testAssociation,
+  treasurer,
+} from '../../testing';
 
 const rowsOf = (...quantities: number[]) =>
   quantities.map((quantity, index) => ({ enterpriseId: memberId(index + 1), quantity: String(quantity) }));
@@ -63,6 +74,21 @@ describe('A recorded purchase', () => {
     expect(story.records().record.current?.version).toBe(2);
   });
 
+  it('is refused if its amounts alone add up to more than the largest amount', () => {
+    const rows = rowsOf(1, 1).map((row) => ({ ...row, alone: etb(10 ** 11) }));
+    expect(new RecordStory().enters({ rows }).refusal?.code).toBe('AMOUNT_TOO_LARGE');
+  });
+
+  it('can be corrected, but not raised, after the limit for sealed bids fell below its bill', () => {
+    const story = new RecordStory().records({ settlement: 'BILLED' });
+    const stream = associationStream(testAssociation);
+    const { rules } = story.world.state<ActiveAssociation>(stream);
+    story.world.tell(stream, { type: 'RulesChanged', data: { rules: { ...rules, sealedBidsAbove: etb(100) } } });
+    const refusalAt = (amount: number) =>
+      story.enters({ settlement: 'BILLED', corrects: story.id, amount: etb(amount) }).refusal?.code;
+    expect([470, 480, 490].map(refusalAt)).toEqual([undefined, undefined, 'TOO_LARGE_TO_BILL']);
+  });
+
   it('waits for the number of approvals of an award if it is billed', () => {
     const story = new RecordStory({ rules: { awardApprovals: 2 } }).records({ settlement: 'BILLED' });
     expect([story.record.current, story.approves().refusal?.code]).toEqual([undefined, 'ALREADY_APPROVED']);
@@ -94,6 +120,14 @@ describe('A member’s objection to a record', () => {
     expect(story.tries(ConfirmRecordedAction, onPaper).refusal?.code).toBe('NO_MANDATE');
     story.does(ConfirmRecordedAction, { enterpriseId }, delegateOf(enterpriseId));
     expect(answerIn(story)).toBe('CONFIRMED');
+  });
+
+  it('is not repeated once the row is upheld, even after a confirmation', () => {
+    const story = new RecordStory().records();
+    objects(story);
+    story.corrects({ upholds: [enterpriseId] });
+    story.does(ConfirmRecordedAction, { enterpriseId }, delegateOf(enterpriseId));
+    expect(objects(story).refusal?.code).toBe('TOO_LATE_TO_OBJECT');
   });
 
   it('is refused after 90 days', () => {

@@ -47,7 +47,7 @@ export function calculateRecordTotal(statement: RecordStatement, currency: Curre
 
 type Member = { readonly id: EnterpriseId; readonly rows: readonly RecordRow[] };
 
-/** Returns one share for each member, in the order of the rows. The statement must have passed `figuresRefusal`. */
+/** Returns one share for each member, in the order of the rows. The statement must have passed `recordFiguresRefusal`. */
 export function calculateRecordShares(statement: RecordStatement, currency: Currency): RecordShare[] {
   const rowsByMember = groupBy(statement.rows, ({ enterpriseId }) => enterpriseId);
   const members = Object.entries(rowsByMember).map(([id, rows]): Member => ({ id: id as EnterpriseId, rows }));
