@@ -1,5 +1,5 @@
-import { daysBefore, groupBy } from '@jointly/kernel';
-import { compact, maxBy, partition, uniqBy } from 'es-toolkit';
+import { daysBefore, groupBy, indexBy } from '@jointly/kernel';
+import { compact, maxBy, uniqBy } from 'es-toolkit';
 import type { Found, Observed, Priced, Purchase } from '../observed';
 import { toSameGoodsKey } from './goods';
 import { listRecordedPurchases } from './records';
@@ -52,21 +52,26 @@ const isFarAbove = (baseline: Price, usualPrice: Price): boolean =>
 
 /** Finds the high baselines among the prices of the same goods. A high baseline is no yardstick for later ones. */
 function findHighBaselines(prices: readonly Price[]): Found[] {
-  const orderedPrices = byDate(prices);
-  const [paidPrices, baselines] = partition(orderedPrices, ({ isPaid }) => isPaid);
+  const paidByPurchase = indexBy(
+    prices.filter(({ isPaid }) => isPaid),
+    'id',
+  );
+  const paidEarlier: Price[] = [];
   const plausibleBaselines: Price[] = [];
   const findings: Found[] = [];
-  for (const baseline of baselines) {
-    const paidEarlier = orderedPrices.slice(0, orderedPrices.indexOf(baseline)).filter(({ isPaid }) => isPaid);
-    const paidInSamePurchase = paidPrices.find(({ id }) => id === baseline.id);
+  for (const price of byDate(prices)) {
+    if (price.isPaid) {
+      paidEarlier.push(price);
+      continue;
+    }
     const candidates = [
-      findHighestBefore(baseline, plausibleBaselines),
-      findHighestBefore(baseline, paidEarlier),
-      paidInSamePurchase,
+      findHighestBefore(price, plausibleBaselines),
+      findHighestBefore(price, paidEarlier),
+      paidByPurchase.get(price.id),
     ];
-    const usualPrice = compact(candidates).find((candidate) => isFarAbove(baseline, candidate));
-    if (usualPrice) findings.push(describeHighBaseline(baseline, usualPrice));
-    else plausibleBaselines.push(baseline);
+    const usualPrice = compact(candidates).find((candidate) => isFarAbove(price, candidate));
+    if (usualPrice) findings.push(describeHighBaseline(price, usualPrice));
+    else plausibleBaselines.push(price);
   }
   return findings;
 }
