@@ -3,6 +3,7 @@ import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { cheeseDelivered } from '../../support/scenes/cheese';
 import { flour, recordRows } from '../../support/scenes/flour';
+import { agreed, billed, opened } from '../../support/scenes/mill';
 import { birr, evidence, found, type Village } from '../../support/scenes/village';
 import { local, pressInService } from '../../support/scenes/workshop';
 
@@ -44,6 +45,63 @@ test('An invoice number is taken until its record is withdrawn, and a repeated c
   await coordinator.doesApproved('withdrawRecordedAction', { recordId, reason: 'Wrong.' });
   await record(again);
   expect((await enter(first))['recordId']).toBe(recordId);
+});
+
+test('A record is not repeated under its corrected title, by its supplier’s name, or by a correction', async () => {
+  await record({ title: 'Sugar', corrects: await record({ title: 'Suger' }) });
+  const repeats = [{}, named('Seed Union Ltd'), { corrects: await record({ title: 'Honey' }) }];
+  for (const changes of repeats) expect(await refusalOf({ title: 'Sugar', ...changes })).toBe('ALREADY_RECORDED');
+});
+
+test('A record counts only in the cluster to which it was corrected', async () => {
+  const town = await found(server, 'town', 3, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = town.by;
+  const cluster = { name: 'Millers', sector: 'Flour', territory: 'Adama', stage: 'PRE_CLUSTER' };
+  const { clusterId } = await coordinator.does('createCluster', cluster, 'clusterId');
+  async function savedIn(id: string) {
+    await caughtUp(server);
+    const period = 'periodStartsAt: "2025-11-01T00:00:00Z", periodEndsAt: "2025-12-01T00:00:00Z"';
+    const { results } = await coordinator.ask(
+      `{ results(clusterId: "${id}", ${period}) { total { saved { amount } } } }`,
+    );
+    return Number(results.total.saved.amount);
+  }
+  const entered = await coordinator.does('recordJointAction', flour(town, { clusterId }), `recordId ${proposals}`);
+  await treasurer.does('decide', verdict(entered));
+  expect(await savedIn(clusterId)).toBe(150);
+  await coordinator.doesApproved(
+    'recordJointAction',
+    flour(town, { clusterId: town.clusterId, corrects: entered['recordId'] }),
+  );
+  expect([await savedIn(clusterId), await savedIn(town.clusterId)]).toEqual([0, 150]);
+});
+
+test('A supplier’s joint actions include its records', async () => {
+  const id = await record({ title: 'Oats' });
+  await record({ title: 'Oats', ...named('North Mill') });
+  await caughtUp(server);
+  const query = `{ jointActions(first: 1, supplierId: "${village.supplierId}") { nodes { id } } }`;
+  expect((await village.by.coordinator.ask(query)).jointActions.nodes).toEqual([{ id }]);
+});
+
+test('The proposal of an opening list names the records that were billed until its day', async () => {
+  const { coordinator, treasurer } = village.by;
+  await record({ title: 'Barley', settlement: 'BILLED' });
+  const list = { datedAt: '2025-12-30T21:00:00Z', lines: [{ kind: 'BANK', amount: birr(900) }] };
+  await treasurer.does('proposeOpeningList', list);
+  await caughtUp(server);
+  const waiting = await coordinator.ask('{ proposals { changes { field after { text } } } }');
+  expect(waiting.proposals.at(-1).changes).toContainEqual({ field: 'billedRecords', after: [{ text: 'Barley' }] });
+});
+
+test('A round and a record can’t have the same invoice, whichever comes first', async () => {
+  const { by, enterpriseId } = village.members[0]!;
+  const roundId = await opened(village, (await agreed(village)).agreementId, 1);
+  await by.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'S1', quantity: '100' }] });
+  await record({ reference: 'R 1' });
+  await expect(billed(village, roundId, 'r-01')).rejects.toThrow('INVOICE_RECORDED');
+  await village.by.treasurer.does('recordRoundInvoice', { roundId, number: 'R-2', total: birr(530), evidence });
+  expect(await refusalOf({ reference: 'r 2' })).toBe('INVOICE_RECORDED');
 });
 
 test('Officers are warned of the same total within seven days, with the same party or members', async () => {

@@ -1,5 +1,14 @@
 import { ConfirmRecordedAction, ObjectToRecordedAction, WithdrawRecordedAction } from '@jointly/domain';
-import { delegateOf, Disputes, etb, memberId, price, RecordStory } from '@jointly/domain/testing';
+import {
+  coordinator,
+  delegateOf,
+  Disputes,
+  etb,
+  memberId,
+  price,
+  RecordStory,
+  treasurer,
+} from '@jointly/domain/testing';
 import { addUpResults, kindOfAction, listResults } from '@jointly/indicators';
 import { daysAfter, daysBefore } from '@jointly/kernel';
 import { lookAt } from '../testing/look-at';
@@ -127,4 +136,53 @@ describe('The bill of a record', () => {
     expect(await amountsOf(withdraw(lowered()))).toEqual({});
     expect(await amountsOf(lowered().corrects({}))).toEqual({ saved: 150, usedUp: 510 });
   });
+});
+
+it('A machine’s rows count on their days, and the saving on the last of them', async () => {
+  const story = new RecordStory();
+  const days = [1, 3].map((count) => daysAfter(story.flour.happenedAt, count));
+  story.records({ kind: 'MACHINE', rows: days.map((usedAt) => ({ enterpriseId: first, quantity: '300', usedAt })) });
+  const lines = await linesOf(story);
+  const rowOn = (day: string) =>
+    addUpResults(
+      lines.filter(({ at }) => at === day),
+      'ETB',
+    );
+  expect(days.map(rowOn)).toMatchObject([
+    { participants: { k: 1 }, saved: etb(0) },
+    { participants: { k: 1 }, saved: etb(150) },
+  ]);
+});
+
+const twoRows = (...cells: object[]) => ({
+  rows: cells.map((row, index) => ({ enterpriseId: memberId(index + 1), ...row })),
+});
+
+it.each([
+  ['free goods', { amount: etb(0), costs: etb(0) }, 660],
+  ['a grant for everything', { ...fair, grant: etb(480), costs: undefined }, 180],
+  ['a member without a stand', { ...fair, ...twoRows({ quantity: '0', amount: etb(60) }, { quantity: '600' }) }, 150],
+  ['tiny quantities', twoRows({ quantity: '0.000001' }, { quantity: '0.000002' }), -510],
+  [
+    'a seller whose costs exceed its proceeds',
+    { ...sale, ...twoRows({ quantity: '300', amount: etb(1) }, { quantity: '300' }) },
+    150,
+  ],
+  [
+    'a seller whose costs equal its proceeds',
+    { ...sale, ...twoRows({ quantity: '300', amount: etb(15) }, { quantity: '300' }) },
+    150,
+  ],
+])('A record with %s has the same saving on its page and in the results', async (_title, changes, saved) => {
+  const story = new RecordStory().records(changes).records({ ...changes, ...billed, title: 'Billed flour' });
+  await lookAt(story, async ({ recordedActions, results }) => {
+    const { entries } = await recordedActions.records({ first: 2 });
+    expect(entries.map((record) => record.saved)).toEqual([etb(saved), etb(saved)]);
+    expect(addUpResults(await results.lines(), 'ETB').saved).toEqual(etb(2 * saved));
+  });
+});
+
+it('A withdrawn record that is entered again is found while it waits for a further approval', async () => {
+  const story = withdraw(new RecordStory().records(sale)).owns(coordinator, 1).owns(treasurer, 2).records(sale);
+  expect(await lookAt(story, ({ recordedActions }) => recordedActions.partlyApprovedIds())).toEqual([story.id]);
 });

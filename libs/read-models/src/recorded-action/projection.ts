@@ -139,12 +139,13 @@ const isOfAccount = (event: Recorded<Event | AccountEvent>): event is Recorded<A
 /** What a record waits for, apart from its first approval. */
 function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
   if (hasObjection(record)) return 'ANSWER';
-  return record.phase === 'WAITING' && record.approverIds.length > 0 ? 'FURTHER_APPROVAL' : null;
+  const waiting = record.phase === 'WAITING' ? record : record.correction;
+  return waiting?.approverIds.length ? 'FURTHER_APPROVAL' : null;
 }
 
 export const recordedActions = defineProjection({
   name: 'recordedActions',
-  foldVersion: 1,
+  foldVersion: 2,
   categories: [recordedAction.category, account.category],
   tables: {
     records: listed<Document, 'kind' | 'awaits' | 'decidedAt'>(

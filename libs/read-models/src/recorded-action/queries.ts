@@ -19,7 +19,7 @@ export class RecordedActionQueries {
     return this.reader.find('records', { awaits: 'ANSWER' });
   }
 
-  /** The new records that have an approval, and need another. */
+  /** The records whose waiting version has an approval, and needs another. Those with objections are left out. */
   async partlyApprovedIds(): Promise<string[]> {
     return idsOf(await this.reader.find('records', { awaits: 'FURTHER_APPROVAL' }));
   }

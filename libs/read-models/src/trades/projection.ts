@@ -2,6 +2,7 @@
 import { pick } from 'es-toolkit';
 import {
   calculateRecordTotal,
+  readRecordCurrency,
   RecordJointAction,
   type BulkPurchaseEvent,
   type CampaignEvent,
@@ -11,7 +12,7 @@ import {
   type RecordStatement,
   type RoundEvent,
 } from '@jointly/domain';
-import { ifSet, orThrow, parseStreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type RecordedOfType, type Writers } from '@jointly/projections';
 import { toNumberKey } from './invoice-numbers';
 
@@ -26,7 +27,7 @@ export interface TradeTerms
   readonly minor: number;
 }
 
-/** A version of a record, an invoice, a sold lot, a campaign's cost, or the sum of those of one action. */
+/** A version of a record, an order, an invoice, a sold lot, a campaign's cost, or the sum of those of one action. */
 export interface Trade extends TradeTerms {
   readonly actionId: string;
   readonly status: 'WAITING' | 'COUNTED' | 'VOID';
@@ -55,10 +56,12 @@ type Tables = Writers<typeof tables>;
 type Event = RecordedActionEvent | ChangeEvent | BulkPurchaseEvent | RoundEvent | JointSaleEvent | CampaignEvent;
 
 export function toTradeTerms(statement: RecordStatement): TradeTerms {
-  const { currency } = orThrow(statement.amount ?? statement.rows[0]?.amount, 'an amount of the record');
-  const { minor } = calculateRecordTotal(statement, currency);
+  const { minor } = calculateRecordTotal(statement, readRecordCurrency(statement));
   return { ...pick(statement, [...comparedFields, 'title', 'rows', 'settlement']), minor };
 }
+
+/** An order is listed twice: on its own day, and on that of its last delivery. */
+const namesOfOrder = ['order', 'delivery'];
 
 /** Changes the trades of the action that an event is about. */
 class TradeWriter {
@@ -88,6 +91,18 @@ class TradeWriter {
     if (!trade) return;
     this.put(name, trade, 'VOID');
     if (this.find('sum')) this.increase('sum', { ...trade, minor: -trade.minor });
+  }
+
+  putOrder(supplierId: string, minor: number, status?: Trade['status']): void {
+    const terms = { kind: 'PURCHASE', happenedAt: this.event.occurredAt, supplierId, minor } as const;
+    for (const name of namesOfOrder) this.put(name, terms, status);
+  }
+
+  changeOrder(changes: Partial<Trade>, names = namesOfOrder): void {
+    for (const name of names) {
+      const order = this.tables.trades.get([this.actionId, name]);
+      if (order) this.tables.trades.put([this.actionId, name], { ...order, ...changes });
+    }
   }
 
   addMembers(newIds: readonly string[]): void {
@@ -126,9 +141,21 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   ChangeRejected: (_event, writer) => writer.remove('waiting'),
   JointActionRecorded: ({ data }, writer) => writer.put('record', toTradeTerms(data)),
   RecordedActionWithdrawn: (_event, writer) => writer.remove('record'),
+  PurchaseConfirmed: ({ data }, writer) => writer.putOrder(data.supplierId, data.landedCost.minor),
+  MemberShareConfirmed: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
+  PurchaseOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.landedCost.minor }),
+  DeliveryRecorded: ({ occurredAt }, writer) => writer.changeOrder({ happenedAt: occurredAt }, ['delivery']),
+  BulkPurchaseCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
   InvoiceRecorded: addInvoice,
   InvoiceVoided: ({ data }, writer) => writer.remove(data.invoiceId),
   MemberCostAllocated: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
+  // Only the opening of a round names its supplier.
+  OrderRoundOpened: ({ data }, writer) => writer.putOrder(data.supplierId, 0, 'VOID'),
+  RoundOrderPlaced: ({ data, occurredAt }, writer) =>
+    writer.changeOrder({ status: 'COUNTED', minor: data.total.minor, happenedAt: occurredAt }),
+  RoundOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.total.minor }),
+  RoundReceiptRecorded: ({ occurredAt }, writer) => writer.changeOrder({ happenedAt: occurredAt }, ['delivery']),
+  OrderRoundCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
   RoundInvoiceRecorded: addInvoice,
   RoundInvoiceVoided: ({ data }, writer) => writer.remove(data.invoiceId),
   RoundMemberBilled: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
@@ -142,7 +169,7 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
 
 export const trades = defineProjection({
   name: 'trades',
-  foldVersion: 1,
+  foldVersion: 2,
   categories: ['recordedAction', 'bulkPurchase', 'orderRound', 'jointSale', 'campaign'],
   tables,
   fold: (event: Recorded<Event>, writers) => folds[event.type]?.(event as never, new TradeWriter(event, writers)),

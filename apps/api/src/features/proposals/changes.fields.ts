@@ -17,6 +17,8 @@ import {
   proposalShape,
   qualityMarks,
   sharedAssets,
+  recordedActions,
+  trades,
   type ProposalDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -32,6 +34,7 @@ import { proposedOrder } from '../order-round/proposed-order';
 import { proposedPrices } from '../order-round/proposed-prices';
 import { effectOfRetirement } from './retirement';
 import { auditorInterests } from './auditor-interests';
+import { recordsBilledBefore } from './billed-records';
 import { changeShape, showChanges, type ValueContent } from './change-shapes';
 import { findFormerValues } from './former-values';
 import { waitsFor } from './proposal.fields';
@@ -43,7 +46,7 @@ const registry = new EventRegistry(allEvents);
 
 /** The changes of a proposal that the viewer may see. Null if they may not see what it changes. */
 const changesShown = defineQuery({
-  waitsFor: [...waitsFor, orderRounds, accounts, qualityMarks, sharedAssets],
+  waitsFor: [...waitsFor, orderRounds, accounts, qualityMarks, sharedAssets, recordedActions, trades],
   async answer(requester, { proposal }: { readonly proposal: ProposalDocument }, models) {
     const viewer = await withRightsFor(proposal, requester);
     if (!(await seesChanges(viewer, proposal, models))) return null;
@@ -78,7 +81,8 @@ async function listOpenChanges(
   const order = await proposedOrder(event, models);
   const reach = await reachOfCorrectedPrice(event, models);
   const retirement = await effectOfRetirement(event, models);
-  return [...changes, ...reach, ...retirement, ...prices, ...interests, ...figures, ...order];
+  const billedRecords = await recordsBilledBefore(event, models);
+  return [...billedRecords, ...changes, ...reach, ...retirement, ...prices, ...interests, ...figures, ...order];
 }
 
 /** Lists the changes of a decided proposal. They have no old values, since those come from the present state. */

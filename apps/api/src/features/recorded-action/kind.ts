@@ -1,5 +1,5 @@
 // How recorded actions appear in the list of joint actions and among people's tasks.
-import type { RecordedActionPhase } from '@jointly/read-models';
+import type { RecordedActionDocument, RecordedActionPhase } from '@jointly/read-models';
 import type { ActionStage, Kind } from '../joint-actions/kind';
 import { recordList } from './record.fields';
 import { findObjectionsToAnswer, hasOpenItems, listRecordSteps, recordCommands } from './tasks';
@@ -16,6 +16,7 @@ export const recordedActionKind: Kind = {
   targets: [recordCommands],
   list: recordList,
   stages,
+  supplierOf: async ({ supplierId }: RecordedActionDocument) => supplierId,
   isSettling: hasOpenItems,
   steps: listRecordSteps,
   tasks: [findObjectionsToAnswer],

@@ -1,6 +1,6 @@
 // Compares an action in a list with the record that was entered for it before.
 import type { Static } from '@sinclair/typebox';
-import { compact, isEqual, omit } from 'es-toolkit';
+import { compact, isEqual } from 'es-toolkit';
 import { deriveRecordId, type RecordInput, type RecordShare } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { enumSchema } from '@jointly/kernel';
@@ -16,8 +16,6 @@ export const statusSchema = enumSchema('ListedActionStatus', 'How an action in a
 });
 export type Status = Static<typeof statusSchema>;
 
-type Identity = Parameters<typeof deriveRecordId>[0];
-
 const listVersions = (record: RecordedActionDocument): RecordVersionDocument[] =>
   compact([...record.earlierVersions, record, record.correction]);
 
@@ -29,8 +27,7 @@ const isRemoved = ({ phase, correction }: RecordedActionDocument): boolean =>
  * and after its supplier was registered. So each version is looked up too, by the name of its party.
  */
 export async function loadRecordFinder(models: ReadModels) {
-  const { keyOf } = await loadPartyNames(models);
-  const identify = (action: Identity) => deriveRecordId({ ...omit(action, ['supplierId']), partyName: keyOf(action) });
+  const { identify } = await loadPartyNames(models);
   const { entries } = await models.recordedActions.records(wholeList);
   // Of two records with one identity, the later entry in the map wins.
   const records = [...entries.filter(isRemoved), ...entries.filter((record) => !isRemoved(record))];

@@ -1,5 +1,6 @@
 // Recognises a supplier or buyer by its name, whether it is registered or not.
-import type { RecordStatement } from '@jointly/domain';
+import { omit } from 'es-toolkit';
+import { deriveRecordId, type RecordStatement } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { directory, wholeList } from '@jointly/read-models';
 import { plain } from '../../../core/lists/search';
@@ -24,5 +25,8 @@ export const loadPartyNames = (models: ReadModels) =>
       const key = keyOf(party);
       return key ? members.filter(({ id }) => keysById.get(id) === key).map(({ id }) => id) : [];
     }
-    return { keyOf, listMembersNamedLike };
+    /** Like the id of a new record, but the same whether its party is registered or only named. */
+    const identify = (record: Parameters<typeof deriveRecordId>[0]): string =>
+      deriveRecordId({ ...omit(record, ['supplierId']), partyName: keyOf(record) });
+    return { keyOf, identify, listMembersNamedLike };
   });

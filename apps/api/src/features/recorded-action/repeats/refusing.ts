@@ -1,9 +1,9 @@
 // Refuses an invoice or a machine's use that a record and another action would both count. No single stream knows
 // both, so the server checks the read models, at the entry and again at the approval.
-import { deriveRecordId, refusal, type RecordInput } from '@jointly/domain';
+import { deriveRecordId, recordRefusal, refusal, type RecordInput } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
-import { ifSet, type JsonObject, type Refusal } from '@jointly/kernel';
+import { ifSet, later, type JsonObject, type Refusal } from '@jointly/kernel';
 import { directory, orderRounds, sharedAssets, trades, type Trade, type TradeTerms } from '@jointly/read-models';
 import type { MutationContext, MutationHandler, SendCommand } from '../../../core/commands/handler';
 import { defineQuery, type QueryDefinition, type WaitsFor } from '../../../core/queries/query';
@@ -23,16 +23,31 @@ async function listSameInvoices(invoice: Omit<TradeTerms, 'minor' | 'happenedAt'
 /** The read models that `repeatedRecordRefusal` and `findSimilarIds` read. */
 export const modelsOfRepeats = [trades, directory, sharedAssets];
 
-/** The input must have whole days. Of two records that were entered at the same moment, only the first is approved. */
-export async function repeatedRecordRefusal(record: RecordInput, models: ReadModels, isApproval = false) {
+/** Of two records that were entered at the same moment, only the first is approved. */
+function comesBefore(record: RecordInput, ownEntry?: Trade) {
   const id = record.corrects ?? deriveRecordId(record);
-  const ownEntry = isApproval ? await models.trades.waiting(id) : undefined;
-  const isEarlier = ({ actionId, status, since }: Trade) =>
+  return ({ actionId, status, since }: Trade) =>
     actionId !== id && (status === 'COUNTED' || since < (ownEntry?.since ?? Infinity));
+}
+
+/** Refuses a record whose invoice or use of a machine counts already. The input must have whole days. */
+export async function repeatedRecordRefusal(record: RecordInput, models: ReadModels, isEarlier = comesBefore(record)) {
   const isInvoiceUsed = (await listSameInvoices(record, models)).some(isEarlier);
   return isInvoiceUsed
     ? refusal('INVOICE_RECORDED', { field: 'reference' })
     : repeatedUseRefusal(record, isEarlier, models);
+}
+
+/** Also refuses the same record under another id. An id follows neither a correction nor a party's registration. */
+async function countedRecordRefusal(record: RecordInput, models: ReadModels, isApproval: boolean) {
+  const { kind, happenedAt, corrects } = record;
+  const ownEntry = isApproval ? await models.trades.waiting(corrects ?? deriveRecordId(record)) : undefined;
+  const isEarlier = comesBefore(record, ownEntry);
+  const { identify } = await loadPartyNames(models);
+  const identity = identify(record);
+  const sameDay = await models.trades.within({ from: happenedAt, until: later(happenedAt, 1) }, { kind });
+  const isEntered = sameDay.filter(isEarlier).some((trade) => identify({ title: '', ...trade }) === identity);
+  return isEntered ? recordRefusal('ALREADY_RECORDED') : repeatedRecordRefusal(record, models, isEarlier);
 }
 
 type Invoice = { readonly number: string; readonly supplierId?: string; readonly roundId?: string };
@@ -57,7 +72,7 @@ const defineCheck = (
   });
 
 const checksByCommand: Readonly<Record<string, Check>> = {
-  RecordJointAction: defineCheck(modelsOfRepeats, repeatedRecordRefusal),
+  RecordJointAction: defineCheck(modelsOfRepeats, countedRecordRefusal),
   RecordInvoice: defineCheck([trades, directory], recordedInvoiceRefusal),
   RecordRoundInvoice: defineCheck([trades, directory, orderRounds], recordedInvoiceRefusal),
   RecordPastUse: defineCheck(modelsOfRepeats, recordedUseRefusal),
