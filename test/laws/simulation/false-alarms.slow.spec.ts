@@ -20,3 +20,13 @@ it('An officer may approve a lower price for all buyers, although mediators have
   ];
   expect((await findBreach({ seed: 0, steps }, [ownFirm]))?.report).toBeUndefined();
 });
+
+it('An officer does not act alone if she approves the end of a campaign that another officer proposed', async () => {
+  const steps: History['steps'] = [
+    ['association', 'officers decide on what has waited', 0, 'plainly'],
+    ['campaign', 'everybody pays', 7, 'plainly'],
+    ['campaign', 'a cost is voided', 7, 'plainly'],
+    ['campaign', 'runs its course', 7, 'without approval'],
+  ];
+  expect((await findBreach({ seed: 7, steps }, [ownFirm]))?.report).toBeUndefined();
+});

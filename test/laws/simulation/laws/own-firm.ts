@@ -2,9 +2,16 @@
 // missed commitment off its record. As her firm's delegate, she may do what any member may, such as confirming its
 // weighing slip. The law reads the postings and facts that really followed, and knows nothing of the rule.
 import { groupBy, range, sumBy } from 'es-toolkit';
-import { allCommands, findMemberInvoice, type AccountEvent } from '@jointly/domain';
+import { allCommands, allProposals, findMemberInvoice, lookUp, type AccountEvent } from '@jointly/domain';
 import { coordinator, memberId, treasurer, type World } from '@jointly/domain/testing';
-import { neutral, sumAmounts, type EnterpriseId, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import {
+  neutral,
+  sumAmounts,
+  systemActor,
+  type EnterpriseId,
+  type PersonId,
+  type RecordedEvent,
+} from '@jointly/kernel';
 import { Dice } from '../dice';
 import { playHistory, type History } from '../history';
 import type { Play } from '../play';
@@ -97,15 +104,28 @@ function checkEachCommand(play: Play, officer: PersonId, firm: EnterpriseId): vo
   }
 }
 
+/** Whether the chain begins with a decision on what another person proposed. Two people have acted then. */
+function isSecondPerson({ world: { log } }: Play, [decision]: readonly RecordedEvent[]): boolean {
+  if (!decision || !decidingCommands.has(decision.metadata.command ?? '')) return false;
+  const opening = log.slice(0, log.indexOf(decision)).findLast((event) => {
+    const proposal = lookUp(allProposals.opened, event);
+    return proposal && Object.values(decision.data).includes(proposal.id);
+  });
+  return opening !== undefined && ![systemActor, decision.metadata.actor].includes(opening.metadata.actor);
+}
+
 /**
  * Checks the whole time in which the officer acts alone, including the deadlines that pass. It is a breach if her firm
- * ends up better off both than at the start and than if she had done nothing.
+ * ends up better off both than at the start and than if she had done nothing. What she gains as the second
+ * person is judged by `checkEachCommand`.
  */
 function checkWholeTime(start: Play, alone: Play, firm: EnterpriseId): void {
   const idle = start.fork();
   idle.world.passTime(alone.now);
   const listNewChains = ({ world }: Play) => groupByCause(world.log.slice(start.world.log.length));
-  const addedDebt = sumBy(listNewChains(alone), (chain) => (isAsDelegate(chain, firm) ? 0 : sumAddedDebt(chain, firm)));
+  const isOwnDoing = (chain: readonly RecordedEvent[]) =>
+    !isAsDelegate(chain, firm) && !(sumAddedDebt(chain, firm) < 0 && isSecondPerson(alone, chain));
+  const addedDebt = sumBy(listNewChains(alone).filter(isOwnDoing), (chain) => sumAddedDebt(chain, firm));
   // A new bill in one joint action must not hide what another one would have returned anyway.
   const idlePostings = listMemberPostings(listNewChains(idle).flat()).filter(({ party }) => party.id === firm);
   const idleByAction = Object.values(groupBy(idlePostings, ({ action }) => action?.id ?? ''));
