@@ -1,7 +1,7 @@
 // Compares an action in a list with the record that was entered for it before.
 import type { Static } from '@sinclair/typebox';
 import { compact, isEqual } from 'es-toolkit';
-import { deriveRecordId, type RecordInput, type RecordShare } from '@jointly/domain';
+import type { RecordInput, RecordShare } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { enumSchema } from '@jointly/kernel';
 import { wholeList, type RecordedActionDocument, type RecordVersionDocument } from '@jointly/read-models';
