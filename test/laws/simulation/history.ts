@@ -126,7 +126,7 @@ const buildTour = (moves: readonly (readonly [string, string])[]): History => ({
 /** A tour is a fixed history that plays each move once, with its plainest choices. So no command is played by luck. */
 export const tours: Readonly<Record<string, History>> = {
   ...mapValues(movesByKind, (_, kind) => buildTour(listMoves(kind))),
-  record: buildTour(listMoves('record')),
+  record: buildTour([...listMoves('record'), ['record', 'it is billed after all, or no longer']]),
   business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
   'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),
 };
