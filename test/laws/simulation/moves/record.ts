@@ -25,7 +25,8 @@ export function readStatement({ world }: Play, recordId: string): Input {
   const version = listEvents(world, 'JointActionRecorded').findLast(({ data }) => data.recordId === recordId);
   if (!version) throw new NothingToDo();
   const fields = Object.keys(domain.RecordJointAction.input.properties) as (keyof domain.RecordVersion)[];
-  return pick(version.data, fields);
+  // The log of a play has no sealed fields.
+  return pick(version.data, fields) as Input;
 }
 
 /** @returns the id of the record */
