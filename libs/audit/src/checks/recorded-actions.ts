@@ -52,7 +52,8 @@ function readApproval({ association: associationId, stream, metadata }: Recorded
     knowsInterests ? (history.at(streamOf(member)).state as EnterpriseState) : undefined;
   const isComplete = !knowsInterests || findMissingApprovals(waiting, findFirmsIn(waiting.change, stateOf)).isComplete;
   const firmsOfApprovers = waiting.approvedBy.map(findFirmsIn({ ...waiting.change, before: undefined }, stateOf));
-  const proof = waiting.change.after && judgeRecordProof(waiting.change.after, firmsOfApprovers, association);
+  const proof =
+    waiting.change.after && judgeRecordProof(waiting.change.after, firmsOfApprovers, association, record.current);
   return { ...waiting, earlierVersion: record.current, actor: metadata.actor, isComplete, proof };
 }
 type Approval = NonNullable<ReturnType<typeof readApproval>>;

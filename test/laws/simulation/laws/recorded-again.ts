@@ -16,7 +16,7 @@ export const recordedAgain: Law = {
     const dice = new Dice(seed);
     const recordId = dice.pick(recordIds);
     const [title, change] = dice.pick(Object.entries(changes));
-    // Whether a sale's gain is hard depends on who gave the last approval, so the same person approves again.
+    // An approver who sells nothing makes a sale's gain hard, so the same person approves again.
     plain.firstApprovers = findVersion(plain, recordId)?.approvedBy.toReversed() ?? [];
     const changed = plain.fork().step(title, (fork) => change(fork, recordId));
     // An opening list that came later can forbid billing that day again.

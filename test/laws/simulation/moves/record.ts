@@ -21,7 +21,7 @@ export const findVersion = ({ world }: Play, recordId: string): domain.RecordVer
   world.state<domain.RecordedAction>(domain.recordedActionStream(testAssociation, recordId)).current;
 
 /** Fills in the form from the last approved version. @throws NothingToDo if there is none */
-export function readStatement({ world }: Play, recordId: string): Input {
+function readStatement({ world }: Play, recordId: string): Input {
   const version = listEvents(world, 'JointActionRecorded').findLast(({ data }) => data.recordId === recordId);
   if (!version) throw new NothingToDo();
   const fields = Object.keys(domain.RecordJointAction.input.properties) as (keyof domain.RecordVersion)[];

@@ -42,7 +42,8 @@ export async function loadWaitingRecord(proposal: ProposalDocument, { person }: 
   // Somebody who has had their say is told what an impartial approver would make of it.
   const firmsOfNext = [proposal.proposedById, ...approvedBy].includes(person) ? [] : firmsWithPart(person);
   const firmsOfApprovers = [...approvedBy.map(firmsWithPart), firmsOfNext];
-  return { ...waiting, firmsOf, proof: change.after && judgeRecordProof(change.after, firmsOfApprovers, association) };
+  const proof = change.after && judgeRecordProof(change.after, firmsOfApprovers, association, change.before);
+  return { ...waiting, firmsOf, proof };
 }
 
 /** Whether the viewer may see all rows and the bill. The award committee may while its approvals are needed. */

@@ -1,7 +1,6 @@
-// The days of a record: which ones are allowed, and whether the price alone is recent enough to be proof.
+// The days of a record, and which ones are allowed.
 import { daysBefore, instant, type Instant, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../framework/first-refusal';
-import { oldestDays } from '../../joint-action/baseline';
 import { calendarLater, localTime } from '../../parts/time-zone';
 import { refusal } from './refusals';
 import type { RecordStatement } from './statement';
@@ -40,17 +39,4 @@ export function ageRefusal(happenedAt: Instant, now: Instant, timeZone: string):
   if (isSurelyRecent) return undefined;
   const firstDay = startOfDay(calendarLater(now, { months: -oldestMonths }, timeZone), timeZone);
   return happenedAt < firstDay ? refusal('TOO_OLD_TO_RECORD') : undefined;
-}
-
-interface Papers {
-  readonly evidence?: { readonly sha256: string } | undefined;
-  readonly comparisonEvidence?: { readonly sha256: string } | undefined;
-}
-
-/** Whether the record has the bill and a separate paper with the price alone, from shortly before the action. */
-export function hasProofOfSaving(record: Dated & Papers, timeZone: string): boolean {
-  const { evidence, comparisonEvidence, comparedAt, happenedAt } = record;
-  if (!evidence || !comparisonEvidence || !comparedAt) return false;
-  const firstDay = calendarLater(happenedAt, { days: -(oldestDays.STANDALONE ?? 0) }, timeZone);
-  return evidence.sha256 !== comparisonEvidence.sha256 && firstDay <= comparedAt && comparedAt <= happenedAt;
 }

@@ -6,17 +6,18 @@ import { evolveRecordedAction, type RecordedActionState } from './state';
 
 export { ConfirmRecordedAction, ObjectToRecordedAction, toPart as toRecordPart } from './answers';
 export { listDebtChanges } from './billing';
-export { hasProofOfSaving, withWholeDays } from './dates';
+export { withWholeDays } from './dates';
 export * from './events';
 export { recordFiguresRefusal } from './figures';
 export { listConcernedMembers } from './interests';
 export { readRecordCurrency } from './proposals';
+export * from './proof';
 export * from './recording';
 export { refusal as recordRefusal } from './refusals';
 export { calculateRecordShares, calculateRecordTotal, recordShareFields, type RecordShare } from './shares';
 export { withApproval as withRecordApproval, type RecordedAction, type RecordedActionState } from './state';
 export * from './statement';
-export { findFirmsIn, findMissingApprovals, findWaitingRecord, judgeRecordProof, recordProofSchema } from './waiting';
+export { findFirmsIn, findMissingApprovals, findWaitingRecord } from './waiting';
 
 /** A joint action that two officers recorded after it had happened. It contains no promise. */
 export const recordedAction: Aggregate<RecordedActionState, RecordedActionEvent> = {

@@ -35,13 +35,13 @@ import { ageRefusal, datesRefusal } from './dates';
 import type { RecordedActionEvent } from './events';
 import { recordFiguresRefusal } from './figures';
 import { listConcernedMembers } from './interests';
+import { judgeRecordProof } from './proof';
 import { recordCommand } from './record-command';
 import { refusal } from './refusals';
 import { calculateRecordShares, calculateRecordTotal } from './shares';
 import { findCurrentVersion, findPart, newRecord, type RecordedAction, type RecordedActionState } from './state';
 import { deriveRecordId, maxRecordRows, recordStatementFields, type RecordStatement } from './statement';
 import { joinRefusal } from '../../parties/duplicates';
-import { judgeRecordProof } from './waiting';
 
 const fields = {
   ...recordStatementFields,
@@ -117,9 +117,9 @@ function describeDecision(
 
 function recordedEvent(command: Command<RecordInput>, record: RecordedAction, known: Lookups): RecordedActionEvent {
   const { association, data, now } = command;
-  const { currency } = requireExisting(known.association.state);
+  const { currency, timeZone } = requireExisting(known.association.state);
   const firmsOf = lookUpFirms(association, { before: undefined, after: data, currency }, known);
-  const proof = judgeRecordProof(data, record.approvedBy.map(firmsOf), requireExisting(known.association.state));
+  const proof = judgeRecordProof(data, record.approvedBy.map(firmsOf), { currency, timeZone }, record.current);
   const parts = calculateRecordShares(data, currency).map((share) => toPart(share, record.current, data, now));
   return {
     type: 'JointActionRecorded',

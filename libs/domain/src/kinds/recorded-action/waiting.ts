@@ -1,14 +1,12 @@
 // Says which approvals a record, its correction or its withdrawal still needs. Usually one other officer is enough.
 // - A billed record above the limit for direct awards needs as many approvals as an award.
 // - If the officers have a stake of their own, somebody without a stake must approve too.
-import type { Static } from '@sinclair/typebox';
-import { enumSchema, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import type { ActiveAssociation } from '../../party-states/association/state';
 import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
 import type { RecordChange } from './billing';
-import { hasProofOfSaving } from './dates';
 import { isSingledOut, listConcernedMembers } from './interests';
-import { calculateRecordShares, calculateRecordTotal } from './shares';
+import { calculateRecordTotal } from './shares';
 import type { RecordedActionState } from './state';
 import type { RecordStatement } from './statement';
 
@@ -52,22 +50,4 @@ export function findMissingApprovals(waiting: WaitingRecord, firmsOf: FirmsOf) {
   const officersNeeded = Math.max(0, waiting.approvalsNeeded - waiting.approvedBy.length);
   const needsImpartialApproval = lacksImpartialApproval(waiting, firmsOf);
   return { officersNeeded, needsImpartialApproval, isComplete: officersNeeded === 0 && !needsImpartialApproval };
-}
-
-export const recordProofSchema = enumSchema('RecordProof', 'Whether the saving of a record is proven.', {
-  PROVEN: 'The bill and a separate paper with the price alone prove it.',
-  LACKS_PAPERS: 'It is an estimate. A paper is missing, or the price alone is not from the 30 days before.',
-  APPROVER_SELLS: 'It is an estimate, since everybody who approves the sale has a part in it.',
-  NOT_COMPARED: 'There is no price alone, so only the participation counts.',
-});
-
-/** @param firmsOfApprovers has, for each approver, their firms in the record */
-export function judgeRecordProof(
-  statement: RecordStatement,
-  firmsOfApprovers: readonly (readonly EnterpriseId[])[],
-  { currency, timeZone }: Pick<ActiveAssociation, 'currency' | 'timeZone'>,
-): Static<typeof recordProofSchema> {
-  if (!calculateRecordShares(statement, currency).some(({ alone }) => alone)) return 'NOT_COMPARED';
-  if (!hasProofOfSaving(statement, timeZone)) return 'LACKS_PAPERS';
-  return statement.kind === 'SALE' && firmsOfApprovers.every((firms) => firms.length > 0) ? 'APPROVER_SELLS' : 'PROVEN';
 }
