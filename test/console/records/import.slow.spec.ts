@@ -72,6 +72,28 @@ test('Two officers enter last year from a spreadsheet', async () => {
     await coordinator.getByText('2 actions are entered.').waitFor();
   });
 
+  await step('a list with months, tax and no kind is sent from its first preview', async () => {
+    const lines = [
+      'Purchases 2025',
+      'Month;Item;Supplier;Invoice;Member;Amount;VAT;Total',
+      'March;Jars;Glassworks;A7;0, PRESSER;200;40;240',
+    ];
+    await preview([...lines, 'March;Lids;Glassworks;A7;Presser 1;50;10;60']);
+    await coordinator.getByText('If these are other goods on the same invoice, clear the number').waitFor();
+    await preview(lines);
+    expect(await flawsOf(coordinator)).toEqual([]);
+    await press(coordinator, 'Send 1 action for approval');
+    await caughtUp(server);
+    const { recordedActions } = await village.by.treasurer.ask(
+      '{ recordedActions(first: 50) { nodes { title tax { amount } total { amount } } } }',
+    );
+    expect(recordedActions.nodes).toContainEqual({
+      title: 'Jars',
+      tax: { amount: '40.00' },
+      total: { amount: '240.00' },
+    });
+  });
+
   await step('the template of each language is read without a question', async () => {
     for (const language of ['en', 'fr', 'es']) {
       await coordinator.goto(`${address}?language=${language}`);

@@ -72,6 +72,11 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
     return textIn(this.heading.cells[index]).slice(0, 60);
   }
 
+  /** The heading of the first column with this meaning. Empty if there is none. */
+  headingFor(meaning: Meaning): string {
+    return this.headingOf(this.columns[meaning]?.[0] ?? -1);
+  }
+
   /** Whether a column or a constant has this meaning. */
   has(meaning: Meaning): boolean {
     return Boolean(this.columns[meaning] ?? this.constants[meaning]);

@@ -1,16 +1,12 @@
 // Calculates the amounts of one action from the figures that its rows state, and checks them against each other.
 import { Decimal } from 'decimal.js';
-import { sortBy } from 'es-toolkit';
-import { addUp, isAbout, largestFigure } from './figures';
+import { chooseSize, withComparison } from './comparison';
+import { addUp, isAbout, largestFigure, multiply, sumOf } from './figures';
 import type { FigureMeaning, Figures, ListedAction, Part, ReadLine } from './meanings';
+import { addUpByMember } from './repeats';
 import type { Stated } from './scope';
 
-type Amounts = Pick<ListedAction, 'amount' | 'costs' | 'grant' | 'priceAlone' | 'parts'>;
-
-const sumOf = (parts: readonly Part[], meaning: FigureMeaning) => addUp(parts.map((part) => part[meaning]));
-
-const multiply = (price: string | undefined, quantity: Decimal.Value | undefined) =>
-  price && quantity ? new Decimal(price).times(quantity).toFixed() : undefined;
+type Amounts = Pick<ListedAction, 'amount' | 'costs' | 'tax' | 'grant' | 'priceAlone' | 'parts'>;
 
 /** Freight adds to the total of a purchase, and lowers that of a sale. */
 const signedCosts = ({ value }: ReadLine, { costs }: Figures) =>
@@ -19,15 +15,19 @@ const signedCosts = ({ value }: ReadLine, { costs }: Figures) =>
 /** Returns the amount without freight that a column "Total" gives. */
 function amountInTotal(first: ReadLine, figures: Figures): string | undefined {
   const { total, costs } = figures;
-  const hasCosts = total && costs && first.ask('TOTAL_WITH_COSTS', ['YES', 'NO'], 'total') === 'YES';
-  return hasCosts ? new Decimal(total).minus(signedCosts(first, figures)).toFixed() : total;
+  if (!total || !costs) return total;
+  const withoutCosts = new Decimal(total).minus(signedCosts(first, figures)).toFixed();
+  const byPrice = multiply(figures.price, figures.quantity);
+  if (byPrice === total || byPrice === withoutCosts) return byPrice;
+  return first.ask('TOTAL_WITH_COSTS', ['YES', 'NO'], 'total') === 'YES' ? withoutCosts : total;
 }
 
 /** Gives each part the amounts that follow from its own figures. */
 const completeParts = (first: ReadLine, { whole, parts }: Stated): Part[] =>
   parts.map((part) => {
     const price = part.price ?? (parts.some(({ amount }) => amount) ? whole.price : undefined);
-    const amount = part.amount ?? amountInTotal(first, part) ?? multiply(price, part.quantity);
+    const amount =
+      part.amount ?? amountInTotal(first, { price: whole.price, ...part }) ?? multiply(price, part.quantity);
     return { ...part, amount, alone: part.alone ?? multiply(part.priceAlone, part.quantity) };
   });
 
@@ -65,38 +65,9 @@ function withoutIncludedCosts(first: ReadLine, { whole, parts }: Stated, decimal
   return areIncluded ? { ...whole, amount: undefined, price: undefined, costs: undefined } : whole;
 }
 
-/** Shares the action's amount alone by size. Running sums are rounded, so that the parts add up. */
-function shareAlone({ whole: { alone }, parts }: Stated, size: FigureMeaning, decimals: number): readonly Part[] {
-  if (!alone || parts.some((part) => part.alone)) return parts;
-  const perUnit = new Decimal(alone).div(sumOf(parts, size));
-  const shareOf = (units: Decimal) => perUnit.times(units).toDecimalPlaces(decimals);
-  let unitsSoFar = new Decimal(0);
-  // The order of the rows or columns must not move a cent.
-  return sortBy(parts, [({ memberId }) => memberId ?? '']).map((part) => {
-    const sharedBefore = shareOf(unitsSoFar);
-    unitsSoFar = unitsSoFar.plus(part[size] ?? 0);
-    return { ...part, alone: shareOf(unitsSoFar).minus(sharedBefore).toFixed() };
-  });
-}
-
-/** Where members have only amounts, a price alone counts for the quantity of the whole action. */
-function withAmountAlone(whole: Figures, amount: string): Figures {
-  const quantity = whole.quantity ?? (whole.price && new Decimal(amount).div(whole.price));
-  const alone = whole.alone ?? multiply(whole.priceAlone, quantity);
-  return alone ? { ...whole, alone, priceAlone: undefined } : whole;
-}
-
-/** A comparison that is far off often comes from a price in a column of amounts, or the other way round. */
-function checkComparison(first: ReadLine, { whole, parts }: Stated, amount: string): void {
-  const amountsAlone = parts.map(({ alone, quantity }) => alone ?? multiply(whole.priceAlone, quantity));
-  const alone = addUp(amountsAlone);
-  if (alone.gte(largestFigure)) throw first.refuse('NOT_A_FIGURE', first.table.has('alone') ? 'alone' : 'priceAlone');
-  const isFarBelow = amountsAlone.every(Boolean) && alone.times(3).lt(amount);
-  if (isFarBelow || alone.div(3).gt(amount)) first.doubt('ALONE_FAR_OFF');
-}
-
 /** Takes the outsiders' parts out of an action, with their share of what all participants paid together. */
-function withoutOutsiders({ whole, parts }: Stated, amount: string, size: FigureMeaning): Amounts {
+function withoutOutsiders({ whole, parts }: Stated, amount: string): Amounts {
+  const size = chooseSize(parts);
   const isMember = ({ memberId }: Part) => memberId !== undefined;
   const shareOf = (figure: Decimal.Value, sharing: readonly Part[]) =>
     sumOf(sharing.filter(isMember), size).times(figure).div(sumOf(sharing, size)).toFixed();
@@ -108,14 +79,10 @@ function withoutOutsiders({ whole, parts }: Stated, amount: string, size: Figure
   return {
     amount: unpriced.some(isMember) ? addUp([...ownAmounts, grant, shareOf(rest, unpriced)]).toFixed() : undefined,
     costs: whole.costs && shareOf(whole.costs, parts),
+    tax: whole.tax && shareOf(whole.tax, parts),
     grant,
     priceAlone: whole.priceAlone,
-    parts: members.map((part) => ({
-      memberId: part.memberId,
-      quantity: part.quantity,
-      amount: part.amount,
-      alone: part.alone,
-    })),
+    parts: addUpByMember(members),
   };
 }
 
@@ -131,9 +98,8 @@ export function calculateAmounts(first: ReadLine, stated: Stated, decimals: numb
   }
   const whole = withoutIncludedCosts(first, { whole: withSums, parts }, decimals);
   const amount = findAmount(first, { whole, parts }, decimals);
-  const size = sumOf(parts, 'quantity').isZero() ? 'amount' : 'quantity';
-  const withAlone = size === 'amount' ? withAmountAlone(whole, amount) : whole;
-  const compared = { whole: withAlone, parts: shareAlone({ whole: withAlone, parts }, size, decimals) };
-  checkComparison(first, compared, amount);
-  return withoutOutsiders(compared, amount, size);
+  const amounts = withoutOutsiders(withComparison(first, { whole, parts }, amount, decimals), amount);
+  if (!amounts.tax || first.value.head.kind !== 'SALE') return amounts;
+  first.doubt('TAX_OF_SALE');
+  return { ...amounts, tax: undefined };
 }

@@ -1,12 +1,13 @@
 // Settles the columns of a list of past actions. A member's name outweighs any other meaning of a heading.
-import { range } from 'es-toolkit';
+import { omit, range } from 'es-toolkit';
 import { textIn } from '../cell';
 import { writtenFigure } from '../figure';
 import type { Columns } from '../headings';
 import { pricedPer } from '../price-list/words';
-import { findUnit, isMeasure } from './figures';
+import { findUnit, isMeasure, isUnit } from './figures';
 import { meanings, type Meaning, type PastActionsKnown, type Table } from './meanings';
 import { nameFinder } from './names';
+import { isTick } from './ticks';
 
 /** Returns the function that splits a heading such as "Alder (kg)" into a name, and a unit or a currency. */
 export function headingSplitter(table: Table, { members, currency }: PastActionsKnown) {
@@ -21,13 +22,39 @@ export function headingSplitter(table: Table, { members, currency }: PastActions
   };
 }
 
+export const isPerUnit = (heading: string): boolean =>
+  pricedPer.test(heading) || /unit|\bp\.?u\b|hora|rate/i.test(heading) || Boolean(findUnit(heading));
+
 /** Corrects a meaning by the unit in its heading: "Cost/kg" is a price, and "Total kg" is a quantity. */
 function refine(meaning: Meaning, heading: string): Meaning {
   if (!findUnit(heading)) return meaning;
   if (!pricedPer.test(heading)) return meaning === 'total' || meaning === 'amount' ? 'quantity' : meaning;
   if (meaning === 'alone') return 'priceAlone';
-  if (meaning === 'costs') return 'share';
+  if (['costs', 'saved', 'tax'].includes(meaning)) return 'share';
   return meaning === 'amount' || meaning === 'quantity' ? 'price' : meaning;
+}
+
+/** Without quantities, a "Price" or "Shop price" in a member's row is for all its goods. */
+function withoutUnitPrices(table: Table, columns: Columns<Meaning>): Columns<Meaning> {
+  const hasUnitPrice = [columns.price, columns.priceAlone].some((indexes) =>
+    indexes?.some((index) => isPerUnit(table.headingOf(index))),
+  );
+  const hasPriceAndAmount = columns.price && (columns.amount ?? columns.total);
+  if (!columns.member || columns.quantity || columns.share || hasUnitPrice || hasPriceAndAmount) return columns;
+  return { amount: columns.price, alone: columns.priceAlone, ...omit(columns, ['price', 'priceAlone']) };
+}
+
+/** A month counts only without a date, and a saving only without a comparison. */
+function withoutSpares({ month, ...columns }: Columns<Meaning>): Columns<Meaning> {
+  const isCompared = columns.alone ?? columns.priceAlone;
+  return { ...columns, date: columns.date ?? month, saved: isCompared ? undefined : columns.saved };
+}
+
+/** Some groups keep a row for each member and a column for each action. They are told how to turn such a table. */
+function noteTurnedTable(table: Table, { members }: PastActionsKnown): void {
+  const findMembers = nameFinder(members);
+  const namesMembers = table.cells(0).filter((cell) => findMembers(textIn(cell)).length > 0).length > 1;
+  if (namesMembers && !table.prefix) table.report.note('ACTIONS_IN_COLUMNS');
 }
 
 export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> {
@@ -39,17 +66,30 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     return words === '' || (words !== undefined && isMeasure(words, known.currency));
   };
   const hasFigures = (index: number) => table.cells(index).some((cell) => isFigure(textIn(cell)));
+  const hasMemberColumns = namedColumns.size > 0 || !table.has('member');
+  const hasTicks = (index: number) => hasMemberColumns && table.cells(index).some((cell) => isTick(textIn(cell)));
+  const hasPercentages = (index: number) => [table.headingOf(index), ...table.cells(index)].join('').includes('%');
   const findMeaning = (index: number): Meaning | undefined => {
     if (namedColumns.has(index)) return 'share';
-    const meaning = [...meanings, 'other' as const].find((candidate) => table.columns[candidate]?.includes(index));
-    if (!meaning) return hasFigures(index) ? 'share' : undefined;
+    const meaning = ([...meanings, 'month', 'other'] as const).find((candidate) =>
+      table.columns[candidate]?.includes(index),
+    );
+    if (!meaning && isUnit(table.headingOf(index)) && !table.columns.quantity) return 'quantity';
+    if (!meaning) return hasFigures(index) || hasTicks(index) ? 'share' : undefined;
+    if (meaning === 'tax' && hasPercentages(index)) return 'taxRate';
+    if (meaning === 'saved' && hasPercentages(index)) return undefined;
     // "Savings Group" and "Member 7" may be members that are not registered under these names.
     const isDoubtful = table.proposed[meaning]?.includes(index) || (meaning === 'member' && namedColumns.size > 0);
     if (isDoubtful && meaning !== 'date' && hasFigures(index)) return 'share';
     // "Goods" can name the goods, or be their cost.
     if (meaning === 'title' && table.hasMostly(index, isFigure)) return 'share';
-    // "Paid" can also say yes or no.
-    if (meaning === 'amount' && table.isFilled(index) && !/\p{N}/u.test(table.cells(index).join(''))) return undefined;
+    // "Paid" and "VAT" can also say yes or no.
+    if (
+      (meaning === 'amount' || meaning === 'tax') &&
+      table.isFilled(index) &&
+      !/\p{N}/u.test(table.cells(index).join(''))
+    )
+      return undefined;
     if (meaning === 'member' && namedColumns.size > 0) return table.columns.title ? undefined : 'title';
     return refine(meaning, table.headingOf(index));
   };
@@ -58,5 +98,6 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     const meaning = findMeaning(index);
     if (meaning) columns[meaning] = [...(columns[meaning] ?? []), index];
   }
-  return columns;
+  if (!columns.title && !(columns.date && columns.member)) noteTurnedTable(table, known);
+  return withoutSpares(withoutUnitPrices(table, columns));
 }

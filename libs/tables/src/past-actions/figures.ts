@@ -1,6 +1,6 @@
 // Reads the quantities, prices and amounts in a list of past actions.
 import { Decimal } from 'decimal.js';
-import { compact, memoize } from 'es-toolkit';
+import { compact, memoize, once } from 'es-toolkit';
 import { figureReader, type Figure } from '../list/figures';
 import { pricedPer } from '../price-list/words';
 import { isContainer, isMeasured, namesMeasure, namesOtherCurrency, usualDecimals } from '../units';
@@ -21,7 +21,10 @@ export const largestFigure = 1e12;
 /** Whether a cell is empty or has only dashes. The accounting format adds a currency's sign, as in "€ -". */
 export const isBlank = (text: string): boolean => /^(?:\p{Sc}? ?[-–—−]+ ?\p{Sc}?|n\/a)?$/iu.test(text);
 
-const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
+/** Whether a cell is empty, or says "as above". */
+export const isDitto = (text: string): boolean => /^(?:["“”„〃]|''|[ií]dem|ditto)?$/i.test(text);
+
+export const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
 
 export const isOwnCurrency = (words: string, currency: string): boolean =>
   words !== '' && namesMeasure(words, { currency });
@@ -38,6 +41,17 @@ export function findUnit(heading: string): string | undefined {
 
 export const addUp = (figures: readonly (string | undefined)[]): Decimal => Decimal.sum(0, ...compact(figures));
 
+export const sumOf = (parts: readonly Figures[], meaning: FigureMeaning) => addUp(parts.map((part) => part[meaning]));
+
+export const multiply = (price: string | undefined, quantity: Decimal.Value | undefined) =>
+  price && quantity ? new Decimal(price).times(quantity).toFixed() : undefined;
+
+/** Turns "1h30" into "1.5". */
+function toHours(text: string): string | undefined {
+  const [, hours, minutes] = /^(\d{1,4}) ?[h:] ?([0-5]\d)$/i.exec(text) ?? [];
+  return hours && minutes && new Decimal(minutes).div(60).plus(hours).toDecimalPlaces(3).toFixed();
+}
+
 /** Whether two figures are equal, apart from the rounding of so many cells. */
 export const isAbout = (left: Decimal.Value, right: Decimal.Value, decimals: number, cellCount = 1): boolean =>
   new Decimal(left)
@@ -49,6 +63,12 @@ export class FigureCells {
   private readonly readMoney;
   private readonly readFine;
   private readonly unitOfHeading = memoize(findUnit);
+  /** A column "VAT" with only figures such as 20 and 5.5 can have rates or amounts. */
+  private readonly mayTaxBeRates = once(
+    () =>
+      !this.table.has('taxRate') &&
+      this.table.cells('tax').every((cell) => /^(?:[12]?\d(?:[.,](?:\d0?|00))?|0[.,][012]\d+)$/.test(`${cell}`)),
+  );
 
   constructor(
     private readonly table: Table,
@@ -67,7 +87,8 @@ export class FigureCells {
     // In East Africa, "500/-" is 500 shillings.
     const cell = line.text(index).endsWith('/-') ? line.text(index).replace('/-', '/=') : line.cell(index);
     const figure = (isMoney ? this.readMoney : this.readFine)(cell);
-    if (!figure || Number(figure.value) >= largestFigure || /[%*?~<>+]/.test(figure.words))
+    const strangeSigns = this.table.columns.taxRate?.includes(index) ? /[*?~<>+]/ : /[%*?~<>+]/;
+    if (!figure || Number(figure.value) >= largestFigure || strangeSigns.test(figure.words))
       throw line.refuse('NOT_A_FIGURE', index);
     const value = new Decimal(figure.value).toDecimalPlaces(mostDecimals).toFixed();
     if (value === '0') return undefined;
@@ -91,15 +112,24 @@ export class FigureCells {
       if (figure) figures[meaning] = figure.value;
       if (figure?.unit) units.push(figure.unit);
     }
+    if (this.isTaxRate(line, figures)) return { figures: { ...figures, tax: undefined, taxRate: figures.tax }, units };
     return { figures, units };
+  }
+
+  private isTaxRate(line: Line, { tax, amount, costs, total }: Figures): boolean {
+    if (!tax || !this.mayTaxBeRates() || (total && addUp([amount, costs, tax]).eq(total))) return false;
+    return line.ask('TAX_FIGURES', ['AMOUNTS', 'RATES'], 'tax') === 'RATES';
   }
 
   private readColumn(line: Line, meaning: FigureMeaning): { value: string; unit?: string | undefined } | undefined {
     const [index] = this.table.columns[meaning] ?? [];
     if (index === undefined) return undefined;
+    const hours = meaning === 'quantity' && toHours(line.text(index));
+    if (hours) return hours === '0' ? undefined : { value: hours, unit: 'h' };
     const isMoney = moneyMeanings.some((moneyMeaning) => moneyMeaning === meaning);
     const { value, words = '' } = this.read(line, index, isMoney) ?? {};
     if (!value) return undefined;
+    if (meaning === 'taxRate') return { value };
     const heading = this.table.headingOf(index);
     const unitOfHeading = isMoney ? undefined : this.unitOfHeading(heading);
     if (meaning === 'quantity') return { value, unit: words || unitOfHeading };

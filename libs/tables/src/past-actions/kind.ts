@@ -1,14 +1,14 @@
 // A list of joint actions that have happened. It has a row for each member and action, or a row for each action and a
 // column for each member.
 import { join } from 'node:path';
-import { memoize, sumBy, uniq } from 'es-toolkit';
-import { dayReader } from '../list/days';
+import { sortBy, sumBy, uniq } from 'es-toolkit';
 import type { ListKind } from '../list/kind';
-import { unlessUnanswered } from '../list/report';
-import { isTotalWord, looksLikeTotal } from '../list/totals';
+import { unlessUnanswered, type Report } from '../list/report';
+import { kindReader } from './action-kind';
 import { joinToActions } from './actions';
 import { decide } from './columns';
-import { isBlank } from './figures';
+import { dateReader } from './dates';
+import { isBlank, isDitto } from './figures';
 import {
   figureMeanings,
   meanings,
@@ -22,20 +22,18 @@ import {
   type Table,
 } from './meanings';
 import { memberColumnsReader } from './member-columns';
-import { findFirstLines, findIncompleteLines, memberRowReader } from './member-rows';
-import { partyReader, readKind } from './names';
+import { findFirstLines, memberRowReader } from './member-rows';
+import { partyReader } from './names';
+import { findTotals } from './totals';
+import { joinUnitRow } from './unit-row';
+import { keepActionsWhole } from './whole-actions';
 
 /** `figures` counts the filled cells in the members' columns. */
 export const pastActionLimits = { rows: 5_000, figures: 30_000 } as const;
 
 const longestText = 200;
 
-/** A row with a member's name or a date is no total, even if it begins like "Total Energy". */
-function isTotal(line: Line): boolean {
-  if (line.text('member')) return isTotalWord(line.text('member'));
-  if (looksLikeTotal([line.text('date')]) || isTotalWord(line.text('title'))) return true;
-  return !line.text('date') && line.cells.some((cell) => looksLikeTotal([cell]));
-}
+const saysCancelled = /\b(?:cancell?ed|annul[ée]|anulad[oa])/i;
 
 /** Whether a row is a note or a heading between the actions, such as "March". */
 const isNote = (line: Line): boolean =>
@@ -53,8 +51,9 @@ function isTooLong(table: Table): boolean {
  * Returns the function that reads which action a line belongs to, from the action's first line. It asks all its
  * questions at once, and returns undefined while one is open.
  */
-function headReader(table: Table, known: PastActionsKnown) {
-  const readDay = memoize(dayReader(table.cells('date'), table.title, table.report));
+function headReader(table: Table, lines: readonly Line[], known: PastActionsKnown) {
+  const readDay = dateReader(table, lines, known);
+  const readKind = kindReader(table, known);
   const readParty = partyReader(known, table.report);
   return (line: Line, first: Line): Head | undefined => {
     const readText = (meaning: Meaning) => {
@@ -62,9 +61,9 @@ function headReader(table: Table, known: PastActionsKnown) {
       return isBlank(first.text(meaning)) ? '' : first.text(meaning);
     };
     const texts = { title: readText('title'), party: readText('party'), reference: readText('reference') };
-    const day = unlessUnanswered(() => readDay(first.cell('date')) ?? '');
+    if (isDitto(texts.title)) throw line.refuse('NO_TITLE', 'title');
+    const day = unlessUnanswered(() => readDay(first));
     if (day === '') throw line.refuse('NO_DAY', 'date');
-    if (!texts.title) throw line.refuse('NO_TITLE', 'title');
     const kind = unlessUnanswered(() => readKind(first));
     const partyIds = unlessUnanswered(() => readParty(texts.party));
     return day && kind && partyIds ? { ...texts, ...partyIds, day, kind } : undefined;
@@ -77,23 +76,37 @@ function rowReader(table: Table, known: PastActionsKnown): (line: Line) => Actio
     return () => undefined;
   }
   const hasMemberRows = table.has('member');
-  const lines = [...table.lines, ...table.leftOut].filter((line) => !isTotal(line));
+  const allLines = sortBy([...table.lines, ...table.leftOut], ['row']);
+  const totals = findTotals(table, allLines);
+  const lines = allLines.filter((line) => !totals.has(line));
   const entries = new Set(lines.filter((line) => !isNote(line)));
   const firstLines = findFirstLines(hasMemberRows ? lines : []);
-  const incompleteLines = findIncompleteLines(table, firstLines);
-  const hasCosts = lines.some((line) => line.text('costs'));
-  const readHead = headReader(table, known);
+  const incompleteLines = keepActionsWhole(table, [...entries], firstLines);
+  const unstated = (['costs', 'tax'] as const).filter((meaning) => !lines.some((line) => line.text(meaning)));
+  const readHead = headReader(table, lines, known);
   const readFigures = hasMemberRows ? memberRowReader(table, known, firstLines) : memberColumnsReader(table, known);
   return (line) => {
-    if (!hasCosts && /[1-9]/.test(line.text('costs'))) throw line.refuse('ONLY_IN_TOTAL', 'costs');
-    if (!entries.has(line)) throw line.skip(isTotal(line) ? 'TOTAL' : 'NO_PART');
-    if (line === table.lines[0] && !/\p{N}/u.test(line.cells.join(''))) throw line.refuse('SECOND_HEADINGS');
+    const onlyInTotal = unstated.find((meaning) => /[1-9]/.test(line.text(meaning)));
+    if (onlyInTotal) throw line.refuse('ONLY_IN_TOTAL', onlyInTotal);
+    if (!entries.has(line)) throw line.skip(totals.has(line) ? 'TOTAL' : 'NO_PART');
+    if (line === table.lines[0] && !line.text('title') && !/\p{N}/u.test(line.cells.join('')))
+      throw line.refuse('SECOND_HEADINGS');
     if (incompleteLines.has(line)) throw line.skip('ACTION_LEFT_OUT');
     const head = readHead(line, firstLines.get(line) ?? line);
     const figures = readFigures(line);
+    const cancelledAt = line.cells.findIndex((cell) => saysCancelled.test(`${cell}`));
+    if (cancelledAt >= 0) line.doubt('MAY_BE_CANCELLED', cancelledAt);
     if (!head) line.wait();
     return head && { head, ...figures };
   };
+}
+
+/** A program sees no warnings, so it has to agree that a sheet or a table is not read. */
+function askAboutUnread(report: Report, { isPreview }: PastActionsKnown): void {
+  const unread = report.notes.filter(({ code }) => code === 'OTHER_SHEET' || code === 'OTHER_TABLE');
+  if (unread.length === 0 || report.faults.length > 0) return;
+  const text = uniq(unread.map(({ values }) => values['sheet'] || values['row'])).join(', ');
+  report.ask('UNREAD', ['IGNORE'], { text: text.slice(0, 300) }, isPreview ? 'IGNORE' : undefined);
 }
 
 export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readonly ListedAction[]> = {
@@ -105,12 +118,15 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
   needs: [['date'], ['title'], ['member', 'share']],
   takesProposed: ['party'],
   countsOnce: ['quantity', ...moneyMeanings, 'share'],
+  readsAllSheets: true,
+  reshape: joinUnitRow,
   decide,
   rowReader,
   shapeOf: ({ value: { head, whole, parts } }) =>
     [head.kind, Object.keys(whole), Object.keys(parts[0] ?? {})].join(' '),
-  check(lines, { decimals }, report) {
-    // A sheet can have several tables, and the limits are for all of them.
+  check(lines, known, report) {
+    askAboutUnread(report, known);
+    // A list can have several tables, and the limits are for all of them.
     const { rows, figures } = pastActionLimits;
     if (lines.length > rows || sumBy(lines, ({ value }) => value.parts.length) > figures)
       report.fail('TOO_MANY_ACTIONS', pastActionLimits);
@@ -118,6 +134,6 @@ export const pastActions: ListKind<Meaning, ActionLine, PastActionsKnown, readon
     const lacksRows = (table: Table) =>
       table.has('member') && table.lines.some(({ status }) => status === 'WRONG' || status === 'WAITING');
     const isComplete = report.faults.length === 0 && !uniq(lines.map(({ table }) => table)).some(lacksRows);
-    return isComplete ? joinToActions(lines, decimals) : [];
+    return isComplete ? joinToActions(lines, known) : [];
   },
 };

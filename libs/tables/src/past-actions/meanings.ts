@@ -4,14 +4,14 @@ import type { ListLine, ListTable } from '../list/table';
 
 /** These columns say which action a row belongs to. */
 export const headMeanings = ['date', 'kind', 'title', 'party', 'reference'] as const;
-export const moneyMeanings = ['amount', 'alone', 'costs', 'grant', 'total'] as const;
-export const figureMeanings = ['quantity', 'price', 'priceAlone', ...moneyMeanings] as const;
+export const moneyMeanings = ['amount', 'alone', 'saved', 'costs', 'tax', 'grant', 'total'] as const;
+export const figureMeanings = ['quantity', 'price', 'priceAlone', ...moneyMeanings, 'taxRate'] as const;
 
 /** `share` is any further column with figures. In a list without the column `member`, it is one member's column. */
-export const meanings = [...headMeanings, 'member', 'unit', ...figureMeanings, 'currency', 'share'] as const;
+export const meanings = [...headMeanings, 'member', 'unit', ...figureMeanings, 'currency', 'year', 'share'] as const;
 
-/** `other` is a known heading whose column is not needed, such as "Notes". */
-export type Meaning = (typeof meanings)[number] | 'other';
+/** `other` is a known heading whose column is not needed, such as "Notes". `month` stands in for a missing date. */
+export type Meaning = (typeof meanings)[number] | 'month' | 'other';
 export type FigureMeaning = (typeof figureMeanings)[number];
 
 export const actionKinds = ['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const;
@@ -61,7 +61,7 @@ export interface ActionLine {
   readonly units: readonly string[];
 }
 
-export interface ListedAction extends Head, Pick<Figures, 'amount' | 'costs' | 'grant' | 'priceAlone'> {
+export interface ListedAction extends Head, Pick<Figures, 'amount' | 'costs' | 'tax' | 'grant' | 'priceAlone'> {
   /** The place of its first row. */
   readonly place: string;
   readonly unit: string | undefined;

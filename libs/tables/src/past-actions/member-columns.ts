@@ -1,12 +1,15 @@
 // Reads the figures of a list that has a row for each action and a column for each member.
-import { compact, once } from 'es-toolkit';
+import { compact, memoize, once, uniqBy } from 'es-toolkit';
 import { columnName } from '../choices';
 import { Unanswered, unlessUnanswered } from '../list/report';
+import { isTotalWord } from '../list/totals';
 import { namesOtherCurrency } from '../units';
 import { headingSplitter } from './columns';
 import { addUp, FigureCells, findUnit, isAbout, isBlank, isMeasure, isOwnCurrency } from './figures';
 import type { ActionLine, Figures, Line, Part, PastActionsKnown, Table } from './meanings';
 import { memberReader } from './names';
+import { forSheet } from './subjects';
+import { isTick, saysNo, toEqualShares } from './ticks';
 
 type Content = 'quantity' | 'amount';
 
@@ -30,14 +33,19 @@ function proveContent(values: readonly string[], figures: Figures, hasUnit: bool
   const cost = amount ?? total;
   if (price && cost && isAbout(sum.times(price), cost, decimals, values.length)) return 'quantity';
   const hasNoQuantities = !hasUnit && !price && !priceAlone;
-  return amount && hasNoQuantities && isAbout(sum, amount, decimals, values.length) ? 'amount' : undefined;
+  const isSum = (figure: string) => isAbout(sum, figure, decimals, values.length);
+  return amount && hasNoQuantities && compact([amount, (figures.tax ?? figures.taxRate) && total]).some(isSum)
+    ? 'amount'
+    : undefined;
 }
 
 export function memberColumnsReader(table: Table, known: PastActionsKnown) {
   const { currency, decimals, isPreview } = known;
   const figureCells = new FigureCells(table, known);
   const columns = listMemberColumns(table, known);
-  const hasUnits = once(() => table.has('unit') || findUnit(table.headingOf(table.columns.price?.[0] ?? -1)));
+  const hasUnits = once(() => table.has('unit') || findUnit(table.headingFor('price')));
+  // A bare "Total" may add up quantities, but "Total cost" and "Total €" can't.
+  const isTotalMoney = !isTotalWord(table.headingFor('total')) || /\p{Sc}/u.test(table.headingFor('total'));
 
   /** Quantities are proposed for a list with units. A row whose cells add up to its cost gets a question of its own. */
   function askForContent(line: Line, values: readonly string[], { amount, total, price, costs }: Figures): Content {
@@ -46,38 +54,60 @@ export function memberColumnsReader(table: Table, known: PastActionsKnown) {
     const addsUpToCost = sums.some((sum) => isAbout(addUp(values), sum, decimals, values.length));
     const proposed = isPreview && hasUnits() && !addsUpToCost ? 'QUANTITIES' : undefined;
     const code = addsUpToCost ? 'CELLS:SUM' : 'CELLS';
-    return line.ask(code, ['QUANTITIES', 'AMOUNTS'], 'title', proposed) === 'AMOUNTS' ? 'amount' : 'quantity';
+    return line.ask(forSheet(code, table), ['QUANTITIES', 'AMOUNTS'], 'title', proposed) === 'AMOUNTS'
+      ? 'amount'
+      : 'quantity';
   }
-  const contentOfWords = (words: string): Content =>
-    isOwnCurrency(words, currency) || namesOtherCurrency(words, currency) ? 'amount' : 'quantity';
+  const contentOfWords = memoize((words: string): Content | undefined => {
+    if (!isMeasure(words, currency)) return undefined;
+    return isOwnCurrency(words, currency) || namesOtherCurrency(words, currency) ? 'amount' : 'quantity';
+  });
 
-  return (line: Line): Omit<ActionLine, 'head'> => {
+  function readTicks(line: Line, ticked: typeof columns): Omit<ActionLine, 'head'> {
+    const owners = uniqBy(ticked, ({ owner, index }) => owner?.memberId ?? index);
+    const whole = toEqualShares(line, figureCells.readAll(line).figures, owners.length, isPreview);
+    return { whole, parts: owners.map(({ owner }) => ({ ...requireOwner(owner), quantity: '1' })), units: [] };
+  }
+
+  function readFigures(line: Line, filled: typeof columns): Omit<ActionLine, 'head'> {
     const { figures, units } = figureCells.readAll(line);
-    const cells = columns.flatMap((column) => {
+    const cells = filled.flatMap((column) => {
       const figure = figureCells.read(line, column.index);
       return figure ? { ...column, value: figure.value, words: figure.words || column.measure } : [];
     });
     const values = cells.map(({ value }) => value);
+    const proof = isTotalMoney ? { amount: figures.total, ...figures } : figures;
     const findContent = once(
-      () => proveContent(values, figures, units.length > 0, decimals) ?? askForContent(line, values, figures),
+      () => proveContent(values, proof, units.length > 0, decimals) ?? askForContent(line, values, figures),
     );
     const parts = new Map<string | number, Part>();
     for (const { index, owner, value, words } of cells) {
-      const content = isMeasure(words, currency) ? contentOfWords(words) : findContent();
-      if (!owner) throw new Unanswered({ code: 'MEMBER_COLUMN', values: {} });
+      const content = contentOfWords(words) ?? findContent();
+      const { memberId } = requireOwner(owner);
       if (content === 'amount') figureCells.requireOwnCurrency(line, index, words, '');
       else units.push(words);
       // A member can have one column for its quantity, and one for its amount.
-      const key = owner.memberId ?? index;
+      const key = memberId ?? index;
       if (parts.get(key)?.[content]) throw line.refuse('MEMBER_HAS_TWO_COLUMNS', index);
-      parts.set(key, { ...parts.get(key), ...owner, [content]: value });
+      parts.set(key, { ...parts.get(key), memberId, [content]: value });
     }
     return {
       whole: withoutSumOfQuantities(figures, [...parts.values()]),
       parts: [...parts.values()],
       units: compact(units),
     };
+  }
+
+  return (line: Line) => {
+    const filled = columns.filter(({ index }) => !saysNo(line.text(index)));
+    const hasOnlyTicks = filled.length > 0 && filled.every(({ index }) => isTick(line.text(index)));
+    return hasOnlyTicks ? readTicks(line, filled) : readFigures(line, filled);
   };
+}
+
+function requireOwner(owner: Part | undefined): Part {
+  if (!owner) throw new Unanswered({ code: 'MEMBER_COLUMN', values: {} });
+  return owner;
 }
 
 /** A column "Total" is no cost if it only adds up the members' quantities. */

@@ -57,6 +57,11 @@ describe('A list with a row for each member and action', () => {
     ['PARTY:north mil', 'mill', list('Amount;Supplier', 'Alder;3;North Mil'), '+: Alder /3/'],
     ['KIND_OF:order', 'SALE', list('Amount', 'Alder;3').replace('Purchase', 'Order'), '+: Alder /3/'],
     ['UNUSED_FIGURES:F', 'IGNORE', list('Amount;Levy', 'Alder;3;1'), '+: Alder /3/'],
+    ['MEMBER:lopez maria', 'María López', list('Amount', 'LOPEZ Maria;3'), '+: María López /3/'],
+    ['MEMBER_TWICE:COPY', 'ADD', list('Amount', 'Alder;3', 'Alder;3'), '+: Alder /6/'],
+    ['TAX_IN_AMOUNTS', 'YES', list('Amount;Alone;VAT %', 'Alder;12;18;20'), '+: Alder /10/15'],
+    ['TAX_IN_AMOUNTS', 'NO', list('Amount;VAT', 'Alder;200;40'), '+: Alder /200/'],
+    ['TAX_FIGURES', 'RATES', list('kg;Price;VAT;Total', 'Alder;5;2;20;12'), '10+: Alder 5//'],
     ['DECIMAL_MARK', 'COMMA', list('kg;Amount', 'Alder;1.250;30'), '+: Alder 1250/30/'],
   ])('asks %s, and follows the answer %s', async (question, answer, text, figures) => {
     expect((await read(text)).open).toEqual([question]);
@@ -64,7 +69,8 @@ describe('A list with a row for each member and action', () => {
   });
 
   it.each([
-    ['3 MEMBER_REPEATED', list('Amount', 'Alder;3', 'alder;4')],
+    ['3 MEMBER_REPEATED', list('Amount;Alone', 'Alder;3;5', 'alder;4;')],
+    ['2 TAX_RATES_DIFFER', list('Amount;VAT', 'Alder;3;5%', 'Cedar;4;20%')],
     ['3 BELOW_ZERO', list('Amount', 'Alder;3', 'Cedar;-4')],
     ['3 NO_BOOK_AMOUNT', list('Amount', 'Alder;€3', 'Cedar;$4')],
     ['3 NO_NAME', list('Amount', 'Alder;3', ';4')],
@@ -75,13 +81,33 @@ describe('A list with a row for each member and action', () => {
     ['2 NO_ACTION_AMOUNT', list('kg;Amount', 'Alder;3;', 'Cedar;1;2')],
     ['3 ONLY_IN_TOTAL', list('Amount;Freight', 'Alder;3;', 'Total;3;5')],
   ])('gives no part of an action after the fault %s', async (fault, text) => {
-    expect(await read(text)).toMatchObject({ wrong: [fault], actions: [] });
+    expect(await read(text, { DATE_ABOVE: 'NO' })).toMatchObject({ wrong: [fault], actions: [] });
   });
 
   it('leaves out a whole action with one of its members, but not with a repeated row', async () => {
     const text = `${list('Amount', 'Alder;3', 'Alder;3')}\n2025-11-15;Sale;Oats;Cedar;1\n;;;Damson;2`;
     for (const row of ['4', '5'])
       expect((await read(text, {}, { leftOut: ['3', row] })).figures).toEqual(['+: Alder /3/']);
+  });
+
+  it.each([
+    ['date', '2025-11-144;Purchase;Flour;Cedar;1'],
+    ['year', '2052-11-14;Purchase;Flour;Cedar;1'],
+    ['title', '2025-11-14;Purchase;Fluor;Cedar;1'],
+    ['name', `${flour};;1`],
+  ])('enters the rest of an action without a row whose %s is mistyped only on request', async (_, row) => {
+    const text = `${list('Amount', 'Alder;3')}\n2025-12-20;Sale;Oats;Damson;2\n${row}`;
+    const readWith = (answer: string) => read(text, { 'PART_OF:4': answer }, { leftOut: ['4'] });
+    expect((await readWith('')).open).toEqual(['PART_OF:4']);
+    expect((await readWith('YES')).figures).toEqual(['+: Damson /2/']);
+    expect((await readWith('NO')).figures).toEqual(['+: Alder /3/', '+: Damson /2/']);
+  });
+
+  it('leaves out the right action among those that take their dates from above', async () => {
+    const salt = ';Purchase;Salt;Alder;1\n;;;Cedar;2';
+    const text = ['Month;Kind;Title;Member;Amount', 'May 2025;;;;', salt, 'June 2025;;;;', salt].join('\n');
+    const { actions } = await read(text, { DATE_ABOVE: 'YES' }, { leftOut: ['4'] });
+    expect(actions).toMatchObject([{ day: '2025-06-01' }]);
   });
 
   it('counts a merged amount once, and asks what it is for', async () => {

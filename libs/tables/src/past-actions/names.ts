@@ -1,15 +1,14 @@
 // Finds the members, suppliers and kinds that a list names. Only an equal name counts. Any other is asked about.
-import { compact, memoize, once, orderBy, uniq } from 'es-toolkit';
-import { readListHeadings } from '@jointly/languages';
+import { compact, memoize, orderBy, uniq } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { Unanswered, type Report } from '../list/report';
-import { actionKinds, type Head, type KnownParty, type Line, type PastActionsKnown } from './meanings';
+import type { Head, KnownParty, PastActionsKnown } from './meanings';
+import { toSubject } from './subjects';
 
 const mostOptions = 50;
 /** Further names are asked about once these are answered. */
 const mostOpenQuestions = 50;
 
-const toSubject = (text: string): string => wordsOf(text).slice(0, 80);
 /** The space in front lets the first letter count as a pair. */
 const toLetters = (text: string): string => ` ${wordsOf(text).replaceAll(' ', '')}`;
 
@@ -26,15 +25,23 @@ export function nameFinder(parties: readonly KnownParty[]) {
   return (text: string): readonly KnownParty[] => byName.get(wordsOf(text)) ?? [];
 }
 
-/** Returns the function that orders the parties by the share of a name's pairs of letters that they have too. */
+/** Returns the function that gives the share of a text's pairs of letters that other letters have too. */
+function likenessTo(text: string) {
+  const pairs = [...toLetters(text).matchAll(/(?=(..))/gu)].map(([, pair = '']) => pair);
+  return (letters: string): number =>
+    pairs.filter((pair) => letters.includes(pair)).length / Math.max(1, Math.min(pairs.length, letters.length - 1));
+}
+
+export const rateLikeness = (left: string, right: string): number => likenessTo(left)(toLetters(right));
+
+const sortWords = (text: string): string => wordsOf(text).split(' ').sort().join(' ');
+
+/** Returns the function that orders the parties by their likeness to a name. */
 function likenessRanker(parties: readonly KnownParty[]) {
   const spelled = parties.flatMap((party) => (party.name ? { party, letters: toLetters(party.name) } : []));
   return (text: string, leastLikeness = 0): KnownParty[] => {
-    const pairs = [...toLetters(text).matchAll(/(?=(..))/gu)].map(([, pair = '']) => pair);
-    const rated = spelled.map(({ party, letters }) => {
-      const comparedPairs = Math.max(1, Math.min(pairs.length, letters.length - 1));
-      return { party, id: party.id, likeness: pairs.filter((pair) => letters.includes(pair)).length / comparedPairs };
-    });
+    const rate = likenessTo(text);
+    const rated = spelled.map(({ party, letters }) => ({ party, id: party.id, likeness: rate(letters) }));
     const alike = rated.filter(({ likeness }) => likeness >= leastLikeness);
     return orderBy(alike, ['likeness', 'id'], ['desc', 'asc'])
       .slice(0, mostOptions)
@@ -46,11 +53,12 @@ interface NameQuestion {
   readonly code: string;
   readonly values: Readonly<Record<string, string>>;
   readonly listCandidates: () => readonly KnownParty[];
+  readonly proposed?: KnownParty | undefined;
 }
 
 /** Asks which party is meant. Returns it, or one of the further options. @throws Unanswered */
 function askForParty<Option extends string>(report: Report, question: NameQuestion, furtherOptions: readonly Option[]) {
-  const { code, values, listCandidates } = question;
+  const { code, values, listCandidates, proposed } = question;
   const openQuestions = report.questions.filter(({ answer }) => !answer);
   const isOpen = openQuestions.some((open) => open.code === code);
   if (isOpen || (openQuestions.length >= mostOpenQuestions && !report.given(code)))
@@ -61,7 +69,12 @@ function askForParty<Option extends string>(report: Report, question: NameQuesti
     return [`label.${toAnswer(party)}`, label] as const;
   });
   const options = [...candidates.map(toAnswer), ...furtherOptions];
-  const answer = report.require(code, options, { ...values, ...Object.fromEntries(labels) });
+  const answer = report.require(
+    code,
+    options,
+    { ...values, ...Object.fromEntries(labels) },
+    proposed && toAnswer(proposed),
+  );
   return candidates.find((party) => toAnswer(party) === answer) ?? (answer as Option);
 }
 
@@ -69,16 +82,20 @@ function askForParty<Option extends string>(report: Report, question: NameQuesti
  * Returns the function that reads a member's name, in a cell or in the heading of a column. The person may answer that
  * it is an outsider who took part, or that its figures are to be ignored.
  */
-export function memberReader({ members }: PastActionsKnown, report: Report) {
+export function memberReader({ members, isPreview }: PastActionsKnown, report: Report) {
   const findMembers = nameFinder(members);
   const rank = likenessRanker(members);
+  const findInAnyOrder = nameFinder(members.map(({ id, name }) => ({ id, name: name && sortWords(name) })));
   return (text: string, column = ''): { readonly memberId: string | undefined } | 'IGNORE' => {
     const namesakes = findMembers(text);
     if (namesakes.length === 1) return { memberId: namesakes[0]?.id };
     const code = column ? `MEMBER_COLUMN:${column} ${toSubject(text)}`.trim() : `MEMBER:${toSubject(text)}`;
     const listCandidates = () => (namesakes.length > 0 ? namesakes : rank(text));
     const values = { text: text.slice(0, 80), letters: column };
-    const answer = askForParty(report, { code, values, listCandidates }, ['OUTSIDER', 'IGNORE']);
+    // "Kebede Abebe" can be another person than "Abebe Kebede", so the same words in another order are only proposed.
+    const [likely, namesake] = isPreview ? findInAnyOrder(sortWords(text)) : [];
+    const proposed = namesake ? undefined : likely;
+    const answer = askForParty(report, { code, values, listCandidates, proposed }, ['OUTSIDER', 'IGNORE']);
     if (answer === 'IGNORE') return answer;
     return { memberId: answer === 'OUTSIDER' ? undefined : answer.id };
   };
@@ -102,17 +119,4 @@ export function partyReader({ members, suppliers }: PastActionsKnown, report: Re
     const answer = askForParty(report, question, ['UNREGISTERED']);
     return answer === 'UNREGISTERED' ? {} : identify(answer);
   });
-}
-
-const getKindsByName = once(
-  () => new Map(readListHeadings('action-kinds').map(({ text, meaning }) => [wordsOf(text), meaning as Head['kind']])),
-);
-
-/** Reads the kind of an action. Without one, the person names the kind of all such rows, or of each title. */
-export function readKind(line: Line): Head['kind'] {
-  const text = line.text('kind');
-  if (wordsOf(text))
-    return getKindsByName().get(wordsOf(text)) ?? line.ask(`KIND_OF:${toSubject(text)}`, actionKinds, 'kind');
-  const answer = line.ask('KIND', [...actionKinds, 'BY_TITLE']);
-  return answer === 'BY_TITLE' ? line.ask(`KIND_OF:${toSubject(line.text('title'))}`, actionKinds, 'title') : answer;
 }

@@ -3,7 +3,7 @@ import { readList } from '../list/read-list';
 import { pastActions } from './kind';
 import type { ListedAction } from './meanings';
 
-const names = ['Alder', 'Cedar', 'Damson', 'Total Bakery'];
+const names = ['Alder', 'Cedar', 'Damson', 'Total Bakery', 'María López'];
 const namesakes = ['7', '8'].map((number) => ({ id: `Elm${number}`, name: 'Elm', memberNumber: `M-${number}` }));
 const members = [...names.map((name) => ({ id: name, name })), ...namesakes];
 const known = { currency: 'EUR', decimals: 2, members, suppliers: [{ id: 'mill', name: 'North Mill' }] };
@@ -14,9 +14,17 @@ function writeFigures({ amount = '', costs = '', parts }: ListedAction): string 
   return `${amount}+${costs}: ${rows.join(', ')}`;
 }
 
-export async function read(content: string | Uint8Array, given: Record<string, string> = {}, more: ListChoices = {}) {
+export async function read(
+  content: string | Uint8Array,
+  given: Record<string, string> = {},
+  { isPreview = false, ...more }: ListChoices & { isPreview?: boolean } = {},
+) {
   const answers = Object.entries(given).map(([question, answer]) => ({ question, answer }));
-  const reading = await readList(pastActions, { content, known, choices: { answers, ...more } });
+  const reading = await readList(pastActions, {
+    content,
+    known: { ...known, isPreview },
+    choices: { answers, ...more },
+  });
   const { summary: actions = [], questions, rows } = reading;
   return {
     ...reading,

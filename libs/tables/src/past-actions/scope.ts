@@ -1,6 +1,10 @@
 // In a member's row, a figure can be that member's own or that of the whole action. This file tells them apart.
-import { compact, omit, uniq } from 'es-toolkit';
+import { compact, omit, sortBy, uniq } from 'es-toolkit';
+import { unlessUnanswered } from '../list/report';
+import { isPerUnit } from './columns';
+import { multiply } from './figures';
 import { figureMeanings, type FigureMeaning, type Figures, type Part, type ReadLine } from './meanings';
+import { forSheet } from './subjects';
 
 export interface Stated {
   readonly whole: Figures;
@@ -13,27 +17,61 @@ function isAboutAction(first: ReadLine, rowCount: number, parts: readonly Part[]
   if (meaning === 'quantity' || uniq(values).length !== 1) return false;
   const isInFirstRowOnly = values.length === 1 && Boolean(first.value.parts[0]?.[meaning]);
   const isInEachRow = values.length === parts.length;
-  if (meaning === 'price' || meaning === 'priceAlone') return isInFirstRowOnly || isInEachRow;
+  if (['price', 'priceAlone', 'taxRate'].includes(meaning)) return isInFirstRowOnly || isInEachRow;
 
-  const ask = (code: string) => first.ask(`${code}:${meaning}`, ['ACTION', 'MEMBER'], meaning) === 'ACTION';
-  if (meaning !== 'amount' && meaning !== 'alone') return values.length === 1 || ask('REPEATED');
+  // A row's own price and quantity can prove that the total is the member's.
+  const isOwnTotal = ({ total, amount, price, quantity }: Part) => total === (amount ?? multiply(price, quantity));
+  if (meaning === 'total' && parts.every(isOwnTotal)) return false;
+
+  const ask = (code: string) =>
+    first.ask(forSheet(`${code}:${meaning}`, first.table), ['ACTION', 'MEMBER'], meaning) === 'ACTION';
+  if (!['amount', 'alone', 'saved'].includes(meaning)) return values.length === 1 || ask('REPEATED');
   if (values.length === 1) {
     const isOnlyParticipant = parts.length === 1 && (rowCount === 1 || Boolean(parts[0]?.quantity));
     return isInFirstRowOnly && !isOnlyParticipant && ask('FIRST_ROW');
   }
   // Equal amounts for equal quantities are no reason to ask. They follow the answer about other actions, if there is one.
   const haveEqualQuantities = uniq(parts.map(({ quantity }) => quantity)).length === 1;
-  const isDoubtful = !haveEqualQuantities || Boolean(first.table.report.given(`REPEATED:${meaning}`));
+  const isDoubtful =
+    !haveEqualQuantities || Boolean(first.table.report.given(forSheet(`REPEATED:${meaning}`, first.table)));
   return isInEachRow && isDoubtful && ask('REPEATED');
+}
+
+/** A column "Price" or "Shop price" may be for the row's whole quantity. That is asked if more goods have a higher price. */
+function isPriceOfRow(first: ReadLine, parts: readonly Part[], meaning: 'price' | 'priceAlone'): boolean {
+  const { table } = first;
+  if (!table.has(meaning) || isPerUnit(table.headingFor(meaning))) return false;
+  const code = forSheet(`PRICE_FOR:${meaning}`, table);
+  const priced = sortBy(
+    parts.filter((part) => part[meaning]),
+    [({ quantity }) => Number(quantity)],
+  );
+  const isRising = Number(priced.at(-1)?.[meaning]) > Number(priced[0]?.[meaning]);
+  return (isRising || Boolean(table.report.given(code))) && first.ask(code, ['UNIT', 'ROW'], meaning) === 'ROW';
+}
+
+/** Filters by a test that may ask. All its questions are asked at once. @throws Unanswered */
+const filterAsking = <Item>(items: readonly Item[], test: (item: Item) => boolean): Item[] =>
+  items.filter((item) => unlessUnanswered(() => test(item)) ?? true).filter(test);
+
+function withPricesOfRows(first: ReadLine, parts: readonly Part[]): Part[] {
+  const ofRows = filterAsking(['price', 'priceAlone'] as const, (meaning) => isPriceOfRow(first, parts, meaning));
+  return parts.map((part) => ({
+    ...(ofRows.includes('price') && { amount: part.price }),
+    ...(ofRows.includes('priceAlone') && { alone: part.priceAlone }),
+    ...omit(part, ofRows),
+  }));
 }
 
 /** Collects the figures in the lines of one action. @throws Unanswered */
 export function separateFigures(first: ReadLine, lines: readonly ReadLine[]): Stated {
   const whole: Figures = Object.assign({}, ...lines.map(({ value }) => value.whole).toReversed());
-  const parts = lines.flatMap(({ value }) => value.parts);
-  if (!first.table.has('member')) return { whole, parts };
+  const listedParts = lines.flatMap(({ value }) => value.parts);
+  if (!first.table.has('member')) return { whole, parts: listedParts };
+  const parts = withPricesOfRows(first, listedParts);
   const isSingleTotal = (meaning: FigureMeaning) => meaning === 'total' && lines.length === 1;
-  const aboutAction = figureMeanings.filter(
+  const aboutAction = filterAsking(
+    figureMeanings,
     (meaning) => !isSingleTotal(meaning) && isAboutAction(first, lines.length, parts, meaning),
   );
   for (const meaning of aboutAction) whole[meaning] ??= parts.find((part) => part[meaning])?.[meaning];

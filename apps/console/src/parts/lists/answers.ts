@@ -42,7 +42,18 @@ const answersForOneList = [
 ];
 
 /** Nor are the answers to these questions remembered, whatever their subject. */
-const questionsForOneList = ['RECORD', 'KIND', 'CELLS', 'FIRST_ROW', 'REPEATED'];
+const questionsForOneList = [
+  'RECORD',
+  'KIND',
+  'CELLS',
+  'FIRST_ROW',
+  'REPEATED',
+  'YEAR',
+  'DATE_ABOVE',
+  'PART_OF',
+  'MEMBER_TWICE',
+  'TICKED',
+];
 
 /** Whether an answer also holds for the next list. */
 export function isLasting({ question, answer }: Answer): boolean {

@@ -34,13 +34,19 @@ export async function loadRecordFinder(models: ReadModels) {
   const byIdentity = new Map(
     records.flatMap((record) => listVersions(record).map((version) => [identify(version), record] as const)),
   );
+  // Deriving an identity is slow, and needless for a day without records.
+  const days = new Set(records.flatMap(listVersions).map(({ happenedAt }) => happenedAt));
   const byId = new Map(records.map((record) => [record.id, record]));
-  return (id: string, input: RecordInput) => byId.get(id) ?? byIdentity.get(identify(input));
+  return (id: string, input: RecordInput) =>
+    byId.get(id) ?? (days.has(input.happenedAt) ? byIdentity.get(identify(input)) : undefined);
 }
 
 const toFigures = (shares: readonly RecordShare[]) =>
   new Map(
-    shares.map(({ enterpriseId, quantity, amount, saved }) => [enterpriseId, [quantity, amount.minor, saved?.minor]]),
+    shares.map(({ enterpriseId, quantity, amount, tax, saved }) => [
+      enterpriseId,
+      [quantity, amount.minor, tax.minor, saved?.minor],
+    ]),
   );
 
 export function compareWithRecord(shares: readonly RecordShare[], record: RecordedActionDocument): Status {
@@ -51,8 +57,8 @@ export function compareWithRecord(shares: readonly RecordShare[], record: Record
 }
 
 /** A list may replace only a record that has nothing that the list can't state, such as papers or bills. */
-export function canBeReplaced(record: RecordedActionDocument): boolean {
+export function canBeReplaced(record: RecordedActionDocument, input: RecordInput): boolean {
   const { evidence, comparisonEvidence, settlement, tax, machineId, rows, correction } = record;
-  const hasMore = [evidence, comparisonEvidence, tax, machineId, correction].some(Boolean);
+  const hasMore = [evidence, comparisonEvidence, tax && !input.tax, machineId, correction].some(Boolean);
   return !hasMore && settlement === 'OUTSIDE' && !rows.some(({ usedAt }) => usedAt);
 }

@@ -58,7 +58,7 @@ function planBesideRecord(action: PlannedAction, record: RecordedActionDocument,
   const status = compareWithRecord(calculateRecordShares(action.input, record.currency), record);
   if (status === 'UNCHANGED') return { ...action, recordId: record.id, status, isSent: false };
   const code = `RECORD:${record.id}`;
-  const options = canBeReplaced(record) ? ['KEEP', 'SEND'] : ['KEEP'];
+  const options = canBeReplaced(record, action.input) ? ['KEEP', 'SEND'] : ['KEEP'];
   const findAnswer = (question: string) => choices?.answers?.find((given) => given.question === question)?.answer;
   const isKeptByDefault = status !== 'DIFFERENT' || findAnswer('RECORD') === 'KEEP';
   const answer = options.find((option) => option === findAnswer(code)) ?? (isKeptByDefault ? 'KEEP' : undefined);

@@ -55,6 +55,7 @@ export function recordMaker({ currency, timeZone }: Readonly<Record<'currency' |
       unit: hasQuantities ? action.unit : undefined,
       amount: toMoney(action.amount),
       costs: toMoney(action.costs),
+      tax: toMoney(action.tax),
       grant: toMoney(action.grant),
       priceAlone: priceAlone ? { amount: priceAlone, currency } : undefined,
     });

@@ -1,5 +1,6 @@
 // Refuses an invoice or a machine's use that a record and another action would both count. No single stream knows
 // both, so the server checks the read models, at the entry and again at the approval.
+import { once } from 'es-toolkit';
 import { deriveRecordId, recordRefusal, refusal, type RecordInput } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import type { ReadModels } from '@jointly/installation';
@@ -25,9 +26,9 @@ export const modelsOfRepeats = [trades, directory, sharedAssets];
 
 /** Of two records that were entered at the same moment, only the first is approved. */
 function comesBefore(record: RecordInput, ownEntry?: Trade) {
-  const id = record.corrects ?? deriveRecordId(record);
+  const getId = once(() => record.corrects ?? deriveRecordId(record));
   return ({ actionId, status, since }: Trade) =>
-    actionId !== id && (status === 'COUNTED' || since < (ownEntry?.since ?? Infinity));
+    actionId !== getId() && (status === 'COUNTED' || since < (ownEntry?.since ?? Infinity));
 }
 
 /** Refuses a record whose invoice or use of a machine counts already. The input must have whole days. */

@@ -86,7 +86,11 @@ function withRefusals(
   return rows.map((row): ListRow<ActionLine> => {
     const refusal = refusals.get(row.place);
     if (!refusal) return row;
-    return { ...row, status: 'WRONG', remarks: [{ code: 'ACTION_REFUSED', values: { why: format.refusal(refusal) } }] };
+    return {
+      ...row,
+      status: 'WRONG',
+      remarks: [{ code: 'ACTION_REFUSED', values: { subject: refusal.code, why: format.refusal(refusal) } }],
+    };
   });
 }
 

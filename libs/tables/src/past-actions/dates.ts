@@ -1,0 +1,91 @@
+// Reads the day of an action. Groups often write only the month, leave out the year, or write a date only once.
+import { memoize, once, uniq } from 'es-toolkit';
+import { withDayForNumber, writtenDay } from '../day';
+import { wordsOf } from '../headings';
+import { dayReader } from '../list/days';
+import { isDitto } from './figures';
+import type { Line, PastActionsKnown, Table } from './meanings';
+
+/** Any day and month fit this year. */
+const leapYear = '2024';
+const isYear = (text: string): boolean => /^20\d\d$/.test(text);
+
+/** Turns "March 2025", "Mar-25", "03/2025" or "2025-03" into the month's first day. */
+function findFirstOfMonth(text: string, hasMonths: boolean): string | undefined {
+  // Elsewhere, "Mar 25" and "03/25" are days without a year.
+  const shortYear = hasMonths ? /(?<!\d{4})[-/ '’](\d\d)$/ : /(?<=\p{L}\.?)[-'’](\d\d)$/u;
+  const [, before = '', year, after = ''] = /^(.*?)\b(20\d\d)\b(.*)$/.exec(text.replace(shortYear, ' 20$1')) ?? [];
+  if (!year) return undefined;
+  const month = wordsOf(`${before} ${after}`);
+  return writtenDay(/^\d+$/.test(month) ? `${year}-${month}-1` : `1 ${month} ${year}`)?.day;
+}
+
+function withYear(text: string, year: string): string {
+  const [, dayAndMonth = text, mark = ' '] = /^(\d\d?([-/.])\d\d?)\.?$/.exec(text) ?? [];
+  return `${dayAndMonth}${mark}${year}`;
+}
+
+/** Finds the year in a table's title or in its sheet's name. A season such as "2024/25" gives none. */
+function findYearOfTable({ sheet, above }: Table): string | undefined {
+  const text = [sheet, ...above.flatMap(({ cells }) => cells)].join(' ');
+  const [year = '', secondYear] = uniq(text.match(/\b20\d\d(?:[-–/]\d+)?\b/g) ?? []);
+  return isYear(year) && !secondYear ? year : undefined;
+}
+
+/** Maps each line to the last text that `find` gave for it or a line above. */
+function fillDown(lines: readonly Line[], find: (line: Line) => string | undefined): Map<Line, string> {
+  const texts = new Map<Line, string>();
+  let text = '';
+  for (const line of lines) {
+    text = find(line) ?? text;
+    texts.set(line, text);
+  }
+  return texts;
+}
+
+const fillDates = (lines: readonly Line[]) =>
+  fillDown(lines, (line) => (isDitto(line.text('date')) ? undefined : line.text('date')));
+
+const fillYears = (lines: readonly Line[]) =>
+  fillDown(lines, (line) => [line.text('year'), line.cells.join('').trim()].find(isYear));
+
+/** Returns the function that gives a line's date as it is written, with what it takes from the lines above. */
+export function writtenDateFinder(lines: readonly Line[]) {
+  const [dates, years] = [fillDates(lines), fillYears(lines)];
+  return (line: Line): string => `${dates.get(line)} ${years.get(line)}`;
+}
+
+function yearReader(table: Table, lines: readonly Line[], { isPreview }: PastActionsKnown) {
+  const getYears = once(() => fillYears(lines));
+  const proposed = isPreview ? findYearOfTable(table) : undefined;
+  const code = `YEAR:${table.prefix}${table.heading.row}`;
+  return (line: Line): string => getYears().get(line) || line.ask(code, [], 'date', proposed).trim();
+}
+
+/** Returns the function that reads a line's day. It gives an empty text if there is none. @throws Unanswered */
+export function dateReader(table: Table, lines: readonly Line[], known: PastActionsKnown) {
+  const { report } = table;
+  const hasMonths = /^(?:month|mois|mes|monat|maand|mese)$/.test(wordsOf(table.headingFor('date')));
+  const isWhole = memoize((text: string) => Boolean(writtenDay(`${withDayForNumber(text)}`)));
+  const samples = uniq(table.cells('date').map(String)).map((text) =>
+    isWhole(text) ? text : withYear(text, leapYear),
+  );
+  const readDay = memoize(dayReader(samples, table.title, report));
+  const readYear = yearReader(table, lines, known);
+  const dates = fillDates(lines);
+  const isDate = (text: string) => isWhole(text) || findFirstOfMonth(text, hasMonths);
+  const lacksYear = (text: string) =>
+    (hasMonths || /\D/.test(text)) && !isDate(text) && isDate(withYear(text, leapYear));
+  const takesDateAbove = (line: Line) =>
+    line.ask('DATE_ABOVE', ['YES', 'NO'], 'title', known.isPreview ? 'YES' : undefined) === 'YES';
+
+  return (line: Line): string => {
+    const written = dates.get(line)?.slice(0, 100);
+    if (!written || (!line.text('date') && !takesDateAbove(line))) return '';
+    const text = lacksYear(written) ? withYear(written, readYear(line)) : written;
+    if (isWhole(text)) return readDay(text) ?? '';
+    const day = findFirstOfMonth(text, hasMonths);
+    if (day && !report.notes.some(({ code }) => code === 'ONLY_MONTH')) report.note('ONLY_MONTH', { text: written });
+    return day ?? '';
+  };
+}

@@ -1,0 +1,38 @@
+// A member can have several rows in one action, such as for a second order. A row can also be there twice by mistake.
+import { groupBy, isEqual } from 'es-toolkit';
+import { endOfLine } from '../list/table';
+import { sumOf } from './figures';
+import type { ListedAction, ReadLine } from './meanings';
+
+/** Adding is proposed only for rows of one table that have different figures. */
+function isAdded(line: ReadLine, earlier: readonly ReadLine[], isPreview: boolean): boolean {
+  const [part = {}] = line.value.parts;
+  const listSizes = ({ value }: ReadLine) =>
+    value.parts.flatMap(({ quantity, amount, alone }) => [quantity, amount, alone].map(Boolean));
+  if (!earlier.every((twin) => isEqual(listSizes(twin), listSizes(line)))) return false;
+  const mayBeCopy = earlier.some(({ table, value }) => table !== line.table || isEqual(value.parts[0], part));
+  const code = mayBeCopy ? 'MEMBER_TWICE:COPY' : 'MEMBER_TWICE';
+  return line.ask(code, ['ADD', 'CORRECT'], 'member', isPreview && !mayBeCopy ? 'ADD' : undefined) === 'ADD';
+}
+
+/** Refuses each line that repeats its action, or a member whose figures are not to be added. @throws Unanswered */
+export function refuseRepeats(lines: readonly ReadLine[], isPreview = false): void {
+  const linesByKey = new Map<string, ReadLine[]>();
+  for (const line of lines) {
+    const key = line.text('member') ? line.value.parts[0]?.memberId : 'action';
+    if (!key) continue;
+    const earlier = linesByKey.get(key) ?? [];
+    const first = earlier[0]?.place;
+    if (first && key === 'action') line.refuse('ACTION_REPEATED', 'title', { first });
+    else if (first && !isAdded(line, earlier, isPreview)) line.refuse('MEMBER_REPEATED', 'title', { first });
+    else linesByKey.set(key, [...earlier.slice(-20), line]);
+  }
+  if (lines.some(({ status }) => status === 'WRONG')) throw endOfLine;
+}
+
+export const addUpByMember = (allParts: ListedAction['parts']): ListedAction['parts'] =>
+  Object.entries(groupBy(allParts, ({ memberId }) => memberId ?? '')).map(([memberId, parts]) => {
+    const add = (meaning: 'quantity' | 'amount' | 'alone') =>
+      parts.every((part) => part[meaning]) ? sumOf(parts, meaning).toFixed() : undefined;
+    return { memberId, quantity: add('quantity'), amount: add('amount'), alone: add('alone') };
+  });

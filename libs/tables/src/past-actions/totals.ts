@@ -1,0 +1,38 @@
+// Finds the totals and subtotals between the actions of a list.
+import { writtenFigure } from '../figure';
+import { isTotalWord, looksLikeTotal } from '../list/totals';
+import { headMeanings, type Line, type Table } from './meanings';
+
+const endsAsTotal = (text: string): boolean => isTotalWord(text.split(' ').at(-1) ?? '');
+
+/** A row with a member's name or a date is no total, even if it begins like "Total Energy". */
+function isNamedTotal(line: Line): boolean {
+  if (line.text('member')) return isTotalWord(line.text('member'));
+  const date = line.text('date');
+  if (looksLikeTotal([date]) || endsAsTotal(date) || endsAsTotal(line.text('title'))) return true;
+  return !date && line.cells.some((cell) => looksLikeTotal([cell]));
+}
+
+const isUnnamed = (line: Line): boolean => !line.text('member') && headMeanings.every((meaning) => !line.text(meaning));
+
+/** Lists the unnamed lines whose cell in this column is the sum of two or more rows right above. */
+function listSums(lines: readonly Line[], index: number): Line[] {
+  const runningSums = [0];
+  return lines.filter((line) => {
+    const cell = line.cell(index);
+    const figure = typeof cell === 'number' ? cell : writtenFigure(cell)?.values[0].value;
+    const hundredths = Math.round(Number(figure ?? 0) * 100);
+    const sum = runningSums.at(-1) ?? 0;
+    if (isUnnamed(line)) return hundredths > 0 && runningSums.slice(0, -2).includes(sum - hundredths);
+    runningSums.push(sum + hundredths);
+    return false;
+  });
+}
+
+export function findTotals({ columns }: Table, lines: readonly Line[]): Set<Line> {
+  const named = new Set(lines.filter(isNamedTotal));
+  const rest = lines.filter((line) => !named.has(line));
+  if (!rest.some(isUnnamed)) return named;
+  const indexes = [columns.quantity, columns.amount, columns.total, columns.share].flatMap((found) => found ?? []);
+  return new Set([...named, ...indexes.flatMap((index) => listSums(rest, index))]);
+}
