@@ -1,4 +1,5 @@
 // How queries read the files of projections.
+import { clamp } from 'es-toolkit';
 import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from 'kysely';
 import type { CompiledQuery, DatabaseConnection, Driver } from 'kysely';
 import { LRUCache } from 'lru-cache';
@@ -52,6 +53,13 @@ export function readWith<Database>(file: Connection): Kysely<Database> {
 }
 
 /**
+ * The room that an answer takes in the cache. A list with a version of its own takes only its length, within these
+ * bounds. Results have such a list for each joint action, and thousands of short ones must fit at once.
+ */
+const usualSize = 500;
+const smallestSize = 25;
+
+/**
  * Keeps answers until their projection has folded more events. Answers are kept unfiltered: what a viewer may see is
  * decided afterwards, so that no answer leaks from one viewer to another.
  */
@@ -62,7 +70,7 @@ export class AnswerCache {
     private readonly status: Pick<ProjectionStatus, 'position'> & Partial<Pick<ProjectionStatus, 'timesRemade'>>,
     max = 500,
   ) {
-    this.answers = new LRUCache({ max });
+    this.answers = new LRUCache({ maxSize: max * usualSize });
   }
 
   /**
@@ -83,8 +91,13 @@ export class AnswerCache {
     const cached = this.answers.get(key);
     if (cached?.version === currentVersion) return cached.answer as Promise<Answer>;
     const answer = read();
-    this.answers.set(key, { version: currentVersion, answer });
+    const entry = { version: currentVersion, answer };
+    this.answers.set(key, entry, { size: usualSize });
     answer.catch(() => this.answers.delete(key));
-    return answer;
+    const result = await answer;
+    // The cache takes a new size only with a new object.
+    if (version && Array.isArray(result) && this.answers.peek(key) === entry)
+      this.answers.set(key, { ...entry }, { size: clamp(result.length, smallestSize, usualSize) });
+    return result;
   }
 }

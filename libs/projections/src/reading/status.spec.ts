@@ -164,4 +164,14 @@ describe('A cached answer to a query', () => {
     await expect(cache.answer('directory', 'all', () => Promise.reject(new Error('gone')))).rejects.toThrow('gone');
     await expect(cache.answer('directory', 'all', async () => ({ n: 1 }))).resolves.toEqual({ n: 1 });
   });
+
+  it.each([
+    [30, 1_000],
+    [600, 2_000],
+  ])('reads 1,000 lists of %i lines %i times if each is asked for twice', async (length, readCount) => {
+    const cache = new AnswerCache(status());
+    const read = jest.fn(async () => Array.from({ length }));
+    for (let count = 0; count < 2_000; count++) await cache.answer('facts', `${count % 1_000}`, read, 'first');
+    expect(read).toHaveBeenCalledTimes(readCount);
+  });
 });
