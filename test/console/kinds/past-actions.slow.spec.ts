@@ -98,13 +98,20 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     expect([text.includes('Flour'), text.includes('Presser')]).toEqual([true, false]);
   });
 
+  await step('only officers read why a change was rejected', async () => {
+    const correction = await enter(flour(village, { corrects: recordId }));
+    await village.by.treasurer.does('decide', verdict(correction, 'AGAINST', 'Presser 1 took less.'));
+    expect(await read(coordinator, path)).toContain('was rejected. Presser 1 took less.');
+    expect(await read(member, path)).not.toContain('Presser 1');
+  });
+
   await step('it is withdrawn', async () => {
     await read(coordinator, path);
     await send(coordinator, 'Withdraw', { Why: 'Entered twice.' });
     expect(await read(treasurer, path)).toMatch(/Withdraw the record of “Flour”.*Entered twice/);
     await approve(treasurer, home + path);
     expect(await read(member, path)).toContain('no longer counts');
-    expect(await read(coordinator, path)).not.toContain('Open bills');
+    expect(await read(coordinator, path)).not.toMatch(/Open bills|was rejected/);
     expect(await menuEntries(coordinator)).not.toContain('Withdraw');
   });
 });
@@ -115,6 +122,7 @@ test('Imported records are one task, are approved 50 at a time, and hide no othe
   const { recordId } = await enter({ ...importedFlour(village, 51), title: 'Wheat flour' });
   await village.by.coordinator.does('grantRole', { personId: village.members[2]?.personId, role: 'INSPECTOR' });
 
+  expect(await read(coordinator, '/tasks/others')).not.toContain('Flour');
   const homePage = await read(treasurer, '');
   expect(homePage).toContain('Approve 50 or more past actions');
   expect(homePage).not.toContain('Flour');
@@ -130,7 +138,7 @@ test('Imported records are one task, are approved 50 at a time, and hide no othe
 
   await treasurer.goto(`${home}/recorded/${recordId}`);
   await send(treasurer, 'Reject request', { Why: 'It is there already.' });
-  expect(await read(coordinator, `/recorded/${recordId}`)).toContain('was not approved');
+  expect(await read(coordinator, `/recorded/${recordId}`)).toMatch(/was not approved.*It is there already/);
 });
 
 test('A delegate who stands in approves a record without seeing a competitor’s row', async () => {
@@ -149,10 +157,12 @@ test('A delegate who stands in approves a record without seeing a competitor’s
   const input = flour(village, { rows: [{ ...ownRow, amount: birr(100) }, ...otherRows] });
   await treasurer.does('decide', verdict(await coordinator.does('recordJointAction', input, proposals)));
 
-  const [page] = await signIn(server, village, [village.members[3]!.by]);
+  const [page, officer] = await signIn(server, village, [village.members[3]!.by, coordinator]);
+  await officer.goto(`${server.url}/village/tasks/others`);
+  expect(await officer.getByRole('main').innerText()).toMatch(/Flour\s+Who can approve this: .*Delegate of Presser 3/);
   await openTask(page, 'Approve 1 past action');
   const card = await page.getByRole('main').innerText();
-  expect(card).toMatch(/Did “Flour” happen like this[^]*Presser 0[^]*Approved so far by treasurer/);
+  expect(card).toMatch(/Did “Flour” happen like this[^]*Approved so far by treasurer[^]*Presser 0/);
   expect(card).not.toContain('Presser 2');
   await approve(page, page.url());
   await caughtUp(server);

@@ -2,6 +2,7 @@ import { range } from 'es-toolkit';
 import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { found, type Village } from '../../support/scenes/village';
+import { press as machine } from '../../support/scenes/workshop';
 import { paper, signIn, type Page } from '../driver';
 import { fill, flour, press, receipt, rowOf } from './record-form';
 
@@ -93,7 +94,7 @@ describe('The form for a past action, without scripts', () => {
     });
   });
 
-  it('corrects a record in each phase, keeps its papers, upholds a row, and notices a newer version', async () => {
+  it('corrects a record in each phase, keeps or removes its papers, upholds a row, and notices a newer version', async () => {
     await begin('Salt');
     await fill(page, { 'Date of that': '2025-12-02' });
     await page.getByLabel('Invoice or receipt').setInputFiles(paper);
@@ -129,8 +130,46 @@ describe('The form for a past action, without scripts', () => {
     await open(`?corrects=${recordId}`);
     await page.getByLabel(/Uphold the row of Presser 0.*We took less/).check();
     expect(await send()).toBe('');
+    await open(`?corrects=${recordId}`);
+    await page.getByLabel('Remove the earlier paper with the price').check();
+    expect(await send()).toBe('');
     await approve();
+    expect(await load('isHard evidence { uri } comparisonEvidence { uri }')).toEqual({
+      isHard: false,
+      evidence: { uri: expect.any(String) },
+      comparisonEvidence: null,
+    });
     expect((await load('parts { answer }')).parts).toEqual([{ answer: 'UPHELD' }, { answer: 'NONE' }]);
+  });
+
+  it('keeps the machine, the cluster and the paid member in a correction, and shows them to the approver of many', async () => {
+    const { coordinator } = village.by;
+    await coordinator.does('registerAsset', machine(village, village.members[1]!.personId));
+    await coordinator.does('createCluster', {
+      name: 'Weavers',
+      sector: 'Cloth',
+      territory: 'Adama',
+      stage: 'UNDERPERFORMING',
+    });
+    await open('?kind=MACHINE');
+    await page.getByText('Tax and more').click();
+    await fill(page, {
+      'Which machine': 'Pressing',
+      'Last day': '2025-12-31',
+      'Cost of the': '120',
+      'If a member': 'presser 2',
+    });
+    await page.getByLabel('Machine that is registered').selectOption({ label: 'Filter press' });
+    await page.locator('[name=clusterId]').selectOption({ label: 'Weavers' });
+    await fill(rowOf(page, 'Presser 0'), { Day: '2025-12-09', Hours: '4' });
+    await page.getByLabel('Settled outside').check();
+    expect(await send()).toBe('');
+    await open(`?corrects=${shownId()}`);
+    await fill(rowOf(page, 'Presser 0'), { Hours: '5' });
+    expect(await send()).toBe('');
+    await treasurer.goto(`${server.url}/village/tasks`);
+    const [row] = await treasurer.getByRole('row').filter({ hasText: 'Pressing' }).allTextContents();
+    expect(row).toMatch(/Presser 0.*9\sDec.*\(5\).*Filter press.*Weavers.*Presser 2/);
   });
 
   it('takes mixed goods by value, also of a former member', async () => {
@@ -144,14 +183,19 @@ describe('The form for a past action, without scripts', () => {
     expect(await load('saved { amount }')).toEqual({ saved: { amount: '40.50' } });
   });
 
-  it('lists nobody in a large group, and sends and reopens 300 rows', async () => {
-    const names = range(301).map((number) => `Farm ${number}`);
+  it('lists nobody in a group of 600, and sends and reopens 300 rows', async () => {
+    const names = range(600).map((number) => `Farm ${number}`);
     const firm = { kind: 'FIRM', size: 'MICRO', sector: 'Oil', isMember: true, clusterId: village.clusterId };
     for (const name of names)
       await village.by.coordinator.does('registerEnterprise', { ...firm, name, registrationNumber: name });
     await begin('Seed');
     expect(await page.locator('.share').count()).toBe(5);
-    await paste(names.map((name) => `${name}\t2`).join('\n'));
+    await paste(
+      names
+        .slice(-301)
+        .map((name) => `${name}\t2`)
+        .join('\n'),
+    );
     expect(await send()).toContain('300 rows at most');
     await page.locator('[name="rows.7.quantity"]').fill('0');
     expect(await send()).toBe('');

@@ -35,6 +35,7 @@ test('A new group sees the results of what it did before it was founded', async 
     await record({ happenedAt: '2024-11-14T09:00:00Z', partyName: 'North Mill' });
     const text = await shows(page, home, /Saved so far[^]*plus 150\.00\sETB estimated[^]*3\s*of 6/);
     expect(text).not.toContain('Record what you have');
+    expect(text).toMatch(/If officers are members[^]*Open your first order round/);
     await shows(member, `${home}/benefits`, /estimated saving of 75\.00[^]*Paid outside these books 255\.00/);
   });
 

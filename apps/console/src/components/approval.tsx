@@ -101,6 +101,8 @@ interface ApprovalProps extends WithChildren {
   readonly paper?: string;
   /** Beside the changes, such as the record of the supplier. */
   readonly aside?: ComponentChildren;
+  /** Below both, for tables that need the whole width. */
+  readonly below?: ComponentChildren;
   /** Something speaks against it, so the button is not highlighted. */
   readonly isDoubtful?: boolean;
   /**
@@ -114,7 +116,7 @@ interface ApprovalProps extends WithChildren {
   readonly isImpossible?: boolean;
 }
 
-export function Approval({ proposal, title, badge, paper, aside, children, ...decision }: ApprovalProps) {
+export function Approval({ proposal, title, badge, paper, aside, below, children, ...decision }: ApprovalProps) {
   const { t, format } = useVisit();
   const { id, proposedBy, proposedAt, evidence } = proposal;
   const name = format.name(proposedBy);
@@ -136,6 +138,7 @@ export function Approval({ proposal, title, badge, paper, aside, children, ...de
           {evidence?.path && <PaperLink href={evidence.path}>{paper ?? t('common.viewPaper')}</PaperLink>}
           {aside}
         </Stack>
+        {below && <Stack isTight>{below}</Stack>}
       </div>
       <Decision id={id} {...decision} />
     </article>

@@ -92,6 +92,7 @@ export const parts = `
 /* Approval card */
 .approval > header { flex-wrap: nowrap; justify-content: start; gap: .75rem; padding-block: var(--pad) 1rem; align-items: start }
 .approval > header > div { flex: 1; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: start; gap: .375rem 1rem; min-inline-size: 0 }
+.approval > .body > :nth-child(3) { grid-column: 1 / -1 }
 .approval > .body > :empty { display: none }
 .approval > .body { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem 2rem; font-size: .875rem }
 .approval > footer { justify-content: start; align-items: start; gap: .5rem; border-end-start-radius: .75rem; border-end-end-radius: .75rem; background: var(--tint) }

@@ -106,7 +106,12 @@ export const changeEvents = [
     ...ownFirmFields,
   }),
   defineEvent('ChangeApproved', 'Another person approved a change. The next events carry it out.', changeFields),
-  defineEvent('ChangeRejected', 'A proposed change was rejected or taken back. It never took effect.', changeFields),
+  defineEvent('ChangeRejected', 'A proposed change was rejected or taken back. It never took effect.', {
+    ...changeFields,
+    /** Only the rejection of a change to a recorded action keeps its reason. The record is its subject. */
+    subjectId: optional(idSchema),
+    reason: personalFields.reason,
+  }),
 ];
 export type ChangeEvent = EventOf<typeof changeEvents>;
 

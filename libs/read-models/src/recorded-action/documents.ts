@@ -74,6 +74,10 @@ export const recordedActionShape = defineDocument(
     openedAt,
     correction: managersOnly(optional(version), 'The correction that waits for approval.'),
     earlierVersions: described(Type.Array(version), 'The approved versions that were replaced, the oldest first.'),
+    rejectionReason: managersOnly(
+      optional(sealedText),
+      'Why the last request about it was rejected. Null once another is sent.',
+    ),
     withdrawnAt: optional(instantSchema, 'When its withdrawal was approved. Null while it counts.'),
     withdrawalReason: managersOnly(optional(sealedText), 'Why it was withdrawn.'),
   },

@@ -57,6 +57,7 @@ const toVersion = (record: Document): Version =>
     'since',
     'correction',
     'earlierVersions',
+    'rejectionReason',
     'withdrawnAt',
     'withdrawalReason',
     'open',
@@ -71,7 +72,10 @@ function withVersion(record: Document, version: Version, phase: Document['phase'
 
 function afterProposal(record: Document | undefined, event: Proposed): Document {
   const version = toProposedVersion(event);
-  if (record) return record.approvedAt ? { ...record, correction: version } : withVersion(record, version, 'WAITING');
+  if (record)
+    return record.approvedAt
+      ? { ...omit(record, ['rejectionReason']), correction: version }
+      : withVersion(record, version, 'WAITING');
   const { stream, recordedAt: openedAt, sequence: since } = event;
   const { currency } = version.total;
   return { ...version, id: parseStreamId(stream).id, phase: 'WAITING', currency, openedAt, since, earlierVersions: [] };
@@ -99,8 +103,10 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
       return afterApproval(record, event);
     case 'RecordPartlyApproved':
       return afterPartApproval(record, event);
-    case 'ChangeRejected':
-      return record.phase === 'WAITING' ? { ...record, phase: 'REJECTED' } : omit(record, ['correction']);
+    case 'ChangeRejected': {
+      const rejected = { ...record, ...ifSet({ rejectionReason: dataWithSealPlaces(event).reason }) };
+      return record.phase === 'WAITING' ? { ...rejected, phase: 'REJECTED' } : omit(rejected, ['correction']);
+    }
     case 'RecordedActionWithdrawn':
       return {
         ...record,
@@ -117,6 +123,7 @@ function afterEvent(record: Document, event: Recorded<Event>): Document {
       return withParts(record, withChangesWhere(record.parts, { enterpriseId }, { answer: 'CONFIRMED' }));
     }
     case 'ChangeProposed':
+      return omit(record, ['rejectionReason']);
     case 'ChangeApproved':
       return record;
   }

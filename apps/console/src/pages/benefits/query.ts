@@ -29,9 +29,9 @@ const actionsDocument = graphql(
             id
             title
             ... on RecordedAction {
- happenedAt
- }
- ... on JointSale {
+              happenedAt
+            }
+            ... on JointSale {
               phase
             }
           }

@@ -43,7 +43,7 @@ const document = graphql(`
         id
       }
     }
-    jointActions(first: 1) {
+    jointActions(first: 1, withoutRecords: true) {
       nodes {
         id
       }
@@ -78,7 +78,7 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
     { isDone: hasStandingAction, title: t('firstSteps.record'), href: linkTo('recorded', 'new') },
     { isDone: hasStandingAction, title: t('firstSteps.recordList'), href: linkTo('recorded', 'import') },
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
-    // An officer may have no firm, so this step also ends with the first joint action.
+    // An officer may have no firm, so this step also ends with the first joint action that is run here.
     {
       isDone: !hasMembers || hasOwnFirm || hasJointAction,
       title: t('firstSteps.ownFirms'),

@@ -4,6 +4,7 @@ import type { SummaryFigure } from '../../parts/joint-actions/summary';
 import { nameColumn } from '../../parts/members/member-column';
 import { isAboveZero } from '../../parts/money/amounts';
 import { nameParty } from '../../parts/records/listed';
+import { listUses } from '../../parts/records/uses';
 import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
 import type { Part, Version } from './query';
@@ -33,13 +34,6 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
 
 export const getQuantity = ({ unit }: Version, quantity: string | null) =>
   quantity && (unit ? { value: quantity, unit } : Number(quantity));
-
-/** Lists the days on which a member used the machine, each with its hours. */
-export function listUses({ format }: Visit, { rows }: Version, { enterprise }: Part): string {
-  const uses = rows.filter((row) => row.usedAt && row.enterprise?.id === enterprise?.id);
-  const describe = (day: string, hours: string | null) => (hours ? `${day} (${format.number(hours)})` : day);
-  return joinWithCommas(...uses.map(({ usedAt, quantity }) => usedAt && describe(format.shortDay(usedAt), quantity)));
-}
 
 /** A part to which its member objects saves nothing, until officers have answered. */
 export const getCountedSaving = ({ answer, saved }: Part) => (answer === 'OBJECTED' ? null : saved);

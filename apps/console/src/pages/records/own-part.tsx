@@ -3,8 +3,9 @@ import { maySend } from '../../api/mutations';
 import { Button, Card, Facts, Input, MenuForm, MutationForm, Notice, RestsOn, Row } from '../../components';
 import { writeValue } from '../../components/table/columns';
 import { isAboveZero } from '../../parts/money/amounts';
+import { listUses } from '../../parts/records/uses';
 import { useVisit } from '../../visit';
-import { answerTones, getQuantity, listUses } from './figures';
+import { answerTones, getQuantity } from './figures';
 import type { Part, RecordProps } from './query';
 
 type PartProps = RecordProps & { readonly part: Part };

@@ -36,6 +36,7 @@ export const recordDocument = graphql(
         ...ShownRecordFields
         ...DueFields
         proof
+        rejectionReason
         viewerActions(enterpriseId: $firm) {
           command
           refusal {

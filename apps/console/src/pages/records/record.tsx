@@ -1,6 +1,6 @@
 // `/recorded/<id>`: a record with all its parts for officers and auditors, and with its own part for a member.
 import { maySend } from '../../api/mutations';
-import { Badge, Card, MenuFormWithReason, MenuLink, Notice, Table } from '../../components';
+import { Badge, Card, FinishedStage, MenuFormWithReason, MenuLink, Notice, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import { mayRecord, nameParty } from '../../parts/records/listed';
@@ -33,7 +33,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
     isNarrow: Boolean(firm),
   };
   if (approvalCard && record.phase === 'WAITING') return withHeader(header, approvalCard);
-  const bills = await loadBills(visit, id);
+  const body = await describeRecord(visit, record, firm);
   const dueSteps = record.dueSteps.filter(({ command }) => command !== 'enterPayments');
   return withHeader(
     header,
@@ -41,15 +41,32 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
       <Ending record={record} />
       {approvalCard}
       {!firm && <Waiting of={{ dueSteps }} />}
-      {!request && <PaymentStep of={bills} />}
       {request && !approvalCard && <WaitingRequest of={request} />}
+      {approvalCard ? (
+        <FinishedStage title={t('recorded.page.present')} outcome={t(`recorded.status.${record.phase}`)}>
+          {body}
+        </FinishedStage>
+      ) : (
+        body
+      )}
+    </>,
+  );
+}
+
+const hasObjection = ({ parts }: ShownRecord): boolean => parts.some(({ answer }) => answer === 'OBJECTED');
+
+/** Objections take the room of the details, which are then folded. */
+async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Firm | undefined) {
+  const bills = await loadBills(visit, record.id);
+  const details = { title: visit.t('common.details'), children: <Statement of={record} /> };
+  return (
+    <>
+      {record.proposals.length === 0 && <PaymentStep of={bills} />}
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
       <Bills of={bills} />
-      <Card title={t('common.details')}>
-        <Statement of={record} />
-      </Card>
+      {!firm && hasObjection(record) ? <FinishedStage {...details} outcome="" /> : <Card {...details} />}
       <EarlierVersions record={record} />
-    </>,
+    </>
   );
 }
 
@@ -71,7 +88,7 @@ const longestShortTable = 20;
 async function forOfficers(visit: MemberVisit, record: ShownRecord) {
   const { phase, parts, proposals } = record;
   const takesObjections = mayRecord(visit) && phase === 'RECORDED';
-  const needsAnswer = takesObjections && proposals.length === 0 && parts.some(({ answer }) => answer === 'OBJECTED');
+  const needsAnswer = takesObjections && proposals.length === 0 && hasObjection(record);
   const statement = needsAnswer && (await loadCorrected(visit, record.id));
   return (
     <>

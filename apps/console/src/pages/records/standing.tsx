@@ -1,10 +1,11 @@
 // Where a record stands: what waits for approval, why it has ended, and what it saved.
-import { Card, Notice, Stat, Stats } from '../../components';
+import { FinishedStage, Notice, Stat, Stats } from '../../components';
 import { Changes } from '../../parts/approvals/changes';
 import { Warnings } from '../../parts/approvals/warnings';
 import { WithdrawOrReject } from '../../parts/approvals/withdraw-or-reject';
 import { isAboveZero } from '../../parts/money/amounts';
-import { ApprovalsSoFar, getRequestSort, SimilarActions, withOrderedChanges } from '../../parts/records/request';
+import { withOrderedChanges } from '../../parts/records/changes';
+import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
 import { useMemberVisit, useVisit } from '../../visit';
 import type { RecordProps, ShownRecord } from './query';
 import { Papers } from './versions';
@@ -25,11 +26,11 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
       <SimilarActions of={request} />
       <Warnings of={request} />
       {sort !== 'entry' && (
-        <Card title={t(`recorded.waiting.${sort}`)} note={byline}>
+        <FinishedStage title={t(`recorded.waiting.${sort}`)} outcome={byline}>
           <Changes of={withOrderedChanges(visit, request)} />
           <Papers of={request} />
           <small>{t('recorded.page.countsUntil')}</small>
-        </Card>
+        </FinishedStage>
       )}
       <WithdrawOrReject proposal={request} title={t('decision.withdrawRequest')} />
     </>
@@ -38,10 +39,16 @@ export function WaitingRequest({ of: request }: { readonly of: ShownRecord['prop
 
 export function Ending({ record }: RecordProps) {
   const { t, format } = useVisit();
-  const { phase, withdrawnAt, withdrawalReason } = record;
-  if (withdrawnAt)
-    return <Notice title={t('recorded.page.withdrawn', { day: format.day(withdrawnAt) })}>{withdrawalReason}</Notice>;
-  return phase === 'REJECTED' ? <Notice title={t('recorded.page.rejected')} /> : null;
+  const { phase, withdrawnAt, withdrawalReason, rejectionReason } = record;
+  if (phase === 'REJECTED') return <Notice title={t('recorded.page.rejected')}>{rejectionReason}</Notice>;
+  return (
+    <>
+      {withdrawnAt && (
+        <Notice title={t('recorded.page.withdrawn', { day: format.day(withdrawnAt) })}>{withdrawalReason}</Notice>
+      )}
+      {rejectionReason && <Notice title={t('recorded.page.changeRejected')}>{rejectionReason}</Notice>}
+    </>
+  );
 }
 
 /** Shows the saving of all members or of one, and why it is proven or estimated. */

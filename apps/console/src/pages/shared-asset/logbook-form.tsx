@@ -1,6 +1,6 @@
 // The form that enters a page of an asset's logbook, with one row for each use.
 import { range } from 'es-toolkit';
-import { Input, MenuForm, Row } from '../../components';
+import { FieldGroup, Input, MenuForm } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
@@ -17,20 +17,17 @@ function UseRow({ asset: { meterUnit: unit }, members, index }: LogbookProps & {
   const { t } = useAssetVisit();
   const row = `uses.${index}`;
   return (
-    <fieldset>
-      <legend>{t('equipment.uses.number', { number: index + 1 })}</legend>
-      <Row>
-        <Input name={`${row}.enterpriseId`} label={t('common.member')} options={members} blank="–" />
-        <Input name={`${row}.startsAt`} label={t('equipment.booking.from')} />
-        <Input name={`${row}.endsAt`} label={t('equipment.booking.until')} />
-      </Row>
+    <FieldGroup label={t('equipment.uses.number', { number: index + 1 })}>
+      <Input name={`${row}.enterpriseId`} label={t('common.member')} options={members} blank="–" />
+      <Input name={`${row}.startsAt`} label={t('equipment.booking.from')} />
+      <Input name={`${row}.endsAt`} label={t('equipment.booking.until')} />
       {unit && (
-        <Row>
+        <>
           <Input name={`${row}.firstReading`} label={t('equipment.logbook.firstReading', { unit })} />
           <Input name={`${row}.lastReading`} label={t('equipment.logbook.lastReading', { unit })} />
-        </Row>
+        </>
       )}
-    </fieldset>
+    </FieldGroup>
   );
 }
 

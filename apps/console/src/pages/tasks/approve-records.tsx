@@ -2,11 +2,13 @@
 import { difference, flatMapAsync, groupBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import { Button, Facts, Stack, Table } from '../../components';
+import { uses } from '../../components/shell/sections';
 import { RejectForm } from '../../parts/approvals/decisions';
 import type { ApprovalRequest } from '../../parts/approvals/queue';
 import { Warnings } from '../../parts/approvals/warnings';
 import { nameParty } from '../../parts/records/listed';
 import { askAboutRecord, listSimilarActions, RecordApprovalCard, SimilarActions } from '../../parts/records/request';
+import { listUses } from '../../parts/records/uses';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { requestDocument, waitingRecordsDocument, type WaitingRecord } from './waiting-records.query';
@@ -91,10 +93,15 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
 }
 
 function Details({ of: request }: { readonly of: WaitingRecord }) {
-  const { t, format } = useMemberVisit();
-  const { kind, unit, parts, tax, grant, partyMember } = orThrow(request.recordedAction, 'a listed record');
-  const describe = ({ quantity, amount, alone }: (typeof parts)[number]) =>
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const { kind, unit, parts, rows, costs, tax, grant, partyMember, machine, cluster } = orThrow(
+    request.recordedAction,
+    'a listed record',
+  );
+  const describe = ({ enterprise, quantity, amount, alone }: (typeof parts)[number]) =>
     joinWithDots(
+      listUses(visit, { rows }, { enterprise }),
       quantity && format.quantity({ value: quantity, unit: unit ?? '' }),
       `${t('recorded.page.cost', { kind })}\u00a0${format.exact(amount)}`,
       alone && `${t('recorded.page.alone')}\u00a0${format.exact(alone)}`,
@@ -108,6 +115,9 @@ function Details({ of: request }: { readonly of: WaitingRecord }) {
         <Facts
           of={[
             ...parts.map((part) => [format.name(part.enterprise), describe(part)] as const),
+            [t('recorded.kinds.MACHINE'), machine?.title],
+            uses(visit, 'clusters') && [t('common.cluster'), cluster?.name],
+            [t('recorded.page.costs', { kind }), costs],
             [t('recorded.page.tax'), tax],
             [t('recorded.page.grant'), grant],
             partyMember && [t('recorded.page.partyMember', { kind }), format.name(partyMember)],

@@ -2,10 +2,10 @@
 import { difference } from 'es-toolkit';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, Facts, Notice, PageHeader, RowMenu, Tabs, Task, TaskCard } from '../../components';
+import { Card, Facts, Notice, PageHeader, Tabs, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
-import { listRequests, proposalFields, RejectForm } from '../../parts/approvals/decisions';
+import { listRequests, proposalFields } from '../../parts/approvals/decisions';
 import { OwnEntries } from '../../parts/approvals/own-entries';
 import { entriesPerPage, loadOwnEntries } from '../../parts/approvals/own-entries.query';
 import { sheetFields, toCodesRequest, type Sheet } from '../../parts/approvals/approve-codes';
@@ -19,7 +19,7 @@ import { othersTaskFields, OthersTasks, listOthersTasks } from './of-others';
 import { hasCard, loadOwnTasks } from '../../parts/tasks/own';
 import { ToDos } from '../../parts/tasks/rows';
 import { route } from '../../page';
-import { joinWithCommas } from '../../texts/join';
+import { loadStuckRequests, StuckRequest } from './stuck-requests';
 
 const document = graphql(
   `
@@ -56,19 +56,6 @@ const othersDocument = graphql(
       stuck {
         ...OthersTaskFields
       }
-      proposals(first: 50, statuses: [OPEN], aboutRecords: false) {
-        id
-        kind
-        noApprover
-        mayReject
-        waitsFor {
-          id
-          name
-        }
-        enterprise {
-          name
-        }
-      }
     }
   `,
   [othersTaskFields],
@@ -78,10 +65,6 @@ type Proposal = ResultRow<typeof document, 'proposals'>;
 
 /** The API lists no more proposals than this at once. */
 const maxProposals = 200;
-
-/** The same number as `first` in `othersDocument`. */
-const maxProposalsOfOthers = 50;
-const maxNamedApprovers = 5;
 
 export const tasks = route({ '': ownTasksPage, done: decidedPage, others: othersTasksPage });
 
@@ -173,18 +156,8 @@ function findPlace(waiting: readonly Waiting[], proposalId: string) {
 
 async function othersTasksPage(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { stuck, proposals } = await visit.query(othersDocument);
-  // `stuck` lists the tasks of other officers that are overdue or have no deadline. It lacks the requests that nobody
-  // can approve, and those that wait for a member's contact person. These are listed above the tasks.
-  const stuckSubjectIds = new Set(stuck?.map(({ subject }) => subject?.id));
-  const viewerId = visit.who.me?.person?.id;
-  const stuckRequests = (proposals ?? []).filter(({ id, noApprover, waitsFor: approvers }) => {
-    // `noApprover` is a message if nobody can approve the request, and null otherwise.
-    if (noApprover !== null) return Boolean(noApprover);
-    const isAmongOthersTasks = stuckSubjectIds.has(id) || approvers.some((person) => stuckSubjectIds.has(person.id));
-    const isAmongViewersTasks = approvers.some((person) => person.id === viewerId);
-    return approvers.length > 0 && !isAmongOthersTasks && !isAmongViewersTasks;
-  });
+  const { stuck } = await visit.query(othersDocument);
+  const { requests: stuckRequests, mayHaveMore } = await loadStuckRequests(visit, stuck ?? []);
   const othersTasks = listOthersTasks(visit, stuck);
   const body = (
     <>
@@ -194,27 +167,11 @@ async function othersTasksPage(visit: MemberVisit): Promise<PageContent> {
           <StuckRequest request={request} />
         ))}
       </TaskCard>
-      {proposals?.length === maxProposalsOfOthers && <Notice>{t('tasks.onlyNewest')}</Notice>}
+      {mayHaveMore && <Notice>{t('tasks.onlyNewest')}</Notice>}
       {(othersTasks.length > 0 || stuckRequests.length === 0) && <OthersTasks rows={othersTasks} />}
     </>
   );
   return { title: t('tasks.ofOthers'), body };
-}
-
-/** Says whom a request waits for, or that nobody can approve it. In that case, the viewer may be able to reject it. */
-function StuckRequest({ request }: { readonly request: ResultRow<typeof othersDocument, 'proposals'> }) {
-  const { t } = useVisit();
-  const { id, kind, enterprise, noApprover, mayReject, waitsFor } = request;
-  const approvers = waitsFor.slice(0, maxNamedApprovers).map(({ name }) => name);
-  const title = joinWithCommas(enterprise?.name, t(`approval.question.${kind}`));
-  const note = noApprover ? t('frame.noApprover') : t('tasks.approvers', { names: joinWithCommas(...approvers) });
-  return (
-    <Task title={title} note={note} icon={noApprover ? 'warning' : 'clock'} tone={noApprover ? 'bad' : 'wait'}>
-      <RowMenu about={title}>
-        {noApprover && mayReject && <RejectForm id={id} title={t('decision.rejectRequest')} />}
-      </RowMenu>
-    </Task>
-  );
 }
 
 async function decidedPage(visit: MemberVisit): Promise<PageContent> {

@@ -53,8 +53,25 @@ export const waitingRecordsDocument = graphql(
           grant {
             ...MoneyFields
           }
+          costs {
+            ...MoneyFields
+          }
+          machine {
+            title
+          }
+          cluster {
+            name
+          }
+          rows {
+            enterprise {
+              id
+            }
+            usedAt
+            quantity
+          }
           parts {
             enterprise {
+              id
               name
             }
             quantity

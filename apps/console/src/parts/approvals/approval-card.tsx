@@ -83,6 +83,7 @@ interface CardProps {
   readonly proposal: Proposal;
   /** Beside the changes, such as a link to the joint action. */
   readonly aside?: ComponentChildren;
+  readonly below?: ComponentChildren;
   /** Replaces the question that follows from the proposal's kind. */
   readonly title?: string;
   /** The name of its paper. */
@@ -91,7 +92,7 @@ interface CardProps {
   readonly doubt?: ComponentChildren;
 }
 
-export function ApprovalCard({ proposal, aside, doubt, ...words }: CardProps) {
+export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   const visit = useVisit();
   const { t, format } = visit;
   // An `obstacle` is the reason why the proposal can't be approved at present.
@@ -107,7 +108,7 @@ export function ApprovalCard({ proposal, aside, doubt, ...words }: CardProps) {
     <Approval
       proposal={proposal}
       title={title}
-      {...words}
+      {...shown}
       aside={aside}
       pricesOf={setsPrices ? getAction(proposal)?.id : undefined}
       isImpossible={Boolean(obstacle)}

@@ -1,13 +1,12 @@
 // The request to approve one record, its correction or its withdrawal.
-import { isEqual, sortBy } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Checks, Notice, PaperLink } from '../../components';
-import { uses } from '../../components/shell/sections';
-import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { useMemberVisit, type Visit } from '../../visit';
 import { ApprovalCard } from '../approvals/approval-card';
 import { getNewValue, proposalFields } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
+import { arrangeChanges } from './changes';
 
 /** `recordedAction` is null for a delegate who stands in on a new record. */
 export const recordRequestFields = graphql(
@@ -99,22 +98,6 @@ export function ApprovalsSoFar({ of: { recordApproval } }: RequestProps) {
   );
 }
 
-/** The order in which one reads a bill. Other fields come last. */
-const fieldOrder =
-  `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference amount costs
-  tax grant total settlement unit priceOfOthers priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
-
-/** Orders the changes, and leaves out those that the heading states or that go without saying. */
-export function withOrderedChanges(visit: MemberVisit, request: RecordRequest): RecordRequest {
-  const obvious = ['command', 'title', !uses(visit, 'clusters') && 'clusterId'];
-  const changes = request.changes?.filter(
-    ({ field, before, after }) => !obvious.includes(field) || (before.length > 0 && !isEqual(before, after)),
-  );
-  if (!changes) return request;
-  const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
-  return { ...request, changes: sortBy(changes, [({ field }) => placeOf(field)]) };
-}
-
 /** Whoever approves the answer to an objection has to hear the member too. */
 function Objections({ of: { recordedAction } }: RequestProps) {
   const { t, format } = useMemberVisit();
@@ -130,7 +113,7 @@ export function RecordApprovalCard({ of: request }: RequestProps) {
   const pricePaper = request.comparisonEvidence?.path;
   return (
     <ApprovalCard
-      proposal={withOrderedChanges(visit, request)}
+      {...arrangeChanges(visit, request)}
       title={askAboutRecord(visit, request)}
       paper={t('recorded.page.bill')}
       doubt={listSimilarActions(request).length > 0 && <SimilarActions of={request} />}

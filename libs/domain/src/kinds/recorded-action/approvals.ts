@@ -3,6 +3,7 @@
 import {
   accept,
   lookUpFurther,
+  optional,
   type AnyCommandDefinition,
   type AssociationId,
   type Command,
@@ -21,6 +22,7 @@ import {
 } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { withAnyInput } from '../../framework/replacing';
+import { objectSchema, reasonSchema } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import type { EnterpriseState } from '../../party-states/enterprise/state';
 import type { RecordChange } from './billing';
@@ -87,12 +89,24 @@ const countingApprovals = (approve: AnyCommandDefinition): AnyCommandDefinition 
   },
 });
 
+/** Lets a rejection say what is wrong, so that the proposer can correct it. */
+const keepingReason = (reject: AnyCommandDefinition): AnyCommandDefinition => ({
+  ...reject,
+  input: objectSchema({ ...reject.input.properties, reason: optional(reasonSchema, 'What is wrong.') }),
+  decide({ data, ...command }: Command, record: RecordedAction, known: AssociationLookups) {
+    const subject = 'reason' in data && { subjectId: record.recordId };
+    return reject.decide({ ...command, data: { ...data, ...subject } }, record, known);
+  },
+});
+
 /** Makes a command on a record wait for all its approvals. It replaces what its sender had proposed before. */
 export function needsApprovals<Data, Known extends AssociationLookups, E extends DomainEvent>(
   definition: CommandDefinition<Data, RecordedActionState, Known, E>,
 ): CommandDefinition<Data, RecordedActionState, Known> {
   const policies = [keepsBooks, ...definition.policies];
   const waiting = needsSecondPerson({ ...definition, policies, replacesWaiting: withAnyInput }, () => true, mayDecide);
-  const steps = (waiting.steps ?? []).map((step) => (step.findProposer ? step : countingApprovals(step)));
+  const steps = (waiting.steps ?? []).map((step) =>
+    step.findProposer ? keepingReason(step) : countingApprovals(step),
+  );
   return { ...waiting, steps };
 }

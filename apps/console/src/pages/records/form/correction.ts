@@ -25,6 +25,7 @@ const source = `
       ${statementFields}
       correction { ${statementFields} }
       phase
+      proposals { changes { field after { subject { id } } } }
       parts { enterprise { id name } answer objection }
     }
   }
@@ -35,11 +36,15 @@ const document = graphql(source, [earlierPaperFields]);
 export async function loadCorrected(visit: MemberVisit, id: string) {
   const { recordedAction } = await visit.query(document, { id });
   if (!recordedAction) return undefined;
-  const { correction, phase, parts, ...ownStatement } = recordedAction;
+  const { correction, phase, parts, proposals, ...ownStatement } = recordedAction;
   const statement = correction ?? ownStatement;
   const objections = phase === 'RECORDED' ? parts.filter(({ answer }) => answer === 'OBJECTED') : [];
   const version = hash('sha256', JSON.stringify([statement, objections, phase === 'WITHDRAWN']), 'hex').slice(0, 12);
-  return { ...statement, id, objections, version };
+  const upheldIds = proposals
+    .flatMap(({ changes }) => changes ?? [])
+    .filter(({ field }) => field === 'upholds')
+    .flatMap(({ after }) => after.flatMap(({ subject }) => subject?.id ?? []));
+  return { ...statement, id, objections, upheldIds, version };
 }
 export type Corrected = NonNullable<Awaited<ReturnType<typeof loadCorrected>>>;
 
@@ -64,6 +69,7 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
   const form = toForm(Object.entries(fields).map(([name, text]) => [name, text ?? '']));
   for (const name of ['amount', 'costs', 'tax', 'grant', 'priceAlone'] as const)
     form.set(`${name}.amount`, figure(record[name]?.amount));
+  for (const id of record.upheldIds) form.append('upholds', id);
   const rows = record.rows.map((row) => ({
     enterpriseId: row.enterprise?.id ?? '',
     name: '',

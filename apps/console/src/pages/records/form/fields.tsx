@@ -70,12 +70,17 @@ export function Papers({ kind, corrected }: PartProps) {
       <h2>{t('recorded.form.papers')}</h2>
       <small>{t('recorded.form.proof', { kind })}</small>
       <div class="inline">
-        <EarlierPaper of={corrected?.evidence} label={t('recorded.form.evidence')} />
+        <EarlierPaper
+          of={corrected?.evidence}
+          label={t('recorded.form.evidence')}
+          removal={t('recorded.form.removeBill')}
+        />
         <Input name="reference" label={t('common.invoiceNumber')} maxLength={longestName} />
       </div>
       <div class="inline">
         <EarlierPaper
           name="comparisonEvidence"
+          removal={t('recorded.form.removeComparison')}
           of={corrected?.comparisonEvidence}
           label={t('recorded.form.comparisonEvidence', { kind })}
         />

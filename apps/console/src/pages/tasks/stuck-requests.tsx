@@ -1,0 +1,76 @@
+// The requests that are no officer's task: nobody can approve them, or they wait for a member's contact person.
+import { graphql, type ResultRow } from '../../api/graphql';
+import { RowMenu, Task } from '../../components';
+import { RejectForm } from '../../parts/approvals/decisions';
+import { joinWithCommas } from '../../texts/join';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query OpenRequests($first: Int!, $aboutRecords: Boolean!) {
+    proposals(first: $first, statuses: [OPEN], aboutRecords: $aboutRecords) {
+      id
+      kind
+      noApprover
+      mayReject
+      waitsFor {
+        id
+        name
+      }
+      enterprise {
+        name
+      }
+      recordedAction {
+        id
+        title
+      }
+    }
+  }
+`);
+type OpenRequest = ResultRow<typeof document, 'proposals'>;
+
+interface OfficersTask {
+  readonly subject: { readonly id: string } | null;
+  readonly persons: readonly { readonly id: string }[];
+}
+
+const mostChecked = 50;
+const maxNamedApprovers = 5;
+
+/** Records are loaded apart, so that an imported list hides no other request. */
+export async function loadStuckRequests({ query, who }: MemberVisit, tasks: readonly OfficersTask[]) {
+  const load = async (aboutRecords: boolean) =>
+    (await query(document, { first: mostChecked, aboutRecords })).proposals ?? [];
+  const lists = [await load(false), await load(true)];
+  const subjectIds = new Set(tasks.map(({ subject }) => subject?.id));
+  const officerIds = new Set(tasks.flatMap(({ persons }) => persons.map(({ id }) => id)));
+  const requests = lists.flat().filter(({ id, noApprover, waitsFor, recordedAction }) => {
+    if (noApprover) return true;
+    // An officer's tasks name only the first records of a long list.
+    const hasTask = (person: { readonly id: string }) =>
+      person.id === who.me?.person?.id || (recordedAction ? officerIds : subjectIds).has(person.id);
+    return waitsFor.length > 0 && !subjectIds.has(id) && !waitsFor.some(hasTask);
+  });
+  return { requests, mayHaveMore: lists.some((list) => list.length === mostChecked) };
+}
+
+/** Says whom a request waits for, or that nobody can approve it. In that case, the viewer may be able to reject it. */
+export function StuckRequest({ request }: { readonly request: OpenRequest }) {
+  const { t, linkTo } = useMemberVisit();
+  const { id, kind, enterprise, noApprover, mayReject, waitsFor, recordedAction: record } = request;
+  const approvers = waitsFor.slice(0, maxNamedApprovers).map(({ name }) => name);
+  const title = record?.title ?? joinWithCommas(enterprise?.name, t(`approval.question.${kind}`));
+  const note = noApprover ? t('frame.noApprover') : t('tasks.approvers', { names: joinWithCommas(...approvers) });
+  return (
+    <Task
+      title={title}
+      {...(record && { href: linkTo('recorded', record.id) })}
+      note={note}
+      icon={noApprover ? 'warning' : 'clock'}
+      tone={noApprover ? 'bad' : 'wait'}
+    >
+      <RowMenu about={title}>
+        {noApprover && mayReject && <RejectForm id={id} title={t('decision.rejectRequest')} />}
+      </RowMenu>
+    </Task>
+  );
+}

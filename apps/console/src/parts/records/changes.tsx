@@ -1,0 +1,55 @@
+// Arranges what a request about a record changes, so that its approver can read it beside the bill.
+import { isEqual, partition, sortBy } from 'es-toolkit';
+import { uses } from '../../components/shell/sections';
+import type { MemberVisit } from '../../visit';
+import type { Change } from '../approvals/change-words';
+import { Changes } from '../approvals/changes';
+import type { Proposal } from '../approvals/proposal';
+
+/** The order in which one reads a bill. Other fields come last. */
+const fieldOrder =
+  `reason upholds title kind happenedAt supplierId partyName partyMemberId machineId reference amount costs
+  tax grant total settlement unit priceOfOthers priceAlone unitPriceAlone comparedAt saved proof`.split(/\s+/);
+
+/** Orders the changes, and leaves out those that the heading states or that go without saying. */
+export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {
+  const obvious = ['command', 'title', !uses(visit, 'clusters') && 'clusterId'];
+  const changes = request.changes?.filter(
+    ({ field, before, after }) => !obvious.includes(field) || (before.length > 0 && !isEqual(before, after)),
+  );
+  if (!changes) return request;
+  const placeOf = (field: string) => (fieldOrder.includes(field) ? fieldOrder.indexOf(field) : fieldOrder.length);
+  return { ...request, changes: sortBy(changes, [({ field }) => placeOf(field)]) };
+}
+
+const fold = (title: string, changes: Change[]) =>
+  changes.length > 0 && (
+    <details>
+      <summary>{title}</summary>
+      <Changes of={{ changes }} />
+    </details>
+  );
+
+/** Leaves the single figures in the proposal, and puts the tables and the unchanged figures below them. */
+export function arrangeChanges(visit: MemberVisit, request: Proposal) {
+  const { changes } = withOrderedChanges(visit, request);
+  if (!changes) return { proposal: request };
+  const has = (name: string) => changes.some(({ field }) => field === name);
+  const [lists, figures] = partition(changes, ({ field }) => ['members', 'rows', 'postings'].includes(field));
+  // New papers are checked against all figures, and so are the rows that a delegate approves.
+  const needsAll = has('hasOtherPapers') || has('priceOfOthers');
+  const [unchanged, changed] = partition(
+    figures,
+    ({ before, after }) => !needsAll && before.length > 0 && isEqual(before, after),
+  );
+  // A third table about the same members is folded.
+  const [enteredRows, tables] = partition(lists, ({ field }) => field === 'rows' && has('postings'));
+  const below = (
+    <>
+      {fold(visit.t('recorded.page.unchanged'), unchanged)}
+      <Changes of={{ changes: tables }} />
+      {fold(visit.t('change.field.rows'), enteredRows)}
+    </>
+  );
+  return { proposal: { ...request, changes: changed }, below };
+}
