@@ -32,8 +32,9 @@ test('Two officers enter last year from a spreadsheet', async () => {
     const forms = jest.spyOn(HttpPage.prototype, 'submit');
     afterTest(async () => forms.mockRestore());
     await preview([headings, ...lastYear]);
+    expect(await coordinator.locator('tfoot').innerText()).toMatch(/5,880\.00.*1,470\.00/s);
     await press(coordinator, 'Send 30 actions for approval');
-    await coordinator.getByText('30 actions are entered.').waitFor();
+    await coordinator.getByText('Your list of 30 actions is entered.').waitFor();
     await openTask(treasurer, 'Approve 30 past actions');
     await treasurer.getByRole('button', { name: /^Approve/ }).click();
     expect(forms).toHaveBeenCalledTimes(3);
@@ -58,7 +59,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
       first.replace('1.10.2025', '20.10.2015'),
     ];
     await preview([headings.replace('Presser 1', 'Preser 1'), ...rows]);
-    await coordinator.getByLabel('Whose figures are in column I').selectOption('Presser 1');
+    await coordinator.getByLabel('What is in column I').selectOption('Presser 1');
     await press(coordinator, 'Update preview');
     await coordinator.getByText('The action that begins in this row can’t be recorded.').waitFor();
     await coordinator.getByText('May be the same as “Seed 3”').waitFor();
@@ -69,7 +70,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
     await coordinator.getByLabel('Send the list’s figures').check();
     await press(coordinator, 'Update preview');
     await press(coordinator, 'Send 2 actions for approval');
-    await coordinator.getByText('2 actions are entered.').waitFor();
+    await coordinator.getByText('Your list of 2 actions is entered.').waitFor();
   });
 
   await step('a list with months, tax and no kind is sent from its first preview', async () => {
@@ -81,6 +82,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
     await preview([...lines, 'March;Lids;Glassworks;A7;Presser 1;50;10;60']);
     await coordinator.getByText('If these are other goods on the same invoice, clear the number').waitFor();
     await preview(lines);
+    await coordinator.getByText('No action has a saving.').waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);
     await press(coordinator, 'Send 1 action for approval');
     await caughtUp(server);
@@ -92,6 +94,18 @@ test('Two officers enter last year from a spreadsheet', async () => {
       tax: { amount: '40.00' },
       total: { amount: '240.00' },
     });
+  });
+
+  await step('an unknown column becomes the shop price by one answer', async () => {
+    await preview([
+      headings.replace('Shop price', 'In town'),
+      '14.9.2025;Purchase;Salt;Saltworks;kg;8.00;10.00;7;;;;;',
+    ]);
+    await coordinator.getByLabel('What is in column G').selectOption('Price alone per unit');
+    await press(coordinator, 'Update preview');
+    expect(await coordinator.locator('tfoot').innerText()).toMatch(/56\.00.*14\.00/s);
+    await press(coordinator, 'Send 1 action for approval');
+    await coordinator.getByText('Your list of 1 action is entered.').waitFor();
   });
 
   await step('the template of each language is read without a question', async () => {

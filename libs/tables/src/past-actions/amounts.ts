@@ -1,8 +1,9 @@
 // Calculates the amounts of one action from the figures that its rows state, and checks them against each other.
 import { Decimal } from 'decimal.js';
+import { unlessUnanswered } from '../list/report';
 import { chooseSize, withComparison } from './comparison';
 import { addUp, isAbout, largestFigure, multiply, sumOf } from './figures';
-import type { FigureMeaning, Figures, ListedAction, Part, ReadLine } from './meanings';
+import type { FigureMeaning, Figures, Line, ListedAction, Part, ReadLine } from './meanings';
 import { addUpByMember } from './repeats';
 import type { Stated } from './scope';
 
@@ -12,6 +13,13 @@ type Amounts = Pick<ListedAction, 'amount' | 'costs' | 'tax' | 'grant' | 'priceA
 const signedCosts = ({ value }: ReadLine, { costs }: Figures) =>
   addUp([costs]).times(value.head.kind === 'SALE' ? -1 : 1);
 
+const hasCostsInTotal = (line: Line): boolean => line.ask('TOTAL_WITH_COSTS', ['YES', 'NO'], 'total') === 'YES';
+
+/** Asks together with the questions about names and kinds, which saves the person a preview. */
+export function askEarlyAboutTotal(line: Line, { total, costs, amount, price }: Figures): void {
+  if (total && costs && !amount && !price) unlessUnanswered(() => hasCostsInTotal(line));
+}
+
 /** Returns the amount without freight that a column "Total" gives. */
 function amountInTotal(first: ReadLine, figures: Figures): string | undefined {
   const { total, costs } = figures;
@@ -19,7 +27,7 @@ function amountInTotal(first: ReadLine, figures: Figures): string | undefined {
   const withoutCosts = new Decimal(total).minus(signedCosts(first, figures)).toFixed();
   const byPrice = multiply(figures.price, figures.quantity);
   if (byPrice === total || byPrice === withoutCosts) return byPrice;
-  return first.ask('TOTAL_WITH_COSTS', ['YES', 'NO'], 'total') === 'YES' ? withoutCosts : total;
+  return hasCostsInTotal(first) ? withoutCosts : total;
 }
 
 /** Gives each part the amounts that follow from its own figures. */

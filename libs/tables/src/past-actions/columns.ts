@@ -1,6 +1,7 @@
 // Settles the columns of a list of past actions. A member's name outweighs any other meaning of a heading.
 import { omit, range } from 'es-toolkit';
 import { textIn } from '../cell';
+import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
 import type { Columns } from '../headings';
 import { pricedPer } from '../price-list/words';
@@ -28,7 +29,7 @@ export const isPerUnit = (heading: string): boolean =>
 /** Corrects a meaning by the unit in its heading: "Cost/kg" is a price, and "Total kg" is a quantity. */
 function refine(meaning: Meaning, heading: string): Meaning {
   if (!findUnit(heading)) return meaning;
-  if (!pricedPer.test(heading)) return meaning === 'total' || meaning === 'amount' ? 'quantity' : meaning;
+  if (!pricedPer.test(heading)) return ['total', 'amount', 'costs'].includes(meaning) ? 'quantity' : meaning;
   if (meaning === 'alone') return 'priceAlone';
   if (['costs', 'saved', 'tax'].includes(meaning)) return 'share';
   return meaning === 'amount' || meaning === 'quantity' ? 'price' : meaning;
@@ -57,6 +58,12 @@ function noteTurnedTable(table: Table, { members }: PastActionsKnown): void {
   if (namesMembers && !table.prefix) table.report.note('ACTIONS_IN_COLUMNS');
 }
 
+const hasOnlyWordsOrDays = (table: Table, index: number): boolean =>
+  table.isFilled(index) &&
+  table
+    .cells(index)
+    .every((cell) => !/\p{N}/u.test(`${cell}`) || (/[-/\p{L}]/u.test(`${cell}`) && writtenDay(`${cell}`)));
+
 export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> {
   const split = headingSplitter(table, known);
   const indexes = range(table.heading.cells.length);
@@ -83,13 +90,8 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     if (isDoubtful && meaning !== 'date' && hasFigures(index)) return 'share';
     // "Goods" can name the goods, or be their cost.
     if (meaning === 'title' && table.hasMostly(index, isFigure)) return 'share';
-    // "Paid" and "VAT" can also say yes or no.
-    if (
-      (meaning === 'amount' || meaning === 'tax') &&
-      table.isFilled(index) &&
-      !/\p{N}/u.test(table.cells(index).join(''))
-    )
-      return undefined;
+    // "Paid", "VAT" and "Delivery" can also have a yes, a no or a date.
+    if (['amount', 'tax', 'costs'].includes(meaning) && hasOnlyWordsOrDays(table, index)) return undefined;
     if (meaning === 'member' && namedColumns.size > 0) return table.columns.title ? undefined : 'title';
     return refine(meaning, table.headingOf(index));
   };

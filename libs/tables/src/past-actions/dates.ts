@@ -51,7 +51,8 @@ const fillYears = (lines: readonly Line[]) =>
 
 /** Returns the function that gives a line's date as it is written, with what it takes from the lines above. */
 export function writtenDateFinder(lines: readonly Line[]) {
-  const [dates, years] = [fillDates(lines), fillYears(lines)];
+  const dates = fillDates(lines);
+  const years = fillYears(lines);
   return (line: Line): string => `${dates.get(line)} ${years.get(line)}`;
 }
 

@@ -26,6 +26,7 @@ import { findFirstLines, memberRowReader } from './member-rows';
 import { partyReader } from './names';
 import { findTotals } from './totals';
 import { joinUnitRow } from './unit-row';
+import { settleUnknownColumns } from './unknown-columns';
 import { keepActionsWhole } from './whole-actions';
 
 /** `figures` counts the filled cells in the members' columns. */
@@ -75,6 +76,7 @@ function rowReader(table: Table, known: PastActionsKnown): (line: Line) => Actio
     table.report.fail('TOO_MANY_ACTIONS', pastActionLimits);
     return () => undefined;
   }
+  const memberColumns = settleUnknownColumns(table, known);
   const hasMemberRows = table.has('member');
   const allLines = sortBy([...table.lines, ...table.leftOut], ['row']);
   const totals = findTotals(table, allLines);
@@ -84,7 +86,9 @@ function rowReader(table: Table, known: PastActionsKnown): (line: Line) => Actio
   const incompleteLines = keepActionsWhole(table, [...entries], firstLines);
   const unstated = (['costs', 'tax'] as const).filter((meaning) => !lines.some((line) => line.text(meaning)));
   const readHead = headReader(table, lines, known);
-  const readFigures = hasMemberRows ? memberRowReader(table, known, firstLines) : memberColumnsReader(table, known);
+  const readFigures = hasMemberRows
+    ? memberRowReader(table, known, firstLines)
+    : memberColumnsReader(table, known, memberColumns);
   return (line) => {
     const onlyInTotal = unstated.find((meaning) => /[1-9]/.test(line.text(meaning)));
     if (onlyInTotal) throw line.refuse('ONLY_IN_TOTAL', onlyInTotal);

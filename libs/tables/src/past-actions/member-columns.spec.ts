@@ -9,6 +9,10 @@ describe('A list with a column for each member', () => {
     ['Amount;Alder;Cedar;Total kg', '8;3;1;4', '8+: Alder 3//, Cedar 1//'],
     ['Price;Alder;Cedar;Total', '2;3;1;8', '8+: Alder 3//, Cedar 1//'],
     ['Price;Alder (kg);Cedar (kg);Total', '2;3;1;4', '8+: Alder 3//, Cedar 1//'],
+    ['Total;Alder;Cedar;Total qty', '4;3;1;4', '4+: Alder 3//, Cedar 1//'],
+    ['Total;Alder kg;Cedar kg', '€4.00;3;1', '4+: Alder 3//, Cedar 1//'],
+    ['Amount;Delivery;Alder kg', '8;2;3', '8+2: Alder 3//'],
+    ['Amount;Delivery;Alder kg', '8;2025-11-20;3', '8+: Alder 3//'],
     ['Alder;Cedar;Alone', '6 €;2 €;10', '+: Alder /6/7.5, Cedar /2/2.5'],
     ['Alder kg;Alder €;Cedar kg;Cedar EUR', '3;6;1;2', '+: Alder 3/6/, Cedar 1/2/'],
     ['Amount;Freight;Alder €;Cedar €', '8;4;9;3', '+: Alder /9/, Cedar /3/'],
@@ -25,10 +29,16 @@ describe('A list with a column for each member', () => {
     ['TOTAL_WITH_COSTS', 'YES', list('Total;Freight;Alder kg', '10;2;3'), '8+2: Alder 3//'],
     ['MEMBER_COLUMN:F savings group', 'Cedar', list('Amount;Alder;Savings Group', '4;3;1'), '+: Alder /3/, Cedar /1/'],
     ['MEMBER_COLUMN:F oak', 'OUTSIDER', list('Amount;Alder kg;Oak kg', '8;3;1'), '6+: Alder 3//'],
+    ['MEMBER_COLUMN:E lorry', 'costs', list('Amount;Lorry;Alder kg', '8;5 €;3'), '8+5: Alder 3//'],
     ['MEMBER_COLUMN:E', 'IGNORE', list('Amount;;Alder kg', '8;5 kg;3'), '8+: Alder 3//'],
   ])('asks %s, and follows the answer %s', async (question, answer, text, figures) => {
     expect(await read(text)).toMatchObject({ open: [question], actions: [] });
     expect(await read(text, { [question]: answer })).toMatchObject({ figures: [figures], open: [] });
+  });
+
+  it('asks about the freight in a total together with a name', async () => {
+    const { open } = await read(list('Total paid;Delivery;Normal price;Ceder;Total qty', '€8;2;4;3;3'));
+    expect(open).toEqual(['MEMBER_COLUMN:G ceder', 'TOTAL_WITH_COSTS']);
   });
 
   it('asks about names, dates, kinds and cells at once, and for the kind of each title on request', async () => {

@@ -1,28 +1,25 @@
 // Reads the figures of a list that has a row for each action and a column for each member.
 import { compact, memoize, once, uniqBy } from 'es-toolkit';
-import { columnName } from '../choices';
-import { Unanswered, unlessUnanswered } from '../list/report';
+import { writtenFigure } from '../figure';
+import { Unanswered } from '../list/report';
 import { isTotalWord } from '../list/totals';
 import { namesOtherCurrency } from '../units';
-import { headingSplitter } from './columns';
-import { addUp, FigureCells, findUnit, isAbout, isBlank, isMeasure, isOwnCurrency } from './figures';
+import { askEarlyAboutTotal } from './amounts';
+import { addUp, FigureCells, findUnit, isAbout, isMeasure, isOwnCurrency } from './figures';
 import type { ActionLine, Figures, Line, Part, PastActionsKnown, Table } from './meanings';
-import { memberReader } from './names';
 import { forSheet } from './subjects';
 import { isTick, saysNo, toEqualShares } from './ticks';
+import type { MemberColumn } from './unknown-columns';
 
 type Content = 'quantity' | 'amount';
 
-/** Lists the filled columns of participants. A column has no `owner` while the question about its name is open. */
-function listMemberColumns(table: Table, known: PastActionsKnown) {
-  const readMember = memberReader(known, table.report);
-  const split = headingSplitter(table, known);
-  return (table.columns.share ?? []).flatMap((index) => {
-    if (table.cells(index).every((cell) => isBlank(`${cell}`))) return [];
-    const { name, measure } = split(index);
-    const owner = unlessUnanswered(() => readMember(name, columnName(index)));
-    return owner === 'IGNORE' ? [] : { index, measure, owner };
-  });
+/** A bare "Total" may add up quantities. "Total cost", a currency or another column of quantities rules that out. */
+function hasMoneyTotal(table: Table, currency: string): boolean {
+  const heading = table.headingFor('total');
+  const hasCurrency = (text: string) => isOwnCurrency(writtenFigure(text)?.words ?? '', currency);
+  return (
+    !isTotalWord(heading) || /\p{Sc}/u.test(heading) || table.has('quantity') || table.hasMostly('total', hasCurrency)
+  );
 }
 
 /** Returns what the members' cells of a row contain, if their sum proves it. */
@@ -39,13 +36,11 @@ function proveContent(values: readonly string[], figures: Figures, hasUnit: bool
     : undefined;
 }
 
-export function memberColumnsReader(table: Table, known: PastActionsKnown) {
+export function memberColumnsReader(table: Table, known: PastActionsKnown, columns: readonly MemberColumn[]) {
   const { currency, decimals, isPreview } = known;
   const figureCells = new FigureCells(table, known);
-  const columns = listMemberColumns(table, known);
   const hasUnits = once(() => table.has('unit') || findUnit(table.headingFor('price')));
-  // A bare "Total" may add up quantities, but "Total cost" and "Total €" can't.
-  const isTotalMoney = !isTotalWord(table.headingFor('total')) || /\p{Sc}/u.test(table.headingFor('total'));
+  const isTotalMoney = hasMoneyTotal(table, currency);
 
   /** Quantities are proposed for a list with units. A row whose cells add up to its cost gets a question of its own. */
   function askForContent(line: Line, values: readonly string[], { amount, total, price, costs }: Figures): Content {
@@ -75,6 +70,7 @@ export function memberColumnsReader(table: Table, known: PastActionsKnown) {
       const figure = figureCells.read(line, column.index);
       return figure ? { ...column, value: figure.value, words: figure.words || column.measure } : [];
     });
+    askEarlyAboutTotal(line, figures);
     const values = cells.map(({ value }) => value);
     const proof = isTotalMoney ? { amount: figures.total, ...figures } : figures;
     const findContent = once(
@@ -92,7 +88,7 @@ export function memberColumnsReader(table: Table, known: PastActionsKnown) {
       parts.set(key, { ...parts.get(key), memberId, [content]: value });
     }
     return {
-      whole: withoutSumOfQuantities(figures, [...parts.values()]),
+      whole: isTotalMoney ? figures : withoutSumOfQuantities(figures, [...parts.values()]),
       parts: [...parts.values()],
       units: compact(units),
     };

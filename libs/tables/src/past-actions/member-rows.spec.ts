@@ -62,6 +62,7 @@ describe('A list with a row for each member and action', () => {
     ['TAX_IN_AMOUNTS', 'YES', list('Amount;Alone;VAT %', 'Alder;12;18;20'), '+: Alder /10/15'],
     ['TAX_IN_AMOUNTS', 'NO', list('Amount;VAT', 'Alder;200;40'), '+: Alder /200/'],
     ['TAX_FIGURES', 'RATES', list('kg;Price;VAT;Total', 'Alder;5;2;20;12'), '10+: Alder 5//'],
+    ['UNUSED_FIGURES:F', 'alone', list('Amount;In town', 'Alder;3;4'), '+: Alder /3/4'],
     ['DECIMAL_MARK', 'COMMA', list('kg;Amount', 'Alder;1.250;30'), '+: Alder 1250/30/'],
   ])('asks %s, and follows the answer %s', async (question, answer, text, figures) => {
     expect((await read(text)).open).toEqual([question]);

@@ -1,6 +1,6 @@
 // Reads a list that has a row for each member and action. The cells about the action may stand only in its first row.
 import { memoize, omit } from 'es-toolkit';
-import { columnName } from '../choices';
+import { askEarlyAboutTotal } from './amounts';
 import { FigureCells, isBlank, isDitto } from './figures';
 import { headMeanings, type ActionLine, type Line, type PastActionsKnown, type Table } from './meanings';
 import { memberReader, nameFinder } from './names';
@@ -30,12 +30,9 @@ export function memberRowReader(table: Table, known: PastActionsKnown, firstLine
   const namesSeveral = memoize(
     (text: string) => !isMember(text) && text.split(/[,;/&+]| (?:and|et|y) /).filter(isMember).length > 1,
   );
-  for (const index of table.columns.share ?? []) {
-    const column = table.prefix + columnName(index);
-    table.report.ask(`UNUSED_FIGURES:${column}`, ['IGNORE'], { column, text: table.headingOf(index) });
-  }
   return (line: Line): Omit<ActionLine, 'head'> => {
     const { figures, units } = figureCells.readAll(line);
+    askEarlyAboutTotal(line, figures);
     const name = line.text('member');
     if (isBlank(name)) {
       // A row of its own can stand above the members' rows, with the figures of the whole action.

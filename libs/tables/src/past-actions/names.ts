@@ -80,13 +80,17 @@ function askForParty<Option extends string>(report: Report, question: NameQuesti
 
 /**
  * Returns the function that reads a member's name, in a cell or in the heading of a column. The person may answer that
- * it is an outsider who took part, or that its figures are to be ignored.
+ * it is an outsider who took part, that its figures are to be ignored, or that they are one of the `fields`.
  */
-export function memberReader({ members, isPreview }: PastActionsKnown, report: Report) {
+export function memberReader<Field extends string = never>(
+  { members, isPreview }: PastActionsKnown,
+  report: Report,
+  fields: readonly Field[] = [],
+) {
   const findMembers = nameFinder(members);
   const rank = likenessRanker(members);
   const findInAnyOrder = nameFinder(members.map(({ id, name }) => ({ id, name: name && sortWords(name) })));
-  return (text: string, column = ''): { readonly memberId: string | undefined } | 'IGNORE' => {
+  return (text: string, column = ''): { readonly memberId: string | undefined } | Field | 'IGNORE' => {
     const namesakes = findMembers(text);
     if (namesakes.length === 1) return { memberId: namesakes[0]?.id };
     const code = column ? `MEMBER_COLUMN:${column} ${toSubject(text)}`.trim() : `MEMBER:${toSubject(text)}`;
@@ -95,9 +99,13 @@ export function memberReader({ members, isPreview }: PastActionsKnown, report: R
     // "Kebede Abebe" can be another person than "Abebe Kebede", so the same words in another order are only proposed.
     const [likely, namesake] = isPreview ? findInAnyOrder(sortWords(text)) : [];
     const proposed = namesake ? undefined : likely;
-    const answer = askForParty(report, { code, values, listCandidates, proposed }, ['OUTSIDER', 'IGNORE']);
-    if (answer === 'IGNORE') return answer;
-    return { memberId: answer === 'OUTSIDER' ? undefined : answer.id };
+    const answer = askForParty<Field | 'OUTSIDER' | 'IGNORE'>(report, { code, values, listCandidates, proposed }, [
+      ...fields,
+      'OUTSIDER',
+      'IGNORE',
+    ]);
+    if (typeof answer !== 'string') return { memberId: answer.id };
+    return answer === 'OUTSIDER' ? { memberId: undefined } : answer;
   };
 }
 

@@ -16,7 +16,8 @@ function hasOnlyUnits(cells: readonly Cell[]): boolean {
 /** Writes the units into the headings, as in "Alder (kg)", and empties their own row. */
 export function joinUnitRow(rows: Rows): Rows {
   const index = rows.slice(0, searchedRows).findIndex(hasOnlyUnits);
-  const [headings, units] = [rows[index - 1], rows[index]];
+  const headings = rows[index - 1];
+  const units = rows[index];
   // A prepared row below the last action can have only units too.
   const isFigureOrDate = (cell: Cell) => /^\d/.test(`${cell}`);
   if (!headings || !units || headings.some(isFigureOrDate)) return rows;

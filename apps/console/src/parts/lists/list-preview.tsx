@@ -94,7 +94,7 @@ export function ListPreview<Value>({
   const showsAllRowsFirst = isShort && !asksInRows && !overview;
   const allRows = (
     <Rows
-      group="TAKEN"
+      group={overview ? 'READ' : 'TAKEN'}
       rows={rowsToImport}
       showsCells={isShort}
       columns={columns}

@@ -15,7 +15,7 @@ const mostRadioButtons = 6;
  * Shows the questions about a list as a whole. Those about a column, the encoding, the sheet or the heading row have
  * their fields elsewhere in the preview.
  */
-export function Questions({ of: { questions, said, rows } }: { readonly of: LoadedList<unknown> }) {
+export function Questions({ of: { questions, said, rows, kind } }: { readonly of: LoadedList<unknown> }) {
   const { t } = useVisit();
   const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
   if (generalQuestions.length === 0) return null;
@@ -24,6 +24,7 @@ export function Questions({ of: { questions, said, rows } }: { readonly of: Load
       {sortBy(generalQuestions, ['code']).map((question) => (
         <QuestionField
           {...question}
+          listName={kind.name}
           answer={said[`answer.${question.code}`]}
           row={rows.find(({ place }) => place === question.values['row'])}
         />
@@ -42,14 +43,17 @@ function QuestionField({
   options,
   answer,
   row,
-}: Question & { readonly row: ListRow<unknown> | undefined }) {
+  listName,
+}: Question & { readonly row: ListRow<unknown> | undefined; readonly listName: string }) {
   const { t } = useVisit();
   const [kind = '', subject = ''] = code.split(':');
   const labels = options.map(
     (option) =>
       [
         option,
-        t.optional(`list.answers.${kind}.${option}`, values) ?? `${values[`label.${option}`] ?? option}`,
+        t.optional(`list.answers.${kind}.${option}`, values) ??
+          t.optional(`list.meanings.${listName}.${option}`) ??
+          `${values[`label.${option}`] ?? option}`,
       ] as const,
   );
   // Until an option is chosen, the hint shows the whole row that the question is about.

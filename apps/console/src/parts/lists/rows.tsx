@@ -9,7 +9,7 @@ import { ListField, remarkTexts, UpdateButton } from './fields';
 import type { Said } from './said';
 
 interface Props<PreviewRow> extends Pick<CardProps, 'action' | 'note' | 'count'> {
-  readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'ACTIONS' | 'TAKEN' | 'OTHER';
+  readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'ACTIONS' | 'TAKEN' | 'READ' | 'OTHER';
   readonly rows: readonly PreviewRow[];
   /** Without columns, each row is shown as the file has it. */
   readonly columns?: TableColumns<PreviewRow>;
@@ -21,6 +21,8 @@ interface Props<PreviewRow> extends Pick<CardProps, 'action' | 'note' | 'count'>
 
 /** On a page with more rows than this, a row without doubts gets its inputs only on request. */
 const mostRowsWithInputs = 100;
+/** With more rows than this, the inputs of wrong rows are folded too. */
+const mostUnfoldedRows = 10;
 const mostEditableCells = 100;
 const mostDescribedCells = 30;
 const longestHeading = 60;
@@ -83,7 +85,7 @@ export function Rows<PreviewRow extends ListRow<unknown>>(
     <>
       {showsCells && <OwnCells row={row} />}
       {hasInputs(row) ? (
-        <Correction row={row} said={said} constants={constants} />
+        <Correction isOneOfMany={props.rows.length > mostUnfoldedRows} row={row} said={said} constants={constants} />
       ) : (
         <details class="edit">
           <summary>{t('list.editRow', { row: row.place })}</summary>
@@ -163,13 +165,13 @@ function CellInputs({ row, said, constants = {} }: CorrectionProps) {
 }
 
 /** Shows the remarks on a row, and the inputs that correct it or leave it out. */
-function Correction({ row, said, constants }: CorrectionProps) {
+function Correction({ row, said, constants, isOneOfMany }: CorrectionProps & { readonly isOneOfMany: boolean }) {
   const { t } = useVisit();
   const { place, status, used, original } = row;
   // A waiting row depends on a question above the rows. Until that is answered, it has no remarks and no "leave out".
   const isWaiting = status === 'WAITING';
   const remarks = isWaiting ? [] : row.remarks;
-  const isUnfolded = place === said.edit || status === 'WRONG' || status === 'LEFT_OUT';
+  const isUnfolded = place === said.edit || (status === 'WRONG' && !isOneOfMany) || status === 'LEFT_OUT';
   return (
     <>
       {remarkTexts(t, remarks).map((text) => (

@@ -4,7 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { chunk } from 'es-toolkit';
 import { objectSchema, RecordJointAction, refusal, roundRefusal as listRefusal } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { inputRefusal, inputRefusals, optional, type Refusal } from '@jointly/kernel';
+import { inputRefusal, inputRefusals, optional, type JsonObject, type Refusal } from '@jointly/kernel';
 import { pastActionLimits, UnreadableTable, type Question, type Remark } from '@jointly/tables';
 import { defineMutation } from '../../../core/commands/define-mutation';
 import { inParallel } from '../../../core/commands/each';
@@ -79,7 +79,7 @@ const checkedActions = defineQuery({
 
 /** The plan has made the server's checks of `recordJointAction`, and each approval makes them again. */
 async function importActions(work: MutationContext, list: SentList): Promise<Outcome | undefined> {
-  const malformedFields = inputRefusals(input, list);
+  const malformedFields = inputRefusals(input, list as JsonObject);
   if (malformedFields.length > 0) throw new MalformedCommand(malformedFields);
   let lastOutcome: Outcome | undefined;
   for (const actions of chunk(await work.ask(checkedActions, list), actionsAtOnce)) {

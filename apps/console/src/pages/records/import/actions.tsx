@@ -1,6 +1,7 @@
 // The actions in the preview of a spreadsheet, with what the import does with each.
 import { sortBy } from 'es-toolkit';
 import type { TableColumns } from '../../../components';
+import { sumValues } from '../../../components/table/columns';
 import { ListField, UpdateButton } from '../../../parts/lists/fields';
 import { PagedRows } from '../../../parts/lists/rows';
 import { joinWithDots } from '../../../texts/join';
@@ -63,6 +64,8 @@ export function Actions({ list, actions }: Preview) {
     actions.filter(({ refusal }) => !refusal),
     [rank],
   );
+  // The sums are for all pages, so that they can be compared with the list's own.
+  const addUp = (field: 'total' | 'saved') => sumValues(rows.map((action) => action[field]));
   const columns: TableColumns<PlannedAction> = {
     title: {
       label: t('list.meanings.pastActions.title'),
@@ -71,8 +74,8 @@ export function Actions({ list, actions }: Preview) {
     },
     day: { label: t('list.meanings.pastActions.date'), day: 'happenedAt', place: 'brief' },
     members: { label: t('common.members'), value: 'memberCount', place: 'brief' },
-    total: { label: t('list.meanings.pastActions.total'), value: 'total', place: 'key' },
-    saved: { label: t('recorded.import.saved'), value: 'saved', place: 'brief' },
+    total: { label: t('list.meanings.pastActions.total'), value: 'total', place: 'key', total: addUp('total') },
+    saved: { label: t('recorded.import.saved'), value: 'saved', place: 'brief', total: addUp('saved') },
     remarks: rows.some(hasRemark) && {
       label: t('recorded.import.remarks'),
       place: 'full',

@@ -44,6 +44,7 @@ function ImportPreview(preview: Preview) {
   const keptCount = actions.filter(({ status, isSent }) => status !== 'NEW' && !isSent).length;
   const similarCount = actions.filter(mayRepeat).length;
   const hasOpenQuestion = actions.some(needsAnswer);
+  const showsNoSaving = count > 0 && actions.every(({ saved }) => !saved);
   const isEmpty = list.faults.length === 0 && list.rows.every(({ status }) => status === 'SKIPPED');
   return (
     <ListPreview
@@ -61,6 +62,7 @@ function ImportPreview(preview: Preview) {
       <p>{t(isEmpty ? 'recorded.import.empty' : 'recorded.import.effect')}</p>
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
+      {showsNoSaving && <Notice tone="wait">{t('recorded.import.noComparison')}</Notice>}
       {hasOpenQuestion && <Notice tone="wait">{t('recorded.import.unanswered')}</Notice>}
     </ListPreview>
   );
