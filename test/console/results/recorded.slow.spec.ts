@@ -7,6 +7,7 @@ import { signIn } from '../driver';
 import { shows } from '../kinds/mending';
 
 const papers = { evidence, comparisonEvidence: { ...evidence, sha256: 'b'.repeat(64) } };
+const emptyFigures = /\s0\.00|Kept on time|Not counted|Not invited|record in 20/;
 const lastYear = 'periodStartsAt: "2024-12-31T21:00:00Z", periodEndsAt: "2025-12-31T21:00:00Z"';
 
 test('A new group sees the results of what it did before it was founded', async () => {
@@ -33,10 +34,25 @@ test('A new group sees the results of what it did before it was founded', async 
   await step('Home offers to record, and then shows an old estimate', async () => {
     await shows(page, home, /Record what you have done together\s*Or import it from a spreadsheet/);
     await record({ happenedAt: '2024-11-14T09:00:00Z', partyName: 'North Mill' });
-    const text = await shows(page, home, /Saved so far[^]*plus 150\.00\sETB estimated[^]*3\s*of 6/);
+    const text = await shows(page, home, /Estimated saving so far\s+150\.00\sETB[^]*3\s*of 6/);
     expect(text).not.toContain('Record what you have');
     expect(text).toMatch(/If officers are members[^]*Open your first order round/);
-    await shows(member, `${home}/benefits`, /estimated saving of 75\.00[^]*Paid outside these books 255\.00/);
+    expect(text).not.toMatch(emptyFigures);
+  });
+
+  await step('every page leads with the estimate while nothing is proven', async () => {
+    const year = '?from=2024-01-01&until=2024-12-31';
+    const pages = [
+      [page, `/results${year}`, /Estimated saving\s+150\.00/],
+      [page, `/results/details${year}`, /Estimated saving\s+150\.00[^]*3 members did not take part/],
+      [member, '', /Estimated saving\s+75\.00[^]*Nothing due so far/],
+      [member, '/benefits', /estimated saving of 75\.00/],
+    ] as const;
+    for (const [viewer, path, estimate] of pages)
+      expect(await shows(viewer, home + path, estimate)).not.toMatch(emptyFigures);
+    await shows(page, `${home}/members/${members[0]!.enterpriseId}`, /Estimated saving\s+75\.00/);
+    await member.getByRole('link', { name: 'Flour' }).click();
+    await shows(member, member.url(), /Recorded afterwards[^]*75\.00[^]*Paid outside these books\s+255\.00/);
   });
 
   await step('Results has last year, with estimates by action, member, kind and month', async () => {
@@ -50,12 +66,16 @@ test('A new group sees the results of what it did before it was founded', async 
     });
     await page.goto(`${home}/results`);
     await page.getByRole('link', { name: '2025', exact: true }).click();
-    await shows(page, page.url(), /2 actions that were recorded afterwards saved 150\.00\sETB plus 60\.00/);
+    const text = await shows(page, page.url(), /Saved by acting together\s+150\.00\sETB\s+plus 60\.00/);
+    expect(text).not.toContain('210.00');
     await shows(page, page.url(), /Oil[^]*60\.00[^]*Presser 0[^]*30\.00[^]*Sale[^]*60\.00[^]*Jun\w* 2025[^]*60\.00/);
   });
 
   await step('a member sees only its own figures', async () => {
-    expect(await shows(member, `${home}/benefits`, 'Earned outside these books 255.00')).not.toMatch(/170\.00|510\.00/);
+    const list = await shows(member, `${home}/benefits`, /75\.00\sETB better off[^]*Flour[^]*Flour[^]*Oil/);
+    await member.getByRole('link', { name: 'Oil', exact: true }).click();
+    const sale = await shows(member, member.url(), /Earned outside these books\s+255\.00/);
+    expect(list + sale).not.toMatch(/170\.00|510\.00/);
     const own = await members[5]!.by.ask(
       '{ jointActions(first: 9) { nodes { results { actions } savings { basis } } } }',
     );

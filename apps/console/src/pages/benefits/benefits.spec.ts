@@ -75,6 +75,15 @@ describe('The page "Was it worth it?"', () => {
     expect(await shown(uncompared, 'benefits', 'mill')).not.toMatch(/Alone|Together/);
   });
 
+  it('leads with the estimate if nothing is proven, names the dues apart, and lists the largest first', async () => {
+    const byAction = [20, 70].map((softSaved) => resultRow('Glue', 'ORDER_ROUND', { softSaved }));
+    const member = { ...enterprise, stakes: [], results: resultRow('', '', { softSaved: 90, dues: 50 }) };
+    const estimated = visitBy([], () => ({ enterprise: member, results: { byAction } }));
+    const html = await shown(estimated, 'benefits', 'mill');
+    expect(html).toMatch(/An estimated saving of 90\.00.*Dues.*50\.00.*not deducted.*70\.00.*20\.00/);
+    expect(html).not.toMatch(/>0\.00|worse off|Not counted/);
+  });
+
   it('does not exist for somebody who may not see the member’s figures', async () => {
     expect(
       await benefits(

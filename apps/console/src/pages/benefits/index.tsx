@@ -1,18 +1,24 @@
 // "Was it worth it?": what a member saved and gained, what membership cost it, and what it owns.
 // A stake is the member's share in something that is owned jointly, such as a machine.
+import type { ComponentChildren } from 'preact';
 import { Card, Facts, LinkButton, Table } from '../../components';
 import type { Page } from '../../page';
-import { noteRecorded } from '../../parts/results/recorded';
 import { noteOpenSale } from '../../parts/results/open-sale';
 import { add, isAboveZero, isZero, negate, subtract, unlessZero, withoutSign } from '../../parts/money/amounts';
 import { realisedGain } from '../../parts/money/gain';
 import { withHeader } from '../../parts/page-content';
 import { isCompared, Unproven } from '../../parts/results/calculation';
-import { estimatedColumn } from '../../parts/results/estimate';
+import {
+  chooseSort,
+  Estimate,
+  estimatedAndProvenColumns,
+  isOnlyEstimated,
+  sortByEstimate,
+} from '../../parts/results/estimate';
 import type { Money } from '../../texts/formatter';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, useMemberVisit, type Visit } from '../../visit';
-import { actionPage, duesPage, listSettledOutside } from './sources';
+import { actionPage, duesPage } from './sources';
 import { loadBenefits, type ActionRow, type Benefits } from './query';
 
 /** `/benefits/<member>`. The bills are at `/benefits/<member>/<joint action>` and `/benefits/<member>/dues`. */
@@ -65,23 +71,36 @@ function Balance({ enterprise, total, stakes, byAction }: Benefits) {
   // `saved` includes `gained`, which is the extra income from selling together. The card shows the two apart.
   const balanceWithoutStakes = add(saved, dividends, negate(account.dues));
   const balance = add(balanceWithoutStakes, ...shares.map(({ value, paidIn }) => subtract(value, paidIn)));
-  const isOnlyEstimated = isZero(balance) && !isZero(total.softSaved);
-  const verdict = isOnlyEstimated
-    ? t('benefits.verdicts.estimated', { amount: format.money(total.softSaved) })
-    : t(`benefits.verdicts.${chooseVerdict(balance)}`, { amount: format.money(withoutSign(balance)) });
+  const changeInValue = subtract(balance, balanceWithoutStakes);
+  const isEstimate = isOnlyEstimated(total) && [gained, dividends, changeInValue].every(isZero);
+  const duesLink = <a href={linkTo('benefits', enterprise.id, 'dues')}>{t('benefits.dues')}</a>;
+  if (isEstimate) return <EstimatedBalance total={total} duesLink={duesLink} />;
   return (
-    <Card title={verdict}>
+    <Card title={t(`benefits.verdicts.${chooseVerdict(balance)}`, { amount: format.money(withoutSign(balance)) })}>
       <Facts
         of={[
           [t('benefits.saved'), subtract(saved, gained)],
           [t('results.sale.saved'), unlessZero(gained)],
           [t('benefits.consortiumDividends'), unlessZero(dividends)],
-          [<a href={linkTo('benefits', enterprise.id, 'dues')}>{t('benefits.dues')}</a>, negate(account.dues)],
-          shares.length > 0 && [t('benefits.changeInValue'), subtract(balance, balanceWithoutStakes)],
+          [duesLink, negate(account.dues)],
+          shares.length > 0 && [t('benefits.changeInValue'), changeInValue],
         ]}
       />
       {machines.length > 0 && <small>{t('benefits.equipmentHelp')}</small>}
       <Unproven of={total} />
+    </Card>
+  );
+}
+
+/** An estimate is never added to other amounts, so the dues stand beside it. */
+function EstimatedBalance({ total, duesLink }: Pick<Benefits, 'total'> & { readonly duesLink: ComponentChildren }) {
+  const { t, format } = useMemberVisit();
+  const dues = unlessZero(total.account?.dues);
+  return (
+    <Card title={t('benefits.verdicts.estimated', { amount: format.money(total.softSaved) })}>
+      <Estimate of={total} />
+      {dues && <Facts of={[[duesLink, dues]]} />}
+      {dues && <small>{t('benefits.duesNotDeducted')}</small>}
     </Card>
   );
 }
@@ -124,22 +143,26 @@ function describeAccount({ t, format }: Visit, { account, costTogether, incomeTo
 function Savings({ enterprise, byAction }: Benefits) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const rows = byAction.filter((row) => isCompared(row) || wasUsed(row) || isRecorded(row));
+  const rows = byAction
+    .filter((row) => isCompared(row) || wasUsed(row) || isRecorded(row))
+    .map((row) => ({ ...row, saved: row.membersSaved }));
   const hasComparison = rows.some(isCompared);
   const note = (row: ActionRow) =>
     joinWithDots(
-      row.kind && t(`results.kinds.${row.kind}`),
-      noteRecorded(visit, row.action),
+      // Many recorded actions have the same title, so their days tell them apart.
+      row.action?.__typename === 'RecordedAction'
+        ? visit.format.dayAndYear(row.action.happenedAt)
+        : row.kind && t(`results.kinds.${row.kind}`),
       describeAccount(visit, row),
-      ...listSettledOutside(visit, row).map(([label, amount]) => `${label} ${visit.format.exact(amount)}`),
       !isCompared(row) && isZero(row.softSaved) && (noteOpenSale(t, row.action) ?? t('benefits.notCompared')),
     );
   return (
-    <Table<ActionRow>
+    <Table<(typeof rows)[number]>
       id="savings"
       title={t('audit.savings.saving')}
       note={t('benefits.savingsHelp')}
-      rows={rows}
+      rows={sortByEstimate(rows)}
+      sort={chooseSort(rows)}
       columns={{
         action: { ...useActionColumn(enterprise), note },
         alone: hasComparison && {
@@ -152,13 +175,7 @@ function Savings({ enterprise, byAction }: Benefits) {
           value: (row) => realisedGain(row)?.jointCost,
           place: 'brief',
         },
-        estimated: estimatedColumn(visit, rows),
-        saving: {
-          label: t('results.saving'),
-          value: 'membersSaved',
-          total: rows.length > 1 ? true : undefined,
-          place: 'key',
-        },
+        ...estimatedAndProvenColumns(visit, rows, rows.length > 1),
       }}
       empty={false}
     />

@@ -4,22 +4,24 @@ import type { PageContent } from '../../frame';
 import { folders } from '../../parts/joint-actions/folders';
 import { isAboveZero, isZero } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
-import { Calculation, isCompared, Unproven } from '../../parts/results/calculation';
+import { Calculation, EstimateCard, isCompared } from '../../parts/results/calculation';
+import { noteRecorded } from '../../parts/results/recorded';
+import { joinWithDots } from '../../texts/join';
 import type { MemberVisit, Visit } from '../../visit';
 import { BillTable } from './bills';
 import { loadBills } from './bills.query';
 import type { ActionRow, Benefits } from './query';
 
-const buildHeader = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefits, title: string) =>
+const buildHeader = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefits, title: string, note?: string) =>
   ({
     back: [linkTo('benefits', enterprise.id), t('benefits.title')],
     title,
-    note: format.name(enterprise),
+    note: joinWithDots(format.name(enterprise), note),
     isNarrow: true,
   }) as const;
 
 /** Lists what the member paid or earned in a recorded action that posted nothing. */
-export const listSettledOutside = ({ t }: Visit, { account }: ActionRow) =>
+const listSettledOutside = ({ t }: Visit, { account }: ActionRow) =>
   (['paidOutside', 'earnedOutside'] as const).flatMap((name) =>
     account && !isZero(account[name]) ? [[t(`benefits.${name}`), account[name]] as const] : [],
   );
@@ -43,7 +45,7 @@ export async function actionPage(visit: MemberVisit, benefits: Benefits, id: str
   const isExplained = row.kind === 'BULK_PURCHASE' && row.action.__typename !== 'RecordedAction' && isCompared(row);
   const href = isExplained ? linkTo('why', id, enterprise.id) : linkTo(folders[row.action.__typename], id);
   return withHeader(
-    buildHeader(visit, benefits, row.action.title),
+    buildHeader(visit, benefits, row.action.title, noteRecorded(visit, row.action)),
     <>
       {isCompared(row) && (
         <Card title={t('results.calculation')}>
@@ -52,12 +54,12 @@ export async function actionPage(visit: MemberVisit, benefits: Benefits, id: str
           {isAboveZero(row.account?.writtenOff) && <small>{t('benefits.writtenOffHelp')}</small>}
         </Card>
       )}
+      <EstimateCard of={row} />
       {outside.length > 0 && (
         <Card>
           <Facts of={outside} />
         </Card>
       )}
-      <Unproven of={row} />
       {(['BILLED', 'EARNED', 'INVESTED', 'DIVIDENDS'] as const).map((heading) => (
         <BillTable of={bills} heading={heading} results={row} />
       ))}

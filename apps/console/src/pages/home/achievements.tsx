@@ -37,8 +37,15 @@ export async function loadAchievements(visit: MemberVisit) {
   const results = unlessWithheld(() => data.results);
   if (!results) return null;
   if (!hasResults(results)) return data.association && loadAllTime(visit, findStartOfResults(visit, data.association));
-  const label = t('home.inTwelveMonths', { what: t('results.saving') });
-  return <Headline of={results} savedLabel={label} href={linkTo('results')} isUnfinished />;
+  return (
+    <Headline
+      of={results}
+      savedLabel={t('results.saving')}
+      periodText="home.inTwelveMonths"
+      href={linkTo('results')}
+      isUnfinished
+    />
+  );
 }
 
 async function loadAllTime(visit: MemberVisit, start: string) {
@@ -48,5 +55,5 @@ async function loadAllTime(visit: MemberVisit, start: string) {
   if (!results || !hasResults(results)) return null;
   // A link without a firm shows the page to the viewer as an officer.
   const href = `${linkAs(undefined, 'results')}?from=${format.field(start)}`;
-  return <Headline of={results} savedLabel={t('home.savedSoFar')} href={href} isUnfinished />;
+  return <Headline of={results} savedLabel={t('results.saving')} periodText="home.soFar" href={href} isUnfinished />;
 }

@@ -6,7 +6,7 @@ import { Badge, Card, Columns, Facts, LinkButton, Notice, Stack, Stat, Stats } f
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
-import { Unproven } from '../../parts/results/calculation';
+import { chooseLeadingSaving, Estimate } from '../../parts/results/estimate';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm } from './edit-firm';
 import { EditPerson } from './edit-person';
@@ -99,7 +99,8 @@ function DoubledContact({ enterprise }: EnterpriseProps) {
 
 /** Figures that the viewer may not see are left out. */
 function Figures({ enterprise }: EnterpriseProps) {
-  const { t, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
   const owed = unlessWithheld(() => enterprise.owed);
   const results = unlessWithheld(() => enterprise.results);
   if (!owed && !results) return null;
@@ -107,8 +108,8 @@ function Figures({ enterprise }: EnterpriseProps) {
     <Stats>
       {owed && <Stat label={t('people.members.owes')} value={owed.open} note={<OwedParts of={owed} />} />}
       {results && (
-        <Stat label={t('saving.saved')} value={results.saved} isSaved>
-          <Unproven of={results} />
+        <Stat {...chooseLeadingSaving(visit, results, t('saving.saved'))} isSaved>
+          <Estimate of={results} />
           <a href={linkTo('benefits', enterprise.id)}>{t('benefits.title')}</a>
         </Stat>
       )}

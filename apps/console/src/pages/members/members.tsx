@@ -2,6 +2,7 @@
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { EmptyState, LinkButton, loadPage, Table, Ticks, type Column, type FileCells } from '../../components';
+import { isOnlyEstimated } from '../../parts/results/estimate';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
@@ -56,6 +57,10 @@ const document = graphql(
           }
           results @include(if: $hasFigures) {
             actions
+            softSaved {
+              amount
+              currency
+            }
             saved {
               amount
               currency
@@ -195,7 +200,7 @@ function contactColumns(visit: MemberVisit): Columns {
 
 type FigureColumns = Readonly<Record<'tookPart' | 'record' | 'saved' | 'owed', Column<Member>>>;
 
-const figureColumns = ({ t }: MemberVisit): FigureColumns => ({
+const figureColumns = ({ t, format }: MemberVisit): FigureColumns => ({
   tookPart: {
     label: t('people.members.tookPart'),
     cell: ({ results }) => (results?.actions ? t('people.members.actionCount', { count: results.actions }) : '–'),
@@ -212,7 +217,12 @@ const figureColumns = ({ t }: MemberVisit): FigureColumns => ({
         '–'
       ),
   },
-  saved: { label: t('audit.savings.saving'), value: ({ results }) => results?.saved ?? '–' },
+  saved: {
+    label: t('audit.savings.saving'),
+    value: ({ results }) => results?.saved ?? '–',
+    cell: ({ results }) => (results ? format.exact(isOnlyEstimated(results) ? results.softSaved : results.saved) : '–'),
+    note: ({ results }) => results && isOnlyEstimated(results) && t('recorded.page.estimated'),
+  },
   owed: {
     label: t('people.members.owes'),
     value: ({ owed }) => owed?.open ?? '–',

@@ -5,6 +5,8 @@ import { Card, EmptyState, Facts, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
+import { getStartOfDay, type Period } from '../../parts/results/months';
+import { lastMomentBefore } from '../../texts/moments';
 import { readWholeNumber } from '../../address/parameters';
 
 const ratioFields = graphql(`
@@ -71,10 +73,20 @@ const measures = [
 ] as const;
 type Measure = (typeof measures)[number];
 
-export const loadAssociationRecord = async (
-  { query }: MemberVisit,
-  year: number | null = null,
-): Promise<YearRecord | null> => (await query(document, { year })).associationRecord;
+const loadAssociationRecord = async ({ query }: MemberVisit, year: number | null = null): Promise<YearRecord | null> =>
+  (await query(document, { year })).associationRecord;
+
+const listMeasuresWithFigures = (quarters: YearRecord['quarters']) =>
+  measures.filter((measure) => quarters.some((quarter) => quarter[measure]));
+
+/** Loads the record of the period's last year that has a finished quarter. Returns null if it has no figures. */
+export async function loadRecordOfPeriod(visit: MemberVisit, { start, end }: Period): Promise<YearRecord | null> {
+  const yearOf = (moment: string) => getStartOfDay(visit, moment).year;
+  const lastYear = yearOf(lastMomentBefore(end));
+  const record = await loadAssociationRecord(visit, lastYear < yearOf(visit.format.now) ? lastYear : null);
+  if (!record || record.year < yearOf(start)) return null;
+  return record.returning || listMeasuresWithFigures(record.quarters).length > 0 ? record : null;
+}
 
 /**
  * Shows a row for each measure that has a figure, and a column for each finished quarter. Two yearly ratios follow: the
@@ -83,7 +95,7 @@ export const loadAssociationRecord = async (
 export function AssociationRecord({ of: { year, quarters, returning, growingStakes } }: { readonly of: YearRecord }) {
   const { t, format } = useVisit();
   const describeRatio = (ratio: YearRecord['returning']) => ratio && t('results.share', ratio);
-  const rows = measures.filter((measure) => quarters.some((quarter) => quarter[measure]));
+  const rows = listMeasuresWithFigures(quarters);
   const columns = quarters.map((quarter) => {
     const label = t('record.association.from', { month: format.month(quarter.startsAt) });
     return [quarter.startsAt, { label, value: (measure: Measure) => describeRatio(quarter[measure]) ?? '–' }] as const;

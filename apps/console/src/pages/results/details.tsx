@@ -5,9 +5,10 @@ import { unlessWithheld } from '../../api/withheld';
 import { Card, Columns, Facts, Stack, Table } from '../../components';
 import { memberColumn } from '../../parts/members/member-column';
 import { actionSavingFields } from '../../parts/results/action-savings';
-import { Calculation, savingFields } from '../../parts/results/calculation';
+import { hasEstimate } from '../../parts/results/estimate';
+import { Calculation, EstimateCard, isCompared, savingFields } from '../../parts/results/calculation';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
-import { AssociationRecord, loadAssociationRecord } from './association-record';
+import { AssociationRecord, loadRecordOfPeriod } from './association-record';
 import type { Selection } from './query';
 import { listAssociationLines } from '../../parts/results/associations-part';
 
@@ -28,6 +29,9 @@ const document = graphql(
           }
         }
         hardShare
+        funnel {
+          invited
+        }
         byMember {
           enterprise {
             id
@@ -68,12 +72,13 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
   const data = await visit.query(document, selection);
   const details = unlessWithheld(() => data.results);
   if (!details) return undefined;
-  const record = await loadAssociationRecord(visit);
+  const record = await loadRecordOfPeriod(visit, selection);
   return (
     <>
       <Columns>
         <Stack>
           <Savings of={details} />
+          <EstimateCard of={details.total} />
           <Trust of={details} />
         </Stack>
         <Stack>
@@ -81,7 +86,7 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
           <Declined of={details} />
         </Stack>
       </Columns>
-      {record?.quarters[0] && <AssociationRecord of={record} />}
+      {record && <AssociationRecord of={record} />}
     </>
   );
 }
@@ -93,6 +98,7 @@ export async function loadDetails(visit: MemberVisit, selection: Selection) {
 function Savings({ of: { total, hardShare } }: Props) {
   const { t, format } = useVisit();
   const associationLines = listAssociationLines(t, total);
+  if (hasEstimate(total) && !isCompared(total) && associationLines.length === 0) return null;
   return (
     <Card
       title={t('results.calculation')}
@@ -118,7 +124,7 @@ function Trust({ of: { total, keptByKind } }: Props) {
   );
 }
 
-function InactiveMembers({ of: { byMember, inactive } }: Props) {
+function InactiveMembers({ of: { byMember, inactive, funnel } }: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
   const rows = byMember.filter(({ actions }) => actions === 0);
@@ -136,7 +142,8 @@ function InactiveMembers({ of: { byMember, inactive } }: Props) {
       sort="name"
       columns={{
         name: memberColumn(visit),
-        answered: {
+        // Nobody is invited to an action that is recorded afterwards.
+        answered: funnel.invited > 0 && {
           label: t('results.answered'),
           value: ({ enterprise }) => answerTextByMember.get(enterprise?.id),
           place: 'key',

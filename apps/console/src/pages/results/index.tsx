@@ -5,8 +5,7 @@ import { DownloadMenu, LinkButton, Notice, PrintButton, Report } from '../../com
 import type { Page } from '../../page';
 import { isZero } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
-import { Unproven } from '../../parts/results/calculation';
-import { describeSaving } from '../../parts/results/estimate';
+import { describeSaving, hasEstimate, isOnlyEstimated } from '../../parts/results/estimate';
 import { Headline } from '../../parts/results/headline';
 import { findStartOfResults, lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
 import { joinWithDots } from '../../texts/join';
@@ -99,7 +98,7 @@ async function loadReport(
     : undefined;
   const isUnfinished = selection.end === lastTwelveMonths(visit).end;
   const { reportedSales } = figures.unproven;
-  const { recorded } = figures;
+  const { recorded, total } = figures;
   return (
     <Report>
       <Headline of={figures} savedLabel={t('results.saved')} before={previousTotal} isUnfinished={isUnfinished} />
@@ -109,12 +108,12 @@ async function loadReport(
           : t('results.nothingBefore')}
       </small>
       <ByAction of={figures} />
-      {recorded.actions > 0 && (
+      {recorded.actions > 0 && recorded.actions < figures.byAction.length && (
         <p>{t('results.recordedPart', { count: recorded.actions, saved: describeSaving(visit, recorded) })}</p>
       )}
       {figures.byAction.some((row) => !isZero(calculateKept(row))) && <small>{t('results.associationHelp')}</small>}
       {figures.byAction.some((row) => !isZero(row.uncounted)) && <small>{t('results.uncountedHelp')}</small>}
-      <Unproven of={figures.unproven} />
+      {hasEstimate(total) && !isOnlyEstimated(total) && <small>{t('results.whyEstimated')}</small>}
       {!isZero(reportedSales) && <small>{t('results.reportedSales', { amount: format.money(reportedSales) })}</small>}
       <ByMember of={figures} />
       <ByKindAndMonth of={figures} />

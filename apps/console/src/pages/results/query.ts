@@ -19,8 +19,8 @@ export const choicesDocument = graphql(`
 `);
 
 /**
- * Queries the results of a period. `unproven` has the amounts that are in no total, such as savings without a proven
- * price to compare with (`softSaved`). Of a member's `n` commitments, `k` were `kept`.
+ * Queries the results of a period. `unproven` has the amounts that are in no total, such as the sales that members
+ * reported after campaigns. Of a member's `n` commitments, `k` were `kept`.
  */
 export const resultsDocument = graphql(
   `
@@ -28,10 +28,6 @@ export const resultsDocument = graphql(
       results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
         ...HeadlineFields
         unproven: total {
-          softSaved {
-            amount
-            currency
-          }
           reportedSales {
             amount
             currency
@@ -52,9 +48,9 @@ export const resultsDocument = graphql(
             id
             title
             ... on RecordedAction {
- happenedAt
- }
- ... on JointSale {
+              happenedAt
+            }
+            ... on JointSale {
               phase
             }
           }

@@ -38,9 +38,31 @@ const textOf = async (visit = visitAt()) => (await shown(visit, 'results')).repl
 describe('The results page', () => {
   it('shows savings, participation and the cost to the association, with figures of the previous period', async () => {
     const text = await textOf();
-    expect(text).toMatch(/-70.00 ETB plus 9.00 ETB estimated Previous period: .* Members saved 130.00 Association’s gain or loss -200.00/);
+    expect(text).toMatch(
+      /-70.00 ETB plus 9.00 ETB estimated Previous period: .* Members saved 130.00 Association’s gain or loss -200.00/,
+    );
     expect(text).toMatch(/2 of 8 members took part Previous period: 2 of 8 .* 3 of 4 Previous period: 3 of 4/);
-    expect(text).toContain('Not counted: an estimated saving of 9.00');
+    expect(text).toContain('An estimate compares');
+  });
+
+  it('has no column of zeros if all savings are estimated, but keeps the zeros in the download', async () => {
+    const row = { ...resultRow('Flour', 'BULK_PURCHASE', { softSaved: 9 }), kept: { k: 0, n: 0 } };
+    const estimated = { ...results, total: row, byAction: [row], byMember: [row], byKind: [row] };
+    const visit = visitBy(['TREASURER'], () => ({ results: estimated, association }));
+    const text = await textOf(visit);
+    expect(text).toContain('Estimated saving 9.00 ETB Previous period: an estimated 9.00 ETB');
+    expect(text).not.toMatch(/ 0\.00|Kept on time|Not counted/);
+    const onDownload = jest.fn();
+    await textOf({ ...visit, address: visitAt('?members.download=csv').address, onDownload });
+    expect(onDownload.mock.calls[0][0].rows).toEqual([['Flour', 1, 0, 0, { amount: '0.00' }, { amount: '9.00' }]]);
+  });
+
+  it('names the part of recorded actions among the others', async () => {
+    const recorded = resultRow('', '', { saved: 30, softSaved: 9 });
+    const visit = visitBy(['TREASURER'], () => ({ results: { ...results, recorded }, association }));
+    expect(await textOf(visit)).toContain(
+      '1 action that was recorded afterwards saved 30.00 ETB plus 9.00 ETB estimated',
+    );
   });
 
   it('shows what the association kept, what is no saving, and the running costs beside them', async () => {

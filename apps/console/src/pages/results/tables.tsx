@@ -1,6 +1,12 @@
 // The tables of the results page: by joint action, by member, by kind and by month.
 import { EmptyState, Table, type TableColumns } from '../../components';
-import { estimatedColumn } from '../../parts/results/estimate';
+import {
+  chooseSort,
+  estimatedAndProvenColumns,
+  hasEstimate,
+  isOnlyEstimated,
+  sortByEstimate,
+} from '../../parts/results/estimate';
 import { lastMomentBefore } from '../../texts/moments';
 import { noteRecorded } from '../../parts/results/recorded';
 import { noteOpenSale } from '../../parts/results/open-sale';
@@ -21,46 +27,39 @@ const pageSize = 300;
 
 const mostRowsWithoutSearch = 20;
 
-/** The largest saving comes first or, if no saving is proven, the largest estimate. */
-function chooseSort(rows: readonly Pick<Results['total'], 'saved' | 'softSaved'>[]) {
-  const hasAny = (name: 'saved' | 'softSaved') => rows.some((row) => unlessZero(row[name]));
-  return hasAny('softSaved') && !hasAny('saved') ? '-estimated' : '-saving';
-}
-
-/** The column of commitments, of which `k` out of `n` were kept. */
-const keptColumn = ({ t }: Visit) => ({
-  label: t('results.trust.kept'),
-  value: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? kept.k / kept.n : null),
-  cell: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? t('results.share', kept) : '–'),
-  place: 'brief' as const,
-});
+/** The column of commitments, of which `k` out of `n` were kept. It appears if any were due. */
+const keptColumn = ({ t }: Visit, rows: readonly Pick<Results['total'], 'kept'>[]) =>
+  rows.some(({ kept }) => kept.n > 0) && {
+    label: t('results.trust.kept'),
+    value: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? kept.k / kept.n : null),
+    cell: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? t('results.share', kept) : '–'),
+    place: 'brief' as const,
+  };
 
 function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColumns<Results['byAction'][number]> {
   const { t, linkTo } = visit;
   const hasUnpaid = rows.some(({ account }) => unlessZero(account?.unpaid));
-  const amountColumnOptions = { total: true, place: 'brief' } as const;
+  const { membersSaved, ...ofAssociation } = associationColumns(t, rows, { total: true });
   return {
     action: {
       label: t('results.action'),
       value: ({ action }) => action?.title,
       href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
       note: ({ kind, action }) =>
-        joinWithDots(
-          kind && t(`results.kinds.${kind}`),
-          noteRecorded(visit, action),
-          noteOpenSale(t, action),
-        ),
+        joinWithDots(kind && t(`results.kinds.${kind}`), noteRecorded(visit, action), noteOpenSale(t, action)),
     },
     members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
-    kept: keptColumn(visit),
+    kept: keptColumn(visit, rows),
     open: hasUnpaid && {
-      ...amountColumnOptions,
+      total: true,
+      place: 'brief',
       label: t('results.unpaid'),
       value: (row) => unlessZero(row.account?.unpaid),
     },
-    ...associationColumns(t, rows, { total: true }),
-    estimated: estimatedColumn(visit, rows),
-    saving: { ...amountColumnOptions, label: t('results.saving'), value: 'saved', place: 'key' },
+    membersSaved: rows.some((row) => unlessZero(row.membersSaved)) &&
+      membersSaved && { ...membersSaved, value: (row) => (isOnlyEstimated(row) ? null : row.membersSaved) },
+    ...ofAssociation,
+    ...estimatedAndProvenColumns(visit, rows),
   };
 }
 
@@ -72,7 +71,7 @@ export function ByAction({ of: { byAction } }: Props) {
     <Table
       id="actions"
       title={t('common.jointActions')}
-      rows={byAction}
+      rows={sortByEstimate(byAction)}
       sort={chooseSort(byAction)}
       sortable={Object.keys(columns)}
       hasSearch={byAction.length > mostRowsWithoutSearch}
@@ -103,13 +102,17 @@ export function ByMember({ of: { byMember } }: Props) {
       hasSearch={byMember.length > mostRowsWithoutSearch}
       pageSize={pageSize}
       download="memberResults"
-      fileCells={{ kept: ({ kept }) => kept.k, due: ({ kept }) => kept.n, estimated: ({ softSaved }) => softSaved }}
+      fileCells={{
+        kept: ({ kept }) => kept.k,
+        due: ({ kept }) => kept.n,
+        saving: ({ saved }) => saved,
+        estimated: ({ softSaved }) => softSaved,
+      }}
       columns={{
         member: { ...memberColumn(visit), href: ({ enterprise }) => enterprise && linkTo(page, enterprise.id) },
         actions: { label: t('common.jointActions'), value: 'actions', place: 'brief' },
-        kept: keptColumn(visit),
-        estimated: estimatedColumn(visit, byMember),
-        saving: { label: t('results.saving'), value: 'saved', total: true, place: 'key' },
+        kept: keptColumn(visit, byMember),
+        ...estimatedAndProvenColumns(visit, byMember),
       }}
       empty={false}
     />
@@ -125,8 +128,7 @@ const hasFigures = ({ participants, saved, softSaved }: Figures): boolean =>
 export function ByKindAndMonth({ of: { byAction, byKind, byMonth } }: Props) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const estimated = estimatedColumn(visit, byAction);
-  if (!estimated) return null;
+  if (!byAction.some(hasEstimate)) return null;
   const renderTable = (id: 'kinds' | 'months', label: string, rows: readonly (Figures & { name: string | null })[]) => (
     <Table
       id={id}
@@ -136,8 +138,7 @@ export function ByKindAndMonth({ of: { byAction, byKind, byMonth } }: Props) {
       columns={{
         name: { label, value: 'name' },
         members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
-        estimated,
-        saving: { label: t('results.saving'), value: 'saved', total: true, place: 'key' },
+        ...estimatedAndProvenColumns(visit, rows),
       }}
       empty={false}
     />

@@ -1,7 +1,7 @@
 // Shows how a saving follows from what members would have paid or earned alone, and what they did together.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Facts } from '../../components';
+import { Card, Facts, Figure } from '../../components';
 import { useVisit } from '../../visit';
 import { add, isZero, negate, unlessZero } from '../money/amounts';
 
@@ -70,6 +70,18 @@ export function Calculation({ of: row, label }: { readonly of: Saving; readonly 
       ]}
       total={[label, row.membersSaved]}
     />
+  );
+}
+
+/** The estimated saving has a card of its own, since it is no part of the calculation. */
+export function EstimateCard({ of: { softSaved } }: { readonly of: Pick<Saving, 'softSaved'> }) {
+  const { t } = useVisit();
+  if (isZero(softSaved)) return null;
+  return (
+    <Card title={t('results.estimated')}>
+      <Figure value={softSaved} />
+      <small>{t('results.whyEstimated')}</small>
+    </Card>
   );
 }
 

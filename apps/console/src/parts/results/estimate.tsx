@@ -1,29 +1,70 @@
-// A saving without proof is an estimate. Pages show it beside the proven saving, and never add the two.
+// A saving without proof is an estimate. It stands beside the proven saving, or in its place if nothing is proven.
+// Pages never add the two.
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import { isZero, unlessZero } from '../money/amounts';
 
-interface Estimated {
+interface Savings {
+  readonly saved: Money;
   readonly softSaved: Money;
+  /** Members can have a proven saving while `saved` is zero, if the association bore as much. */
+  readonly membersSaved?: Money;
 }
 
-/** The line below a large figure of proven savings. */
-export function Estimate({ of: { softSaved } }: { readonly of: Estimated }) {
+const hasProven = ({ saved, membersSaved = saved }: Savings): boolean => !isZero(saved) || !isZero(membersSaved);
+
+export const hasEstimate = ({ softSaved }: Savings): boolean => !isZero(softSaved);
+
+export const isOnlyEstimated = (savings: Savings): boolean => hasEstimate(savings) && !hasProven(savings);
+
+/** Returns the figure to show large, with its label. */
+export const chooseLeadingSaving = ({ t }: Visit, savings: Savings, provenLabel: string) =>
+  isOnlyEstimated(savings)
+    ? { label: t('results.estimated'), value: savings.softSaved }
+    : { label: provenLabel, value: savings.saved };
+
+/** The line below that figure. It names the estimate, or explains it if the figure is the estimate. */
+export function Estimate({ of: savings }: { readonly of: Savings }) {
   const { t, format } = useVisit();
-  return isZero(softSaved) ? null : <strong>{t('results.plusEstimated', { amount: format.money(softSaved) })}</strong>;
+  if (!hasEstimate(savings)) return null;
+  if (!hasProven(savings)) return <small>{t('results.whyEstimated')}</small>;
+  return <strong>{t('results.plusEstimated', { amount: format.money(savings.softSaved) })}</strong>;
 }
 
-export function describeSaving({ t, format }: Visit, { saved, softSaved }: Estimated & { readonly saved: Money }) {
-  if (isZero(softSaved)) return format.money(saved);
-  return `${format.money(saved)} ${t('results.plusEstimated', { amount: format.money(softSaved) })}`;
+export function describeSaving({ t, format }: Visit, savings: Savings): string {
+  const proven = format.money(savings.saved);
+  const estimate = { amount: format.money(savings.softSaved) };
+  if (!hasEstimate(savings)) return proven;
+  return hasProven(savings)
+    ? `${proven} ${t('results.plusEstimated', estimate)}`
+    : t('results.onlyEstimated', estimate);
 }
 
-/** The column of estimated savings, which a table has only if one of its rows has any. */
-export const estimatedColumn = ({ t }: Visit, rows: readonly Estimated[]) =>
-  rows.some(({ softSaved }) => !isZero(softSaved)) &&
-  ({
-    label: t('results.estimated'),
-    value: ({ softSaved }: Estimated) => unlessZero(softSaved),
-    total: true,
-    place: 'brief',
-  } as const);
+/** The last columns of a table. Each appears only if a row has such a saving. */
+export function estimatedAndProvenColumns({ t, format }: Visit, rows: readonly Savings[], hasTotals = true) {
+  const isAnyProven = rows.some(hasProven);
+  const total = hasTotals || undefined;
+  return {
+    estimated: rows.some(hasEstimate) && {
+      // On a phone, the main figure and its label have to fit beside the row's name.
+      label: t(isAnyProven ? 'results.estimated' : 'results.estimatedInShort'),
+      value: ({ softSaved }: Savings) => unlessZero(softSaved),
+      total,
+      place: isAnyProven ? ('brief' as const) : ('key' as const),
+    },
+    saving: isAnyProven && {
+      label: t('results.saving'),
+      value: ({ saved }: Savings) => saved,
+      cell: (row: Savings) => !isOnlyEstimated(row) && format.exact(row.saved),
+      total,
+      place: 'key' as const,
+    },
+  };
+}
+
+/** The largest saving comes first or, if no saving is proven, the largest estimate. */
+export const chooseSort = (rows: readonly Savings[]) => (rows.some(hasProven) ? '-saving' : '-estimated');
+
+/** A table keeps this order among rows with the same proven saving. */
+export const sortByEstimate = <Row extends Savings>(rows: readonly Row[]): Row[] =>
+  rows.toSorted((a, b) => Number(b.softSaved.amount) - Number(a.softSaved.amount));

@@ -5,7 +5,7 @@ import { graphql } from '../../api/graphql';
 import { BarChart, Facts, LineChart, Stat, Stats } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { isZero } from '../money/amounts';
-import { Estimate, describeSaving } from './estimate';
+import { chooseLeadingSaving, describeSaving, Estimate, isOnlyEstimated } from './estimate';
 import { listAssociationLines } from './associations-part';
 
 export const figureFields = graphql(`
@@ -63,6 +63,8 @@ export const headlineFields = graphql(
 interface Props {
   readonly of: ResultOf<typeof headlineFields>;
   readonly savedLabel: string;
+  /** The text that adds the period to the saving's label, on a page that does not name it. */
+  readonly periodText?: 'home.inTwelveMonths' | 'home.soFar';
   /** The figures of the period before. */
   readonly before?: ResultOf<typeof figureFields> | undefined;
   /** The last month is not over. */
@@ -81,36 +83,34 @@ export const Headline = (props: Props) => (
 
 const listMonths = ({ byMonth }: Props['of']) => byMonth.flatMap(({ endsAt }) => (endsAt ? { endsAt } : []));
 
-function SavingsStat({ of: results, savedLabel, before, isUnfinished, href }: Props) {
+function SavingsStat({ of: results, savedLabel, periodText, before, isUnfinished, href }: Props) {
   const visit = useVisit();
   const { t, format } = visit;
-  const { saved, softSaved, membersSaved } = results.total;
-  const { runningCosts } = results;
-  const associationLines = listAssociationLines(t, results.total);
-  const isAllEstimated = !isZero(softSaved) && results.byMonth.every((month) => isZero(month.saved));
-  const label = `${t(isAllEstimated ? 'results.estimated' : 'results.saving')} (${saved.currency})`;
-  const values = results.byMonth.map((month) => Number((isAllEstimated ? month.softSaved : month.saved).amount));
+  const { total, runningCosts } = results;
+  const { label: what, value } = chooseLeadingSaving(visit, total, savedLabel);
+  const isEstimate = isOnlyEstimated(total);
+  const label = `${t(isEstimate ? 'results.estimated' : 'results.saving')} (${value.currency})`;
+  const values = results.byMonth.map((month) => Number((isEstimate ? month.softSaved : month.saved).amount));
   const note = before && t('results.before', { figure: describeSaving(visit, before) });
   return (
-    <Stat label={savedLabel} href={href} value={saved} isSaved>
-      <Estimate of={results.total} />
-{note && <p class="trend">{note}</p>}
+    <Stat label={periodText ? t(periodText, { what }) : what} href={href} value={value} isSaved>
+      {!isEstimate && <Estimate of={total} />}
+      {note && <p class="trend">{note}</p>}
       {values.length > 1 && <BarChart {...{ label, values, isUnfinished }} months={listMonths(results)} isSmall />}
-      {associationLines.length === 0 ? (
-        <small>{t('results.nothingBorne')}</small>
-      ) : (
-        <Facts
-          of={[
-            [t('saving.membersSaved'), format.exact(membersSaved)],
-            ...associationLines.map(([name, amount]) => [name, format.exact(amount)] as const),
-          ]}
-        />
-      )}
+      {isEstimate ? <Estimate of={total} /> : <ProvenParts of={results} />}
       {runningCosts && !isZero(runningCosts) && (
         <small>{t('results.runningCostsBeside', { amount: format.money(runningCosts) })}</small>
       )}
     </Stat>
   );
+}
+
+function ProvenParts({ of: { total } }: Pick<Props, 'of'>) {
+  const { t, format } = useVisit();
+  const associationLines = listAssociationLines(t, total);
+  if (associationLines.length === 0) return <small>{t('results.nothingBorne')}</small>;
+  const lines = [[t('saving.membersSaved'), total.membersSaved] as const, ...associationLines];
+  return <Facts of={lines.map(([name, amount]) => [name, format.exact(amount)] as const)} />;
 }
 
 const describeRatio = ({ t }: Visit, ratio: Props['of']['total']['kept']): string =>
@@ -142,6 +142,7 @@ function KeptCommitmentsStat({ of: results, before, href }: Props) {
   const visit = useVisit();
   const { t } = visit;
   const { k, n } = results.total.kept;
+  if (n === 0 && !before?.kept.n) return null;
   const label = t('results.trust.kept');
   const values = results.byMonth.map(({ kept }) => (kept.n ? kept.k / kept.n : null));
   const texts = results.byMonth.map(({ kept }) => describeRatio(visit, kept));

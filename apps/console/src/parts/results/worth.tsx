@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure } from '../../components';
 import { useMemberVisit } from '../../visit';
 import { isZero, sum, unlessZero } from '../money/amounts';
-import { Estimate } from './estimate';
+import { chooseLeadingSaving, Estimate } from './estimate';
 
 export const worthFields = graphql(`
   fragment WorthFields on Enterprise {
@@ -59,9 +59,11 @@ interface Props {
 }
 
 export function WorthInBrief({ of: { results, stakes }, title, href }: Props) {
-  const { t } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   if (!results) return null;
-  const { saved, actions, account } = results;
+  const { actions, account } = results;
+  const { label, value } = chooseLeadingSaving(visit, results, title);
   const sumOfStakes = (name: 'paidIn' | 'value') => sum((stakes ?? []).map((stake) => stake[name]));
   const facts = [
     [t('benefits.dividends'), unlessZero(account?.dividends)],
@@ -70,8 +72,8 @@ export function WorthInBrief({ of: { results, stakes }, title, href }: Props) {
     [t('benefits.valueOfStakes'), sumOfStakes('value')],
   ] as const;
   return (
-    <Card title={title} footer={<a href={href}>{t('benefits.title')}</a>}>
-      {actions === 0 && isZero(saved) ? <small>{t('home.noSavingsYet')}</small> : <Figure value={saved} />}
+    <Card title={label} footer={<a href={href}>{t('benefits.title')}</a>}>
+      {actions === 0 && isZero(value) ? <small>{t('home.noSavingsYet')}</small> : <Figure value={value} />}
       <Estimate of={results} />
       {facts.some(([, amount]) => amount) && <Facts of={facts} />}
     </Card>
