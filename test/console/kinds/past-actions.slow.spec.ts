@@ -29,6 +29,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
 
   await step('the approver sees each member’s figures', async () => {
     expect(await read(coordinator, path)).toMatch(/Waiting for .*treasurer.* to approve/);
+    expect(await read(coordinator, '')).toMatch(/Past actions wait for.*Open your first order round/);
     expect(await read(member, '/recorded')).not.toContain('Flour');
     expect(await read(treasurer, '/tasks')).toMatch(/Did “Flour” happen like this.*Presser 0.*255.00.*330.00.*75.00/);
     await approve(treasurer, home + path);
@@ -44,6 +45,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
   });
 
   await step('a member sees only its own part, and objects', async () => {
+    expect(await read(member, '')).toContain('check your figures');
     for (const place of ['/recorded', path]) {
       const text = await read(member, place);
       expect(text).toContain('255.00');
@@ -65,6 +67,7 @@ test('A record is approved, objected to, upheld, corrected and withdrawn on its 
     expect(await read(member, path)).toContain('upheld the record');
     await send(member, 'Confirm');
     expect(await read(member, path)).toContain('You have confirmed your part.');
+    expect(await read(member, '')).not.toContain('check your figures');
   });
 
   await step('an objection from paper leads to a billed correction', async () => {

@@ -51,7 +51,7 @@ describe('The form for a past action, without scripts', () => {
     await page.getByLabel('Invoice or receipt').setInputFiles(paper);
     await page.getByLabel('Paper with the shop price').setInputFiles(receipt);
     await fill(rowOf(page, 'Presser 1'), { Quantity: '400 kg' });
-    await press(page, 'Campaign');
+    await press(page, 'Fair or campaign');
     await fill(page, { 'Part paid by a grant': '100' });
     for (const button of ['Sale', 'Machine', 'Purchase', 'Add rows']) await press(page, button);
     await fill(rowOf(page, 'Row 5'), { Member: 'presser 1', Quantity: '200' });
@@ -139,6 +139,8 @@ describe('The form for a past action, without scripts', () => {
       evidence: { uri: expect.any(String) },
       comparisonEvidence: null,
     });
+    await page.goto(`${server.url}/village/recorded/${recordId}`);
+    expect(await page.getByRole('link', { name: 'Add papers' }).getAttribute('href')).toContain(`corrects=${recordId}`);
     expect((await load('parts { answer }')).parts).toEqual([{ answer: 'UPHELD' }, { answer: 'NONE' }]);
   });
 
@@ -161,10 +163,12 @@ describe('The form for a past action, without scripts', () => {
     });
     await page.getByLabel('Machine that is registered').selectOption({ label: 'Filter press' });
     await page.locator('[name=clusterId]').selectOption({ label: 'Weavers' });
+    await page.getByLabel('Enter the day of each use').check();
     await fill(rowOf(page, 'Presser 0'), { Day: '2025-12-09', Hours: '4' });
     await page.getByLabel('Settled outside').check();
     expect(await send()).toBe('');
     await open(`?corrects=${shownId()}`);
+    expect(await page.locator('[name=hasDays][checked]').count()).toBe(1);
     await fill(rowOf(page, 'Presser 0'), { Hours: '5' });
     expect(await send()).toBe('');
     await treasurer.goto(`${server.url}/village/tasks`);

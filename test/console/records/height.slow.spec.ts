@@ -3,7 +3,7 @@ import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
-import { birr, found } from '../../support/scenes/village';
+import { birr, evidence, found } from '../../support/scenes/village';
 import { describeInBrowser, lookAt } from '../browser/browser';
 import { signIn } from '../driver';
 import { greatestHeight, heightWithEightRows } from '../driver/clutter';
@@ -39,7 +39,7 @@ describeInBrowser('The page of a billed record with eight members', () => {
     await measure('objection');
     const correction = await coordinator.does(
       'recordJointAction',
-      { ...input, corrects: recordId, amount: birr(500) },
+      { ...input, corrects: recordId, amount: birr(500), evidence },
       proposals,
     );
     await measure('correction');

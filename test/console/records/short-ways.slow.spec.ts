@@ -20,7 +20,7 @@ const fair = {
   'Which fair': 'Food fair',
   Organiser: 'Seed Union',
   'Held on': '2025-12-05',
-  'Total cost': '900',
+  'Organiser’s price': '900',
   'Price of a stand': '250',
 };
 const machine = { 'Which machine': 'Press', 'Last day': '2025-12-31', 'Cost of the month': '120', 'Hire rate': '8' };
@@ -82,7 +82,7 @@ describeInBrowser('Two officers record what six members did last month', () => {
   it.each([
     ['Purchase', flour, { Quantity: '100' }, '150.00'],
     ['Sale', sale, { Quantity: '100' }, '120.00'],
-    ['Campaign', fair, { Stands: '1' }, '600.00'],
+    ['Fair or campaign', fair, { Stands: '1' }, '600.00'],
     ['Machine', machine, { Hours: '4' }, '72.00'],
   ])('%s: two forms and one hand-over', async (kind, fields, row, amount) => {
     if (kind !== 'Purchase') await press(coordinator, kind);

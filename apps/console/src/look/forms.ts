@@ -52,6 +52,7 @@ fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: no
 
 /* Two short fields side by side, also on a phone. */
 .pair { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem .5rem; align-items: end }
+.as.pair { display: grid; align-items: stretch }
 .pair > :has(.error) { grid-column: 1 / -1 }
 :is(.pair, .share) .field > input[name] { inline-size: 100% }
 
@@ -62,7 +63,8 @@ fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: no
 .share > :has([type=date]) { flex-basis: 9.5rem }
 .share > div:has(.error) { flex-basis: 100% }
 .share :is(label, output) { display: block; color: var(--soft); font-size: var(--small); font-weight: 400 }
-.shares:not(:has([type=checkbox]:checked, .own:not(:placeholder-shown))) .field:has(.own) { display: none }
+.shares:not(:has([name=hasOwnAmounts]:checked, .own:not(:placeholder-shown))) .field:has(.own) { display: none }
+.shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
 .shares output:empty { display: none }
 .shares[aria-busy] output { opacity: .5 }
 @media (scripting: enabled) { .without-script { display: none } }

@@ -34,9 +34,9 @@ export class DateFormatter {
     return this.day(at, 'short');
   }
 
-  /** "9 February 2026", for papers that are kept. */
-  dayAndYear(at: string): string {
-    return this.date(at, { day: 'numeric', month: 'long', year: 'numeric' });
+  /** "9 February 2026", for papers that are kept and lists that span years. */
+  dayAndYear(at: string, month: 'long' | 'short' = 'long'): string {
+    return this.date(at, { day: 'numeric', month, year: 'numeric' });
   }
 
   /** "Monday 9 February" */

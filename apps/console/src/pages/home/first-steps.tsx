@@ -38,6 +38,11 @@ const document = graphql(`
         status
       }
     }
+    recordedActions(first: 1) {
+      nodes {
+        phase
+      }
+    }
     standing: jointActions(first: 1, stages: [PREPARING, GATHERING, RUNNING, SETTLING, CLOSED]) {
       nodes {
         id
@@ -77,6 +82,13 @@ export async function loadFirstSteps(visit: MemberVisit): Promise<readonly Step[
     { isDone: hasMembers, title: t('firstSteps.members'), href: linkTo('members', 'import') },
     { isDone: hasStandingAction, title: t('firstSteps.record'), href: linkTo('recorded', 'new') },
     { isDone: hasStandingAction, title: t('firstSteps.recordList'), href: linkTo('recorded', 'import') },
+    {
+      isDone: !hasStandingAction || hasJointAction,
+      title: t(
+        setup.recordedActions?.nodes[0]?.phase === 'WAITING' ? 'firstSteps.recordWaits' : 'firstSteps.recordMore',
+      ),
+      href: linkTo('recorded'),
+    },
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
     // An officer may have no firm, so this step also ends with the first joint action that is run here.
     {

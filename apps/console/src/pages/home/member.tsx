@@ -14,6 +14,7 @@ import type { Waiting } from '../../parts/tasks/to-do.query';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
+import { tellOfRecordedParts } from './recorded-parts';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { owedFields, OwedParts } from '../../parts/money/owed';
@@ -69,6 +70,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     <>
       <FirstSteps steps={firstSteps} />
       <OwnTasks toDos={[...toDos, ...listGoodsToCollect(visit, props)]} />
+      {await tellOfRecordedParts(visit, firm)}
       <EnteredUses uses={enteredUses} />
       <Owed {...props} waiting={waiting} />
       {data.enterprise && (

@@ -5,13 +5,12 @@ import { useMemberVisit } from '../../visit';
 
 const maxShownTasks = 8;
 
-/** The most urgent tasks, and a link to all. */
+/** The most urgent tasks, and a link to all. Only the navigation counts them, since a line here may stand for many. */
 export function OwnTasks({ toDos }: { readonly toDos: readonly ToDo[] }) {
   const { t, linkTo } = useMemberVisit();
   return (
     <Card
       title={t('home.yourTasks')}
-      count={toDos.length || undefined}
       action={toDos.length > 0 && <a href={linkTo('tasks')}>{t('home.allTasks')}</a>}
       isFlush
     >

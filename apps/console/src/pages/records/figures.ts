@@ -9,14 +9,19 @@ import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
 import type { Part, Version } from './query';
 
+/** An imported fair or machine may count something other than stands or hours. It then gets the general words. */
+const getKindOfUnit = ({ kind, unit }: Version) => (kind === 'SALE' || !unit || unit === 'h' ? kind : 'PURCHASE');
+
+export const nameQuantity = ({ t }: Visit, version: Version) =>
+  t('recorded.form.quantity', { kind: getKindOfUnit(version) });
+
 export function listRecordFigures(visit: Visit, version: Version): SummaryFigure[] {
   const { t, format } = visit;
-  const { kind, priceAlone, unit, comparedAt, approvedAt } = version;
-  const price = priceAlone && format.money(priceAlone);
+  const { kind, priceAlone, comparedAt, approvedAt } = version;
   const approvers = format.list(version.approvers.map(format.name));
   return present<SummaryFigure>([
     [t('recorded.page.happenedAt'), format.dayAndYear(version.happenedAt)],
-    [t(kind === 'SALE' ? 'recorded.page.buyer' : 'common.supplier'), nameParty(visit, version)],
+    [t('recorded.form.party', { kind }), nameParty(visit, version)],
     [t('recorded.page.partyMember', { kind }), version.partyMember && format.name(version.partyMember)],
     [t('recorded.kinds.MACHINE'), version.machine?.title],
     [t('common.invoiceNumber'), version.reference],
@@ -24,7 +29,7 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     [t('recorded.page.costs', { kind }), version.costs],
     [t('recorded.page.tax'), version.tax],
     [t('recorded.page.grant'), version.grant],
-    price && [t('recorded.page.priceAlone'), unit ? t('common.currencyPerUnit', { currency: price, unit }) : price],
+    priceAlone && [t('recorded.form.priceAlone', { kind: getKindOfUnit(version) }), format.money(priceAlone)],
     comparedAt && [t('recorded.page.comparedAt'), format.dayAndYear(comparedAt)],
     [t('navigation.to.money'), t(`recorded.page.settlement.${version.settlement}`)],
     [t('recorded.page.enteredBy'), joinWithCommas(format.name(version.enteredBy), format.day(version.enteredAt))],
@@ -47,7 +52,7 @@ export function partColumns(visit: Visit, version: Version): TableColumns<Part> 
   return {
     member: { ...nameColumn(visit), note: (part) => listUses(visit, version, part) },
     quantity: parts.some(({ quantity }) => quantity) && {
-      label: t('common.quantity'),
+      label: nameQuantity(visit, version),
       value: ({ quantity }) => getQuantity(version, quantity),
       total: true,
     },

@@ -5,7 +5,7 @@ import { writeValue } from '../../components/table/columns';
 import { isAboveZero } from '../../parts/money/amounts';
 import { listUses } from '../../parts/records/uses';
 import { useVisit } from '../../visit';
-import { answerTones, getQuantity } from './figures';
+import { answerTones, getQuantity, nameQuantity } from './figures';
 import type { Part, RecordProps } from './query';
 
 type PartProps = RecordProps & { readonly part: Part };
@@ -17,7 +17,7 @@ export function OwnPart({ record, part }: PartProps) {
     <Card title={t('recorded.page.yourPart')}>
       <Facts
         of={[
-          [t('common.quantity'), writeValue(getQuantity(record, part.quantity), format)],
+          [nameQuantity(visit, record), writeValue(getQuantity(record, part.quantity), format)],
           [t('common.date'), listUses(visit, record, part)],
           [t('recorded.page.cost', { kind: record.kind }), part.amount],
           isAboveZero(part.tax) && [t('recorded.page.tax'), part.tax],

@@ -5,8 +5,10 @@ import { Warnings } from '../../parts/approvals/warnings';
 import { WithdrawOrReject } from '../../parts/approvals/withdraw-or-reject';
 import { isAboveZero } from '../../parts/money/amounts';
 import { withOrderedChanges } from '../../parts/records/changes';
+import { mayRecord } from '../../parts/records/listed';
 import { ApprovalsSoFar, getRequestSort, SimilarActions } from '../../parts/records/request';
 import { useMemberVisit, useVisit } from '../../visit';
+import { linkToCorrection } from './objections';
 import type { RecordProps, ShownRecord } from './query';
 import { Papers } from './versions';
 
@@ -53,10 +55,17 @@ export function Ending({ record }: RecordProps) {
 
 /** Shows the saving of all members or of one, and why it is proven or estimated. */
 export function Saving({ record, saved }: RecordProps & Pick<ShownRecord, 'saved'>) {
-  const { t } = useVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   const { kind, phase, proof } = record;
   if (phase === 'REJECTED' || phase === 'WITHDRAWN') return null;
-  const reason = t(`recorded.proof.${proof}`);
+  const takesPapers = proof === 'LACKS_PAPERS' && mayRecord(visit) && record.proposals.length === 0;
+  const reason = (
+    <>
+      {t(`recorded.proof.${proof}`)}{' '}
+      {takesPapers && <a href={`${linkToCorrection(visit, record.id)}#papers`}>{t('recorded.page.addPapers')}</a>}
+    </>
+  );
   if (!saved) return proof === 'NOT_COMPARED' ? <Notice>{reason}</Notice> : null;
   const isSaved = phase === 'RECORDED' && isAboveZero(saved);
   return (

@@ -40,6 +40,9 @@ export async function codes(visit: MemberVisit): Promise<PageContent> {
       {address.searchParams.has('entered') && (
         <Notice tone="good">{t('people.import.done', { entered: enteredCount, updated: updatedCount })}</Notice>
       )}
+      {address.searchParams.get('all') === 'members' && (
+        <p class="no-print">{t.rich('firstSteps.later', { a: (text) => <a href={visit.linkTo()}>{text}</a> })}</p>
+      )}
       {data.expiredSignInCodes && (
         <Notice>
           {t('people.codes.expired', {

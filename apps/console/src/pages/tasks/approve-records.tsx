@@ -77,7 +77,7 @@ function ApproveRecords({ all: requests, title, mayHaveMore }: ListProps) {
           note: ({ record }) =>
             joinWithDots(t(`recorded.kinds.${record.kind}`), nameParty(visit, record), record.reference),
         },
-        day: { label: t('common.date'), value: ({ record }) => ({ at: record.happenedAt }) },
+        day: { label: t('common.date'), value: ({ record }) => format.dayAndYear(record.happenedAt, 'short') },
         total: { label: t('recorded.page.total'), value: ({ record }) => record.total },
         saved: { label: t('recorded.page.saved', { kind: 'ANY' }), value: ({ record }) => record.saved, total: true },
         details: {

@@ -4,7 +4,7 @@ import { uses } from '../../components/shell/sections';
 import type { MemberVisit } from '../../visit';
 import type { Change } from '../approvals/change-words';
 import { Changes } from '../approvals/changes';
-import type { Proposal } from '../approvals/proposal';
+import { getNewValue, type Proposal } from '../approvals/proposal';
 
 /** The order in which one reads a bill. Other fields come last. */
 const fieldOrder =
@@ -13,7 +13,8 @@ const fieldOrder =
 
 /** Orders the changes, and leaves out those that the heading states or that go without saying. */
 export function withOrderedChanges(visit: MemberVisit, request: Proposal): Proposal {
-  const obvious = ['command', 'title', !uses(visit, 'clusters') && 'clusterId'];
+  const [amount, total] = ['amount', 'total'].map((field) => getNewValue(request.changes ?? [], field)[0]?.money);
+  const obvious = ['command', 'title', isEqual(amount, total) && 'amount', !uses(visit, 'clusters') && 'clusterId'];
   const changes = request.changes?.filter(
     ({ field, before, after }) => !obvious.includes(field) || (before.length > 0 && !isEqual(before, after)),
   );
@@ -36,8 +37,8 @@ export function arrangeChanges(visit: MemberVisit, request: Proposal) {
   if (!changes) return { proposal: request };
   const has = (name: string) => changes.some(({ field }) => field === name);
   const [lists, figures] = partition(changes, ({ field }) => ['members', 'rows', 'postings'].includes(field));
-  // New papers are checked against all figures, and so are the rows that a delegate approves.
-  const needsAll = has('hasOtherPapers') || has('priceOfOthers');
+  // Unchanged figures stay open for a delegate, and for checking new papers if no bills take their room.
+  const needsAll = (has('hasOtherPapers') && !has('postings')) || has('priceOfOthers');
   const [unchanged, changed] = partition(
     figures,
     ({ before, after }) => !needsAll && before.length > 0 && isEqual(before, after),

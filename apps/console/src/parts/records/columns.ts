@@ -16,7 +16,7 @@ export const getStatus = ({ phase, answers }: ListedRecord): keyof typeof status
 
 /** The columns of a table of records. The status is left out while all of them simply count. */
 export function recordColumns(visit: MemberVisit, records: readonly ListedRecord[]): TableColumns<ListedRecord> {
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const savingOf = ({ phase, saved }: ListedRecord) => (phase === 'RECORDED' ? saved : null);
   return {
     title: {
@@ -25,7 +25,12 @@ export function recordColumns(visit: MemberVisit, records: readonly ListedRecord
       href: ({ id }) => linkTo('recorded', id),
       note: ({ kind, reference }) => joinWithDots(t(`recorded.kinds.${kind}`), reference),
     },
-    day: { label: t('common.date'), day: 'happenedAt', place: 'key' },
+    day: {
+      label: t('common.date'),
+      day: 'happenedAt',
+      cell: ({ happenedAt }) => format.dayAndYear(happenedAt, 'short'),
+      place: 'key',
+    },
     party: { label: t('recorded.page.party'), value: (record) => nameParty(visit, record), place: 'wide-only' },
     total: { label: t(isStaff(visit) ? 'recorded.page.total' : 'recorded.page.yourPart'), value: 'total' },
     saved: {

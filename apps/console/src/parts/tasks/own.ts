@@ -1,5 +1,4 @@
 // Everything that the viewer has to do: the API's tasks, lost phones, and codes to sign in.
-import { partition } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { days } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
@@ -8,7 +7,7 @@ import { isSupplyTerms } from '../approvals/proposal';
 import { lostPhoneFields, lostPhoneToDos } from './lost-phones';
 import { identifySheet } from '../../cookies/sent-sheets';
 import { printedLinkFields, printedLinkToDos } from './printed-links';
-import { isAboutNewRecord, listToDos, type ToDo } from './to-do';
+import { listToDos, type ToDo } from './to-do';
 import { toDoFields, type Waiting } from './to-do.query';
 
 const document = graphql(
@@ -70,9 +69,7 @@ export const hasCard = (proposal: { readonly kind: string } & Parameters<typeof 
 export async function countOfTasks(visit: MemberVisit): Promise<number> {
   const isApproval = ({ subject }: Waiting) => subject?.__typename === 'Proposal' && hasCard(subject);
   const { waiting, toDos } = await loadOwnTasks(visit, (task) => !isApproval(task));
-  // New records count as one task, since they are approved together.
-  const [records, approvals] = partition(waiting.filter(isApproval), isAboutNewRecord);
-  return Math.min(records.length, 1) + approvals.length + toDos.length;
+  return waiting.filter(isApproval).length + toDos.length;
 }
 
 type OwnTasks = ResultOf<typeof document>;

@@ -49,7 +49,7 @@ const findTerm = ({ subject }: Waiting, name: string): string | undefined =>
   subject?.__typename === 'Proposal' ? subject.terms.find(({ field }) => field === name)?.value : undefined;
 
 /** Whether the task is to approve a new record. A delegate who stands in does not get the record itself. */
-export function isAboutNewRecord({ subject }: Waiting): boolean {
+function isAboutNewRecord({ subject }: Waiting): boolean {
   if (subject?.__typename !== 'Proposal' || subject.kind !== 'CHANGE') return false;
   return subject.terms[0]?.value === 'RecordJointAction' && subject.recordedAction?.phase !== 'RECORDED';
 }

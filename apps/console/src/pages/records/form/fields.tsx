@@ -67,7 +67,7 @@ export function Papers({ kind, corrected }: PartProps) {
   const { t } = useVisit();
   return (
     <Stack isTight>
-      <h2>{t('recorded.form.papers')}</h2>
+      <h2 id="papers">{t('recorded.form.papers')}</h2>
       <small>{t('recorded.form.proof', { kind })}</small>
       <div class="inline">
         <EarlierPaper

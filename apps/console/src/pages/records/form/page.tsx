@@ -84,7 +84,7 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
 function KindButtons({ kind: chosen }: PartProps) {
   const { t } = useVisit();
   return (
-    <div class="as" role="group" aria-label={t('recorded.form.kind')}>
+    <div class="as pair" role="group" aria-label={t('recorded.form.kind')}>
       {kinds.map((kind) => (
         <button {...askButton} value={kind} id={`kind-${kind}`} aria-current={kind === chosen || undefined}>
           {t(`recorded.kinds.${kind}`)}

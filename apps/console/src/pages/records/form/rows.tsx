@@ -27,6 +27,7 @@ export function MemberRows({ form, members, outputs }: RowsProps) {
     <section class="shares stack tight">
       <h2>{t('recorded.form.who')}</h2>
       <small>{t('recorded.form.whoHint', { kind })}</small>
+      {kind === 'MACHINE' && <Checkbox name="hasDays">{t('recorded.form.days')}</Checkbox>}
       <Hidden values={{ rowCount: rows.length }} />
       <div>
         {rows.map((row, index) => (

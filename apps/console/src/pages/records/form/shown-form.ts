@@ -67,6 +67,8 @@ export function prepareForm(visit: MemberVisit, typed: FormData, choices: Choice
   const form = withRows(typed, [...rows, ...(asked === 'rows' ? blankRows : [])].slice(0, mostRowsInForm));
   const kind = kinds.find((candidate) => candidate === asked);
   if (kind) form.set('kind', kind);
+  // A refusal may be about a missing day, whose field must then be visible.
+  if (rows.some(({ day }) => day) || visit.refused) form.set('hasDays', 'true');
   const reasons: Refusal[] = [...(visit.refused?.reasons ?? []), ...listUnknownMembers(rows, choices.members)];
   if (refusal) reasons.push(refusal);
   else form.delete('pasted');
