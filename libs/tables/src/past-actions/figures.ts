@@ -1,6 +1,6 @@
 // Reads the quantities, prices and amounts in a list of past actions.
 import { Decimal } from 'decimal.js';
-import { compact, memoize, once } from 'es-toolkit';
+import { compact, memoize, once, uniq } from 'es-toolkit';
 import { figureReader, type Figure } from '../list/figures';
 import { pricedPer } from '../price-list/words';
 import { isContainer, isMeasured, namesMeasure, namesOtherCurrency, usualDecimals } from '../units';
@@ -63,6 +63,7 @@ export class FigureCells {
   private readonly readMoney;
   private readonly readFine;
   private readonly unitOfHeading = memoize(findUnit);
+  private readonly round = memoize((value: string) => new Decimal(value).toDecimalPlaces(mostDecimals).toFixed());
   /** A column "VAT" with only figures such as 20 and 5.5 can have rates or amounts. */
   private readonly mayTaxBeRates = once(
     () =>
@@ -74,11 +75,12 @@ export class FigureCells {
     private readonly table: Table,
     private readonly known: PastActionsKnown,
   ) {
-    const allCells = table.cells(...figureMeanings, ...(table.columns.share ?? []));
-    this.readMoney = figureReader(table.cells(...moneyMeanings), known.decimals, table.language, table.report);
+    // A long list repeats most of its figures, so each is read only once.
+    const allCells = uniq(table.cells(...figureMeanings, ...(table.columns.share ?? [])));
+    this.readMoney = memoize(figureReader(table.cells(...moneyMeanings), known.decimals, table.language, table.report));
     // A quantity can have three decimals. So "1.250" is asked about in any language, unless other cells show the mark.
     const anyLanguage = undefined;
-    this.readFine = figureReader(allCells, 3, anyLanguage, table.report);
+    this.readFine = memoize(figureReader(allCells, 3, anyLanguage, table.report));
   }
 
   /** Reads one cell. Undefined if it is blank or zero. */
@@ -90,7 +92,7 @@ export class FigureCells {
     const strangeSigns = this.table.columns.taxRate?.includes(index) ? /[*?~<>+]/ : /[%*?~<>+]/;
     if (!figure || Number(figure.value) >= largestFigure || strangeSigns.test(figure.words))
       throw line.refuse('NOT_A_FIGURE', index);
-    const value = new Decimal(figure.value).toDecimalPlaces(mostDecimals).toFixed();
+    const value = this.round(figure.value);
     if (value === '0') return undefined;
     if (figure.isNegative) throw line.refuse('BELOW_ZERO', index);
     return { ...figure, value };

@@ -32,7 +32,9 @@ export function refuseRepeats(lines: readonly ReadLine[], isPreview = false): vo
 
 export const addUpByMember = (allParts: ListedAction['parts']): ListedAction['parts'] =>
   Object.entries(groupBy(allParts, ({ memberId }) => memberId ?? '')).map(([memberId, parts]) => {
-    const add = (meaning: 'quantity' | 'amount' | 'alone') =>
-      parts.every((part) => part[meaning]) ? sumOf(parts, meaning).toFixed() : undefined;
+    function add(meaning: 'quantity' | 'amount' | 'alone'): string | undefined {
+      if (parts.length === 1) return parts[0]?.[meaning];
+      return parts.every((part) => part[meaning]) ? sumOf(parts, meaning).toFixed() : undefined;
+    }
     return { memberId, quantity: add('quantity'), amount: add('amount'), alone: add('alone') };
   });
