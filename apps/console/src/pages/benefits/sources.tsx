@@ -23,7 +23,7 @@ const buildHeader = ({ t, format, linkTo }: MemberVisit, { enterprise }: Benefit
 /** Lists what the member paid or earned in a recorded action that posted nothing. */
 const listSettledOutside = ({ t }: Visit, { account }: ActionRow) =>
   (['paidOutside', 'earnedOutside'] as const).flatMap((name) =>
-    account && !isZero(account[name]) ? [[t(`benefits.${name}`), account[name]] as const] : [],
+    account && !isZero(account[name]) ? [[t(`benefits.settled.${name}`), account[name]] as const] : [],
   );
 
 const noJointAction = null;

@@ -29,7 +29,7 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     [t('recorded.page.costs', { kind }), version.costs],
     [t('recorded.page.tax'), version.tax],
     [t('recorded.page.grant'), version.grant],
-    priceAlone && [t('recorded.form.priceAlone', { kind: getKindOfUnit(version) }), format.money(priceAlone)],
+    priceAlone && [t('recorded.form.amounts.priceAlone', { kind: getKindOfUnit(version) }), format.money(priceAlone)],
     comparedAt && [t('recorded.page.comparedAt'), format.dayAndYear(comparedAt)],
     [t('navigation.to.money'), t(`recorded.page.settlement.${version.settlement}`)],
     [t('recorded.page.enteredBy'), joinWithCommas(format.name(version.enteredBy), format.day(version.enteredAt))],

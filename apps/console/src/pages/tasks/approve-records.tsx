@@ -35,7 +35,7 @@ export async function loadRecordRequests(visit: MemberVisit): Promise<ApprovalRe
   return [
     ...(await flatMapAsync(difference(requests, lists.flat()), (request) => loadCard(visit, request))),
     ...lists.map((list) => {
-      const title = visit.t('recorded.ask.list', { count: list.length });
+      const title = visit.t('recorded.askAboutList', { count: list.length });
       const card = <ApproveRecords all={list} title={title} mayHaveMore={requests.length === mostListed} />;
       return { proposals: list, title, card };
     }),

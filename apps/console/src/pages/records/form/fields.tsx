@@ -28,7 +28,9 @@ function Amount({
   const { t, who } = useMemberVisit();
   if (unusedFields[kind].includes(`${name}.amount`)) return null;
   const currency = who.association?.currency ?? '';
-  return <Input name={name} currency={currency} label={`${t(`recorded.form.${name}`, { kind })} (${currency})`} />;
+  return (
+    <Input name={name} currency={currency} label={`${t(`recorded.form.amounts.${name}`, { kind })} (${currency})`} />
+  );
 }
 
 export function WhatHappened({ kind }: PartProps) {

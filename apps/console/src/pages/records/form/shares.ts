@@ -128,7 +128,7 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
     return [`share-${firstRow}`, describe([share], (money) => format.exact(money))];
   });
   const figures = describe(shares, (money) => format.money(money));
-  return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.share.all', { count: shares.length, figures }) };
+  return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.allShares', { count: shares.length, figures }) };
 }
 
 /** Catches the price of a sack that was entered for one kilo. */
