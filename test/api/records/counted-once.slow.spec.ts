@@ -105,7 +105,7 @@ test('A round and a record can’t have the same invoice, whichever comes first'
 });
 
 test('Officers are warned of the same total within seven days, with the same party or members', async () => {
-  const salt = { title: 'Salt', amount: birr(70), happenedAt: '2025-12-01T09:00:00Z' };
+  const salt = { title: 'Salt', evidence: undefined, amount: birr(70), happenedAt: '2025-12-01T09:00:00Z' };
   const id = await record(salt);
   async function isSimilar(day: string, party: string, by = village.by.treasurer) {
     const terms = `kind: PURCHASE, happenedAt: "2025-12-${day}T19:00:00Z", total: { amount: "100", currency: "ETB" }`;
@@ -177,6 +177,15 @@ test('A purchase and a record can’t have the same invoice, whichever comes fir
   const waiting = await enter({ reference: 'D 8' });
   await by.treasurer.does('recordInvoice', { ...invoice, number: 'D-8' });
   expect(await by.treasurer.isRefused('decide', verdict(waiting))).toBe('INVOICE_RECORDED');
-  const { recordId } = await enter({ happenedAt: invoicedAt, amount: birr(120), ...named('The dairy') });
+  const { recordId } = await enter({
+    happenedAt: invoicedAt,
+    evidence: undefined,
+    amount: birr(120),
+    ...named('The dairy'),
+  });
   expect(await look(recordId, 'similarActions { id }')).toEqual({ similarActions: [{ id: purchaseId }] });
+  const samePaper = await enter({ title: 'Curd', amount: birr(7), evidence });
+  expect((await look(samePaper['recordId'], 'similarActions { id }')).similarActions).toContainEqual({
+    id: purchaseId,
+  });
 });

@@ -1,3 +1,4 @@
 export { isSameInvoiceNumber, toNumberKey } from './invoice-numbers';
-export { toTradeTerms, trades, type Trade, type TradeTerms } from './projection';
+export { trades, type Trade } from './projection';
 export { TradeQueries } from './queries';
+export { toTradeTerms, type TradeTerms } from './terms';

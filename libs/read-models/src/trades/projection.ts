@@ -1,33 +1,25 @@
 // Lists what joint actions of all kinds bought and sold, so that a record which repeats one of them is found by an index.
-import { pick } from 'es-toolkit';
+import { omit, sumBy } from 'es-toolkit';
 import {
-  calculateRecordTotal,
-  readRecordCurrency,
+  batchCategory,
+  joinInput,
   RecordJointAction,
+  type BatchEvent,
   type BulkPurchaseEvent,
   type CampaignEvent,
   type ChangeEvent,
   type JointSaleEvent,
   type RecordedActionEvent,
-  type RecordStatement,
+  type RecordInput,
   type RoundEvent,
 } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type RecordedOfType, type Writers } from '@jointly/projections';
 import { toNumberKey } from './invoice-numbers';
+import { foldOpeningInvoices, openingInvoices } from './opening-invoices';
+import { toTitleKey, toTradeTerms, type TradeTerms } from './terms';
 
-const comparedFields = ['kind', 'happenedAt', 'supplierId', 'partyName', 'reference', 'machineId'] as const;
-
-/** Only records have a title, rows and a settlement. */
-export interface TradeTerms
-  extends
-    Pick<RecordStatement, (typeof comparedFields)[number]>,
-    Partial<Pick<RecordStatement, 'title' | 'rows' | 'settlement'>> {
-  /** The total, in minor units. */
-  readonly minor: number;
-}
-
-/** A version of a record, an order, an invoice, a sold lot, a campaign's cost, or the sum of those of one action. */
+/** A version of a record, an order, an invoice, a sold lot, a cost, or the sum of those of one action. */
 export interface Trade extends TradeTerms {
   readonly actionId: string;
   readonly status: 'WAITING' | 'COUNTED' | 'VOID';
@@ -35,10 +27,13 @@ export interface Trade extends TradeTerms {
 }
 
 const tables = {
-  trades: documents<Trade, 'kind' | 'minor' | 'happenedAt' | 'number' | 'status'>({
+  trades: documents<Trade, 'kind' | 'minor' | 'goods' | 'title' | 'paper' | 'happenedAt' | 'number' | 'status'>({
     columns: {
       kind: 'kind',
       minor: 'minor',
+      goods: ({ minor, goods = minor }) => goods,
+      title: ({ title }) => toTitleKey(title),
+      paper: ({ paper = null }) => paper,
       happenedAt: 'happenedAt',
       number: ({ reference }) => toNumberKey(reference),
       status: 'status',
@@ -46,19 +41,25 @@ const tables = {
     indexes: [
       ['association', 'number'],
       ['association', 'minor', 'happenedAt'],
+      ['association', 'goods', 'happenedAt'],
+      ['association', 'title', 'happenedAt'],
+      ['association', 'paper'],
       ['association', 'kind', 'happenedAt'],
     ],
   }),
   /** Who took part in each action that is no record. */
   members: documents<{ readonly ids: readonly string[] }>(),
+  openingInvoices,
 };
 type Tables = Writers<typeof tables>;
-type Event = RecordedActionEvent | ChangeEvent | BulkPurchaseEvent | RoundEvent | JointSaleEvent | CampaignEvent;
-
-export function toTradeTerms(statement: RecordStatement): TradeTerms {
-  const { minor } = calculateRecordTotal(statement, readRecordCurrency(statement));
-  return { ...pick(statement, [...comparedFields, 'title', 'rows', 'settlement']), minor };
-}
+type Event =
+  | RecordedActionEvent
+  | ChangeEvent
+  | BulkPurchaseEvent
+  | RoundEvent
+  | JointSaleEvent
+  | CampaignEvent
+  | BatchEvent;
 
 /** An order is listed twice: on its own day, and on that of its last delivery. */
 const namesOfOrder = ['order', 'delivery'];
@@ -81,9 +82,8 @@ class TradeWriter {
 
   /** Adds an amount to a trade and to the action's sum. Each keeps its first day and party. */
   add(name: string, terms: TradeTerms): void {
-    const { reference: _, ...termsOfSum } = terms;
     this.increase(name, terms);
-    this.increase('sum', termsOfSum);
+    this.increase('sum', omit(terms, ['reference', 'goods', 'paper']));
   }
 
   remove(name: string): void {
@@ -112,7 +112,10 @@ class TradeWriter {
 
   private increase(name: string, terms: TradeTerms): void {
     const trade = this.find(name);
-    this.put(name, trade?.minor ? { ...trade, minor: trade.minor + terms.minor } : terms);
+    this.put(
+      name,
+      trade?.minor ? { ...trade, ...ifSet({ paper: terms.paper }), minor: trade.minor + terms.minor } : terms,
+    );
   }
 
   private find(name: string): Trade | undefined {
@@ -123,19 +126,29 @@ class TradeWriter {
 
 type EventOf<Type extends Event['type']> = RecordedOfType<Event, Type>;
 
-const addInvoice = ({ data, occurredAt }: EventOf<'InvoiceRecorded' | 'RoundInvoiceRecorded'>, writer: TradeWriter) => {
+const addInvoice = (
+  { data, occurredAt }: EventOf<'InvoiceRecorded' | 'RoundInvoiceRecorded'>,
+  writer: TradeWriter,
+  goods: number,
+) => {
   const { invoiceId, supplierId, number: reference, total, invoicedAt: happenedAt = occurredAt } = data;
-  writer.add(invoiceId, { kind: 'PURCHASE', happenedAt, supplierId, reference, minor: total.minor });
+  const paper = data.evidence.sha256;
+  writer.add(invoiceId, { kind: 'PURCHASE', happenedAt, supplierId, reference, minor: total.minor, goods, paper });
 };
 
 const addLot = (
   { data, occurredAt: happenedAt }: EventOf<'SaleLotJudged' | 'SaleLotBilledAgain'>,
   writer: TradeWriter,
-) => writer.add(data.lotId, { kind: 'SALE', happenedAt, supplierId: data.buyerId, minor: data.difference.minor });
+) => {
+  const { lotId, buyerId: supplierId, difference } = data;
+  const paper = 'evidence' in data ? data.evidence.sha256 : undefined;
+  writer.add(lotId, { kind: 'SALE', happenedAt, supplierId, minor: difference.minor, ...ifSet({ paper }) });
+};
 
 const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer: TradeWriter) => void } = {
-  ChangeProposed({ data: { command, said } }, writer) {
-    if (command === RecordJointAction.type) writer.put('waiting', toTradeTerms(said as RecordStatement), 'WAITING');
+  ChangeProposed({ data }, writer) {
+    if (data.command !== RecordJointAction.type) return;
+    writer.put('waiting', toTradeTerms(joinInput(data.said, data) as RecordInput), 'WAITING');
   },
   ChangeApproved: (_event, writer) => writer.remove('waiting'),
   ChangeRejected: (_event, writer) => writer.remove('waiting'),
@@ -146,7 +159,10 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   PurchaseOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.landedCost.minor }),
   DeliveryRecorded: ({ occurredAt }, writer) => writer.changeOrder({ happenedAt: occurredAt }, ['delivery']),
   BulkPurchaseCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
-  InvoiceRecorded: addInvoice,
+  InvoiceRecorded(event, writer) {
+    const goods = sumBy(event.data.lines, ({ kind, amount }) => (kind === 'GOODS' ? amount.minor : 0));
+    addInvoice(event, writer, goods);
+  },
   InvoiceVoided: ({ data }, writer) => writer.remove(data.invoiceId),
   MemberCostAllocated: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
   // Only the opening of a round names its supplier.
@@ -156,21 +172,31 @@ const folds: { readonly [Type in Event['type']]?: (event: EventOf<Type>, writer:
   RoundOrderCorrected: ({ data }, writer) => writer.changeOrder({ minor: data.total.minor }),
   RoundReceiptRecorded: ({ occurredAt }, writer) => writer.changeOrder({ happenedAt: occurredAt }, ['delivery']),
   OrderRoundCancelled: (_event, writer) => writer.changeOrder({ status: 'VOID' }),
-  RoundInvoiceRecorded: addInvoice,
+  RoundInvoiceRecorded: (event, writer) =>
+    addInvoice(event, writer, event.data.total.minor - (event.data.freight?.minor ?? 0)),
   RoundInvoiceVoided: ({ data }, writer) => writer.remove(data.invoiceId),
   RoundMemberBilled: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
   SaleLotJudged: addLot,
   SaleLotBilledAgain: addLot,
   SaleDelivered: ({ data }, writer) => writer.addMembers([data.enterpriseId]),
-  CampaignCostRecorded: ({ data: { costId, supplierId, amount }, occurredAt: happenedAt }, writer) =>
-    writer.add(costId, { kind: 'CAMPAIGN', happenedAt, ...ifSet({ supplierId }), minor: amount.minor }),
+  SaleCostRecorded({ data: { costId, supplierId, amount, evidence }, occurredAt: happenedAt }, writer) {
+    const cost = { happenedAt, minor: amount.minor, ...ifSet({ supplierId, paper: evidence?.sha256 }) };
+    writer.put(costId, { kind: 'PURCHASE', ...cost }, amount.minor > 0 ? 'COUNTED' : 'VOID');
+  },
+  CampaignCostRecorded({ data: { costId, supplierId, amount, evidence }, occurredAt: happenedAt }, writer) {
+    const cost = { happenedAt, minor: amount.minor, paper: evidence.sha256, ...ifSet({ supplierId }) };
+    writer.add(costId, { kind: 'CAMPAIGN', ...cost });
+  },
   CampaignCostVoided: ({ data }, writer) => writer.remove(data.costId),
 };
 
 export const trades = defineProjection({
   name: 'trades',
-  foldVersion: 2,
-  categories: ['recordedAction', 'bulkPurchase', 'orderRound', 'jointSale', 'campaign'],
+  foldVersion: 3,
+  categories: ['recordedAction', 'bulkPurchase', 'orderRound', 'jointSale', 'campaign', batchCategory],
   tables,
-  fold: (event: Recorded<Event>, writers) => folds[event.type]?.(event as never, new TradeWriter(event, writers)),
+  fold(event: Recorded<Event>, writers) {
+    if (event.type === 'BatchApproved' || event.type === 'BatchReversed') foldOpeningInvoices(event, writers);
+    else folds[event.type]?.(event as never, new TradeWriter(event, writers));
+  },
 });

@@ -3,7 +3,9 @@ import type { Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import type { Reader } from '../reader';
 import { isSameInvoiceNumber, toNumberKey } from './invoice-numbers';
+import type { OpeningInvoice } from './opening-invoices';
 import type { Trade, trades } from './projection';
+import { toTitleKey } from './terms';
 
 const status = ['WAITING', 'COUNTED'];
 
@@ -17,7 +19,24 @@ export class TradeQueries {
     return candidates.filter((trade) => isSameInvoiceNumber(trade.reference, reference));
   }
 
-  within({ from, until }: Period, filter: Pick<Trade, 'minor'> | Pick<Trade, 'kind'>): Promise<Trade[]> {
+  async openingInvoicesWithNumber(reference: string | undefined): Promise<OpeningInvoice[]> {
+    const number = toNumberKey(reference);
+    const candidates = number ? await this.reader.find('openingInvoices', { number, status }) : [];
+    return candidates.filter((invoice) => isSameInvoiceNumber(invoice.reference, reference));
+  }
+
+  /** Up to 50 trades whose invoice is the file with this SHA-256. */
+  async withPaper(paper: string | undefined): Promise<Trade[]> {
+    return paper ? this.reader.find('trades', { paper, status }, sql`LIMIT 50`) : [];
+  }
+
+  /** The records that have this title, in any spelling. Each day is given by its start. */
+  async withTitle(text: string | undefined, days?: readonly Instant[]): Promise<Trade[]> {
+    const title = toTitleKey(text);
+    return title ? this.reader.find('trades', { title, happenedAt: days, status }) : [];
+  }
+
+  within({ from, until }: Period, filter: Partial<Pick<Trade, 'minor' | 'goods' | 'kind'>>): Promise<Trade[]> {
     const inPeriod = sql`AND "happenedAt" >= ${from} AND "happenedAt" < ${until}`;
     return this.reader.find('trades', { ...filter, status }, inPeriod);
   }

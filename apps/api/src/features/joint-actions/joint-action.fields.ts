@@ -45,10 +45,10 @@ class JointActionsArgs extends SortedPageArgs {
   @OptionalArg(ID, 'Only the purchases and order rounds whose chosen supplier this is. Only officers can use it.')
   supplierId?: string | null;
 
-  @OptionalArg(DateTime, 'Only those that were opened at this time or later.')
+  @OptionalArg(DateTime, 'Only those that were opened at this time or later. A record counts by its own day.')
   start?: Instant | null;
 
-  @OptionalArg(DateTime, 'Only those that were opened before this time.')
+  @OptionalArg(DateTime, 'Only those that were opened before this time. A record counts by its own day.')
   end?: Instant | null;
 
   @SearchArg('Only those with this in their title, whatever the case and the accents.')
@@ -111,7 +111,8 @@ async function keepWithinLimit(viewer: Viewer, actions: readonly Listed[], model
 /** Whether a joint action passes the filters. The filters `types` and `supplierId` are applied separately. */
 function matchesFilter(action: Listed, filter: JointActionsArgs, models: ReadModels): boolean {
   const { stages, book, clusterId, start, end, search } = filter;
-  const openedAt = () => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
+  const openedAt = () =>
+    Date.parse(action.happenedAt ?? action.openedAt ?? eventAt(action.since, models).event.recordedAt);
   if (stages?.length && !stages.includes(stageOf(action))) return false;
   if (book && bookOf(action.id) !== book) return false;
   if (clusterId && action.clusterId !== clusterId) return false;

@@ -55,6 +55,8 @@ export interface Listed {
   readonly clusterId: string;
   /** Absent for kinds that are opened by their first event, and never on an earlier day. */
   readonly openedAt?: Instant;
+  /** The day of an action that was recorded afterwards. */
+  readonly happenedAt?: Instant;
   /** The number of the joint action's first event in the log. */
   readonly since: number;
 }

@@ -1,8 +1,8 @@
 // Enters a page of an asset's logbook at once. Each row is sent as `RecordPastUse`, and follows its rules.
 import { omit, pick } from 'es-toolkit';
-import { nonEmptyListSchema, objectSchema, RecordPastUse } from '@jointly/domain';
+import { assetRefusal, nonEmptyListSchema, objectSchema, overlap, RecordPastUse } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { described, named, type JsonObject } from '@jointly/kernel';
+import { described, named, type Instant, type JsonObject } from '@jointly/kernel';
 import { assetShape } from '@jointly/read-models';
 import { allOrNothing, CommandRefused, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
@@ -23,13 +23,21 @@ function inRow(error: unknown, index: number): unknown {
   return new MalformedCommand([{ ...refusal, field: `uses.${index}.${field}` }]);
 }
 
+type Row = JsonObject & { readonly startsAt: Instant; readonly endsAt: Instant };
+
+const toSlot = ({ startsAt: start, endsAt: end }: Row) => ({ start, end });
+
 const sendUses: MutationHandler = async (work, { uses, ...asset }) => {
+  const rows = uses as readonly Row[];
   let outcome: Outcome | undefined;
-  for (const [index, use] of (uses as readonly JsonObject[]).entries()) {
+  for (const [index, use] of rows.entries()) {
     const sent = sendUnlessCounted(work, RecordPastUse, { ...asset, ...use }, `use ${index}`);
     outcome = await sent.catch((error: unknown) => {
       throw inRow(error, index);
     });
+    // A row that waits for approval is not in the calendar yet, so the command does not see it.
+    if (rows.slice(0, index).some((earlier) => overlap(toSlot(earlier), toSlot(use))))
+      throw new MalformedCommand([assetRefusal('USE_OVERLAPS', { field: `uses.${index}.startsAt` })]);
   }
   return outcome;
 };

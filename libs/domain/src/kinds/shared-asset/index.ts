@@ -17,3 +17,4 @@ export { findStartOfSharing } from './rules/depreciation-plan';
 export { expectedCharge } from './rules/tariffs';
 export { listBillDifferences } from './rules/billing-again';
 export { quoteEntry } from './commands/use/kept-booking';
+export { refusal as assetRefusal } from './refusals';

@@ -13,7 +13,7 @@ import { defineField } from '../../../core/fields/define-field';
 import { checkedChoices, ChoicesArg, listColumnShape, refuseUnreadable } from '../../../core/fields/list-choices';
 import { userError, userErrorShape } from '../../../core/graphql/types/mutation-payload';
 import { forbidden } from '../../../core/http/fault';
-import { findSimilarIds } from '../repeats/similar.fields';
+import { findSimilarIds } from '../repeats/similar';
 import { statusSchema } from './earlier';
 import { actionsAtOnce, modelsOfPlan, planImport, type Plan, type PlannedAction } from './plan';
 import { mostCharacters } from './reading';

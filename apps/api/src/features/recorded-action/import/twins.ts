@@ -4,7 +4,7 @@ import type { ReadModels } from '@jointly/installation';
 import { getOrAdd, type Refusal } from '@jointly/kernel';
 import { isSameInvoiceNumber, toNumberKey } from '@jointly/read-models';
 import { loadPartyNames } from '../repeats/parties';
-import { similarWithinDays } from '../repeats/similar.fields';
+import { similarWithinDays } from '../repeats/similar';
 
 const dayMs = 86_400_000;
 

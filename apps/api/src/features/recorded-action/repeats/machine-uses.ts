@@ -1,8 +1,9 @@
 // Refuses a use of a machine that counts already, in the machine's own log or in a record. A use is a member's day.
-import { flatMapAsync, intersection } from 'es-toolkit';
+import { filterAsync, flatMapAsync, intersection } from 'es-toolkit';
 import { recordRefusal, type RecordStatement } from '@jointly/domain';
+import type { Period } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import type { Instant, Refusal } from '@jointly/kernel';
+import { idsOf, type Instant, type Refusal } from '@jointly/kernel';
 import { wholeList, type Trade, type TradeTerms } from '@jointly/read-models';
 import { plain } from '../../../core/lists/search';
 import { daysAround, loadTimeZone, monthAround } from './days';
@@ -14,6 +15,10 @@ type Use = { readonly enterpriseId: string; readonly usedAt?: Instant };
 
 const listWords = (text: string): string[] => text.match(/[\p{L}\p{M}\p{N}]+/gu)?.map(plain) ?? [];
 
+/** Whether a word, or two in a row, spell the name. So "Filterpress" and "Filter press" name each other. */
+const spellsName = (words: readonly string[], name: string): boolean =>
+  words.some((word, index) => [word, word + (words[index + 1] ?? '')].includes(plain(name)));
+
 /** Lists the ids of the machines that a record names. A machine that is not registered is known by title and party. */
 function identifyMachines(record: MachineRecord, machines: readonly Machine[]): string[] {
   const { machineId, title = '', partyName = '', supplierId = '' } = record;
@@ -21,6 +26,7 @@ function identifyMachines(record: MachineRecord, machines: readonly Machine[]): 
   const words = listWords(`${title} ${partyName}`);
   const named = machines.filter(
     (machine) =>
+      spellsName(words, machine.title) ||
       listWords(machine.title).every((word) => words.includes(word)) ||
       (!supplierId && words.every((word) => listWords(machine.title).includes(word))),
   );
@@ -48,6 +54,38 @@ async function loadMonth(record: MachineRecord, models: ReadModels) {
 
 const statuses = ['IN_USE', 'RETURNED', 'BILLED'] as const;
 
+async function loadLoggedUses(asset: string, period: Period, models: ReadModels): Promise<Use[]> {
+  const timeZone = await loadTimeZone(models);
+  const { entries } = await models.bookings.bookings(wholeList, { asset, period, statuses });
+  return entries.map(({ enterpriseId, start }) => ({ enterpriseId, usedAt: daysAround(start, timeZone).from }));
+}
+
+/** Shorter words, such as "the", say nothing about a machine. */
+const shortestTellingWord = 4;
+
+const sharesWord = (title: string, machine: Machine): boolean =>
+  listWords(machine.title).some((word) => word.length >= shortestTellingWord && plain(title).includes(word));
+
+/**
+ * Finds the machines whose log has a use by one of the record's members on the same day. A row without a day is compared
+ * with the whole month only if the titles share a word.
+ */
+export async function findMachinesWithSimilarUse(record: MachineRecord, models: ReadModels): Promise<string[]> {
+  const { kind, machineId, happenedAt, title = '', rows = [] } = record;
+  if (kind !== 'MACHINE' || machineId) return [];
+  const { entries: machines } = await models.sharedAssets.assets(wholeList);
+  if (machines.length === 0) return [];
+  const month = monthAround(happenedAt, await loadTimeZone(models));
+  const usedMachines = await filterAsync([...machines], async (machine) => {
+    const loggedUses = await loadLoggedUses(machine.id, month, models);
+    const uses: readonly Use[] = sharesWord(title, machine)
+      ? rows
+      : rows.map((row) => ({ usedAt: happenedAt, ...row }));
+    return uses.some((use) => loggedUses.some((logged) => isSameUse(use, logged)));
+  });
+  return idsOf(usedMachines);
+}
+
 export async function repeatedUseRefusal(
   record: RecordStatement,
   isEarlier: (trade: Trade) => boolean,
@@ -56,11 +94,8 @@ export async function repeatedUseRefusal(
   if (record.kind !== 'MACHINE') return undefined;
   if (record.machineId && !(await models.sharedAssets.asset(record.machineId)))
     return recordRefusal('NOT_FOUND', { thing: 'asset', field: 'machineId' });
-  const { period, machineIds, records, dayOf } = await loadMonth(record, models);
-  const loggedUses = await flatMapAsync(machineIds, async (asset) => {
-    const { entries } = await models.bookings.bookings(wholeList, { asset, period, statuses });
-    return entries.map(({ enterpriseId, start }) => ({ enterpriseId, usedAt: dayOf(start) }));
-  });
+  const { period, machineIds, records } = await loadMonth(record, models);
+  const loggedUses = await flatMapAsync(machineIds, (asset) => loadLoggedUses(asset, period, models));
   const uses = [...loggedUses, ...records.filter(isEarlier).flatMap(({ rows = [] }) => rows)];
   const index = record.rows.findIndex((row) => uses.some((use) => isSameUse(row, use)));
   return index < 0 ? undefined : recordRefusal('USE_COUNTED', { field: `rows.${index}.quantity` });

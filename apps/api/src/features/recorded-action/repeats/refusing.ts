@@ -12,13 +12,30 @@ import { loadRound } from '../../order-round/reading';
 import { recordedUseRefusal, repeatedUseRefusal } from './machine-uses';
 import { loadPartyNames } from './parties';
 
-async function listSameInvoices(invoice: Omit<TradeTerms, 'minor' | 'happenedAt'>, models: ReadModels) {
-  const sameNumber = await models.trades.withNumber(invoice.reference);
+type InvoiceTerms = Omit<TradeTerms, 'minor' | 'happenedAt'>;
+
+async function keepSameParty<Found extends InvoiceTerms>(
+  sameNumber: Found[],
+  invoice: InvoiceTerms,
+  models: ReadModels,
+) {
   if (sameNumber.length === 0) return [];
   const { keyOf } = await loadPartyNames(models);
   const party = keyOf(invoice);
   const isSale = invoice.kind === 'SALE';
   return sameNumber.filter((trade) => party && keyOf(trade) === party && (trade.kind === 'SALE') === isSale);
+}
+
+const listSameInvoices = async (invoice: InvoiceTerms, models: ReadModels) =>
+  keepSameParty(await models.trades.withNumber(invoice.reference), invoice, models);
+
+/** An opening list has posted its invoices. A record that was billed before that list came can still be corrected. */
+async function billsOpeningInvoice(record: RecordInput, models: ReadModels): Promise<boolean> {
+  if (record.settlement !== 'BILLED') return false;
+  const listed = await keepSameParty(await models.trades.openingInvoicesWithNumber(record.reference), record, models);
+  const isOwnBill = ({ actionId, status, settlement }: Trade) =>
+    actionId === record.corrects && status === 'COUNTED' && settlement === 'BILLED';
+  return listed.length > 0 && !(await listSameInvoices(record, models)).some(isOwnBill);
 }
 
 /** The read models that `repeatedRecordRefusal` and `findSimilarIds` read. */
@@ -34,7 +51,7 @@ function comesBefore(record: RecordInput, ownEntry?: Trade) {
 /** Refuses a record whose invoice or use of a machine counts already. The input must have whole days. */
 export async function repeatedRecordRefusal(record: RecordInput, models: ReadModels, isEarlier = comesBefore(record)) {
   const isInvoiceUsed = (await listSameInvoices(record, models)).some(isEarlier);
-  return isInvoiceUsed
+  return isInvoiceUsed || (await billsOpeningInvoice(record, models))
     ? refusal('INVOICE_RECORDED', { field: 'reference' })
     : repeatedUseRefusal(record, isEarlier, models);
 }

@@ -1,17 +1,10 @@
-// Finds the joint actions that a record may repeat. They are a warning for both officers, and refuse nothing.
+// Shows officers the joint actions that a record may repeat.
 import { ID } from '@nestjs/graphql';
-import { compact, filterAsync, uniq, xor } from 'es-toolkit';
+import { compact } from 'es-toolkit';
 import { objectSchema, recordStatementFields, type RecordStatement } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet, moneySchema, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
-import {
-  directory,
-  recordedActionShape,
-  toTradeTerms,
-  trades,
-  type Trade,
-  type TradeTerms,
-} from '@jointly/read-models';
+import { directory, recordedActionShape, toTradeTerms, trades, type TradeTerms } from '@jointly/read-models';
 import { getEntityQuery } from '../../../core/entities/entity-registry';
 import { Arg, OptionalArg } from '../../../core/fields/arg-decorators';
 import { defineField } from '../../../core/fields/define-field';
@@ -23,26 +16,7 @@ import { badInput } from '../../../core/http/fault';
 import type { Viewer } from '../../../core/rights/viewer';
 import { readModelsOfKinds } from '../../joint-actions/kinds';
 import { daysAround, loadTimeZone } from './days';
-import { loadPartyNames } from './parties';
-
-export const similarWithinDays = 7;
-const mostShown = 10;
-
-/** Lists the actions with the same total that have the same number, or the same party or members within seven days. */
-export async function findSimilarIds(terms: TradeTerms, models: ReadModels, exceptId?: string | null) {
-  const { minor, kind, happenedAt, reference, rows = [] } = terms;
-  const { keyOf } = await loadPartyNames(models);
-  const memberIds = rows.map(({ enterpriseId }): string => enterpriseId);
-  const hasSamePartyOrMembers = async (trade: Trade) =>
-    keyOf(trade) === keyOf(terms) ||
-    (memberIds.length > 0 && xor(memberIds, await models.trades.membersOf(trade)).length === 0);
-  const period = daysAround(happenedAt, await loadTimeZone(models), similarWithinDays);
-  const nearby = await filterAsync(await models.trades.within(period, { minor }), hasSamePartyOrMembers);
-  const similar = [...nearby, ...(await models.trades.withNumber(reference))].filter(
-    (trade) => trade.minor === minor && (trade.kind === 'SALE') === (kind === 'SALE') && trade.actionId !== exceptId,
-  );
-  return uniq(similar.map(({ actionId }) => actionId)).slice(0, mostShown);
-}
+import { findSimilarIds } from './similar';
 
 /** Others get no answer, since they could find out totals by trying. */
 async function showSimilar(viewer: Viewer, terms: TradeTerms, models: ReadModels, exceptId?: string | null) {
@@ -53,7 +27,7 @@ async function showSimilar(viewer: Viewer, terms: TradeTerms, models: ReadModels
 
 const waitsFor = [trades, directory, readModelsOfKinds()];
 const rule =
-  'They have the same total, and also the same invoice number, or the same party or members within seven days. Ten at most, and none for viewers who are not officers.';
+  'The signs are the same invoice file; the same number with the same amount or party; the same amount with the same party or members within seven days; the same title and day with a member in common; the same title and total with day and month swapped; and a member’s use in a machine’s logbook. Ten at most, and none for viewers who are not officers.';
 
 export const similarToRecord = defineField(recordedActionShape, 'similarActions', {
   description: `The joint actions that it, or its waiting correction, may repeat. ${rule}`,
@@ -67,6 +41,7 @@ export const similarToRecord = defineField(recordedActionShape, 'similarActions'
 });
 
 const MoneyInput = toApiType(moneySchema, (shape) => nestedInputType(shape, 'total'));
+const amountsSchema = objectSchema({ total: moneySchema, amount: moneySchema });
 
 class SimilarActionsArgs {
   @Arg(recordStatementFields.kind, 'What the members did together.')
@@ -77,6 +52,15 @@ class SimilarActionsArgs {
 
   @Arg(MoneyInput, 'The total of the invoice, with costs and tax.')
   total!: object;
+
+  @OptionalArg(MoneyInput, 'The amount without costs and tax. Absent if it is the total.')
+  amount?: object | null;
+
+  @OptionalArg(String, 'The title of the record.')
+  title?: string | null;
+
+  @OptionalArg(String, 'The SHA-256 of the invoice’s file.')
+  sha256?: string | null;
 
   @OptionalArg(ID, 'The registered supplier or buyer.')
   supplierId?: string | null;
@@ -99,12 +83,15 @@ export const similarActions = defineField('Query', 'similarActions', {
   type: [JointAction],
   args: SimilarActionsArgs,
   waitsFor,
-  answer(viewer, args, models) {
-    const { kind, happenedAt, supplierId, partyName, reference, enterpriseIds, exceptId } = args;
-    const total = domainData(objectSchema({ total: moneySchema }), args)['total'] as Money | null;
+  async answer(viewer, args, models) {
+    const { kind, title, supplierId, partyName, reference, sha256: paper, enterpriseIds, exceptId } = args;
+    const { total, amount } = domainData(amountsSchema, args) as Record<string, Money | null>;
     if (!total) throw badInput('total must be an amount in its currency.');
+    if (amount === null) throw badInput('amount must be an amount in its currency.');
+    const happenedAt = daysAround(args.happenedAt, await loadTimeZone(models)).from;
+    const optionalTerms = ifSet({ title, supplierId, partyName, reference, paper, goods: amount?.minor });
     const rows = (enterpriseIds ?? []).map((enterpriseId) => ({ enterpriseId }));
-    const terms = { kind, happenedAt, minor: total.minor, rows, ...ifSet({ supplierId, partyName, reference }) };
+    const terms = { kind, happenedAt, minor: total.minor, rows, ...optionalTerms };
     return showSimilar(viewer, terms, models, exceptId);
   },
 });
