@@ -135,7 +135,7 @@ function InactiveMembers({ of: { byMember, inactive, funnel } }: Props) {
     ]),
   );
   return (
-    <Table
+    <Table<(typeof rows)[number]>
       id="inactive"
       title={t('results.inactive', { count: rows.length })}
       rows={rows}
