@@ -1,4 +1,5 @@
 // The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
+import type { Period } from '@jointly/indicators';
 import { indexBy, orThrow, type AssociationId } from '@jointly/kernel';
 import { documentKey, wholeAssociation, type AnswerCache, type SchemaOf, type DocumentId } from '@jointly/projections';
 import { CompiledQuery, sql, type AliasedExpression, type Kysely } from 'kysely';
@@ -166,8 +167,8 @@ export class Reader<Model extends ReadModel> {
   }
 }
 
-/** The values that columns must have; a list means one of them. Columns that are undefined are not compared. */
-export type Columns = Readonly<Record<string, string | number | null | readonly string[] | undefined>>;
+/** The values that columns must have; a list or a period means any value in it. Undefined columns are not compared. */
+export type Columns = Readonly<Record<string, string | number | null | readonly string[] | Period | undefined>>;
 
 /** SQL with a question mark for each parameter. */
 function columnConditions(columns: Columns): { text: string; parameters: unknown[] } {
@@ -175,6 +176,11 @@ function columnConditions(columns: Columns): { text: string; parameters: unknown
   const parameters: unknown[] = [];
   for (const [column, value] of Object.entries(columns)) {
     if (value === undefined) continue;
+    if (value && typeof value === 'object' && 'until' in value) {
+      conditions.push(`"${column}" >= ? AND "${column}" < ?`);
+      parameters.push(value.from, value.until);
+      continue;
+    }
     const allowedValues: readonly unknown[] = Array.isArray(value) ? value : [value];
     const placeholders = allowedValues.map(() => '?').join(', ');
     conditions.push(value === null ? `"${column}" IS ?` : `"${column}" IN (${placeholders})`);

@@ -36,9 +36,8 @@ export class TradeQueries {
     return title ? this.reader.find('trades', { title, happenedAt: days, status }) : [];
   }
 
-  within({ from, until }: Period, filter: Partial<Pick<Trade, 'minor' | 'goods' | 'kind'>>): Promise<Trade[]> {
-    const inPeriod = sql`AND "happenedAt" >= ${from} AND "happenedAt" < ${until}`;
-    return this.reader.find('trades', { ...filter, status }, inPeriod);
+  within(happenedAt: Period, filter: Partial<Pick<Trade, 'minor' | 'goods' | 'kind'>>): Promise<Trade[]> {
+    return this.reader.find('trades', { ...filter, happenedAt, status });
   }
 
   /** The latest 20 billed records up to this time. */
