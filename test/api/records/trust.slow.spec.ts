@@ -50,5 +50,11 @@ test('The bills of a record change nobody’s record until a member confirms its
     expect((await ask(query)).enterprise).toEqual(withOverdue(0));
     await member.does('confirmRecordedAction', { recordId, enterpriseId });
     expect((await ask(query)).enterprise).toEqual(withOverdue(1));
+    await coordinator.doesApproved('recordJointAction', { ...billed, corrects: recordId });
+    expect((await ask(query)).enterprise).toEqual(withOverdue(1));
+    await member.does('objectToRecordedAction', { recordId, enterpriseId, reason: 'We took less.' });
+    expect((await ask(query)).enterprise).toEqual(withOverdue(0));
+    await coordinator.doesApproved('recordJointAction', { ...billed, corrects: recordId, upholds: [enterpriseId] });
+    expect((await ask(query)).enterprise).toEqual(withOverdue(1));
   });
 });

@@ -54,7 +54,7 @@ function readApproval({ association: associationId, stream, metadata }: Recorded
   const firmsOfApprovers = waiting.approvedBy.map(findFirmsIn({ ...waiting.change, before: undefined }, stateOf));
   const proof =
     waiting.change.after && judgeRecordProof(waiting.change.after, firmsOfApprovers, association, record.current);
-  return { ...waiting, earlierVersion: record.current, actor: metadata.actor, isComplete, proof };
+  return { ...waiting, record, actor: metadata.actor, isComplete, proof };
 }
 type Approval = NonNullable<ReturnType<typeof readApproval>>;
 
@@ -65,7 +65,7 @@ const statementIn = (version: Partial<RecordVersion>) => ({
 
 /** Pairs what the event states with what follows from the approval, under the words that name it in a fault. */
 function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approval: Approval) {
-  const { change, proposal, approvedBy, actor, earlierVersion, proof } = approval;
+  const { change, proposal, approvedBy, actor, record, proof } = approval;
   const { after, currency } = change;
   const stated = data as RecordVersion;
   const ofDecision = {
@@ -80,9 +80,7 @@ function pairWithApproved({ data, metadata, recordedAt }: RecordedEvent, approva
     details: [statementIn(stated), statementIn(after ?? {})],
   };
   if (!after) return ofDecision;
-  const parts = calculateRecordShares(after, currency).map((share) =>
-    toRecordPart(share, earlierVersion, after, recordedAt),
-  );
+  const parts = calculateRecordShares(after, currency).map((share) => toRecordPart(share, record, after, recordedAt));
   return {
     ...ofDecision,
     'members’ parts': [stated.parts, parts].map((list) => list.map((part) => omit(part, ['objectionEndsAt']))),

@@ -4,6 +4,7 @@ import { daysAfter } from '@jointly/kernel';
 import { accountStream, associationStream } from '../framework/streams';
 import type { ActiveAssociation } from '../party-states/association/state';
 import { memberId, testAssociation, type World } from '../testing';
+import { computeAccountFigures } from './lender-record/figures';
 import { computePaymentReliability } from './member-record/payment-record';
 import { getCounting } from './member-record/counting';
 
@@ -31,4 +32,10 @@ export function trustIn({ world }: { readonly world: World }) {
     byAccount: computePaymentReliability(world.state(stream), member, world.now, rules, getCounting(timeZone)),
     dueDates: counted.map(({ dueAt }) => dueAt).sort(),
   };
+}
+
+/** What a record for a lender would state now. */
+export function lenderFiguresIn({ world }: { readonly world: World }) {
+  const { currency, timeZone } = world.state<ActiveAssociation>(associationStream(testAssociation));
+  return computeAccountFigures(world.state(stream), currency, world.now, getCounting(timeZone));
 }

@@ -9,6 +9,13 @@ import type { AccountTables } from './tables';
 import { moveToOpenYear } from './years/closings';
 
 type MatchingEvent = Recorded<Extract<AccountEvent, { data: { standing: unknown } }>>;
+type Match = MatchingEvent['data']['matches'][number];
+
+const isOfRecord = (actionId?: string | null): boolean => actionId?.startsWith('recorded_') === true;
+
+/** A record is corrected on its own day, as if it had been right from the start. So nothing becomes open later by it. */
+const restatesRecord = ({ type, data }: MatchingEvent): boolean =>
+  type === 'ItemPosted' && data.kind === 'OBLIGATION' && !data.byDispute && isOfRecord(data.action?.id);
 
 /**
  * Appends a row to `openChanges` for each change of an open amount, with the accounting date from which it counts.
@@ -38,7 +45,7 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
     // `openedAt` is the latest date on which the open amount rose, but never a date after the event. For example, a
     // member pays next year's dues, and the dues are then taken back. The payment is free at once, not only next year.
     const openedAt = earliest(datedAt, event.occurredAt);
-    const hasRisen = minor > 0;
+    const hasRisen = minor > 0 && !restatesRecord(event);
     if (hasRisen && openedAt > item.openedAt) tables.items.update(id, { openedAt });
   };
   const matchedMinorByItem = new Map<string, number>();
@@ -54,12 +61,29 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
     const changeByPosting = totalChange + matchedMinor;
     addToOpen(itemId, changeByPosting, eventDate);
   }
-  for (const { debit, credit, minor } of matches) {
+  for (const match of matches) {
+    const { debit, credit, minor } = match;
     const pair = [tables.items.getOrThrow(debit), tables.items.getOrThrow(credit)];
-    const date = findMatchDate(pair, minor, eventDate);
+    const restatedDate = restatesRecord(event) ? findRestatedDate(pair, match) : undefined;
+    const date = restatedDate ?? findMatchDate(pair, minor, eventDate);
+    if (minor > 0) noteMatchDate(pair, match, date, tables);
     addToOpen(debit, -minor, date);
     addToOpen(credit, -minor, date);
   }
+}
+
+const toKey = ({ debit, credit, by }: Match): string => `${debit} ${credit} ${by}`;
+
+function noteMatchDate(pair: readonly ItemDocument[], match: Match, date: Instant, { items }: AccountTables): void {
+  const item = pair.find(({ actionId }) => isOfRecord(actionId));
+  if (item) items.update(item.id, { matchDates: { ...item.matchDates, [toKey(match)]: date } });
+}
+
+/** A record undoes a match on the date of that match. What it frees settles other items as soon as both were open. */
+function findRestatedDate(pair: readonly ItemDocument[], match: Match): Instant | undefined {
+  if (pair.some(isWriteOff)) return undefined;
+  if (match.minor > 0) return pair.map(({ openedAt }) => openedAt).reduce(latest);
+  return pair.find(({ matchDates }) => matchDates)?.matchDates?.[toKey(match)];
 }
 
 /** Returns the accounting date from which a match of two items counts. */

@@ -1,5 +1,6 @@
 // Finds what each decision on a record meant for each member, so that only those concerned are told.
-import { differenceBy, isEqual, omit } from 'es-toolkit';
+import { differenceBy, isEqual, pick } from 'es-toolkit';
+import { recordShareFields } from '@jointly/domain';
 import type { Instant } from '@jointly/kernel';
 import type { RecordedActionDocument, RecordVersionDocument as Version } from './documents';
 
@@ -12,7 +13,7 @@ export interface PartChange extends Pick<Version, 'title' | 'kind' | 'happenedAt
   readonly part: Part;
 }
 
-const figuresOf = (part: Part) => omit(part, ['answer', 'objection', 'objectionEndsAt']);
+const figuresOf = (part: Part) => pick(part, Object.keys(recordShareFields) as (keyof Part)[]);
 
 function compareParts(before: Part | undefined, after: Part): PartChange['change'] | undefined {
   if (!before) return 'ENTERED';

@@ -83,7 +83,8 @@ function afterProposal(record: Document | undefined, event: Proposed): Document 
 
 function afterApproval(record: Document, event: RecordedOfType<Event, 'JointActionRecorded'>): Document {
   const { isHard, approvedBy: approverIds } = event.data;
-  const objections = new Map(record.parts.map(({ enterpriseId, objection }) => [enterpriseId, objection]));
+  const earlierParts = [...record.earlierVersions, record].flatMap((earlier) => earlier.parts);
+  const objections = new Map(earlierParts.map(({ enterpriseId, objection }) => [enterpriseId, objection]));
   const parts = event.data.parts.map((part) =>
     part.answer === 'NONE' ? part : { ...part, ...ifSet({ objection: objections.get(part.enterpriseId) }) },
   );

@@ -97,7 +97,7 @@ function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, du
     const at = countsFrom ?? paidAt ?? datedAt!;
     if (kind === 'WRITE_OFF') return 'written off';
     if (payer || guaranteed) return paidAt ? 'by others' : 'by a guarantee';
-    if (kind === 'OBLIGATION' && at <= graceEndsAt) return 'set off';
+    if (kind === 'OBLIGATION' && at <= (countsFrom ? lastMoment : graceEndsAt)) return 'set off';
     if (at <= lastMoment) return 'on time';
     return at <= daysAfter(lastMoment, 90) ? 'late' : 'very late';
   }

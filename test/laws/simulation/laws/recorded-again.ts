@@ -1,7 +1,6 @@
 // Law 3. No figure moves if a record gets a new title, or is withdrawn and entered again.
-import { ObjectToRecordedAction } from '@jointly/domain';
 import { Dice } from '../dice';
-import { listActions, reason } from '../moves/course';
+import { listActions } from '../moves/course';
 import { correcting, findVersion, record, withdrawRecord } from '../moves/record';
 import type { Play } from '../play';
 import { requireSameFigures } from './beside-the-point';
@@ -29,12 +28,9 @@ function catchUp(play: Play): void {
   play.wait(play.dice.pick([40, 1]));
 }
 
-/** Members are asked again, and those that had objected do so again. */
 function enterAgain(play: Play, recordId: string): void {
-  const objections = findVersion(play, recordId)?.parts.filter(({ answer }) => answer === 'OBJECTED') ?? [];
   withdrawRecord(play, recordId);
   correcting((old) => old)(play, recordId);
-  for (const { enterpriseId } of objections) play.member(ObjectToRecordedAction, { recordId, enterpriseId, reason });
 }
 
 const changes = {

@@ -2,6 +2,7 @@
 // written-off amounts apart from the amounts that the member still has to pay.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
+import { isPartConfirmed } from '@jointly/domain';
 import { recordShape, type MemberRecord } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { described, money, moneySchema } from '@jointly/kernel';
@@ -48,7 +49,7 @@ async function withoutUnconfirmed(bills: readonly ItemDocument[], models: ReadMo
     const record = records.find(({ id }) => id === actionId);
     if (!record) return true;
     const part = record.parts.find(({ enterpriseId }) => enterpriseId === partyId);
-    return record.phase === 'RECORDED' && part?.answer === 'CONFIRMED';
+    return record.phase === 'RECORDED' && isPartConfirmed(part);
   });
 }
 

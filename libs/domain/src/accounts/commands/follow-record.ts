@@ -2,6 +2,7 @@
 // `PostObligation`. This command reads the record's present state, so that repeating it changes nothing.
 import { accept, ifSet, money, partId, type Instant, type StreamState } from '@jointly/kernel';
 import { recordedActionStream } from '../../framework/streams';
+import { isPartConfirmed, type AnsweredPart } from '../../joint-action/record-confirmation';
 import type { AccountEvent, Action, Party } from '../events';
 import { buildReversal, Postings } from '../rules/postings';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
@@ -17,21 +18,21 @@ interface Version {
   readonly happenedAt: Instant;
   readonly supplierId?: string;
   readonly reference?: string;
-  readonly parts: readonly { readonly enterpriseId: string; readonly answer: string }[];
+  readonly parts: readonly (AnsweredPart & { readonly enterpriseId: string })[];
 }
 type RecordLookups = { readonly record: StreamState<{ readonly current?: Version }> };
 
 type Details = { readonly datedAt: Instant; readonly document?: string };
 
-const findAnswer = (version: Version | undefined, { id }: Party) =>
-  version?.parts.find(({ enterpriseId }) => enterpriseId === id)?.answer;
+const findPart = (version: Version | undefined, { id }: Party) =>
+  version?.parts.find(({ enterpriseId }) => enterpriseId === id);
 
 /** What the party's items have to say. Undefined if the record no longer bills it. */
 function findDetails(version: Version | undefined, party: Party): Details | undefined {
   if (version?.settlement !== 'BILLED') return undefined;
   const { happenedAt: datedAt, supplierId, reference: document } = version;
   if (party.id === supplierId) return { datedAt, ...ifSet({ document }) };
-  return party.kind === 'BOOK' || findAnswer(version, party) ? { datedAt } : undefined;
+  return party.kind === 'BOOK' || findPart(version, party) ? { datedAt } : undefined;
 }
 
 /** Takes an item back on its own day, and posts it again. It keeps its debt, its due date and what settled it. */
@@ -45,7 +46,8 @@ function postAgain(postings: Postings, item: Item, details: Details): void {
   const reversal = buildReversal(account, cancellationId(itemId), item.itemId);
   postings.post({ ...reversal, datedAt: requireItemDate(item) });
   const amount = money(-reversal.amount.minor, currency);
-  const kept = ifSet({ action: item.action, dueAt: currentDueDate(items, item), debtId: findDebtId(items, item) });
+  const { action, countsFrom } = item;
+  const kept = ifSet({ action, countsFrom, dueAt: currentDueDate(items, item), debtId: findDebtId(items, item) });
   postings.post({ itemId, kind: 'OBLIGATION', amount, ...kept, ...details }, settlingIds);
 }
 
@@ -76,7 +78,7 @@ export const FollowRecord = systemCommand({
     const details = findDetails(record.state.current, party);
     return accept<AccountEvent>(
       ...(details ? restatingEvents(account, items, details, now) : []),
-      ...answerEvents(account, action, findAnswer(record.state.current, party) === 'CONFIRMED'),
+      ...answerEvents(account, action, isPartConfirmed(findPart(record.state.current, party))),
     );
   },
 });

@@ -6,6 +6,7 @@ import { accept, money, ifSet, type Cause, type Instant, type Money } from '@joi
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import type { AssociationRules } from '../../party-states/association/rules';
+import { isOfRecord } from '../chart';
 import type { AccountEvent, NewItem } from '../events';
 import { buildItemsOfDebt, redateReplacement } from '../rules/billing-again';
 import { adjustReductions, nextItemId, postDecision, reduceEarlierItems } from '../rules/correcting-postings';
@@ -48,6 +49,7 @@ export const PostObligation = systemCommand({
     const voidedAt = data.isVoid && namedItem?.datedAt;
     const details = {
       ...postingDateField(command),
+      ...(isOfRecord(data) && data.party.kind === 'MEMBER' && { countsFrom: cause?.occurredAt ?? now }),
       ...ifSet({ document, formerDocuments, purpose, datedAt: voidedAt }),
     };
     // Free credit is matched with open debts only after the last of these postings.

@@ -13,12 +13,14 @@ import {
   sumMinor,
   type Instant,
 } from '@jointly/kernel';
+import { isOfRecord } from '../chart';
 import { isLeadingBill, isOwnUse, isUnbilled } from '../member-record/commitment';
 import type { Counting } from '../member-record/counting';
 import { listParts, type DebtPart } from '../member-record/debt-parts';
 import { isPrepayment } from '../state/item-ids';
 import type { AccountState, Item, OpenAccount } from '../state/account';
 import { allItems, requireItemDate } from '../state/items';
+import { isUnconfirmed } from '../state/records';
 import type { PaymentFigures, RecordedBill } from './schema';
 
 /** A part of a bill, with the item that settled it. The open part has none. */
@@ -71,11 +73,12 @@ function toBill(account: OpenAccount, item: Item, counting: Counting): Bill | un
   const bills = counting.listBillsOfRow(account.items, item);
   const debtParts = item.minor > 0 && isLeadingBill(item, bills) ? listParts(account, bills, counting) : [];
   const dueAt = debtParts[0]?.dueAt;
-  if (!dueAt) return undefined;
+  if (!dueAt || isUnconfirmed(account, item)) return undefined;
   // A prepayment is listed only once its purchase is billed.
   if (isStrict && isUnbilled(account, item)) return undefined;
-  // An owner earns what it pays for using its own asset, so only the unpaid parts of such a bill are listed.
-  const isOnlyIfUnpaid = isStrict && isOwnUse(account, item);
+  // An owner earns what it pays for using its own asset, and a recorded action earns no trust. So only the unpaid
+  // parts of such bills are listed.
+  const isOnlyIfUnpaid = isOfRecord(item) || (isStrict && isOwnUse(account, item));
   const allParts = debtParts.flatMap((part) => splitBySettlement(part, isStrict));
   const parts = isOnlyIfUnpaid ? allParts.filter(({ settledAt }) => !settledAt) : allParts;
   if (parts.length === 0) return undefined;
@@ -170,6 +173,8 @@ export function computeAccountFigures(
 ): AccountFigures {
   const startsAt = later(now, -twoYears);
   const bills = listBills(account, startsAt, counting);
+  // The bill of a recorded action would raise the volume, and could lower the average delay.
+  const ordinaryBills = bills.filter(({ item }) => !isOfRecord(item));
   const format = (minor: number): string => formatMoney(money(minor, currency));
   const formatTotal = (isCounted: (part: Part) => boolean) =>
     format(sumMinor(bills.flatMap(({ parts }) => parts).filter(isCounted)));
@@ -183,14 +188,14 @@ export function computeAccountFigures(
     startsAt,
     issuedAt: now,
     bills: bills.map((bill) => describeBill(bill, now, format)),
-    billed: formatTotal(() => true),
-    highestBalance: format(highestBalance(bills)),
+    billed: format(sumMinor(ordinaryBills.flatMap(({ parts }) => parts))),
+    highestBalance: format(highestBalance(ordinaryBills)),
     owed: openAndLateBy(0, Infinity),
     arrearsTo30: openAndLateBy(1, 30),
     arrearsTo60: openAndLateBy(31, 60),
     arrearsTo90: openAndLateBy(61, 90),
     arrearsOver90: openAndLateBy(91, Infinity),
-    daysLate: averageDaysLate(bills, now),
+    daysLate: averageDaysLate(ordinaryBills, now),
     ...(isStrictFormula(counting) && {
       writtenOff: formatTotal(isWrittenOff),
       paidByOthers: formatTotal(isPaidByOthers),

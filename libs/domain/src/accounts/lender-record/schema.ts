@@ -43,7 +43,7 @@ export type RecordedBill = Static<typeof billSchema>;
 
 export const paymentFiguresSchema = named(
   'PaymentFigures',
-  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book. A prepayment is listed once its purchase is billed.',
+  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book. A prepayment is listed once its purchase is billed. Of a recorded action, only what the member has confirmed and not paid is listed. It is left out of `billed`, `highestBalance` and `daysLate`.',
   objectSchema({
     currency: described(currencySchema, 'The currency of all amounts, ISO 4217.'),
     startsAt: described(instantSchema, 'The beginning of the 24 months.'),

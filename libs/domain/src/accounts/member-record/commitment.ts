@@ -3,10 +3,10 @@
 import { sumBy } from 'es-toolkit';
 import type { ObligationFact } from '@jointly/indicators';
 import { money, neutral, orThrow, shareOfValue, sumMinor, type EnterpriseId } from '@jointly/kernel';
-import { isOfRecord } from '../chart';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { isPrepayment, ownersPartId, wholeBillId } from '../state/item-ids';
 import { itemsOfAction } from '../state/items';
+import { isUnconfirmed } from '../state/records';
 import type { Counting } from './counting';
 import { describeUnpaid, listParts, observePart, type DebtPart } from './debt-parts';
 
@@ -49,9 +49,7 @@ export function factsAboutBill(
   const subject = describeSubject(account, bill);
   const dueAt = parts[0]?.dueAt ?? ownDueAt;
   const value = money(parts.length > 0 ? sumMinor(parts) : bill.minor, account.currency);
-  // Two officers alone can't spoil a member's record by a past action.
-  const isUnconfirmed = isOfRecord(bill) && !account.confirmedRecords?.has(subject.action.id);
-  const debt = { ...subject, dueAt, value, ...(!isUnconfirmed && unpaidFields(parts)) };
+  const debt = { ...subject, dueAt, value, ...(!isUnconfirmed(account, bill) && unpaidFields(parts)) };
   const disputeFacts = describeDisputes(account, bill, isLeading, counting);
   if (!bill.observed) return [{ fact: 'otherDebt', unpaid: 0, ...debt }, ...disputeFacts];
 

@@ -111,7 +111,9 @@ function observeCredit(credit: Item, part: DebtPart): Observation {
   // A debt can be set off against money that the association owed the member. Within the grace period, that says
   // nothing about the member. After the grace period, it counts as a late payment.
   const isSetOff = kind === 'OBLIGATION';
-  if (isSetOff && at <= endOfGrace(part)) return { outcome: neutral, observedAt: dueAt };
+  // Officers choose when they record a sale, so its proceeds (which have `countsFrom`) get no grace period.
+  const neutralUntil = countsFrom ? lateAfter : endOfGrace(part);
+  if (isSetOff && at <= neutralUntil) return { outcome: neutral, observedAt: dueAt };
   if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
   return {
     outcome: paymentOutcome(dueAt, at, graceDays),

@@ -7,15 +7,17 @@
 //
 // An item's `left` is the part that was not reversed. A reversal names the item that it reverses in `undoes`.
 import { orderBy, partition, sortBy } from 'es-toolkit';
-import { money, type Instant } from '@jointly/kernel';
+import { money, sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { isOfRecord } from '../chart';
 import type { NewItem } from '../events';
 import { currentDueDate, findOriginalItemId, type Item, type Items } from '../state/account';
+import { getMatches } from '../state/balances';
 import { findChainId } from '../state/continued-bills';
 import { billsOfDebt, sumOfDebt } from '../state/debts';
 import { findDecisionId, numberedId, toObligationId } from '../state/item-ids';
 import { itemsOfDecisions } from '../state/items';
+import { isPayoutOfRecord } from '../state/records';
 import { listItemsToReduce, reductionsToTakeBack } from './corrections';
 import {
   decisionsOnBill,
@@ -38,11 +40,14 @@ export const nextItemId = ({ events }: Postings, { itemId }: Obligation): string
 const nextReversal = (postings: Postings, obligation: Obligation, reversedId: string, limit: number): NewItem =>
   buildReversal(postings.account, nextItemId(postings, obligation), reversedId, limit);
 
-/** A member keeps what it was paid for a recorded sale. If that was too much, it gets a bill with the usual term. */
+/**
+ * A member keeps what it was paid for a recorded sale. If that was too much, it gets a bill with the usual term.
+ * Proceeds that were set off are taken back, so the bills that they had settled are open again.
+ */
 function calculateCreditToTakeBack({ account }: Postings, creditId: string, now: Instant): number {
   const credit = getOrThrow(account.items, creditId);
-  const keepsPayout = isOfRecord(credit) && account.whose.party.kind === 'MEMBER';
-  return keepsPayout ? credit.open : calculateRestorableAmount(account, creditId, now);
+  if (!isOfRecord(credit)) return calculateRestorableAmount(account, creditId, now);
+  return credit.left - sumMinor(getMatches(account, creditId).filter((match) => isPayoutOfRecord(account, match)));
 }
 
 /** Takes as much of the amount as possible off earlier items, and returns the rest. Both are in minor units. */

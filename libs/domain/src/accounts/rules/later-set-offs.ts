@@ -6,6 +6,7 @@ import { currentDueDate, type Item } from '../state/account';
 import { freeCredit } from '../state/balances';
 import { firstBill, ownCharges } from '../state/continued-bills';
 import { findEndOfHold } from '../state/debts';
+import { findKnownDate } from '../state/items';
 import type { Draft } from './draft';
 import { listPayableDebts, mostReleasedMatches } from './members-payments';
 
@@ -24,7 +25,8 @@ export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: str
     const credit = draft.item(match.credit);
     // The match also counts as later if a later credit caused it, as when a returned prepayment frees an old payment.
     const cause = draft.account.items.get(match.by);
-    const setOffAt = [cause, credit].find((item) => isCreditAfter(item, paidAt))?.datedAt;
+    const laterCredit = [cause, credit].find((item) => isCreditAfter(item, paidAt));
+    const setOffAt = laterCredit && findKnownDate(laterCredit);
     const isLaterSetOff = match.debit === billId && setOffAt !== undefined && !credit.guaranteed;
     // What an owner earns by using its own asset stays set off against the bill for that use.
     if (!isLaterSetOff || ownCharges(draft.account.items, match.credit).length > 0) continue;
@@ -38,14 +40,14 @@ export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: str
 /** Whether the item is an amount that the book owes the member, and is dated after this time. */
 function isCreditAfter(item: Item | undefined, time: string): boolean {
   if (item?.kind !== 'OBLIGATION') return false;
-  return item.minor < 0 && (item.datedAt ?? '') > time;
+  return item.minor < 0 && (findKnownDate(item) ?? '') > time;
 }
 
 /** Matches a freed credit with the debts that it would have met first: those that were billed and not in dispute. */
 export function setOffAgain(draft: Draft, { creditId, setOffAt }: FreedCredit): void {
   const { items } = draft.account;
   const payableFrom = (debt: Item): Instant => {
-    const metAt = latest(setOffAt, firstBill(items, debt).datedAt ?? setOffAt);
+    const metAt = latest(setOffAt, findKnownDate(firstBill(items, debt)) ?? setOffAt);
     return findEndOfHold(items, debt, metAt) ?? metAt;
   };
   const debts = sortBy(listPayableDebts(draft), [payableFrom, (debt) => currentDueDate(items, debt) ?? debt.paidAt]);

@@ -11,6 +11,7 @@ import { freeCredit, openItems } from '../state/balances';
 import { isOnHold } from '../state/debts';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
+import { isPayoutOfRecord } from '../state/records';
 import { Draft } from './draft';
 import { findWriteOff } from './lines';
 import { replaceWriteOffs } from './write-offs';
@@ -24,8 +25,9 @@ export function undoMatches(draft: Draft, reversedId: string): void {
   // The original's open amount is below zero as long as it is matched for more than is left of it.
   const excess = (): number => -draft.item(originalId).open;
   const latestFirst = draft.getMatches(originalId).toReversed();
-  const writeOffsFirst = [...latestFirst.filter((match) => findWriteOff(draft, match)), ...latestFirst];
-  for (const match of writeOffsFirst) draft.reduce(match, excess());
+  const writeOffs = latestFirst.filter((match) => findWriteOff(draft, match));
+  const [payouts, otherMatches] = partition(latestFirst, (match) => isPayoutOfRecord(draft.account, match));
+  for (const match of [...writeOffs, ...otherMatches, ...payouts]) draft.reduce(match, excess());
 }
 
 /** Matches a new item with one that it names. A payment also replaces a write-off of that item. */

@@ -9,6 +9,8 @@ import { freeCredit, openItems } from '../state/balances';
 import { firstBill } from '../state/continued-bills';
 import { findEndOfHold, isExcused, isOnHold } from '../state/debts';
 import { differenceId } from '../state/item-ids';
+import { findKnownDate } from '../state/items';
+import { isUnconfirmed } from '../state/records';
 import type { Draft } from './draft';
 
 /** Lists the open debts that the member's free credit can settle. */
@@ -27,7 +29,9 @@ function debtsKnownAt(draft: Draft, { paidAt }: Item): Item[] {
   const endOfPaymentDay = Date.parse(paidAt) + days(1);
   const wasOnHold = (debt: Item) => Date.parse(findEndOfHold(items, debt, paidAt) ?? paidAt) >= endOfPaymentDay;
   const debts = listPayableDebts(draft).filter((debt) => !wasOnHold(debt));
-  const knownDebts = debts.filter((debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < endOfPaymentDay);
+  const knownDebts = debts.filter(
+    (debt) => Date.parse(findKnownDate(firstBill(items, debt)) ?? paidAt) < endOfPaymentDay,
+  );
   return sortBy(knownDebts, [(debt) => currentDueDate(items, debt) ?? debt.paidAt]);
 }
 
@@ -43,7 +47,7 @@ function beginWithTotal(amounts: readonly number[], total: number): boolean {
 
 /**
  * Matches an unnamed payment with the debts that are due first. The member can have meant one of three things:
- * 1. the agreed amounts, without goods that it did not sign for and without bills that mediators excused
+ * 1. the agreed amounts, without goods that it did not sign for, records that it did not confirm, and excused bills
  * 2. only the agreed amounts of its bills from joint actions
  * 3. the whole amounts of all debts
  *
@@ -53,7 +57,9 @@ export function matchUnnamedPayment(draft: Draft, paymentId: string): void {
   const payment = draft.item(paymentId);
   const debts = debtsKnownAt(draft, payment);
   const agreedAmount = (debt: Item) =>
-    isExcused(draft.account.items, debt) ? 0 : Math.max(0, debt.open - (debt.observed?.unsigned ?? 0));
+    isExcused(draft.account.items, debt) || isUnconfirmed(draft.account, debt)
+      ? 0
+      : Math.max(0, debt.open - (debt.observed?.unsigned ?? 0));
   const reliabilityAmount = (debt: Item) => (debt.observed ? agreedAmount(debt) : 0);
   const wholeAmount = ({ open }: Item) => open;
   const exactReading = [agreedAmount, reliabilityAmount, wholeAmount].find((reading) =>

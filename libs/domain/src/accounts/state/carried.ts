@@ -111,6 +111,7 @@ export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<strin
   ];
   // `prepaidBills` has the ids of purchases. `notices` has the member's reports that it paid a bill.
   const involvedPrepaidBills = account.prepaidBills?.filter((id) => isActionInvolved(id, changedItems, namedIds));
+  const confirmedRecords = account.confirmedRecords?.filter((id) => isActionInvolved(id, changedItems, namedIds));
   const namedNotices = account.notices?.filter((_notice, billId) => namedIds.has(billId));
   const noticesWithoutAmounts = namedNotices?.map((notice) => ({ ...notice, minor: hiddenAmount }));
   return {
@@ -121,6 +122,7 @@ export function carriedAccount(account: OpenAccount, namedIds: ReadonlySet<strin
     entered: Map(),
     rejected: Map(),
     prepaidBills: involvedPrepaidBills ?? ImmutableSet(),
+    ...(confirmedRecords && { confirmedRecords }),
     notices: noticesWithoutAmounts ?? OrderedMap(),
   };
 }

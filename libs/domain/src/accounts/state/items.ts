@@ -16,7 +16,7 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly minor: number;
   /** For an advance or a deposit: since when it is `bound`, which means reserved for its joint action. */
   readonly boundAt?: Instant;
-  /** When a payment counts as made for the member's reliability, if that is later than `paidAt`. */
+  /** When a payment or the item of a record counts for the member's reliability, if that is after its own date. */
   readonly countsFrom?: Instant | undefined;
   /** For a payment or a write-off: when it was posted. */
   readonly postedAt?: Instant;
@@ -101,5 +101,9 @@ export const itemsOfDecisions = (items: Items): Item[] =>
 export const itemsOfReserve = (items: Items): Item[] =>
   inPostingOrder(valuesBy(items, itemIndexes.reserve, reserveKey));
 
+/** The date of an item, as the member saw it. The item of a record is dated back, and was unknown until its approval. */
+export const findKnownDate = ({ kind, countsFrom, datedAt }: Item): Instant | undefined =>
+  kind === 'OBLIGATION' ? (countsFrom ?? datedAt) : datedAt;
+
 /** Whether an item reached the account after this time. An earlier date on a payment or a write-off changes nothing. */
-export const isPostedAfter = ({ postedAt, datedAt }: Item, at: Instant): boolean => (postedAt ?? datedAt ?? at) > at;
+export const isPostedAfter = (item: Item, at: Instant): boolean => (item.postedAt ?? findKnownDate(item) ?? at) > at;

@@ -5,12 +5,12 @@ import type { ByEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
 import { actsFor } from '../../party-states/enterprise/state';
-import type { RecordPart, RecordVersion } from './events';
+import type { RecordPart } from './events';
 import { memberRecordCommand, type RecordRule } from './record-command';
 import { refusal } from './refusals';
 import type { RecordShare } from './shares';
-import { findPart } from './state';
-import type { RecordStatement } from './statement';
+import { describeBurden, findPart, type RecordedAction } from './state';
+import type { RecordRow, RecordStatement } from './statement';
 
 const daysToObject = 90;
 
@@ -52,20 +52,36 @@ export const ConfirmRecordedAction = memberRecordCommand({
 
 type Correction = RecordStatement & { readonly upholds?: readonly EnterpriseId[] };
 
+/** A changed part gives its member new time to object. A confirmation stays unless more is asked than was confirmed. */
+function toChangedPart(
+  share: RecordShare,
+  earlier: RecordPart | undefined,
+  after: Correction,
+  now: Instant,
+): RecordPart {
+  const part = { ...share, objectionEndsAt: daysAfter(now, daysToObject) };
+  const confirmed = earlier?.confirmed;
+  const { cost, isBilled } = describeBurden(after, share);
+  const isCovered = confirmed && cost <= confirmed.cost && (confirmed.isBilled || !isBilled);
+  return isCovered ? { ...part, answer: 'CONFIRMED', confirmed } : { ...part, answer: 'NONE' };
+}
+
 /**
- * Adds the member's answer to its share in a new version. A member whose figures change is asked again. An objection
- * ends only if the officers change the member's own rows, or say that they uphold its part.
+ * Adds the member's answer to its share in a new version. An objection ends only if the officers change the member's
+ * own rows, or say that they uphold its part. It returns with rows that were taken out and are entered again.
  */
-export function toPart(share: RecordShare, before: RecordVersion | undefined, after: Correction, now: Instant) {
-  const unanswered: RecordPart = { ...share, answer: 'NONE', objectionEndsAt: daysAfter(now, daysToObject) };
+export function toPart(share: RecordShare, record: RecordedAction, after: Correction, now: Instant): RecordPart {
+  const { current: before, objectedRows = [] } = record;
   const earlier = findPart(before, share.enterpriseId);
-  if (!before || !earlier) return unanswered;
-  const ownRows = ({ rows }: RecordStatement) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
-  if (!isEqual(ownRows(before), ownRows(after))) return unanswered;
+  const changed = toChangedPart(share, earlier, after, now);
+  const ownRows = (rows: readonly RecordRow[]) => rows.filter((row) => row.enterpriseId === share.enterpriseId);
+  const keepsRows = (rows: readonly RecordRow[]) => isEqual(ownRows(rows), ownRows(after.rows));
+  if (!before || !earlier) return keepsRows(objectedRows) ? { ...changed, answer: 'OBJECTED' } : changed;
+  if (!keepsRows(before.rows)) return changed;
   const isObjected = earlier.answer === 'OBJECTED';
-  if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...unanswered, answer: earlier.answer };
+  if (isObjected && !after.upholds?.includes(share.enterpriseId)) return { ...changed, answer: 'OBJECTED' };
   const hasSameTerms = before.settlement === after.settlement && before.happenedAt === after.happenedAt;
-  if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt']), share)) return unanswered;
+  if (!hasSameTerms || !isEqual(omit(earlier, ['answer', 'objectionEndsAt', 'confirmed']), share)) return changed;
   // The time to object ends too. Otherwise the member could confirm its part, and then object again.
-  return isObjected ? { ...earlier, answer: 'UPHELD' as const, objectionEndsAt: now } : earlier;
+  return isObjected ? { ...earlier, answer: 'UPHELD', objectionEndsAt: now } : earlier;
 }

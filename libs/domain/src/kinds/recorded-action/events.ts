@@ -35,7 +35,14 @@ export const recordAnswerFields = {
   objectionEndsAt: described(instantSchema, 'Until when it may object.'),
 };
 
-const partSchema = objectSchema({ ...recordShareFields, ...recordAnswerFields });
+const partSchema = objectSchema({
+  ...recordShareFields,
+  ...recordAnswerFields,
+  confirmed: optional(
+    objectSchema({ cost: Type.Integer(), isBilled: Type.Boolean() }),
+    'What the member had confirmed, if this version asks no more of it. The cost is in minor units, and negative for proceeds.',
+  ),
+});
 /** A member's share with its answer. */
 export type RecordPart = Static<typeof partSchema>;
 

@@ -4,6 +4,7 @@ import type { RecordedActionEvent } from './events';
 import { RecordJointAction, WithdrawRecordedAction } from './recording';
 import { evolveRecordedAction, type RecordedActionState } from './state';
 
+export { isPartConfirmed } from '../../joint-action/record-confirmation';
 export { ConfirmRecordedAction, ObjectToRecordedAction, toPart as toRecordPart } from './answers';
 export { listDebtChanges } from './billing';
 export { withWholeDays } from './dates';

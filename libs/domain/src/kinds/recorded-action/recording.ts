@@ -120,7 +120,7 @@ function recordedEvent(command: Command<RecordInput>, record: RecordedAction, kn
   const { currency, timeZone } = requireExisting(known.association.state);
   const firmsOf = lookUpFirms(association, { before: undefined, after: data, currency }, known);
   const proof = judgeRecordProof(data, record.approvedBy.map(firmsOf), { currency, timeZone }, record.current);
-  const parts = calculateRecordShares(data, currency).map((share) => toPart(share, record.current, data, now));
+  const parts = calculateRecordShares(data, currency).map((share) => toPart(share, record, data, now));
   return {
     type: 'JointActionRecorded',
     data: {

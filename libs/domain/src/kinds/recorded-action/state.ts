@@ -6,7 +6,8 @@ import type { Absent } from '../../framework/existing';
 import { evolveByType } from '../../framework/fold-table';
 import { isAboutChange, type HasChanges } from '../../framework/proposed-changes';
 import type { RecordedActionEvent, RecordPart, RecordVersion } from './events';
-import type { RecordStatement } from './statement';
+import type { RecordShare } from './shares';
+import type { RecordRow, RecordStatement } from './statement';
 
 export interface RecordedAction extends HasChanges {
   readonly status: 'ENTERED';
@@ -17,6 +18,8 @@ export interface RecordedAction extends HasChanges {
   readonly versionCount: number;
   /** The parties to whose accounts any version has posted. */
   readonly billedParties: readonly Party[];
+  /** The rows that were withdrawn or removed while their members objected. */
+  readonly objectedRows?: readonly RecordRow[];
   /** Who has approved the waiting change so far. */
   readonly approvedBy: readonly PersonId[];
 }
@@ -34,21 +37,38 @@ export const withApproval = (record: RecordedAction, approver: PersonId): Record
   approvedBy: union(record.approvedBy, [approver]),
 });
 
+/** What a version asks of a member. */
+export const describeBurden = ({ kind, settlement }: RecordStatement, { amount, tax }: RecordShare) => ({
+  cost: kind === 'SALE' ? 0 - amount.minor - tax.minor : amount.minor + tax.minor,
+  isBilled: settlement === 'BILLED',
+});
+
+/** Ends the version that counts. It keeps the objected rows of the members that the next version leaves out. */
+function withoutVersion({ current, objectedRows = [], ...record }: RecordedAction, next?: RecordVersion) {
+  const newRows = current?.rows.filter((row) => findPart(current, row.enterpriseId)?.answer === 'OBJECTED') ?? [];
+  const rows = [...objectedRows, ...newRows].filter((row) => !findPart(next, row.enterpriseId));
+  return { ...record, ...(rows.length > 0 && { objectedRows: rows }) };
+}
+
 function withAnswer(record: RecordedAction, member: EnterpriseId, answer: RecordPart['answer']): RecordedAction {
-  if (!record.current) return record;
-  const parts = record.current.parts.map((part) => (part.enterpriseId === member ? { ...part, answer } : part));
-  return { ...record, current: { ...record.current, parts } };
+  const { current } = record;
+  if (!current) return record;
+  const parts = current.parts.map((part) => {
+    if (part.enterpriseId !== member) return part;
+    return { ...part, answer, ...(answer === 'CONFIRMED' && { confirmed: describeBurden(current, part) }) };
+  });
+  return { ...record, current: { ...current, parts } };
 }
 
 const evolveRecordEvents = evolveByType<RecordedActionState, RecordedActionEvent>({
   JointActionRecorded: (record, { data }) => ({
-    ...record,
+    ...withoutVersion(record, data),
     clusterId: data.clusterId,
     current: data,
     versionCount: data.version,
     billedParties: uniqBy([...record.billedParties, ...data.postings.map(({ party }) => party)], ({ id }) => id),
   }),
-  RecordedActionWithdrawn: ({ current: _, ...record }) => record,
+  RecordedActionWithdrawn: (record) => withoutVersion(record),
   RecordPartlyApproved: (record, { metadata }) => withApproval(record, metadata.actor),
   RecordedActionObjectedTo: (record, { data }) => withAnswer(record, data.enterpriseId, 'OBJECTED'),
   RecordedActionConfirmed: (record, { data }) => withAnswer(record, data.enterpriseId, 'CONFIRMED'),

@@ -1,0 +1,18 @@
+// What an account knows about the items of actions that were recorded afterwards.
+import { getOrThrow } from '../../framework/get-or-throw';
+import { isOfRecord } from '../chart';
+import type { Item, Match, OpenAccount } from './account';
+import { findDebtId } from './debts';
+
+/** Whether it bills a record that the member has not confirmed. Two officers alone can't spoil a member's record. */
+export const isUnconfirmed = ({ confirmedRecords }: OpenAccount, bill: Item): boolean =>
+  isOfRecord(bill) && !confirmedRecords?.has(bill.action?.id ?? '');
+
+/** Whether the match pays a member its proceeds of a recorded sale. An older payment was a debt, and is only set off. */
+export function isPayoutOfRecord({ items, whose }: OpenAccount, match: Match): boolean {
+  const proceeds = getOrThrow(items, match.credit);
+  if (whose.party.kind !== 'MEMBER' || proceeds.kind !== 'OBLIGATION' || !isOfRecord(proceeds)) return false;
+  const { kind, nth, postedAt = '' } = getOrThrow(items, match.debit);
+  const firstProceeds = getOrThrow(items, findDebtId(items, proceeds));
+  return kind === 'PAYMENT' && nth > firstProceeds.nth && postedAt >= (proceeds.countsFrom ?? '');
+}
