@@ -50,7 +50,8 @@ test('Any record that is withdrawn leaves every figure of trust as it was', () =
 
 test('The proceeds of any recorded sale count for a late bill like a payment on the day of the approval', () => {
   const property = fc.property(fc.constantFrom(12, 20, 68, 120), anyVersion, anyVersion, (dayCount, first, second) => {
-    const [recorded, paid] = [owing(dayCount), owing(dayCount)];
+    const recorded = owing(dayCount);
+    const paid = owing(dayCount);
     const share = Math.min(first.share, second.share);
     states(recorded, 'SALE', first);
     paid.pay(member, share * 100);
