@@ -2,7 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 
-const errorFactories = new Set(['Fault', 'refusal', 'refuseToken', 'roundRefusal', 'programmeRefusal']);
+const errorFactories = new Set([
+  'Fault',
+  'refusal',
+  'refuseToken',
+  'roundRefusal',
+  'programmeRefusal',
+  'recordRefusal',
+]);
 const codeTypes = new Set(['FaultCode', 'FailureReason', 'Doubt']);
 const codePattern = /^(?!MER_)[A-Z][A-Z0-9]*(_[A-Z0-9]+)*$/; // MER_ERR_… are Mercurius’ own
 
@@ -22,6 +29,8 @@ export function errorCodes(root: string, folders: readonly string[]): string[] {
 }
 
 function collect(node: ts.Node, codes: Set<string>): void {
+  // A question about a list has a code too, but is no error.
+  if (ts.isNewExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'Unanswered') return;
   for (const literal of candidates(node))
     if (ts.isStringLiteral(literal) && codePattern.test(literal.text)) codes.add(literal.text);
   ts.forEachChild(node, (child) => collect(child, codes));

@@ -33,6 +33,7 @@ function listExtraFields(type: string, named: Named): Values {
   const byType: Readonly<Record<string, Values>> = {
     CorrectEntryInput: { id: party.id },
     EnterPaymentsInput: { bankList: text, payments: [payment] },
+    ImportPastActionsInput: { idempotencyKey: 'something' },
     ImportPriceListFileInput: { text: millPrices },
     PaymentInput: payment,
     ProposeOpeningListInput: { datedAt: payment.paidAt },
