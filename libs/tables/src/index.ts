@@ -14,7 +14,7 @@ export type * from './list/reading';
 export { Report, unlessUnanswered } from './list/report';
 export type { ListLine, ListTable } from './list/table';
 export { pastActionLimits, pastActions } from './past-actions/kind';
-export type { ActionLine, ListedAction, PastActionsKnown } from './past-actions/meanings';
+export type { ActionLine, ListedAction } from './past-actions/meanings';
 export { prices } from './price-list/kind';
 export type { ListedArticle, PriceListKnown } from './price-list/meanings';
 export { measureOf } from './price-list/packs';
