@@ -31,7 +31,7 @@ function listFields(schema: TSchema, path: string): { path: string; name: string
 
 function propose(definition: AnyCommandDefinition, data: JsonObject, state: object = {}, actor = coordinator) {
   const command = { id: '00000000-0000-4000-8000-000000000000', type: definition.type, actor, data } as Command;
-  return proposeChange(definition, command, state as HasChanges, { findSubject: () => 'subject', fields: {} }).events;
+  return proposeChange(definition, command, state, { findSubject: () => 'subject', fields: {} }).events;
 }
 
 describe('The personal texts of a waiting command', () => {

@@ -1,6 +1,6 @@
 // Takes the personal texts out of the input of a command that has to wait, and puts them back for its approval.
 // The input's schema says which texts are personal, at any depth; see `personalText`.
-import type { TObject, TSchema } from '@sinclair/typebox';
+import type { TObject, TProperties, TSchema } from '@sinclair/typebox';
 import { mapValues, omit, pick } from 'es-toolkit';
 import { checkOf, ifSet, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { erasedText, personalFields, personalInput, type PersonalValue } from './proposed-changes';
@@ -23,7 +23,9 @@ function placeWithin({ path, schemas, subjectId }: Place, key: string | number, 
   const { personId, enterpriseId, supplierId } = (inner ?? {}) as JsonObject;
   return {
     path: `${path}/${key}`,
-    schemas: schemas.flatMap((schema) => listVariants((schema.items ?? schema.properties?.[key]) as TSchema)),
+    schemas: schemas.flatMap((schema) =>
+      listVariants((schema.items ?? (schema.properties as TProperties | undefined)?.[key]) as TSchema),
+    ),
     ...ifSet({ subjectId: personId ?? enterpriseId ?? supplierId ?? subjectId }),
   };
 }

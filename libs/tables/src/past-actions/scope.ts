@@ -65,7 +65,7 @@ function withPricesOfRows(first: ReadLine, parts: readonly Part[]): Part[] {
 
 /** Collects the figures in the lines of one action. @throws Unanswered */
 export function separateFigures(first: ReadLine, lines: readonly ReadLine[]): Stated {
-  const whole: Figures = Object.assign({}, ...lines.map(({ value }) => value.whole).toReversed());
+  const whole = Object.assign({}, ...lines.map(({ value }) => value.whole).toReversed()) as Figures;
   const listedParts = lines.flatMap(({ value }) => value.parts);
   if (!first.table.has('member')) return { whole, parts: listedParts };
   const parts = withPricesOfRows(first, listedParts);

@@ -47,7 +47,7 @@ export const recordShares = defineField('Query', 'recordShares', {
     if (!association || !viewer.seesMembers) return null;
     if (!Value.Check(figuresSchema, figures)) return [];
     const { currency, timeZone } = association;
-    const statement = withWholeDays(figures as RecordStatement, timeZone);
+    const statement = withWholeDays(figures, timeZone);
     return recordFiguresRefusal(statement, currency) ? [] : calculateRecordShares(statement, currency);
   },
 });

@@ -79,7 +79,7 @@ export function buildPostings(commandId: CommandId, change: RecordChange): Recor
 export function markErased(postings: readonly RecordPosting[], id: AssociationId, known: AssociationLookups) {
   const parties = postings.flatMap(({ party }) => (party.kind === 'BOOK' ? [] : party));
   const streamOf = (party: Party) =>
-    party.kind === 'SUPPLIER' ? supplierStream(id, party.id) : enterpriseStream(id, party.id as EnterpriseId);
+    party.kind === 'SUPPLIER' ? supplierStream(id, party.id) : enterpriseStream(id, party.id);
   const streams = Object.fromEntries(parties.map((party) => [party.id, streamOf(party)]));
   const states = lookUpFurther<{ readonly status: string }>(known, streams);
   return postings.map((posting): RecordPosting =>

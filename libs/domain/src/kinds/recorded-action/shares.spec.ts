@@ -1,11 +1,11 @@
 import { sumBy } from 'es-toolkit';
 import fc from 'fast-check';
 import { money } from '@jointly/kernel';
-import { calculateRecordShares, type RecordStatement } from '.';
+import { calculateRecordShares } from '.';
 import { etb, memberId, price, RecordStory } from '../../testing';
 
 const { flour } = new RecordStory();
-const sharesOf = (changes: object) => calculateRecordShares({ ...flour, ...changes } as RecordStatement, 'ETB');
+const sharesOf = (changes: object) => calculateRecordShares({ ...flour, ...changes }, 'ETB');
 const inRows = (...rows: object[]) => rows.map((row, index) => ({ enterpriseId: memberId(index + 1), ...row }));
 const savings = (changes: object) => sharesOf(changes).map(({ saved }) => saved && saved.minor / 100);
 

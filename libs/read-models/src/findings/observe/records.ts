@@ -9,7 +9,7 @@ import { findLimitsKept, readRules } from './purchases';
 
 /** Notes up to when the association's own book is closed. */
 export function observeClosing({ type, data }: Recorded, { closings }: Tables): void {
-  if (String(data['book']).startsWith('consortium_')) return;
+  if ((data['book'] as string | undefined)?.startsWith('consortium_')) return;
   const closed = closings.get(wholeAssociation)?.yearEnds ?? [];
   if (type === 'YearClosed') closings.put(wholeAssociation, { yearEnds: [...closed, data['yearEndsAt'] as Instant] });
   if (type === 'YearReopened') closings.put(wholeAssociation, { yearEnds: closed.slice(0, -1) });

@@ -100,9 +100,7 @@ export const importPastActions = defineMutation(
   {
     type: payloadType({ name }),
     async resolve(envelope: Envelope, { run }) {
-      const answer = await run(envelope, domainData(input, envelope), (work, data) =>
-        importActions(work, data as SentList),
-      );
+      const answer = await run(envelope, domainData(input, envelope), (work, data) => importActions(work, data));
       return { ...answer, commands: answer.commands?.slice(0, mostProposals) ?? [] };
     },
   },

@@ -55,7 +55,7 @@ export function readPastedRows(text: string, known: Known): TypedRow[] | Unclear
     figures[meaning] = readFigures(cells, meaning, known);
   }
   return names.map((name, index) => {
-    const cells = Object.entries({ ...figures, day: days }).map(([key, column]) => [key, column[index] ?? '']);
+    const cells = Object.entries({ ...figures, day: days }).map(([key, column]) => [key, column[index] ?? ''] as const);
     return { ...blankRow, name, ...Object.fromEntries(cells) };
   });
 }

@@ -125,7 +125,7 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
   };
   const ofMembers = shares.map((share) => {
     const firstRow = rows.findIndex(({ enterpriseId }) => enterpriseId === share.enterprise?.id);
-    return [`share-${firstRow}`, describe([share], (money) => format.exact(money))];
+    return [`share-${firstRow}`, describe([share], (money) => format.exact(money))] as const;
   });
   const figures = describe(shares, (money) => format.money(money));
   return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.allShares', { count: shares.length, figures }) };
