@@ -5,7 +5,6 @@ import { withoutFreeText } from '../authority';
 import { proposeChange } from '../authority/proposing';
 import { evidenceSchema } from '../framework/evidence';
 import { restoreInput, splitInput } from '../framework/personal-input';
-import type { HasChanges } from '../framework/proposed-changes';
 import { idSchema, objectSchema, reasonSchema } from '../framework/schemas';
 import { coordinator, paper, treasurer } from '../testing';
 import { allCommands, allEvents } from './catalogue';

@@ -8,7 +8,6 @@ import {
   recordShareFields,
   recordStatementFields,
   withWholeDays,
-  type RecordStatement,
 } from '@jointly/domain';
 import { named } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';

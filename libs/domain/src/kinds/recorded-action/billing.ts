@@ -8,7 +8,6 @@ import {
   newId,
   orThrow,
   type AssociationId,
-  type EnterpriseId,
   type CommandId,
   type Currency,
   type Refusal,
