@@ -52,7 +52,6 @@ const queries = {
   jointSales: [jointSales, JointSaleQueries],
   qualityMarks: [qualityMarks, QualityMarkQueries],
   campaigns: [campaigns, CampaignQueries],
-  recordedActions: [recordedActions, RecordedActionQueries],
   fundings: [fundings, FundingQueries],
   networks: [networks, NetworkQueries],
   distributions: [distributions, DistributionQueries],
@@ -74,6 +73,7 @@ const queries = {
   batches: [batches, BatchQueries],
   itemChanges: [accounts, ItemChanges],
   invoiceChanges: [memberInvoices, InvoiceChanges],
+  recordedActions: [recordedActions, RecordedActionQueries],
   trades: [trades, TradeQueries],
 } as const;
 
