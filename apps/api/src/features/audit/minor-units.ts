@@ -21,6 +21,7 @@ export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
   'reduction',
   'undisputed',
   'restored',
+  'cost',
 ]);
 
 /** Turns the numbers in these fields into money in `currency`. Only the last part of a field's path is compared. */
