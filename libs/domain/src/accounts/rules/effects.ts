@@ -15,6 +15,7 @@ import {
   type OpenAccount,
 } from '../state/account';
 import { settlingCredits } from '../state/balances';
+import { regainsPayments } from '../state/debt-of-bill';
 import { billsOfDebt } from '../state/debts';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
@@ -49,12 +50,12 @@ export function computePosting(
   settlesFirst: readonly string[] = [],
   { isSwap = false, isFollowed = false, newBill, isLate }: PostingOptions = {},
 ): Posting {
-  const { itemId, kind, undoes, continues } = item;
+  const { itemId, kind, undoes } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
   const originalId = undoes === undefined ? undefined : findOriginalItemId(before.items, undoes);
 
-  // A bill that `continues` an earlier one gets back the payments of that bill.
-  if (continues) settleAsBefore(draft, originalId ?? itemId, now);
+  const regains = regainsPayments({ ...item, minor: item.amount.minor });
+  if (regains) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
   if (newBill) returnUnneededCredit(draft, newBill);
   matchAsMeant(before, draft, item, settlesFirst);
@@ -69,7 +70,7 @@ export function computePosting(
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
   const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
   // A bill that continues an earlier one can take payments back from other bills. Those bills keep their due dates.
-  const dueAt = continues ? undefined : item.dueAt;
+  const dueAt = regains ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson, isLate });
   const writtenOffId = kind === 'WRITE_OFF' ? settlesFirst[0] : undefined;
   const datedAtField = correctionDateField(before, item, now, undoes ?? writtenOffId);

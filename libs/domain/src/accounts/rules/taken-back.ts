@@ -10,10 +10,13 @@
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import { isOfRecord } from '../chart';
 import type { Posting } from '../events';
 import { currentDueDate, findOriginalItemId, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
 import { billsOfChain, findChainId } from '../state/continued-bills';
+import { regainsPayments } from '../state/debt-of-bill';
+import { billsOfDebt } from '../state/debts';
 import { isPrepayment, isDeferral, isPostedByDecision, toObligationId, redatingId } from '../state/item-ids';
 import { isPostedAfter, itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
@@ -21,7 +24,8 @@ import type { Draft } from './draft';
 
 /** Lists the corrections that lowered a bill's chain, without decisions on disputes and returns of prepayments. */
 function listCorrections({ items }: OpenAccount, bill: Item): Item[] {
-  const billIds = billsOfChain(items, bill).map(({ itemId }) => itemId);
+  const bills = isOfRecord(bill) ? billsOfDebt(items, bill) : billsOfChain(items, bill);
+  const billIds = bills.map(({ itemId }) => itemId);
   if (!bill.action) return [];
   return itemsOfAction(items, bill.action).filter(
     ({ itemId, undoes = '' }) =>
@@ -71,9 +75,10 @@ function listMatchesSince(account: OpenAccount, creditId: string, correction: It
   const { items } = account;
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
-    if (findChainId(items, bill) === findChainId(items, correction)) return false;
+    const isOfSameRecord = isOfRecord(bill) && bill.action?.id === correction.action?.id;
+    if (isOfSameRecord || findChainId(items, bill) === findChainId(items, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
-    const fellDue = (correction.datedAt ?? now) < dueAt && dueAt < now;
+    const fellDue = (correction.countsFrom ?? correction.datedAt ?? now) < dueAt && dueAt < now;
     if (bill.kind !== 'OBLIGATION' || fellDue) return false;
     const causeOfMatch = items.get(by);
     return causeOfMatch !== undefined && causeOfMatch.nth >= correction.nth;
@@ -199,7 +204,7 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
       const regainedSince = regained.filter((entry) => entry.credit === credit && entry.nth > correction.nth);
       const repeatedAmount = useUp(regainedSince, minor);
       const laterBill = draft.account.items.get(by);
-      if (laterBill?.continues) regained.push({ credit, minor, nth: laterBill.nth });
+      if (laterBill && regainsPayments(laterBill)) regained.push({ credit, minor, nth: laterBill.nth });
       const neededAmount = Math.min(minor - repeatedAmount, draft.item(billId).open);
       const matchesWithOtherBills = listMatchesSince(draft.account, credit, correction, now);
       for (const match of matchesWithOtherBills) {

@@ -11,7 +11,7 @@ import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
-import { chooseDebtId } from './debt-of-bill';
+import { chooseDebtId, regainsPayments } from './debt-of-bill';
 import { withJoinedDebt } from './debts';
 import { isSmallDifference } from './item-ids';
 import { isOfAction, itemsOfAction, type Item, type Items } from './items';
@@ -110,9 +110,10 @@ export function openAccount(
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
   const item = omit(posting, ['party', 'book', 'lines', 'takings', 'byDispute']);
-  // An item remembers the earlier matches that its posting changed. A bill that is issued again (`continues`) does not:
+  // An item remembers the earlier matches that its posting changed. A bill that is issued again does not:
   // it only takes back its own payments, so lowering it must not return these payments to other bills.
-  const changedEarlierMatches = item.continues ? [] : matches.filter(({ by }) => by !== item.itemId);
+  const isIssuedAgain = regainsPayments({ ...item, minor: item.amount.minor });
+  const changedEarlierMatches = isIssuedAgain ? [] : matches.filter(({ by }) => by !== item.itemId);
   return withEffects(withPostedItem(before, item, changedEarlierMatches), { matches, standing }, item.itemId);
 }
 

@@ -91,3 +91,11 @@ function findVoidedInvoice(items: Items, bill: NewItem, isNewInvoice: boolean): 
     (isOfPurchase(bill) ? candidates.at(-1) : undefined)
   );
 }
+
+/**
+ * Whether a new bill gets back the payments that corrections took from earlier ones. The bill of a recorded action does,
+ * although it has a new term.
+ */
+export const regainsPayments = (bill: Pick<Item, 'kind' | 'minor' | 'action' | 'undoes' | 'continues'>): boolean =>
+  bill.continues !== undefined ||
+  (isOfRecord(bill) && bill.kind === 'OBLIGATION' && bill.minor > 0 && bill.undoes === undefined);

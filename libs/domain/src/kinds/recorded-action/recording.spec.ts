@@ -48,6 +48,18 @@ describe('A recorded purchase', () => {
     expect(debts(story)).toEqual([-255, 0, 0, 0]);
   });
 
+  it('gets its payments back from other bills if it is entered again after a withdrawal', () => {
+    const story = new RecordStory().records({ settlement: 'BILLED' });
+    const recordId = story.id;
+    story.pay(memberId(1), 255_00);
+    const openBefore = story.records({ settlement: 'BILLED', title: 'Sugar' }).openOn(memberId(1));
+    story.id = recordId;
+    story.does(WithdrawRecordedAction, { reason: 'A mistake.' });
+    story.approves();
+    expect(story.openOn(memberId(1))).toEqual({});
+    expect(story.records({ settlement: 'BILLED' }).openOn(memberId(1))).toEqual(openBefore);
+  });
+
   it('is only an estimate without two separate papers from the 30 days before', () => {
     const { flour } = new RecordStory();
     const isHardWith = (changes: object) => new RecordStory().records(changes).record.current!.isHard;
