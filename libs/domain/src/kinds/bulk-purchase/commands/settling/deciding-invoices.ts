@@ -1,12 +1,15 @@
 // A second person approves an invoice that differs from the agreement, and a treasurer voids a wrong one.
 import { pick } from 'es-toolkit';
-import { described, money, optional, accept } from '@jointly/kernel';
+import { described, lookUpFurther, money, optional, accept } from '@jointly/kernel';
+import type { AccountLookups } from '../../../../accounts/lookups';
+import { usedNumberRefusal } from '../../../../accounts/rules/supplier-invoice';
 import { mayKeepBooks, mayVoidInvoice, undoneByTwo, type AssociationLookups } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { replacedReason, secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, objectionSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
+import { accountStream, bookOf } from '../../../../framework/streams';
 import { refusal } from '../../refusals';
 import { findCreditNotes, formerDocumentsField } from '../../rules/corrected-invoices';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
@@ -70,6 +73,15 @@ const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase
   return spendingRefusal(known, { on: purchaseId, total });
 };
 
+/** Another joint action may have taken the supplier's number while the invoice waited. */
+const hasStillUnusedNumber: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { association, data }, known) => {
+  const { supplierId, number, approval } = getOrThrow(purchase.invoices, data.invoiceId);
+  const original = purchase.invoices.get(findStandingOriginal(purchase, data.invoiceId) ?? '');
+  if (approval !== 'AWAITED' || original?.number === number) return undefined;
+  const account = accountStream(association, supplierId, bookOf(purchase.purchaseId));
+  return usedNumberRefusal(number, [], lookUpFurther(known, { account }) as AccountLookups);
+};
+
 function invoiceApprovedEvent(purchase: Purchase, data: OnInvoice & { readonly purchaseId: string }) {
   const invoice = getOrThrow(purchase.invoices, data.invoiceId);
   const debtFields = pick(invoice, [
@@ -95,7 +107,7 @@ export const ApproveInvoice = purchaseCommand({
     reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.'),
   },
   allowed: mayKeepBooks,
-  rules: [invoiceStands, waitsForNoOther, isProposedByAnother, isApprovedByOwner],
+  rules: [invoiceStands, waitsForNoOther, isProposedByAnother, isApprovedByOwner, hasStillUnusedNumber],
   allowedWhenClosed: true,
   decide: ({ data }, purchase) => {
     const correctedInvoiceId = findStandingOriginal(purchase, data.invoiceId);

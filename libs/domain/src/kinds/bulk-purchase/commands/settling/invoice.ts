@@ -122,9 +122,10 @@ function withoutCorrected(purchase: Purchase, { corrects }: Correcting): Purchas
 /** A supplier uses each number only once, but a correction may keep the number of the invoice that it replaces. */
 const hasUnusedNumber: PurchaseRule<InvoiceInput, AccountLookups> = (purchase, { data }, known) => {
   const supplierInvoices = purchase.invoices.filter(({ supplierId }) => supplierId === data.supplierId);
-  const replacedIds = Object.values(findReplacedInvoices(purchase, data.corrects));
-  const keepsNumber = replacedIds.some((invoiceId = '') => data.number === supplierInvoices.get(invoiceId)?.number);
-  return keepsNumber ? undefined : usedNumberRefusal(data.number, supplierInvoices.values(), known);
+  const { counted: countingId, waiting: waitingId } = findReplacedInvoices(purchase, data.corrects);
+  const keepsNumberOf = (invoiceId = '') => data.number === supplierInvoices.get(invoiceId)?.number;
+  if (keepsNumberOf(countingId)) return undefined;
+  return usedNumberRefusal(data.number, keepsNumberOf(waitingId) ? [] : supplierInvoices.values(), known);
 };
 
 const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { data }) =>
