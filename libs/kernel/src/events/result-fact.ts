@@ -91,6 +91,8 @@ interface ActionFacts {
    * if only capital or a loan changed, and nothing was used up.
    */
   borne: { id: string; minor: number; at: Instant; isFinancing?: true };
+  /** What the association charges a sale itself. A negative amount states what has been shared of all such charges. */
+  charged: { id: string; minor: number; at: Instant };
   /** What a purchase or round leaves to the later rounds of its book, or takes from earlier ones. */
   stock: {
     book: string;

@@ -125,7 +125,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 31,
+  foldVersion: 32,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -3,6 +3,7 @@
 import {
   gatePrice,
   latest,
+  sumAmounts,
   type EnterpriseId,
   type Instant,
   type RecordedEvent,
@@ -22,10 +23,17 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
     return [{ fact: 'tookPart', action: actionOf(sale), enterprise, times }, ...changedGains(before, event, sale)];
   },
 
-  SaleProceedsShared: (_before, _event, sale) => {
+  SaleProceedsShared: (before, event, sale) => {
     const times = [...sale.deliveries.values()].map(({ weighedAt }) => weighedAt);
-    return times.length > 0 ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }] : [];
+    const charges = sharedCharges(before, event, sale);
+    return times.length > 0
+      ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }, ...charges]
+      : charges;
   },
+
+  SaleCostRecorded: (_before, { data: { supplierId, itemId: id, difference }, occurredAt: at }, sale) =>
+    supplierId === undefined ? [{ fact: 'charged', action: actionOf(sale), id, minor: difference.minor, at }] : [],
+  JointSaleCancelled: sharedCharges,
 
   MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(sale, data, occurredAt)],
   SaleDateMoved: changedGains,
@@ -37,6 +45,12 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 };
 
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
+
+/** A sharing puts the association's own charges on the members, and a cancellation makes them a loss. */
+function sharedCharges(_before: JointSaleState, { occurredAt: at }: RecordedEvent, sale: Sale): ResultFact[] {
+  const ownCosts = [...sale.costs.values()].filter(({ supplierId }) => supplierId === undefined);
+  return [{ fact: 'charged', action: actionOf(sale), id: 'shared', minor: 0 - sumAmounts(ownCosts), at }];
+}
 
 /**
  * Compares members' shares again. That concerns all members if the sale has become complete or incomplete, and

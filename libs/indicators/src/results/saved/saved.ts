@@ -12,7 +12,7 @@ import { buildFunderLines } from './funders';
 import { buildRestLines, buildSurplusLines } from './rest-of-bills';
 import { restateBills } from './restated-bills';
 import { withholdMargin, type StockUse } from './stock';
-import { withholdGain } from './withheld-gain';
+import { withholdGain, withholdUnsharedCharges } from './withheld-gain';
 
 export function buildSavings(recorded: StandingFacts, stockUse?: StockUse): ResultLine[] {
   if (!hasSavings(recorded)) return [];
@@ -23,6 +23,7 @@ export function buildSavings(recorded: StandingFacts, stockUse?: StockUse): Resu
     ...buildRestLines(facts, comparisons),
     ...buildAssociationLines(facts),
     ...buildGrantLines(facts, comparisons),
+    ...withholdUnsharedCharges(facts),
   ];
   // A thing without a hard baseline is worth at most its cost, so the association's gain on it is no saving.
   const withheld = facts.action.kind === 'orderRound' ? withholdMargin(facts, stockUse) : withholdGain(facts, lines);

@@ -2,7 +2,7 @@
 // from the savings. If uses without a hire rate pay 400 and the machine costs 80, then 320 are withheld. A later repair
 // of 100 releases 100 of them.
 import { sortBy, sumBy } from 'es-toolkit';
-import { groupBy, type Instant } from '@jointly/kernel';
+import { groupBy, sumMinor, type Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
 import { placeKey, type StandingFacts } from '../standing-facts';
 import { ownLine } from './association';
@@ -12,6 +12,14 @@ import { listHardPlaces, sumUncomparedSpending } from './rest-of-bills';
 /** Takes a gain out of the savings, and lowers the worth of the uncompared things to their cost. */
 export const withheldLine = (facts: StandingFacts, at: Instant, minor: number): ResultLine =>
   ownLine(facts, at, { borneByAssociation: minor, uncounted: minor, uncompared: -minor });
+
+/** What the association charges a sale is no gain until the members bear it. */
+export function withholdUnsharedCharges(facts: StandingFacts): ResultLine[] {
+  const chargesByTime = groupBy(facts.named('charged'), (charge) => facts.dateOf(charge));
+  return [...chargesByTime]
+    .filter(([, charges]) => sumMinor(charges) !== 0)
+    .map(([at, charges]) => withheldLine(facts, at, sumMinor(charges)));
+}
 
 /**
  * `cost` is what outsiders charged, and `billed` what all things were billed. Of the things without a hard baseline,
