@@ -11,13 +11,14 @@ const matchReliability = (member: string) => new RegExp(`^${member} reliability$
 
 /** Matches the counts of a member's commitments in the joint action of this bill, and the reliability that follows. */
 const matchCommitments = ({ whose: { party }, action }: AccountItem): RegExp[] => [
-  new RegExp(`^${action?.id} ${party.id} (due|kept)$`),
+  new RegExp(`^${action?.id} ${party.id} (\\S+ )?(due|kept)$`),
   matchReliability(party.id),
 ];
 
 /** Matches what a member has not paid in one joint action, or of its dues. Its total is still compared. */
+/** Law 3 names a figure with its day, and dues by their batch. Law 4 does neither. */
 const matchUnpaid = (member: string, actionId?: string) =>
-  new RegExp(`^${actionId?.startsWith('batch_') ? 'dues' : actionId} ${member} unpaid$`);
+  new RegExp(`^(${actionId}${actionId?.startsWith('batch_') ? '|dues' : ''}) ${member} (\\S+ )?unpaid$`);
 
 const listStandingBills = ({ world }: Play) => listItems(world).filter((item) => isMembersBill(item) && item.left > 0);
 

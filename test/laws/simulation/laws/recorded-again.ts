@@ -4,7 +4,8 @@ import { listActions } from '../moves/course';
 import { correcting, findVersion, record, withdrawRecord } from '../moves/record';
 import type { Play } from '../play';
 import { requireSameFigures } from './beside-the-point';
-import type { Law } from './law';
+import { exemptSetOffs } from './lasting-effects';
+import { allExcept, type Law } from './law';
 
 export const recordedAgain: Law = {
   title: 'Law 3, a record that is renamed or entered again',
@@ -19,7 +20,11 @@ export const recordedAgain: Law = {
     plain.firstApprovers = findVersion(plain, recordId)?.approvedBy.toReversed() ?? [];
     const changed = plain.fork().step(title, (fork) => change(fork, recordId));
     // An opening list that came later can forbid billing that day again.
-    if (findVersion(changed, recordId)) await requireSameFigures(changed, plain);
+    const version = findVersion(changed, recordId);
+    if (!version) return;
+    // The proceeds of a sale that is entered again are a new credit, so the rule for set-offs applies.
+    const setOffs = exemptSetOffs(changed, plain);
+    await requireSameFigures(changed, plain, allExcept(version.kind === 'SALE' ? setOffs : []));
   },
 };
 
