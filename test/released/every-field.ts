@@ -99,7 +99,7 @@ const valuesByField: Readonly<Record<string, Given>> = {
     figures: `{ kind: PURCHASE, happenedAt: ${someDay}, amount: ${someBirr}, rows: [{ enterpriseId: "enterprise_1", quantity: "1" }] }`,
   },
   recordsBilledUntil: { datedAt: someDay },
-  similarActions: { kind: 'PURCHASE', happenedAt: someDay, total: someBirr },
+  similarActions: { kind: 'PURCHASE', happenedAt: someDay, total: someBirr, amount: someBirr },
   tariffDifferences: { tariffId: '"tariff_1"', basis: 'HOUR', member: '"30"', nonMember: '"40"', minimumCharge: '"0"' },
 };
 
