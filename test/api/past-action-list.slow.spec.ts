@@ -3,7 +3,8 @@ import { SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
 import { evidence, found } from '../support/scenes/village';
 
-const list = (...rows: string[]) => ['Date;Kind;Supplier;Title;Invoice;Presser 0 ETB;Presser 1 ETB', ...rows].join('\n2025-11-14;Purchase;North Mill;');
+const list = (...rows: string[]) =>
+  ['Date;Kind;Supplier;Title;Invoice;Presser 0 ETB;Presser 1 ETB', ...rows].join('\n2025-11-14;Purchase;North Mill;');
 const answering = (question: string, answer: string) => ({ answers: [{ question, answer }] });
 const fields = 'status isSent similarRow recordedAction { id } question { code options } refusal { code }';
 
@@ -13,17 +14,23 @@ test('A program imports a spreadsheet of past actions again and again', async ()
   const { by, members } = await found(server, 'village', 2, ['coordinator', 'treasurer']);
   const { coordinator, treasurer } = by;
   const preview = async (text: string) =>
-    (await coordinator.ask(`query ($text: String) { pastActionList(text: $text) { actions { ${fields} } } }`, { text })).pastActionList.actions;
+    (await coordinator.ask(`query ($text: String) { pastActionList(text: $text) { actions { ${fields} } } }`, { text }))
+      .pastActionList.actions;
   const send = (text: string, choices = {}) => coordinator.does('importPastActions', { text, choices }, proposals);
   const flour = list('Flour;1;30;10');
 
   await step('enters nothing for a member, beyond the limit, or with a refused action', async () => {
     expect(await members[0]!.by.isRefused('importPastActions', { text: flour })).toBe('NOT_PERMITTED');
-    const tooLong = await coordinator.say('importPastActions', { text: list(...Array<string>(5_001).fill('Oil;;1;1')) });
+    const tooLong = await coordinator.say('importPastActions', {
+      text: list(...Array<string>(5_001).fill('Oil;;1;1')),
+    });
     expect(tooLong.userErrors).toMatchObject([{ message: expect.stringContaining('5000 rows') }]);
     const twice = await coordinator.say('importPastActions', { text: list('Flour;1;30;10', 'Wheat;001;30;10') });
     expect(twice.userErrors).toMatchObject([{ code: 'INVOICE_RECORDED', path: 'rows.3' }]);
-    expect(await preview(list('Flour;1;30;10', 'Wheat;;30;10'))).toMatchObject([{ status: 'NEW' }, { similarRow: '2' }]);
+    expect(await preview(list('Flour;1;30;10', 'Wheat;;30;10'))).toMatchObject([
+      { status: 'NEW' },
+      { similarRow: '2' },
+    ]);
   });
 
   await step('adds only what is missing, also after the supplier was registered', async () => {
@@ -58,7 +65,12 @@ test('A program imports a spreadsheet of past actions again and again', async ()
     const [{ recordedAction, question }] = await preview(flour);
     const rows = members.map(({ enterpriseId }) => ({ enterpriseId, amount: { amount: '25', currency: 'ETB' } }));
     const rye = { kind: 'PURCHASE', title: 'Rye', happenedAt: '2025-11-14T09:00:00Z', partyName: 'North Mill', rows };
-    await coordinator.doesApproved('recordJointAction', { ...rye, settlement: 'OUTSIDE', evidence, corrects: recordedAction.id });
+    await coordinator.doesApproved('recordJointAction', {
+      ...rye,
+      settlement: 'OUTSIDE',
+      evidence,
+      corrects: recordedAction.id,
+    });
     expect(await preview(list('Rye;;25;25'))).toMatchObject([{ status: 'UNCHANGED' }]);
     const replacing = { text: list('Rye;;25;26'), choices: answering(question.code, 'SEND') };
     expect(await coordinator.isRefused('importPastActions', replacing)).toBe('LIST_QUESTION_OPEN');
