@@ -73,7 +73,7 @@ export function Bills({ of: { debts } }: Props) {
           label: t('money.columns.party'),
           value: (debt) => nameDebtor(visit, debt),
           note: ({ direction }) => t(`recorded.bills.side.${direction}`),
-          href: ({ id }) => linkTo('money', 'items', id),
+          href: ({ id }) => (keepsBooks(visit) ? linkTo('money', 'items', id) : linkTo('money')),
         },
         due: { label: t('dues.dueOn'), value: ({ dueAt }) => dueAt && format.lastDay(dueAt), place: 'brief' },
         status: debts.some(({ waits }) => waits) && {
