@@ -152,7 +152,7 @@ function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
 }
 
 export const recordedActions = defineProjection({
-  name: 'recordedActions',
+  name: 'recorded-actions',
   foldVersion: 2,
   categories: [recordedAction.category, account.category],
   tables: {
