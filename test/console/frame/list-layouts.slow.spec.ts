@@ -19,16 +19,16 @@ test('A person confirms the columns of an imported list once, and previews each 
     await page.locator('textarea[name=text]').fill(lines.join('\n'));
     await page.getByRole('button', { name: 'Preview' }).click();
   }
-  const headings = 'Zone name;Farm name;Phone;Notes;Village';
+  const headings = 'Zone name;Plot name;Phone;Notes;Village';
 
   await step('asks beside the field which of two columns counts, and the rows wait', async () => {
     await bring('members/import', headings, 'North;Elm Dairy;0911223344;17;', 'South;Gorse Honey;0911223355;;');
-    expect(await text()).toMatch(/Zone name, Farm name\. Which one counts\?[^]*Rows that wait for your answer 2/);
+    expect(await text()).toMatch(/Zone name, Plot name\. Which one counts\?[^]*Rows that wait for your answer 2/);
     expect(await text()).not.toMatch(/Rows to correct|Leave out/);
     expect(await flawsOf(page)).toEqual([]);
     await confirmColumns(page);
     expect(await buttons(/^Import/)).toBe(0);
-    await page.getByLabel('Business name', { exact: true }).selectOption('B: Farm name (Elm Dairy)');
+    await page.getByLabel('Business name', { exact: true }).selectOption('B: Plot name (Elm Dairy)');
     await page.getByRole('button', { name: 'Update preview' }).first().click();
     expect(await text()).toContain('These columns are not used: Zone name, Notes.');
   });
@@ -45,7 +45,7 @@ test('A person confirms the columns of an imported list once, and previews each 
 
   await step('offers the next list with these headings at once, with a summary of its columns', async () => {
     await bring('members/import', headings, 'East;Ivy Farm;0911223366;old;');
-    expect(await text()).toMatch(/Business name from “Farm name” · Phone from “Phone”[^]*not used: Zone name, Notes\./);
+    expect(await text()).toMatch(/Business name from “Plot name” · Phone from “Phone”[^]*not used: Zone name, Notes\./);
     expect([await buttons('Confirm the columns'), await buttons('Import 1 member')]).toEqual([0, 1]);
   });
 

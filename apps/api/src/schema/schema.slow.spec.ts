@@ -68,7 +68,7 @@ describe('schema.graphql', () => {
     const capital = (name: string) => name.charAt(0).toUpperCase() + name.slice(1);
     const ofMany = (name: string) => decided.has(capital(name).replace(/(s|File)$/, ''));
     // These send the commands of other mutations.
-    const composed = ['decide', 'proposePriceChange'];
+    const composed = ['importPastActions', 'decide', 'proposePriceChange'];
     expect(offered.filter((name) => !composed.includes(name) && !decided.has(capital(name)) && !ofMany(name))).toEqual(
       [],
     );
