@@ -56,6 +56,14 @@ const longest: Readonly<Record<string, number>> = {
   'CampaignEnded.fundingIds': 1_000,
   'CampaignEnded.enterpriseIds': 1_000,
   'CampaignEnded.parts': 1_000,
+  'ChangeProposed.personalValues': 300,
+  'JointActionRecorded.parts': 300,
+  'JointActionRecorded.approvedBy': 21,
+  'JointActionRecorded.postings': 603,
+  'JointActionRecorded.accountsToUpdate': members,
+  'RecordedActionWithdrawn.approvedBy': 21,
+  'RecordedActionWithdrawn.postings': 603,
+  'RecordedActionWithdrawn.accountsToUpdate': members,
   // Two accounts in each month of a life of 100 years, for a wrong purchase and for its correction.
   'AssetDepreciated.writeDowns': 5_000,
   // Nothing limits these, but they follow from a booking's days, a member's people or a bill's payments.
