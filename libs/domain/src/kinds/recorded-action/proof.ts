@@ -2,26 +2,12 @@
 import type { Static } from '@sinclair/typebox';
 import { isEqual, pick } from 'es-toolkit';
 import { enumSchema, type EnterpriseId } from '@jointly/kernel';
-import { oldestDays } from '../../joint-action/baseline';
-import { calendarLater } from '../../parts/time-zone';
+import { hasProofOfSaving, type SavingPapers } from '../../joint-action/proof-of-saving';
 import type { ActiveAssociation } from '../../party-states/association/state';
 import { calculateRecordShares } from './shares';
 import type { RecordStatement } from './statement';
 
-interface Papers {
-  readonly evidence?: { readonly sha256: string } | undefined;
-  readonly comparisonEvidence?: { readonly sha256: string } | undefined;
-}
-
-/** Whether the record has the bill and a separate paper with the price alone, from shortly before the action. */
-function hasProofOfSaving(record: RecordStatement & Papers, timeZone: string): boolean {
-  const { evidence, comparisonEvidence, comparedAt, happenedAt } = record;
-  if (!evidence || !comparisonEvidence || !comparedAt) return false;
-  const firstDay = calendarLater(happenedAt, { days: -(oldestDays.STANDALONE ?? 0) }, timeZone);
-  return evidence.sha256 !== comparisonEvidence.sha256 && firstDay <= comparedAt && comparedAt <= happenedAt;
-}
-
-const pickJudgedFacts = (record: RecordStatement & Papers) => ({
+const pickJudgedFacts = (record: RecordStatement & SavingPapers) => ({
   ...pick(record, ['happenedAt', 'comparedAt', 'amount', 'costs', 'priceAlone', 'rows']),
   papers: [record.evidence?.sha256, record.comparisonEvidence?.sha256],
 });

@@ -17,8 +17,10 @@ import { asRecord } from './as-record';
 import { anyCase, carrierId, type Case, type Way } from './cases';
 import { longWay } from './long-way';
 
-/** Each of these is compared with the long way. */
-const otherWays: Readonly<Record<string, Way>> = { 'as a billed record': asRecord };
+/** Each of these is compared with the long way, for the kinds that it has. */
+const otherWays: Readonly<Record<string, Partial<Way>>> = {
+  'as a billed record': asRecord,
+};
 
 export const anyWay: Law = {
   title: 'Law 12, the way does not matter',
@@ -31,8 +33,8 @@ export const anyWay: Law = {
   },
 };
 
-const enter = (way: Way, papers: Case): Play =>
-  new Play().step('it is entered', (play) => way[papers.kind](play, papers));
+const enter = (way: Partial<Way>, papers: Case): Play =>
+  new Play().step('it is entered', (play) => way[papers.kind]?.(play, papers));
 
 /** All plays end on the same day, when unpaid bills are overdue. Commitments are judged at the last event. */
 function finish(play: Play, isPaid: boolean): Play {
@@ -46,6 +48,7 @@ export async function requireSameByEachWay(papers: Case, isPaid: boolean): Promi
   requireSame('The refusals on the long way', Object.fromEntries(long.refusals), {}, long);
   const expected = await readFigures(long);
   for (const [name, way] of Object.entries(otherWays)) {
+    if (!way[papers.kind]) continue;
     const play = finish(enter(way, papers), isPaid);
     requireSame(`The figures ${name}, against the long way`, await readFigures(play), expected, play);
   }
