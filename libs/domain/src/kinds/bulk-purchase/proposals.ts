@@ -14,6 +14,7 @@ import { agreedAndInvoiced } from './rules/contract';
 import { correctionEffects, describeCommitment, type CorrectedQuantity } from './rules/corrected-order';
 import type { Purchase, Offer } from './state/purchase';
 import { findCreditNotes } from './rules/corrected-invoices';
+import { calculateExcess } from './rules/excess';
 import { leftoverEffects, type Leftover } from './rules/leftover';
 import { moveEffects, type Move } from './rules/moved-order';
 import { awardedOffer } from './rules/pool';
@@ -48,6 +49,12 @@ function comparedWithAgreement({ supplierId, invoiceId }: InvoiceData, purchase:
   return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
 }
 
+function describeExcess(purchase: Purchase): Values {
+  if (!purchase.accepted || purchase.sharing) return {};
+  const excess = calculateExcess(purchase);
+  return excess.minor > 0 ? { aboveMaximum: excess } : {};
+}
+
 /** Describes an invoice for its approver: its credit notes, the invoice that it credits, and the agreed price. */
 function invoiceEffects(data: InvoiceData, purchase: Purchase): Values {
   const { invoices } = purchase;
@@ -57,6 +64,7 @@ function invoiceEffects(data: InvoiceData, purchase: Purchase): Values {
     credits: creditedInvoice?.number,
     creditedTotal: creditedInvoice?.total,
     creditNotes,
+    ...describeExcess(withApproved(purchase, data.invoiceId)),
     ...comparedWithAgreement(data, purchase),
   };
 }

@@ -8,6 +8,7 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../party-states/association/rules';
 import type { BulkPurchaseEvent } from '../events';
 import { allocateInvoices, invoicesToShareAgain, unallocatedInvoices } from '../rules/allocation';
+import { isReplaced } from '../rules/corrected-invoices';
 import { costAllocationEvents, mostLines } from '../rules/share-costs';
 import { totalAccepted, countLines, calculateMemberQuantities, calculateSurplusGoods } from '../rules/sharing';
 import { withCostsToShareAgain, byMember, type Taken } from '../state/evolve/hand-out';
@@ -45,11 +46,15 @@ export function mostToHandOut(purchase: Purchase): Decimal {
 /**
  * Lists the invoices that have to be shared again by new quantities. If there are any, it adds the voided invoices
  * whose costs are not reversed yet. Otherwise members would keep a voided credit note by their old quantities, while
- * its reversal waits for a decision on the cost above their maximum prices.
+ * its reversal waits for a decision on the cost above their maximum prices. A corrected invoice stays billed until
+ * its correction is shared.
  */
 function invoicesToCorrect(purchase: Purchase): string[] {
   const idsToShareAgain = invoicesToShareAgain(purchase);
-  const voidedIds = unallocatedInvoices(purchase).filter((id) => getOrThrow(purchase.invoices, id).voided);
+  const voidedIds = unallocatedInvoices(purchase).filter((id) => {
+    const { voided, credits } = getOrThrow(purchase.invoices, id);
+    return voided && (credits !== undefined || !isReplaced(purchase, id));
+  });
   return idsToShareAgain.length > 0 ? [...idsToShareAgain, ...voidedIds] : [];
 }
 

@@ -5,6 +5,12 @@ import { withSettlement } from '../state/evolve/settlement';
 import type { Purchase } from '../state/purchase';
 import { invoicesToShareAgain, unallocatedInvoices } from './allocation';
 
+/** A carrier's bill may come and be paid before the supplier's invoice. That does not close the purchase. */
+function awaitsInvoiceForGoods({ status, accepted, invoices, confirmation }: Purchase): boolean {
+  if (status === 'CLOSED' || accepted?.every(({ value }) => value === '0')) return false;
+  return !invoices.some(({ voided, supplierId }) => !voided && supplierId === confirmation?.supplierId);
+}
+
 /**
  * Whether all invoices are shared, and paid by members and to suppliers. `sharing` is present while the members' parts
  * of a decision are still being recorded.
@@ -13,6 +19,7 @@ function isSettled(purchase: Purchase): boolean {
   const { accepted, sharing, charges } = purchase;
   const invoices = purchase.invoices.filter(({ voided }) => !voided);
   if (!accepted || sharing || invoices.isEmpty() || unallocatedInvoices(purchase).length > 0) return false;
+  if (awaitsInvoiceForGoods(purchase)) return false;
   if (invoicesToShareAgain(purchase).length > 0) return false;
   return invoices.every(({ settled }) => settled) && charges.every(({ settled }) => settled);
 }

@@ -82,3 +82,7 @@ function listNumbers(invoices: Purchase['invoices']): string[] {
 /** The credit notes for an invoice that were not voided. */
 export const findCreditNotes = (invoices: Purchase['invoices'], id: string) =>
   [...invoices.values()].filter(({ credits, voided }) => credits === id && !voided);
+
+/** Whether the invoice was voided because a correction took its place. */
+export const isReplaced = ({ invoices }: Purchase, id: string): boolean =>
+  invoices.get(id)?.voided === true && invoices.some(({ corrects }) => corrects === id);

@@ -1,4 +1,5 @@
 // Decides which invoices can be shared now, and makes the events that share them.
+import { partition } from 'es-toolkit';
 import { daysAfter, ifSet, money, orThrow, sumMoney, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../party-states/association/rules';
@@ -7,6 +8,7 @@ import type { BulkPurchaseEvent } from '../events';
 import type { Purchase } from '../state/purchase';
 import { allocateInvoices, isSharedAgain, unallocatedInvoices } from './allocation';
 import { isAboveContract } from './contract';
+import { isReplaced } from './corrected-invoices';
 import { issuesInvoices } from './member-invoice';
 import { allocationEvents, countLines } from './sharing';
 import { findOutputTax } from './tax';
@@ -58,17 +60,21 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   // No goods will follow, so members get back what voided invoices cost them.
   if (!accepted && status === 'CANCELLED') return invoiceIds.filter((id) => getOrThrow(invoices, id).voided);
   if (!accepted || waitsForHandOut(purchase)) return [];
-  // An invoice that was corrected is reversed first, in an allocation of its own. What disputes decided about it can
-  // then pass to its correction.
-  const correctedId = invoiceIds.find((id) => invoices.some(({ corrects }) => corrects === id));
-  if (correctedId !== undefined) return [correctedId];
-  if (invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
-  // Each line may be rounded up by one minor unit for each member.
-  const roundingTolerance = countLines(purchase, invoiceIds) * accepted.size;
+  const [replacedIds, newIds] = partition(invoiceIds, (id) => isReplaced(purchase, id));
+  if (!isAsAgreed(purchase, newIds, invoiceTolerance)) return [];
   // After the purchase was closed, members pay at most their maximum price. The association bears the rest.
-  if (wasClosed) return invoiceIds;
-  const { excess } = allocateInvoices(purchase, invoiceIds);
-  return excess.minor <= roundingTolerance ? invoiceIds : [];
+  if (!wasClosed && exceedsMaximums(purchase, newIds, replacedIds)) return [];
+  // A corrected invoice stays billed until its correction can be shared. It is then reversed first, in an allocation of
+  // its own, so that what disputes decided about it passes to the correction.
+  return replacedIds.length > 0 ? replacedIds.slice(0, 1) : newIds;
+}
+
+/** Whether the new invoices exceed members' maximum prices, once the replaced ones are reversed. */
+function exceedsMaximums(purchase: Purchase, newIds: readonly string[], replacedIds: readonly string[]): boolean {
+  const excessOf = (ids: readonly string[]): number => allocateInvoices(purchase, ids).excess.minor;
+  // Each line may be rounded up by one minor unit for each member.
+  const roundingTolerance = countLines(purchase, newIds) * (purchase.accepted?.size ?? 0);
+  return excessOf([...replacedIds, ...newIds]) - excessOf(replacedIds) > roundingTolerance;
 }
 
 /**
@@ -87,7 +93,7 @@ export function invoiceQuestionEvents(purchase: Purchase, { invoiceTolerance }: 
   });
 }
 
-interface Allocating extends Pick<AssociationRules, 'paymentDueDays' | 'salesTax'> {
+export interface Allocating extends Pick<AssociationRules, 'paymentDueDays' | 'salesTax'> {
   readonly allocationId: string;
   readonly now: Instant;
   /** The amount that the association's reserve may pay, in minor units. The rest is a loss. */

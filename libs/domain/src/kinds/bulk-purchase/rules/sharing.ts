@@ -20,7 +20,7 @@ import { maxMembersPerAppend } from '../../../parts/appends';
 import { allocateInvoices, isSharedAgain, type MemberAllocation } from './allocation';
 import type { BulkPurchaseEvent } from '../events';
 import { memberInvoiceMaker } from './member-invoice';
-import { findFormerNumbers, findReplacingNumbers } from './corrected-invoices';
+import { findFormerNumbers, findReplacingNumbers, isReplaced } from './corrected-invoices';
 import { calculatePurchaseOutlook, type Outlook } from './outlook';
 import { shareGoodsByWeight } from './packs';
 import { requireAwardedOffer } from './pool';
@@ -155,7 +155,9 @@ export const allocationEvents = (
   // The numbers of related invoices let a dispute's decision pass from a wrong invoice to its correction.
   const formerDocuments = namesInvoice ? findFormerNumbers(purchase, invoice) : [];
   const replacedBy = namesInvoice ? findReplacingNumbers(purchase, invoice) : [];
-  const isRevision = invoiceIds.some((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
+  const billsCorrectedDifference = !namesInvoice && invoiceIds.some((id) => isReplaced(purchase, id));
+  const isRevision =
+    billsCorrectedDifference || invoiceIds.some((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   // `invoiced` is set if members get numbered invoices of their own.
   const makeInvoice = invoiced ? memberInvoiceMaker(purchase, allocationId, allocation) : undefined;
   return members.map((member, index) => {

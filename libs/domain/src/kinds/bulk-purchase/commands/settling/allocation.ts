@@ -12,9 +12,10 @@ import { getOrThrow } from '../../../../framework/get-or-throw';
 import { bookOfCommand, withAssociation } from '../../../../framework/lookups';
 import { ownAccountStream } from '../../../../framework/streams';
 import { refusal } from '../../refusals';
-import { allocateInvoices } from '../../rules/allocation';
+import { isReplaced } from '../../rules/corrected-invoices';
+import { absorbingEvents, calculateExcess } from '../../rules/excess';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
-import { costAllocationEvents, listInvoicesToShare, isAsAgreed, waitsForHandOut } from '../../rules/share-costs';
+import { listInvoicesToShare, isAsAgreed, waitsForHandOut } from '../../rules/share-costs';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 
@@ -38,7 +39,9 @@ const invoicesCanBeShared: PurchaseRule<unknown, AssociationLookups> = (purchase
 
 const invoicesAreRecordedByOthers: PurchaseRule = (purchase, { actor }) =>
   findFirstRefusal(listInvoicesToShare(purchase), (id) =>
-    secondPersonRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }),
+    isReplaced(purchase, id)
+      ? undefined
+      : secondPersonRefusal(actor, { by: getOrThrow(purchase.invoices, id).recordedBy }),
   );
 
 /** The free reserve in minor units, without what this purchase added to it. */
@@ -46,7 +49,7 @@ const reserveFor = ({ purchaseId: id }: Purchase, { account }: AccountLookups): 
   Math.max(0, freeReserve(account.state, { kind: 'bulkPurchase', id }));
 
 const reserveSuffices: PurchaseRule<{ readonly asLoss?: boolean }, AccountLookups> = (purchase, { data }, known) => {
-  const { excess } = allocateInvoices(purchase, listInvoicesToShare(purchase));
+  const excess = calculateExcess(purchase);
   const reserve = reserveFor(purchase, known);
   if (data.asLoss || excess.minor <= reserve) return undefined;
   return refusal('RESERVE_SHORT', { reserve: money(reserve, excess.currency), excess });
@@ -87,6 +90,6 @@ export const AbsorbExcessCost = purchaseCommand<AssociationLookups & AccountLook
       ...rules,
       reserve: reserveFor(purchase, known),
     };
-    return accept(...costAllocationEvents(purchase, listInvoicesToShare(purchase), allocationOptions));
+    return accept(...absorbingEvents(purchase, listInvoicesToShare(purchase), allocationOptions));
   },
 });

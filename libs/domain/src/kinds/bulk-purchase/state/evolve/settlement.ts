@@ -61,41 +61,9 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   InvoiceApproved: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { approval: 'GIVEN' }),
   InvoiceQuestioned: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { approval: 'ASKED' }),
   InvoiceVoided: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { voided: true }),
-  CostsAllocated: (purchase, { data, metadata }) => {
-    const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: paidFromReserve } = data;
-    const { accepted, surplus } = purchase;
-    // The quantities by which the invoices are shared. A later reversal uses the same ones.
-    const sharedBy = ifSet({ accepted, surplus });
-    const absorbedField = metadata.command === 'AbsorbExcessCost' && { isAbsorbed: true as const };
-    const invoices = purchase.invoices.withMutations((mutableInvoices) => {
-      for (const id of invoiceIds) {
-        // A voided invoice loses its `allocationId`, since this event reverses it. Any other invoice keeps the id of
-        // the allocation that first shared it.
-        const { allocationId: firstId = allocationId, ...invoice } = getOrThrow(mutableInvoices, id);
-        const sharingFields = { allocationId: firstId, firstAllocationId: firstId, sharedBy, ...absorbedField };
-        mutableInvoices.set(id, invoice.voided ? invoice : { ...invoice, ...sharingFields });
-      }
-    });
-    const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };
-    const fromReserve = purchase.fromReserve + (paidFromReserve?.minor ?? 0);
-    const borne = purchase.borne + data.borneByAssociation.minor;
-    const allocations = purchase.allocations.set(allocationId, allocation);
-    return withPendingEvents({ ...purchase, invoices, allocations, fromReserve, borne }, { allocationId }, members);
-  },
-  MemberCostAllocated: (purchase, { data }) => {
-    const { enterpriseId, chargeId, amount, tax, prepaid } = data;
-    const prepaidMinor = prepaid?.minor ?? 0;
-    const leftToPay = amount.minor + (tax?.minor ?? 0) - prepaidMinor;
-    const settled = leftToPay <= 0;
-    return withoutOnePending({
-      ...purchase,
-      memberCosts: purchase.memberCosts.set(enterpriseId, memberCostWith(purchase, data)),
-      charges: purchase.charges.set(chargeId, { enterpriseId, amount, settled }),
-      prepayments: prepaid
-        ? purchase.prepayments.update(enterpriseId, 0, (prepayment) => prepayment - prepaidMinor)
-        : purchase.prepayments,
-    });
-  },
+  CostsAllocated: (purchase, { data, metadata }) =>
+    withAllocation(purchase, data, metadata.command === 'AbsorbExcessCost'),
+  MemberCostAllocated: (purchase, { data }) => withCharge(purchase, data),
   SettlementRecorded: (purchase, { data }) => withSettlement(purchase, data),
   BulkPurchaseClosed: (purchase, { occurredAt: closedAt }) => ({
     ...purchase,
@@ -106,6 +74,50 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   BulkPurchaseReopened: ({ closedAt: _, ...purchase }) => ({ ...purchase, status: 'UNDERWAY' }),
   BulkPurchaseCancelled: (purchase) => ({ ...purchase, status: 'CANCELLED' }),
 };
+
+export function withAllocation(
+  purchase: Purchase,
+  data: RecordedBulkPurchaseEvent<'CostsAllocated'>['data'],
+  isAbsorbed: boolean,
+): Purchase {
+  const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: paidFromReserve } = data;
+  const { accepted, surplus } = purchase;
+  // The quantities by which the invoices are shared. A later reversal uses the same ones.
+  const sharedBy = ifSet({ accepted, surplus });
+  const absorbedField = isAbsorbed && { isAbsorbed: true as const };
+  const invoices = purchase.invoices.withMutations((mutableInvoices) => {
+    for (const id of invoiceIds) {
+      // A voided invoice loses its `allocationId`, since this event reverses it. Any other invoice keeps the id of
+      // the allocation that first shared it.
+      const { allocationId: firstId = allocationId, ...invoice } = getOrThrow(mutableInvoices, id);
+      const sharingFields = { allocationId: firstId, firstAllocationId: firstId, sharedBy, ...absorbedField };
+      mutableInvoices.set(id, invoice.voided ? invoice : { ...invoice, ...sharingFields });
+    }
+  });
+  const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };
+  const fromReserve = purchase.fromReserve + (paidFromReserve?.minor ?? 0);
+  const borne = purchase.borne + data.borneByAssociation.minor;
+  const allocations = purchase.allocations.set(allocationId, allocation);
+  return withPendingEvents({ ...purchase, invoices, allocations, fromReserve, borne }, { allocationId }, members);
+}
+
+export function withCharge(
+  purchase: Purchase,
+  data: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
+): Purchase {
+  const { enterpriseId, chargeId, amount, tax, prepaid } = data;
+  const prepaidMinor = prepaid?.minor ?? 0;
+  const leftToPay = amount.minor + (tax?.minor ?? 0) - prepaidMinor;
+  const settled = leftToPay <= 0;
+  return withoutOnePending({
+    ...purchase,
+    memberCosts: purchase.memberCosts.set(enterpriseId, memberCostWith(purchase, data)),
+    charges: purchase.charges.set(chargeId, { enterpriseId, amount, settled }),
+    prepayments: prepaid
+      ? purchase.prepayments.update(enterpriseId, 0, (prepayment) => prepayment - prepaidMinor)
+      : purchase.prepayments,
+  });
+}
 
 type RecordedDelivery = RecordedBulkPurchaseEvent<'DeliveryRecorded'>['data'];
 type Inspection = RecordedBulkPurchaseEvent<'DeliveryInspected'>['data'];
