@@ -46,8 +46,8 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
     const awaitsInspection = deliveries.some(({ inspection }) => !inspection);
     return [awaitsInspection ? 'inspectDelivery' : 'recordDelivery'];
   },
-  SETTLING: ({ invoices }) => {
-    const hasInvoice = invoices.some(({ voided }) => !voided);
+  SETTLING: ({ invoices, confirmation }) => {
+    const hasInvoice = invoices.some(({ voided, supplierId }) => !voided && supplierId === confirmation?.supplierId);
     return [hasInvoice ? 'enterPayments' : 'recordInvoice'];
   },
 };

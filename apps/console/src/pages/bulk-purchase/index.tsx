@@ -1,4 +1,5 @@
 import { isStaff, type MemberVisit } from '../../visit';
+import { furtherCost } from './staff/further-cost';
 import { handOut } from './staff/hand-out';
 import { memberPurchase } from './member/member';
 import { onPaper } from './paper/on-paper';
@@ -22,6 +23,7 @@ type Subpage = (visit: MemberVisit, id: string, recordId?: string) => Promise<Pa
 const subpages = new Map<string, Subpage>([
   ['answers', onPaper],
   ['hand-out', handOut],
+  ['cost', furtherCost],
   ['list', listToSign],
   ['again', openAgain],
   ['terms', editTerms],

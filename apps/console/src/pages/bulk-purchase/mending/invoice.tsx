@@ -92,6 +92,7 @@ function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
   const totalBefore = sum(invoice.lines.map(({ amount }) => withoutSign(amount)));
   // `visit.form` is set once the person has sent the form, as with the button that shows the difference.
   const totalAfter = visit.form && readTotal(visit.form, visit, currency);
+  const hasGoods = agreed.length > 0 || invoice.lines.some(({ kind }) => kind === 'GOODS');
   const difference = totalBefore && totalAfter && subtract(totalAfter, totalBefore);
   return (
     <>
@@ -100,7 +101,12 @@ function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
       <Input name="number" label={t('common.invoiceNumber')} value={invoice.number} />
       <Input name="invoicedAt" day="start" value={invoice.invoicedAt} />
       <FieldGroup label={t('purchase.fields.amounts')}>
-        <CostInputs list="lines" kinds={['GOODS', 'FREIGHT', 'OTHER']} costs={invoice.lines} currency={currency} />
+        <CostInputs
+          list="lines"
+          kinds={hasGoods ? ['GOODS', 'FREIGHT', 'OTHER'] : ['FREIGHT', 'OTHER']}
+          costs={invoice.lines}
+          currency={currency}
+        />
       </FieldGroup>
       <EarlierPaper of={invoice.evidence} />
       <Facts

@@ -3,7 +3,7 @@ import { FieldGroup, Hidden, Input } from '../../../components';
 import { useVisit, type Visit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
 import { SellerWarning } from '../../../parts/money/seller-warning';
-import type { StaffPurchase, OfPurchase } from './data';
+import type { Invoice, StaffPurchase, OfPurchase } from './data';
 import { type Money } from '../../../texts/formatter';
 import { type Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -24,7 +24,7 @@ export function NewInvoice({ purchase }: OfPurchase) {
   // unless the invoice is in a foreign currency.
   const agreed = currency === ownCurrency ? uninvoiced : [];
   const creditableInvoices = validInvoices(purchase)
-    .filter(({ creditsId }) => !creditsId)
+    .filter((invoice) => !invoice.creditsId && isOfAwardedSupplier(purchase, invoice))
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
     <>
@@ -48,6 +48,9 @@ export function NewInvoice({ purchase }: OfPurchase) {
     </>
   );
 }
+
+export const isOfAwardedSupplier = ({ award }: StaffPurchase, { supplier }: Invoice): boolean =>
+  supplier?.id === award?.supplier?.id;
 
 /** The invoices that were not taken back. */
 export const validInvoices = ({ invoices }: StaffPurchase) => (invoices ?? []).filter(({ voided }) => !voided);

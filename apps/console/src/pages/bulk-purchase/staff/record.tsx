@@ -1,8 +1,9 @@
 import type { ComponentChildren } from 'preact';
-import { present, Table } from '../../../components';
+import { present, Table, MenuLink } from '../../../components';
 import { type OfPurchase, type Delivery, type Invoice, type StaffPurchase } from './data';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { validInvoices } from './invoices';
+import { mayCreditCost } from './further-cost';
+import { isOfAwardedSupplier, validInvoices } from './invoices';
 import { maySend } from '../../../api/mutations';
 import {
   mayCorrectInspection,
@@ -67,21 +68,28 @@ function listEntries(visit: MemberVisit, purchase: StaffPurchase): Entry[] {
   ]);
 }
 
-function buildInvoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoice: Invoice): Entry {
+function buildInvoiceEntry({ t, format, linkTo }: MemberVisit, purchase: StaffPurchase, invoice: Invoice): Entry {
   const { id, number, total, allocationId, awaitsApproval, creditsId } = invoice;
   // An invoice has an `allocationId` once its costs were shared out among the members.
   const sharingNote = t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared');
   const name = t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number });
+  const party =
+    invoice.supplier && !isOfAwardedSupplier(purchase, invoice) ? ` (${format.name(invoice.supplier)})` : '';
   return {
-    text: `${name}: ${format.money(total)}`,
+    text: `${name}${party}: ${format.money(total)}`,
     note: awaitsApproval ? t('common.awaitingApproval') : sharingNote,
     menu: (
-      <MendLinks
-        purchase={purchase}
-        recordId={id}
-        correct={mayCorrectInvoice(purchase, invoice) && 'correct'}
-        withdraw={mayWithdrawInvoice(purchase, invoice) && 'withdraw'}
-      />
+      <>
+        {mayCreditCost(purchase, invoice) && (
+          <MenuLink href={linkTo('purchases', purchase.id, 'cost', id)} label={t('purchase.cost.credit')} />
+        )}
+        <MendLinks
+          purchase={purchase}
+          recordId={id}
+          correct={mayCorrectInvoice(purchase, invoice) && 'correct'}
+          withdraw={mayWithdrawInvoice(purchase, invoice) && 'withdraw'}
+        />
+      </>
     ),
   };
 }

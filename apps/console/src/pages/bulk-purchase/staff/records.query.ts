@@ -102,7 +102,10 @@ export const recordFields = graphql(`
       id
       number
       voided
-
+      supplier {
+        id
+        name
+      }
       creditsId
       awaitsApproval
       allocationId

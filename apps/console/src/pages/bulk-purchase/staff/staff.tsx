@@ -86,6 +86,7 @@ function Actions({ purchase }: OfPurchase) {
       {membersCanAnswer(purchase) && isCoordinator(visit) && button('answers', t('purchase.onPaper.title'))}
       <GroupMessage purchase={purchase} />
       {maySend(purchase, 'recordHandOut') && showHandOut('hand-out', t('purchase.handOut.title'))}
+      {maySend(purchase, 'recordInvoice') && entry('cost', t('purchase.cost.title'))}
       {canBeRepeated && isCoordinator(visit) && showRepeat('again', t('purchase.again.title'))}
       {maySend(purchase, 'changeTerms') && entry('terms', t('purchase.editTerms.title'))}
     </>

@@ -3,7 +3,7 @@ import { maySend } from '../../../api/mutations';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { bookValue } from '../../../parts/joint-actions/book';
 import { NextSteps, type TitledStep as Step } from '../../../parts/tasks/next-steps';
-import { validInvoices } from './invoices';
+import { isOfAwardedSupplier, validInvoices } from './invoices';
 import type { Phase } from '../stage';
 import type { StaffData, StaffPurchase } from './data';
 import { findAmountsAboveReserve, fields, findUninspectedDelivery, listUninvitedMembers } from './step-fields';
@@ -38,6 +38,9 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
   ORDERED: ['recordDelivery', 'recordInvoice'],
   DELIVERING: ['inspectDelivery', 'recordDelivery', 'declareDeliveryComplete', 'recordInvoice'],
   SETTLING: ['recordInvoice', 'recordDelivery', 'absorbExcessCost'],
+  CLOSED: ['recordInvoice'],
+  // A carrier may bill a purchase that was called off. The association bears that.
+  CANCELLED: ['absorbExcessCost'],
 };
 
 /** The steps that only some purchases need. None of them is ever the next step. */
@@ -62,7 +65,8 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   if (step === 'inviteEnterprises') return phase !== 'DRAFT';
   if (step === 'closeDemand') return !isEnoughAskedFor(purchase);
   // Most purchases have only one invoice. Once it is recorded, the next thing to happen is that members pay.
-  if (step === 'recordInvoice') return phase !== 'SETTLING' || validInvoices(purchase).length > 0;
+  if (step === 'recordInvoice')
+    return phase !== 'SETTLING' || validInvoices(purchase).some((invoice) => isOfAwardedSupplier(purchase, invoice));
   if (step === 'recordDelivery') return phase === 'SETTLING' || findUninspectedDelivery(purchase) !== undefined;
   if (step === 'declareBaseline') return baselines.length > 0;
   if (step === 'recordOffer') return tender?.isSealed === true;

@@ -1,0 +1,87 @@
+// The page for a bill of a carrier or another party, and for that party's credit note.
+import { maySend } from '../../../api/mutations';
+import { FieldGroup, Form, Hidden, Input, MenuForm, Row } from '../../../components';
+import { bookValue } from '../../../parts/joint-actions/book';
+import { formPage } from '../../../parts/page-content';
+import { FindSupplier } from '../../../parts/pickers/find-supplier';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { loadStaffData, type Invoice, type StaffData, type StaffPurchase } from './data';
+import { isOfAwardedSupplier, validInvoices } from './invoices';
+
+const costKinds = ['FREIGHT', 'DUTY', 'INSURANCE', 'FEE', 'OTHER'] as const;
+
+export const mayCreditCost = (purchase: StaffPurchase, invoice: Invoice): boolean =>
+  maySend(purchase, 'recordInvoice') && !invoice.creditsId && !isOfAwardedSupplier(purchase, invoice);
+
+/** `/purchases/<id>/cost` adds a cost. With the id of such a cost at its end, it adds a credit note. */
+export async function furtherCost(visit: MemberVisit, purchaseId: string, creditedId?: string) {
+  const { t, linkTo } = visit;
+  const data = await loadStaffData(visit, purchaseId);
+  if (!data || !maySend(data.purchase, 'recordInvoice')) return undefined;
+  const { purchase } = data;
+  const credited = validInvoices(purchase).find(
+    (invoice) => invoice.id === creditedId && mayCreditCost(purchase, invoice),
+  );
+  if (creditedId && !credited) return undefined;
+  const back = linkTo('purchases', purchaseId);
+  const title = credited ? t('purchase.cost.creditTitle', { number: credited.number }) : t('purchase.cost.title');
+  return formPage(
+    { back: [back, purchase.title], title, note: t(credited ? 'purchase.cost.creditHelp' : 'purchase.cost.help') },
+    <>
+      {!credited && <OtherSupplier {...data} />}
+      <Form
+        mutation="recordInvoice"
+        values={{ purchaseId }}
+        submit={t('common.save')}
+        done={t('purchase.cost.done')}
+        then={back}
+        cancel={back}
+      >
+        {credited ? (
+          <Hidden values={{ supplierId: credited.supplier?.id ?? 'association', credits: credited.id }} />
+        ) : (
+          <Input name="supplierId" label={t('purchase.cost.from')} options={data.suppliers} blank="" required />
+        )}
+        <CostFields currency={purchase.currency} />
+      </Form>
+    </>,
+  );
+}
+
+/** Finds or adds a party that the form does not list. */
+function OtherSupplier({ foundSuppliers }: StaffData) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  return (
+    <>
+      <FindSupplier of={foundSuppliers} />
+      <Row>
+        <MenuForm
+          title={t('purchase.cost.addParty')}
+          mutation="registerSupplier"
+          values={bookValue(visit)}
+          submit={t('step.registerSupplier.submit')}
+          button="plain"
+        >
+          <Input name="name" label={t('common.name')} />
+        </MenuForm>
+      </Row>
+    </>
+  );
+}
+
+function CostFields({ currency }: { readonly currency: string }) {
+  const { t } = useMemberVisit();
+  return (
+    <>
+      <Input name="lines.0.kind" label={t('purchase.cost.kind')} options={t.labels('saving.costKinds', costKinds)} />
+      <FieldGroup label={t('common.amount')}>
+        <Input name="lines.0.amount" label={t('purchase.cost.net', { currency })} currency={currency} required />
+        <Input name="lines.0.taxRate" label={t('round.sum.tax')} size={4} />
+      </FieldGroup>
+      <Input name="number" label={t('common.invoiceNumber')} />
+      <Input name="invoicedAt" day="start" />
+      <Input name="evidence" />
+    </>
+  );
+}
