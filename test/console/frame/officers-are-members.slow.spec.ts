@@ -5,7 +5,7 @@ import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found } from '../../support/scenes/village';
 import { openTask, send, signIn } from '../driver';
 
-test('Officers whose firms are members need a receipt to record their own dues, and another member’s approval for a refund', async () => {
+test('Officers whose firms are members approve their own dues with a receipt, and need another member’s approval for a refund', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
@@ -39,17 +39,6 @@ test('Officers whose firms are members need a receipt to record their own dues, 
     expect(entered['proposals']).toMatchObject([{ noApprover: null, waitsFor: [{ id: await idOf(coordinator) }] }]);
     expect((await other!.by.ask('{ proposals { id } }')).proposals).toEqual([]);
     await coordinator.does('decide', verdict(entered));
-  });
-
-  await step('are told once that their own dues need a receipt', async () => {
-    await herPage.goto(`${server.url}/village/money/cash`);
-    await herPage.getByLabel('Member').selectOption(hers!.enterpriseId);
-    await herPage.getByLabel('Amount').fill('5');
-    await herPage.getByRole('button', { name: 'Record payment' }).click();
-    await herPage.getByRole('checkbox').check();
-    await herPage.getByRole('button', { name: 'Record payment' }).click();
-    // At the top of the page, and beside the first field.
-    expect(await herPage.getByText('attach the receipt or the bank statement').count()).toBe(2);
   });
 
   await step('have another member’s contact person approve a refund', async () => {

@@ -42,7 +42,7 @@ test('The bills of a past purchase are paid with two forms, and are kept out of 
 
   await step('enters seven payments with their days, and keeps a refused row as it was typed', async () => {
     await read(treasurer, `recorded/${recordId}`);
-    await treasurer.getByRole('link', { name: 'Enter payments' }).click();
+    await treasurer.getByRole('link', { name: 'Record payments' }).click();
     for (const field of await treasurer.getByLabel('Paid on').all()) await field.fill('2025-11-20');
     await fill(treasurer, { 'Paid on, Seed Union': '2026-11-21' });
     await treasurer.getByLabel('Money received into').selectOption('CASH');

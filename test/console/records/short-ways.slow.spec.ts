@@ -103,7 +103,7 @@ describeInBrowser('Two officers record what six members did last month', () => {
     );
     expect(await load(address, 'stage')).toEqual({ stage: 'SETTLING' });
     await open(treasurer, address);
-    await treasurer.getByRole('link', { name: 'Enter payments' }).click();
+    await treasurer.getByRole('link', { name: 'Record payments' }).click();
     await submit(treasurer, 'Send for approval');
     await open(coordinator, address);
     expect((await village.by.coordinator.ask('{ proposals { id } }')).proposals).toHaveLength(7);

@@ -152,7 +152,7 @@ export class Play {
     const people = [...this.firstApprovers, ...officers, ...delegates];
     const eventCount = this.world.log.length;
     const { refusal, events } = this.sendStep(proposal[verdict], proposal, people);
-    if (events.some(({ type }) => type === 'RecordPartlyApproved')) return this.decide(proposal, verdict);
+    if (events.some(({ type }) => type.endsWith('PartlyApproved'))) return this.decide(proposal, verdict);
     for (const next of this.proposalsSince(eventCount)) this.decide(next, verdict);
     return !refusal;
   }

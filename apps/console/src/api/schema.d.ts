@@ -79,6 +79,7 @@ export type introspection_types = {
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemKind'; ofType: null; }; } };
       'lapsedAt': { name: 'lapsedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'lastDispute': { name: 'lastDispute'; type: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; } };
+      'leftToEnter': { name: 'leftToEnter'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'memberInvoice': { name: 'memberInvoice'; type: { kind: 'OBJECT'; name: 'MemberInvoice'; ofType: null; } };
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'originalAmount': { name: 'originalAmount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -5708,7 +5709,8 @@ export type introspection_types = {
       'withoutAgent': { name: 'withoutAgent'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'withoutFirst': { name: 'withoutFirst'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'Till': { name: 'Till'; enumValues: 'BANK' | 'CASH' | 'MOBILE' | 'TAX'; };
-    'ToDo': { kind: 'OBJECT'; name: 'ToDo'; fields: { 'beganAt': { name: 'beganAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+    'ToDo': { kind: 'OBJECT'; name: 'ToDo'; fields: { 'approvableBy': { name: 'approvableBy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } };
+      'beganAt': { name: 'beganAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'command': { name: 'command'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };

@@ -142,13 +142,13 @@ describe('a payment', () => {
     expect(story.tries(EnterPayment, { ...payment, ...made }, cda).refusal?.code).toBe('CDA_IS_IMPARTIAL');
   });
 
-  it('can’t be entered by a treasurer who has, or once had, a mandate from the paying enterprise', () => {
+  it('needs two approvals if it is entered by a treasurer who has, or once had, a mandate from the paying enterprise', () => {
     const story = charged();
     const mandate = { enterpriseId: member, mandateId: `mandate_${treasurer}` };
     story.world.tell('enterprise-reop.enterprise_1' as never, delegateAppointed(treasurer, { enterpriseId: member }));
-    expect(story.enter(member, 100).refusal?.code).toBe('OWN_PAYMENT');
+    expect(story.enter(member, 100).events).toMatchObject([{ data: { needsTwoApprovals: true } }]);
     story.world.tell('enterprise-reop.enterprise_1' as never, { type: 'MandateEnded', data: mandate });
-    expect(story.enter(member, 100).refusal?.code).toBe('OWN_PAYMENT');
+    expect(story.enter(member, 100).events).toMatchObject([{ data: { needsTwoApprovals: true } }]);
   });
 
   it.each<[string, object, string]>([

@@ -18,6 +18,7 @@ import { billsForSameThing } from './state/same-thing';
  */
 export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemEntered: noFacts,
+  ItemPartlyApproved: noFacts,
   ItemPosted: factsAboutChangedItems,
   ItemRejected: factsAboutChangedItems,
   AdvancesFreed: factsAboutChangedItems,

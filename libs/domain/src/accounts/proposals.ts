@@ -146,6 +146,10 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
       },
     },
   },
-  approved: { ItemPosted: 'itemId', PaymentEvidenceConfirmed: 'evidenceId' },
+  approved: {
+    ItemPartlyApproved: ({ itemId }) => ({ partly: itemId }),
+    ItemPosted: 'itemId',
+    PaymentEvidenceConfirmed: 'evidenceId',
+  },
   rejected: { ItemRejected: 'itemId', PaymentEvidenceRejected: 'evidenceId' },
 };

@@ -1,6 +1,4 @@
-import { later, type PersonId } from '@jointly/kernel';
-import { EnterPayment } from '../accounts';
-import { associationStream, enterpriseStream } from '../framework/streams';
+import { later } from '@jointly/kernel';
 import {
   ExcuseBooking,
   IssueShare,
@@ -11,80 +9,25 @@ import {
   tariffAt,
 } from '../kinds/shared-asset';
 import { ConfirmRole, GrantRole, RevokeRole } from '../parties/association/officers';
-import { holdsRole, type Role } from '../party-states/association/roles';
-import type { ActiveAssociation } from '../party-states/association/state';
 import { AdmitMember, EndMembership } from '../parties/enterprise/commands';
 import { AppointDelegate, ConfirmMandate } from '../parties/enterprise/mandates';
 import { CorrectEntry } from '../parties/entry/commands';
 import {
-  AssetStory,
   coordinator,
   custodian,
-  decidingCommand,
-  delegateAppointed,
   delegateOf,
-  etb,
   hourlyTariff,
   identityOf,
   idIn,
   memberId,
   monday,
-  officers,
   paper,
   price,
   secondTreasurer,
-  testAssociation,
   tomorrow,
   treasurer,
-  type Answer,
 } from '../testing';
-import { lookUp } from '../framework/proposals';
-import { allProposals } from '../catalogue/catalogue';
-
-const own = memberId(1);
-const hers = memberId(2);
-const other = memberId(3);
-const outsider = delegateOf(other);
-
-/** The coordinator acts for the first member, and the treasurer for the second. Only these officers stay. */
-class SmallAssociation extends AssetStory {
-  constructor(staying: readonly PersonId[] = [coordinator, treasurer]) {
-    super({ shareCapital: { shares: 100, capPercent: 100 } });
-    this.approvesChanges = false;
-    this.knows(treasurer);
-    for (const [personId, role] of officers.filter(([person]) => !staying.includes(person)))
-      this.world.tell(associationStream(testAssociation), { type: 'RoleRevoked', data: { personId, role } });
-    this.appoint(coordinator, own).appoint(treasurer, hers);
-  }
-
-  appoint(person: PersonId, enterpriseId: typeof own): this {
-    const mandate = delegateAppointed(person, { enterpriseId });
-    this.world.tell(enterpriseStream(testAssociation, enterpriseId), mandate);
-    return this;
-  }
-
-  /** Sends the command that decides on the proposal, as the mutation `decide` does. */
-  decides({ events }: Answer, actor: PersonId, memberId?: string, step: 'approve' | 'reject' = 'approve'): Answer {
-    const proposal = lookUp(allProposals.opened, events.at(-1)!)!;
-    const data = { ...proposal.data, ...(memberId && { memberId }) };
-    const { definition, input } = decidingCommand(proposal[step], { ...proposal, data });
-    return this.world.ask(definition, input, actor);
-  }
-
-  holds(person: PersonId, role: Role): boolean {
-    const { grants } = this.world.state<ActiveAssociation>(associationStream(testAssociation));
-    return holdsRole(grants, person, [role], this.world.now);
-  }
-
-  receives(actor: PersonId, more: object = { evidence: paper }): Answer {
-    const payment = { party: { kind: 'MEMBER', id: own }, direction: 'IN', amount: etb(10), ...more } as const;
-    return this.tries(EnterPayment, { ...payment, paidAt: this.world.now, reference: 'Dues' }, actor);
-  }
-}
-
-const codeOf = ({ refusal }: Answer) => refusal?.code;
-const typesOf = ({ events }: Answer) => events.map(({ type }) => type);
-const markOf = ({ events }: Answer) => events[0]?.metadata.lookups?.['withoutThirdOfficer'];
+import { codeOf, hers, markOf, other, outsider, own, SmallAssociation, typesOf } from './small-association.fixture';
 
 describe('One coordinator alone', () => {
   it('can’t dismiss the treasurer: the dismissal takes effect only when a third officer approves it', () => {
@@ -214,7 +157,6 @@ describe('In an association whose only two officers each act for a member firm',
   it('a payout to an officer’s firm, or its payment without evidence, must be confirmed by another member’s delegate', () => {
     const story = new SmallAssociation();
     for (const more of [{}, { direction: 'OUT', evidence: paper }]) {
-      expect(codeOf(story.receives(coordinator, more))).toBe('OWN_PAYMENT');
       const entered = story.receives(treasurer, more);
       expect(codeOf(story.decides(entered, coordinator, own))).toBe('OWN_PAYMENT');
       expect(codeOf(story.decides(entered, delegateOf(hers), hers))).toBe('NOT_PERMITTED');
@@ -245,9 +187,8 @@ describe('In an association whose only two officers each act for a member firm',
   });
 });
 
-it('In an association with three officers, an officer can neither enter nor confirm a payment by their own firm', () => {
+it('In an association with three officers, an officer can’t confirm a payment by their own firm', () => {
   const story = new SmallAssociation([coordinator, treasurer, secondTreasurer]);
-  expect(codeOf(story.receives(coordinator))).toBe('OWN_PAYMENT');
   const entered = story.receives(treasurer);
   expect([coordinator, outsider].map((person) => codeOf(story.decides(entered, person, other)))).toEqual([
     'OWN_PAYMENT',

@@ -170,7 +170,7 @@ export const commonRefusals = {
   HOLDS_SHARES:
     'The enterprise holds shares in a consortium. It has to leave the consortium or sell the shares, and be paid for them, before you erase it.',
   OWN_PAYMENT: [
-    'You act, or once acted, for this enterprise, so another officer has to do this. In a consortium’s book, the association’s officers can help. Only if no two others can do it, you can record money that it paid in: attach the receipt or the bank statement.',
+    'You act, or once acted, for this enterprise, so another officer has to do this. In a consortium’s book, the association’s officers can help.',
     'ASK_SOMEBODY',
   ],
   ABOVE_CREDIT: [

@@ -18,6 +18,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
     enterItem(event, tables);
     updateAnsweredNotices(event, tables);
   },
+  ItemPartlyApproved: documentsUnchanged,
   ItemPosted: (event, tables) => {
     postItem(event, tables);
     updateOpenAmounts(event, tables);

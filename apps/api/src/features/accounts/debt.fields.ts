@@ -4,6 +4,7 @@ import { Type } from '@sinclair/typebox';
 import { accounts, defineDocument, itemShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { itemsShownTo } from './item.queries';
+import { loadRemainders, toAccountKey } from './left-to-enter';
 
 const debtShape = defineDocument('Debt', 'A first bill with all bills that replace or raise it.', {
   bills: described(
@@ -31,5 +32,18 @@ export const debtOfItem = defineField(itemShape, 'debt', {
         currency,
       );
     return { bills, amount: addUp('amount'), open: addUp('open'), writtenOff: addUp('writtenOff') };
+  },
+});
+
+export const leftToEnter = defineField(itemShape, 'leftToEnter', {
+  description: 'What stays open once the waiting payments, write-offs and reversals on its account are approved.',
+  type: moneySchema,
+  cost: 2,
+  waitsFor: [accounts],
+  async answer(viewer, { id }, models) {
+    const [storedItem] = await models.accounts.itemsById([id]);
+    const item = orThrow(storedItem, 'an item that is shown');
+    const remainders = await viewer.once(loadRemainders, toAccountKey(item), () => loadRemainders(item, models));
+    return money(remainders.get(id)?.minor ?? item.open.minor, item.open.currency);
   },
 });

@@ -147,7 +147,7 @@ interface Input {
 }
 
 const description =
-  'A treasurer or coordinator enters payments that were received, such as those of a bank statement, or orders payments. Each counts once another person confirms it. Payments that `userErrors` does not name were entered.';
+  'A treasurer or coordinator enters payments that were received, such as those of a bank statement, or orders payments. Each counts once another person confirms it. One of the sender’s own enterprise usually needs two other people. Payments that `userErrors` does not name were entered.';
 
 const input = Type.Object({
   payments: described(nonEmptyListSchema(paymentSchema, 50), 'The payments, 50 at most.'),

@@ -6,6 +6,7 @@ import { wholeList, type ItemDocument, type ItemFilter } from '@jointly/read-mod
 import { partition, sortBy, uniqBy } from 'es-toolkit';
 import type { ToDo } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
+import { toAccountKey } from './left-to-enter';
 import { refundable } from './refundable';
 
 /** A payment is listed from this long before it is due. */
@@ -36,7 +37,7 @@ export const findPaymentsToEnter = inKeptBooks(async (book, { own: ownEnterprise
 });
 
 /** All open items that match, without those for which an entry waits for a second person. */
-export async function loadUnentered(filter: ItemFilter, { accounts }: ReadModels): Promise<ItemDocument[]> {
+async function loadUnentered(filter: ItemFilter, { accounts }: ReadModels): Promise<ItemDocument[]> {
   const { entries: unsettledItems } = await accounts.items(wholeList, { ...filter, open: true });
   const { entries: waitingEntries } = await accounts.items(wholeList, { status: 'ENTERED' });
   const waitingEntriesByAccount = groupBy(waitingEntries, toAccountKey);
@@ -46,8 +47,6 @@ export async function loadUnentered(filter: ItemFilter, { accounts }: ReadModels
   };
   return unsettledItems.filter((item) => !hasWaitingEntry(item));
 }
-
-const toAccountKey = ({ bookId, partyId }: ItemDocument): string => `${bookId} ${partyId}`;
 
 /** Whether an unconfirmed entry pays or reverses the item. A payment that names no item is known by its party and amount. */
 export function isEntryFor(

@@ -17,6 +17,10 @@ const shape = {
   enterpriseId: optional(enterpriseIdSchema, 'The enterprise that the viewer would act for.'),
   bookId: optional(idSchema, 'For the payments of a joint action: the consortium in whose book they are recorded.'),
   isPayout: optional(Type.Boolean(), 'For the payments of a joint action: whether the money goes out.'),
+  approvableByIds: optional(
+    Type.Array(personIdSchema),
+    'For the due step `enterPayments`: the people who can approve the entered payments. Members see only themselves.',
+  ),
   beganAt: optional(instantSchema, 'When it began to wait. Only for what waits for others.'),
   personIds: optional(Type.Array(personIdSchema), 'The people who can do it. Empty in the viewer’s own list of tasks.'),
 };

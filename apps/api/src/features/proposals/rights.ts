@@ -191,10 +191,12 @@ export async function rulesLetDecide(sender: Who, proposal: ProposalDocument, mo
 
 /**
  * Whether this refusal of an approval counts as a sign that the proposal has become impossible. For a payment or a
- * change, every refusal does. For other kinds, a refusal does not if it is temporary or only about who approves.
+ * change, every refusal does, unless the person gave a payment's first approval. For other kinds, a refusal does not if
+ * it is temporary or only about who approves.
  */
 function showsImpossibility(refusal: Refusal, kind: ProposalDocument['kind']): boolean {
-  if (kind === 'PAYMENT' || kind === 'CHANGE') return true;
+  if (kind === 'PAYMENT') return refusal.code !== 'ALREADY_APPROVED';
+  if (kind === 'CHANGE') return true;
   return !isRefusalOfPerson(refusal) && !temporaryRefusalCodes.includes(refusal.code);
 }
 

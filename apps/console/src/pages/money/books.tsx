@@ -20,6 +20,7 @@ import { ownEntry } from './payments/own-entries';
 import { paymentDetails } from './payments/payment-account';
 import { asksForPayments, payments } from './payments/payments';
 import { transfer } from './payments/transfer';
+import { paymentsOfSide } from './ticking';
 import { accountNumbers } from './year/account-numbers';
 import { closeYear } from './year/close';
 import { journal } from './year/journal';
@@ -54,6 +55,8 @@ const lists: BookPages = {
 };
 const forms: BookPages = {
   bank,
+  received: (visit, book) => paymentsOfSide(visit, book, 'receivables'),
+  paid: (visit, book) => paymentsOfSide(visit, book, 'payables'),
   'account-numbers': accountNumbers,
   transfer,
   categories,

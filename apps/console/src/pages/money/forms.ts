@@ -12,6 +12,7 @@ import { askAboutDate } from './payments/late-entry';
 import { askAboutYear } from './payments/long-ago';
 import { askAboutAmount } from './payments/owed';
 import { askAboutCountInBank } from './payments/own-entries';
+import { askAboutTickedPayments, requireTickedPayment } from './ticking/checks';
 import { requireNoteOnDoubts } from './year/close';
 
 /** These checks let a correction keep the time of day and the attachment of the entry that it corrects. */
@@ -29,8 +30,15 @@ export const moneyForms = [
   }),
   defineForm('enterPayments', {
     unguarded: 'addsEntry',
-    checks: [requireShown, resolveTypedParties, ...keepRecorded, fitPaymentToParty],
-    questions: [askAboutPayment, askAboutAmount, askAboutDate, askAboutYear('payments.0.paidAt'), askAboutDueDate],
+    checks: [requireShown, requireTickedPayment, resolveTypedParties, ...keepRecorded, fitPaymentToParty],
+    questions: [
+      askAboutPayment,
+      askAboutTickedPayments,
+      askAboutAmount,
+      askAboutDate,
+      askAboutYear('payments.0.paidAt'),
+      askAboutDueDate,
+    ],
   }),
   defineForm('enterTransfer', {
     unguarded: 'addsEntry',

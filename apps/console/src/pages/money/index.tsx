@@ -6,7 +6,7 @@ import { confirm } from './payments/confirm';
 import { correctionPage } from './correct';
 import { itemPage } from './items/item';
 import { route, needsId } from '../../page';
-import { paymentsOfRecord } from './payments/of-record';
+import { paymentsOfAction } from './ticking';
 
 const itemOrCorrection = (visit: MemberVisit, id: string, part?: string) =>
   part === 'correct' ? correctionPage(visit, id) : itemPage(visit, id);
@@ -16,7 +16,14 @@ const itemOrCorrection = (visit: MemberVisit, id: string, part?: string) =>
  * at `/money/<id of the consortium>`.
  */
 export const money = route(
-  { confirm, items: needsId(itemOrCorrection), batches: needsId(batchPage), recorded: needsId(paymentsOfRecord) },
+  {
+    confirm,
+    items: needsId(itemOrCorrection),
+    batches: needsId(batchPage),
+    enter: needsId(paymentsOfAction),
+    // This path exists for saved links.
+    recorded: needsId(paymentsOfAction),
+  },
   (visit, part?: string, rest?: string) => {
     if (part?.startsWith('consortium_')) return books(visit, part, rest);
     const firm = firmShown(visit);

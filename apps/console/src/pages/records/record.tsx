@@ -5,10 +5,10 @@ import type { PageContent } from '../../frame';
 import { withHeader } from '../../parts/page-content';
 import { mayRecord, nameParty } from '../../parts/records/listed';
 import { RecordApprovalCard } from '../../parts/records/request';
-import { Waiting } from '../../parts/tasks/due';
+import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
 import { isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
-import { Bills, loadBills, PaymentStep } from './bills';
+import { Bills, loadBills } from './bills';
 import { getCountedSaving, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
 import { AnswerObjections, linkToCorrection, ObjectionFromPaper } from './objections';
@@ -40,7 +40,7 @@ export async function recordPage(visit: MemberVisit, id: string): Promise<PageCo
     <>
       <Ending record={record} />
       {approvalCard}
-      {!firm && <Waiting of={{ dueSteps }} />}
+      {!firm && <Waiting of={{ id, dueSteps }} />}
       {request && !approvalCard && <WaitingRequest of={request} />}
       {approvalCard ? (
         <FinishedStage title={t('recorded.page.present')} outcome={t(`recorded.status.${record.phase}`)}>
@@ -61,7 +61,7 @@ async function describeRecord(visit: MemberVisit, record: ShownRecord, firm: Fir
   const details = { title: visit.t('common.details'), children: <Statement of={record} /> };
   return (
     <>
-      {record.proposals.length === 0 && <PaymentStep of={bills} />}
+      {record.proposals.length === 0 && !firm && <PaymentStep of={record} />}
       {firm ? <ForMember record={record} firm={firm} /> : await forOfficers(visit, record)}
       <Bills of={bills} />
       {!firm && hasObjection(record) ? <FinishedStage {...details} outcome="" /> : <Card {...details} />}

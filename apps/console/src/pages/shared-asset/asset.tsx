@@ -2,6 +2,7 @@ import { clamp } from 'es-toolkit';
 import type { PageContent } from '../../frame';
 import { firmShown, isStaff, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { PaymentStep } from '../../parts/tasks/due';
 import { assetDocument, type Asset } from './asset.query';
 import { bookingsTab } from './bookings-tab';
 import { financesTab } from './finances';
@@ -68,6 +69,7 @@ export async function asset(memberVisit: MemberVisit, id: string, tab?: string):
     <AssetContext.Provider value={{ format, firm }}>
       {tab === 'settings' ? <SettingsHeader asset={sharedAsset} /> : <Header asset={sharedAsset} page={tab} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
+      {!firm && showTab !== setUpTab && <PaymentStep of={sharedAsset} isRoutine={tab !== 'finances'} />}
       {await showTab(visit, sharedAsset, { data, from: shownWeekStart, later: weeksAhead })}
     </AssetContext.Provider>
   );

@@ -1,25 +1,47 @@
-// What each party still owes for a joint action, or is still owed.
-import { groupBy, sortBy } from 'es-toolkit';
+// What each party still owes or is still owed, in a joint action or in a whole book.
+import { chunk, groupBy, sortBy } from 'es-toolkit';
+import type { VariablesOf } from 'gql.tada';
 import { loadAll } from '../../api/all';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
 import { add } from './amounts';
 
 const document = graphql(`
-  query OpenDebts($actionId: ID!, $partyId: ID, $after: String) {
-    accountItems(first: 100, actionId: $actionId, partyId: $partyId, open: true, after: $after) {
+  query OpenDebts($actionId: ID, $partyId: ID, $book: ID, $inFavourOf: AccountSide, $after: String) {
+    accountItems(
+      first: 100
+      actionId: $actionId
+      partyId: $partyId
+      book: $book
+      inFavourOf: $inFavourOf
+      open: true
+      after: $after
+    ) {
       pageInfo {
         hasNextPage
         endCursor
       }
       nodes {
         id
+        kind
         inFavourOf
+        isReserved
         dueAt
+        standing
+        purpose
+        reason
+        invoiceNumber
+        book {
+          id
+        }
+        undoes {
+          id
+        }
         dispute {
           id
         }
         action {
+          id
           title
         }
         party {
@@ -27,7 +49,14 @@ const document = graphql(`
           id
           name
         }
+        foreignOpen {
+          currency
+        }
         open {
+          amount
+          currency
+        }
+        leftToEnter {
           amount
           currency
         }
@@ -36,20 +65,45 @@ const document = graphql(`
   }
 `);
 
-/** A bill that was raised has several items. They become one debt, with the id and the due date of the first. */
-export async function loadOpenDebts({ query, format }: MemberVisit, actionId: string, partyId: string | null = null) {
-  const items = await loadAll(async (after) => (await query(document, { actionId, partyId, after })).accountItems);
-  const itemsByDebt = groupBy(items, ({ party, inFavourOf }) => `${party?.id} ${inFavourOf}`);
-  const debts = Object.values(itemsByDebt).flatMap(([first, ...later]) => {
-    if (!first) return [];
-    const direction = first.inFavourOf === 'PARTY' ? ('OUT' as const) : ('IN' as const);
-    const open = add(first.open, ...later.map((item) => item.open));
-    return { ...first, direction, open, billIds: [first, ...later].map(({ id }) => id) };
-  });
-  return sortBy(debts, ['direction', ({ party }) => format.name(party).toLowerCase()]);
+type Item = ResultRow<typeof document, 'accountItems'>;
+type Selection = Omit<VariablesOf<typeof document>, 'after'>;
+
+/** One payment can name this many bills. */
+const mostBills = 51;
+
+/** A party pays its bills of one joint action together. A disputed or foreign bill stands alone. */
+function toDebtKey({ id, party, action, book, inFavourOf, dispute, foreignOpen }: Item): string {
+  // The costs of a running action can be owed to several unnamed payees. A record has only one.
+  const hasOnePayee = party || action?.id.startsWith('recorded_');
+  if (!action || !hasOnePayee || foreignOpen) return id;
+  return [book?.id, party?.id, action.id, inFavourOf, dispute?.id].join();
 }
 
-export type OpenDebt = Awaited<ReturnType<typeof loadOpenDebts>>[number];
+/** A payment can't name a reversal, or the credit that it refunds. */
+const isBill = ({ kind, undoes }: Item): boolean => !undoes && kind !== 'PAYMENT_IN' && kind !== 'DEPOSIT';
+
+/** A debt has the id and the due date of its first item. */
+function toDebt(first: Item, later: readonly Item[]) {
+  return {
+    ...first,
+    direction: first.inFavourOf === 'PARTY' ? ('OUT' as const) : ('IN' as const),
+    open: add(first.open, ...later.map(({ open }) => open)),
+    leftToEnter: add(first.leftToEnter, ...later.map(({ leftToEnter }) => leftToEnter)),
+    billIds: [first, ...later].filter(isBill).map(({ id }) => id),
+  };
+}
+
+export type OpenDebt = ReturnType<typeof toDebt>;
+
+/** Money that is reserved for a joint action is no debt yet, and is left out. */
+export async function loadOpenDebts({ query, format }: MemberVisit, selection: Selection): Promise<OpenDebt[]> {
+  const items = await loadAll(async (after) => (await query(document, { ...selection, after })).accountItems);
+  const owedItems = items.filter(({ isReserved }) => !isReserved);
+  const debts = Object.values(groupBy(owedItems, toDebtKey))
+    .flatMap((itemsOfDebt) => chunk(itemsOfDebt, mostBills))
+    .flatMap(([first, ...later]) => (first ? toDebt(first, later) : []));
+  return sortBy(debts, ['direction', ({ party }) => format.name(party).toLowerCase()]);
+}
 
 /** A grant, the costs of a sale and an erased party's difference have no party. */
 export const nameDebtor = ({ t, format }: MemberVisit, { party, direction }: OpenDebt): string =>

@@ -64,8 +64,8 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   }
   if (command === 'enterPayments') {
     const debtorNote = task.isPayout ? nameDebtor(visit, task.book) : undefined;
-    const formOfRecord = subject?.__typename === 'RecordedAction' && { path: ['money', 'recorded', subject.id] };
-    return { ...words, ...describePayments(visit, task), ...formOfRecord, about: debtorNote };
+    const formOfAction = subject && { path: ['money', 'enter', subject.id] };
+    return { ...words, ...describePayments(visit, task), ...formOfAction, about: debtorNote };
   }
   if (!subject) return undefined;
   const { id } = subject;

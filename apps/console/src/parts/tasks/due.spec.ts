@@ -6,8 +6,10 @@ import { VisitContext } from '../../visit';
 import { Waiting } from './due';
 
 function showWaiting(command: string): string {
-  const dueSteps = [{ command, isPayout: false, book: null, persons: [{ id: 'person_1', name: 'Almaz' }] }];
-  return renderToString(h(VisitContext.Provider, { value: visitBy([]), children: h(Waiting, { of: { dueSteps } }) }));
+  const dueSteps = [{ command, isPayout: false, approvers: [], persons: [{ id: 'person_1', name: 'Almaz' }] }];
+  return renderToString(
+    h(VisitContext.Provider, { value: visitBy([]), children: h(Waiting, { of: { id: 'sale_1', dueSteps } }) }),
+  );
 }
 
 it('No step that waits is shown by the name of its mutation', () => {

@@ -1,18 +1,19 @@
 // What is due in a joint action: the viewer's steps, and whom the others wait for.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { LinkButton, Notice, Row } from '../../components';
+import { LinkButton, MenuLink, Notice, Row } from '../../components';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../visit';
-import { describePayments } from './describe-task';
 import { NextStepCard } from './next-steps';
 
 export const dueFields = graphql(`
   fragment DueFields on JointAction {
+    id
     dueSteps {
       command
       isPayout
-      book {
+      approvers: approvableBy {
         id
+        name
       }
       persons {
         id
@@ -40,32 +41,66 @@ function describeWait({ t, format }: MemberVisit, step: WithDueSteps['dueSteps']
   return names && stepName ? t('task.waitsFor', { step: stepName, names }) : t.optional(`step.${step.command}.waits`);
 }
 
+interface Props {
+  readonly of: WithDueSteps;
+}
+
 /**
  * Shows a notice for each due step that is not the viewer's, with the names of the people who can take it. If nobody
- * is named, the notice has the text `step.<mutation>.waits`.
- * If the viewer's own next step is to enter payments, it shows a link to the page on which payments are entered.
+ * is named, the notice has the text `step.<mutation>.waits`. The payments come last.
  */
-export function Waiting({ of: action }: { readonly of: WithDueSteps }) {
+export function Waiting({ of: action }: Props) {
   const visit = useMemberVisit();
-  const { t, linkTo } = visit;
   const viewerSteps = listViewerSteps(visit, action);
   return action.dueSteps.map((step) => {
-    const { command } = step;
-    const paymentTask = command === 'enterPayments' && describePayments(visit, step);
-    const title = paymentTask ? paymentTask.title : t.optional(`step.${command}.title`);
-    const isViewersNextStep = step === viewerSteps[0];
-    if (paymentTask && isViewersNextStep)
-      return (
-        <NextStepCard title={title} note={t(step.isPayout ? 'task.payoutsHelp' : 'step.enterPayments.help')}>
-          <Row>
-            <LinkButton href={linkTo(...paymentTask.path)} look="primary">
-              {title}
-            </LinkButton>
-          </Row>
-        </NextStepCard>
-      );
-    const text = describeWait(visit, step, title);
-    const waitsForOthers = !viewerSteps.includes(step);
-    return text && waitsForOthers && <Notice tone="wait">{text}</Notice>;
+    if (step.command === 'enterPayments') return <PaymentStep of={action} />;
+    const text = describeWait(visit, step, visit.t.optional(`step.${step.command}.title`));
+    return text && !viewerSteps.includes(step) && <Notice tone="wait">{text}</Notice>;
   });
+}
+
+const LinkCard = ({ title, note, href }: Readonly<Record<'title' | 'note' | 'href', string>>) => (
+  <NextStepCard title={title} note={note}>
+    <Row>
+      <LinkButton href={href} look="primary">
+        {title}
+      </LinkButton>
+    </Row>
+  </NextStepCard>
+);
+
+/**
+ * Leads to the form that approves a joint action's payments, or to the one that enters them, or says who has to.
+ * With `isRoutine`, entering is only in the menu. That suits a machine, which nearly always has open bills.
+ */
+export function PaymentStep({ of: action, isRoutine }: Props & { readonly isRoutine?: boolean }) {
+  const visit = useMemberVisit();
+  const { t, format, linkTo, who } = visit;
+  const step = action.dueSteps.find(({ command }) => command === 'enterPayments');
+  if (!step) return null;
+  const viewerSteps = listViewerSteps(visit, action);
+  const title = t(step.isPayout ? 'task.recordPayouts' : 'step.enterPayments.title');
+  const help = t(step.isPayout ? 'task.payoutsHelp' : 'step.enterPayments.help');
+  const href = linkTo('money', 'enter', action.id);
+  const mayEnter = viewerSteps.includes(step);
+  const mayApprove = step.approvers.some((person) => isViewer(who, person));
+  const isNext = step === viewerSteps[0] && !mayApprove && !isRoutine;
+  const names = format.either(step.approvers.map(format.name));
+  const wait = names
+    ? t('money.confirm.waitsFor', { names })
+    : !mayEnter && !isRoutine && describeWait(visit, step, title);
+  return (
+    <>
+      {mayApprove && (
+        <LinkCard
+          title={t('money.confirm.title')}
+          note={t('money.confirm.next')}
+          href={linkTo('money', 'confirm', action.id)}
+        />
+      )}
+      {!mayApprove && wait && <Notice tone="wait">{wait}</Notice>}
+      {isNext && <LinkCard title={title} note={help} href={href} />}
+      {!isNext && mayEnter && <MenuLink href={href} label={title} />}
+    </>
+  );
 }

@@ -50,6 +50,8 @@ export type PartyLookups = AssociationLookups & {
   /** For a correction that moves a payment: the party for which it was entered, and its account. */
   readonly formerParty?: StreamState<EnterpriseState | SupplierState | AssociationState>;
   readonly formerAccount?: StreamState<AccountState>;
+  /** The member whose delegate decides in place of an officer. */
+  readonly standIn?: StreamState<EnterpriseState>;
 };
 
 const payingPartySchema = enumSchema('PayingParty', 'Whose account it is.', {
@@ -136,7 +138,7 @@ function isProvedByImpartialOfficer(entry: Entered, known: PartyLookups): boolea
  * for a book with fewer than two impartial officers. There the person may enter an incoming payment that has evidence,
  * or confirm such a payment after an impartial officer entered it.
  */
-const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, account, known) => {
+export const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, account, known) => {
   const { actor, now, data } = command;
   if (!hasInterest(known, actor)) return undefined;
   // The command either decides on a waiting entry, or makes a new one.
@@ -204,11 +206,22 @@ const mayChangeFormerAccount: Policy<WithRelatedStreams, unknown, PartyLookups> 
 /** A rule about the account. */
 export type AccountRule<Data = unknown> = Policy<Data & OfParty, AccountState, PartyLookups>;
 
-export const mayHandleAccount = [keepsAccount, isNotClusterAgent, partyExists, isNotOwnAccount];
+/**
+ * An officer may type a new payment of their own enterprise, so that a bank statement is entered whole. Where
+ * `isNotOwnAccount` would refuse them, they don't count as one of its two people: see `needsTwoApprovals`.
+ */
+const entersPaymentOrIsImpartial: typeof isNotOwnAccount = (command, account, known) => {
+  const ownAccountRefusal = isNotOwnAccount(command, account, known);
+  if (!ownAccountRefusal) return undefined;
+  const isNewPayment = command.type === 'EnterPayment' && command.data.replaces === undefined;
+  return isNewPayment ? undefined : ownAccountRefusal;
+};
+
+export const mayHandleAccount = [keepsAccount, isNotClusterAgent, partyExists, entersPaymentOrIsImpartial];
 
 /**
- * Defines commands on an account: for treasurers and coordinators, never for a cluster development agent, and never for
- * a person's own enterprise.
+ * Defines commands on an account: for treasurers and coordinators, never for a cluster development agent, and for a
+ * person's own enterprise only as far as `entersPaymentOrIsImpartial` allows.
  */
 export const { command: accountCommand, approval: accountApproval } = commandsIn<
   AccountState,

@@ -1,19 +1,20 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
 import { isEqual } from 'es-toolkit';
 import { accept, described, money, optional, orThrow, type Refusal } from '@jointly/kernel';
-import { getRules, byInterestedOfficer } from '../../authority';
+import { getRules, byInterestedOfficer, listOfficers } from '../../authority';
 import type { Proposed } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
+import { everMandated } from '../../party-states/enterprise/state';
 import type { Party, WholeAction } from '../events';
 import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem, type AccountState, type Entered } from '../state/account';
 import { isOnHold, sumOfDebt } from '../state/debts';
-import { accountApproval, type AccountRule, hasInterest } from './account-command';
+import { accountApproval, type AccountRule, hasInterest, partyAndBook } from './account-command';
 import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';
 import type { OnItem } from './entries';
@@ -83,6 +84,19 @@ const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, 
   return coverRefusal(withoutEntry, { ...entry, party }, known);
 };
 
+/** The two approvals come from two people, and never from two delegates who stand in for the same member. */
+const hasNotApproved: AccountRule<OnItem> = ({ actor, now, data }, state, known) => {
+  const { firstApprovedBy } = getEntry(state, data.itemId);
+  if (!firstApprovedBy) return undefined;
+  const standsIn = !listOfficers(known, now).includes(actor);
+  const isOfSameMember = standsIn && known.standIn && everMandated(known.standIn.state, firstApprovedBy);
+  return actor === firstApprovedBy || isOfSameMember ? refusal('ALREADY_APPROVED') : undefined;
+};
+
+/** The first approver can still reject, but must not keep a stand-in from doing so. */
+const mayRejectAsSecond: AccountRule<OnItem> = (command, state, known) =>
+  command.isSecond ? hasNotApproved(command, state, known) : undefined;
+
 export const [ConfirmItem, RejectItem] = accountApproval({
   fields: { itemId: described(idSchema, 'The entry.') },
   findProposal: findEntry,
@@ -97,10 +111,12 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       ),
       ...formerPartyField,
     },
-    rules: [namesFormerParty, isStillPossible],
+    rules: [hasNotApproved, namesFormerParty, isStillPossible],
     decide: ({ actor, now, data }, state, known) => {
       const { association } = known;
       const entry = getEntry(state, data.itemId);
+      if (entry.needsTwoApprovals && !entry.firstApprovedBy)
+        return accept({ type: 'ItemPartlyApproved', data: { ...partyAndBook(data), itemId: data.itemId } });
       const postings = new Postings(requireExisting(state), now);
       postEntry(
         postings,
@@ -119,7 +135,7 @@ export const [ConfirmItem, RejectItem] = accountApproval({
       if (settlement) postings.post(settlement, settlesFirst);
       for (const part of instalments) postings.post(part);
       // The decision is marked if one of the two people acts for the party, which a book with few officers allows.
-      const isOwnMatter = hasInterest(known, actor) || hasInterest(known, entry.enteredBy);
+      const isOwnMatter = hasInterest(known, actor) || hasInterest(known, entry.firstApprovedBy ?? entry.enteredBy);
       return { ...accept(...postings.events), ...(isOwnMatter && byInterestedOfficer) };
     },
   },
@@ -127,6 +143,7 @@ export const [ConfirmItem, RejectItem] = accountApproval({
     type: 'RejectItem',
     description: 'Another person, or the person who made the entry, rejects an entry on an account.',
     fields: { reason: described(reasonSchema, 'Why the entry is wrong.') },
+    rules: [mayRejectAsSecond],
     decide: ({ now, data }, state) => {
       const effects = effectsOfRejection(requireExisting(state), data.itemId, now);
       return accept({ type: 'ItemRejected', data: { ...data, partyId: data.party.id, ...effects } });

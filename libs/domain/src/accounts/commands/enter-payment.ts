@@ -13,7 +13,7 @@ import { findPaymentReferences, makePaymentReference } from '../rules/payment-re
 import { findItem, type AccountState, type Item } from '../state/account';
 import { billsOfDebt } from '../state/debts';
 import { allItems } from '../state/items';
-import { accountCommand, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
+import { accountCommand, isNotOwnAccount, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
 import { isCovered } from './cover';
 import { isValidAmount, isPaidAlready, newItemId, statementFields, type PaymentInput } from './entries';
 import { fitsForeignBill, foreignFields, settledForeignAmount } from './foreign-payment';
@@ -159,7 +159,9 @@ export const EnterPayment = accountCommand({
     onceReplaced(fitsForeignBill),
     isCovered,
   ],
-  decide: ({ id, now, data }, state, known) => {
+  decide: (command, state, known) => {
+    const { id, now, data } = command;
+    const isForOwnFirm = isNotOwnAccount(command, state, known) !== undefined;
     const { advanceFor: action, ...paymentInput } = omit(data, ['obligationId', 'furtherObligationIds']);
     const { direction, amount, through = 'BANK', ...payment } = omit(paymentInput, ['formerParty']);
     const [meantFor, ...alsoFor] = listPaidBills(withoutReplaced(state, data, now), data);
@@ -180,6 +182,7 @@ export const EnterPayment = accountCommand({
       ...ifSet({ settledAmount }),
       ...fieldsFromNotices(data, state, now, replacedItem),
       ...movedFromField(known, replacedItem),
+      ...(isForOwnFirm && { needsTwoApprovals: true as const }),
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),
     };

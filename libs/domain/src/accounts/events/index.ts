@@ -113,6 +113,10 @@ export const ItemEntered = defineEvent(
       idSchema,
       'A wrong entry that this one corrects. On approval, that one is reversed with its own date. Only a payment can be of another party.',
     ),
+    needsTwoApprovals: optional(
+      Type.Literal(true),
+      'An officer entered it for their own enterprise, so two other people approve it.',
+    ),
     takesUp: optional(listSchema(idSchema, 51), 'The bills whose notices of payment it answers.'),
     settledAmount: optional(moneySchema, 'What `foreignAmount` settles of the bill, at the rate of the bill.'),
     instalments: optional(positiveIntegerSchema, 'The number of monthly parts in which a loan is paid back.'),
@@ -131,6 +135,12 @@ export const ItemEntered = defineEvent(
       'The numbers of the rows of the bank statement that somebody left out.',
     ),
   },
+);
+
+export const ItemPartlyApproved = defineEvent(
+  'ItemPartlyApproved',
+  'The first of two people approved a payment that an officer had entered for their own enterprise. It has no effect yet.',
+  { ...ofAccount, itemId: idSchema },
 );
 
 export const ItemPosted = defineEvent(

@@ -29,6 +29,8 @@ export function postEntry(
 ): void {
   const item = omit(entry, [
     'enteredBy',
+    'needsTwoApprovals',
+    'firstApprovedBy',
     'instalments',
     'settledAmount',
     'hasEvidence',

@@ -34,6 +34,8 @@ export type Entered = NewItem & {
   readonly settledAmount?: Money;
   readonly instalments?: number;
   readonly enteredBy: PersonId;
+  readonly needsTwoApprovals?: true;
+  readonly firstApprovedBy?: PersonId;
   readonly hasEvidence?: true;
 };
 

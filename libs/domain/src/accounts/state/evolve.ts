@@ -73,6 +73,10 @@ function withDispute(
 /** An event with `creates` can be the first of its stream, and then opens the account. */
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: { creates: withWaitingEntry },
+  ItemPartlyApproved: ({ entered, ...account }, { data: { itemId }, metadata }) => ({
+    ...account,
+    entered: entered.set(itemId, { ...getOrThrow(entered, itemId), firstApprovedBy: metadata.actor }),
+  }),
   ItemPosted: { creates: withRecordedPosting },
   // An entry can reserve credit, which is free again once the entry is rejected.
   ItemRejected: ({ entered, rejected, ...account }, { data: { itemId, ...effects } }) =>

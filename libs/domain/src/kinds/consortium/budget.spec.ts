@@ -153,14 +153,14 @@ describe('An expense above the officers’ limit that the bank has already debit
   });
 });
 
-it('An officer of a consortium can enter its payment in the consortium’s accounts, but not in the association’s', () => {
+it('An officer of a consortium needs one approval for its payment in the consortium’s accounts, and two in the association’s', () => {
   const story = new ConsortiumStory().seats();
   const paid = { direction: 'IN', amount: etb(10), paidAt: story.world.now, reference: 'Refund' } as const;
   const payment = { ...paid, party: { kind: 'MEMBER', id: theCompany } } as const;
-  const codes = [{ book: story.id }, {}].map(
-    (book) => story.world.ask(EnterPayment, { ...payment, ...book }, treasurer).refusal?.code,
+  const marks = [{ book: story.id }, {}].map(
+    (book) => story.world.ask(EnterPayment, { ...payment, ...book }, treasurer).events[0]!.data['needsTwoApprovals'],
   );
-  expect(codes).toEqual([undefined, 'OWN_PAYMENT']);
+  expect(marks).toEqual([undefined, true]);
 });
 
 it('A consortium’s meeting can approve the costs of a campaign only if the campaign is the consortium’s own', () => {

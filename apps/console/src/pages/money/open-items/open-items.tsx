@@ -78,7 +78,16 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
       <Table
         name={name}
         title={count ? t(hasAllRows ? `money.count.${side}` : 'money.count.open', { count }) : undefined}
-        action={<LinkButton href={linkToAgeing(book, side)}>{t('money.ageing.title')}</LinkButton>}
+        action={
+          <>
+            {book.mayRecord && rows.nodes.length > 0 && (
+              <LinkButton href={book.linkTo(side === 'payables' ? 'paid' : 'received')}>
+                {t('money.tick.several')}
+              </LinkButton>
+            )}
+            <LinkButton href={linkToAgeing(book, side)}>{t('money.ageing.title')}</LinkButton>
+          </>
+        }
         note={overdueTotal && t('money.overdueTotal', { amount: format.money(overdueTotal) })}
         rows={isListEmpty ? [] : { ...rows, nodes: mainRows }}
         fileCells={fileCells(visit, book)}

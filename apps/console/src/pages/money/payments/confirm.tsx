@@ -15,6 +15,7 @@ import { withHeader } from '../../../parts/page-content';
 import { doubtFields, Related } from './doubts';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { getTransferSign, nameChangedAccount } from './transfer';
+import { findActionPage } from '../ticking/action-page';
 import { noReference } from './pay';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
@@ -103,8 +104,9 @@ const mostListed = 200;
 
 /**
  * The page. It lists only the entries that the viewer may approve, so payments of the viewer's own firm are missing.
+ * @param actionId the joint action whose page led here, and comes next
  */
-export async function confirm(visit: MemberVisit): Promise<PageContent> {
+export async function confirm(visit: MemberVisit, actionId?: string): Promise<PageContent> {
   const { t, format, linkTo } = visit;
   const proposals = (await visit.query(document)).proposals ?? [];
   const entries = proposals.filter(({ kind }) => kind === 'PAYMENT');
@@ -113,10 +115,11 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   const total = sumValues(newPayments.map(signedAmount)) as Money | undefined;
   // A viewer who keeps no books approves in place of an officer, unless the entries are in a consortium's book.
   const standsInForOfficer = !keepsBooks(visit) && !entries.some((entry) => hasField(entry, 'book'));
+  const actionPage = actionId ? await findActionPage(visit, actionId) : undefined;
   const title = t('money.confirm.title');
   return withHeader(
     {
-      back: [linkTo('money'), t('money.title')],
+      back: actionPage ?? [linkTo('money'), t('money.title')],
       title,
       note: t(standsInForOfficer ? 'money.confirm.standInHelp' : 'money.confirm.help'),
     },
@@ -143,7 +146,7 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
           </RejectForm>
         )}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
-        form={{ mutation: 'decide', done: t('money.confirm.done') }}
+        form={{ mutation: 'decide', then: actionPage?.[0], done: t('money.confirm.done') }}
         buttons={<Button look="primary">{t('approval.approveSelected')}</Button>}
         empty={<EmptyState icon="check" title={t('money.confirm.empty')} />}
       />

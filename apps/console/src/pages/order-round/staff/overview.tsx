@@ -1,4 +1,5 @@
 // The officers' first tab of a round. It shows the next step and the ordered articles.
+import { PaymentStep } from '../../../parts/tasks/due';
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, MenuLink, Meter, Table, Timeline } from '../../../components';
 import { useVisit, useMemberVisit } from '../../../visit';
@@ -130,6 +131,7 @@ export const overviewPage: RoundPage = async (visit, round) => {
       <OwnTakings round={round} />
       <PricesOfRound round={round} prices={await loadRoundPrices(visit, round)} />
       <NextStep round={round} />
+      <PaymentStep of={round} />
       {round.phase === 'FAILED' && maySend(round, 'skipRoundOrder') && (
         <Card>
           <SkipOrder roundId={round.id} />

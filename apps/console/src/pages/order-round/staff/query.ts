@@ -6,6 +6,7 @@ import { waitingFields } from '../decisions';
 import { roundFields } from '../fields.query';
 import { confirmationFields } from './confirmation.query';
 import { paperFields } from './invoice.query';
+import { dueFields } from '../../../parts/tasks/due';
 import { actionSavingFields } from '../../../parts/results/action-savings';
 
 const document = graphql(
@@ -13,6 +14,7 @@ const document = graphql(
     query RoundOfStaff($id: ID!, $without: [ID!], $roundUp: [String!], $mostLines: Int) {
       orderRound(id: $id) {
         ...RoundFields
+        ...DueFields
         supplier {
           name
           phone
@@ -217,7 +219,7 @@ const document = graphql(
       }
     }
   `,
-  [actionSavingFields, roundFields, waitingFields, paperFields, confirmationFields],
+  [actionSavingFields, dueFields, roundFields, waitingFields, paperFields, confirmationFields],
 );
 
 type Answer = ResultField<typeof document, 'orderRound'>;

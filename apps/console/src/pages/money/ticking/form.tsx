@@ -1,0 +1,135 @@
+// The form that enters the payments of many debts at once, in both directions and with one paper.
+import { hash } from 'node:crypto';
+import { uniq } from 'es-toolkit';
+import { Checkbox, Form, Hidden, Input, Table, type TableColumns } from '../../../components';
+import { RestsOn } from '../../../components/rests-on';
+import { nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
+import { joinWithCommas } from '../../../texts/join';
+import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
+import type { Book } from '../book';
+import { noReference, toPartyFields } from '../payments/pay';
+import { TillField } from '../till';
+
+type Debt = OpenDebt & { readonly note?: string | undefined };
+
+interface Props {
+  readonly book: Book;
+  readonly debts: readonly Debt[];
+  readonly then: string;
+  readonly actionId: string | undefined;
+}
+
+/** The approver's page shows this many payments at once. */
+const pageSize = 200;
+
+/** Says what a debt is for. */
+export const describeDebt = ({ t }: MemberVisit, debt: Debt): string =>
+  joinWithCommas(
+    debt.action?.title ?? debt.purpose ?? debt.reason,
+    debt.invoiceNumber,
+    debt.note,
+    debt.billIds.length === 0 && debt.direction === 'OUT' && t('money.status.refund'),
+    debt.dispute && t('money.inDispute'),
+  );
+
+export function TickForm(props: Props) {
+  const { debts, then } = props;
+  const visit = useMemberVisit();
+  const { t } = visit;
+  return (
+    <Form
+      mutation="enterPayments"
+      values={{ isTickList: 'true' }}
+      submit={t('common.sendForApproval')}
+      then={then}
+      cancel={then}
+      done={t('money.tick.done')}
+    >
+      {!startsTicked(visit, props) && (
+        <p>
+          <a href={withParameter(visit, 'ticked', 'all')}>{t('table.selectAll')}</a>
+        </p>
+      )}
+      <Table
+        name={t('step.enterPayments.title')}
+        rows={debts}
+        columns={buildColumns(visit, props)}
+        pageSize={pageSize}
+        isBare
+      />
+      {uniq(debts.map(({ direction }) => direction)).map((direction) => (
+        <TillField name={`till.${direction}`} label={t(`money.tick.till.${direction}`)} />
+      ))}
+      <Input name="evidence" label={t('money.tick.paper')} />
+      <RestsOn facts={debts.map(({ id, leftToEnter }) => [id, leftToEnter.amount])} />
+    </Form>
+  );
+}
+
+/** The bills of a past action are usually paid. Elsewhere the person says what is, unless there is no choice. */
+function startsTicked({ address }: MemberVisit, { debts, actionId }: Props): boolean {
+  const isPastAction = actionId?.startsWith('recorded_') ?? false;
+  return isPastAction || debts.length === 1 || address.searchParams.has('ticked');
+}
+
+/** A row's number follows from its bill. So a refused row keeps what was typed, although the entered rows are gone. */
+const toRowPrefix = ({ id }: Debt): string => `each.payments.${parseInt(hash('sha256', id).slice(0, 10), 16)}.`;
+
+function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
+  const { t, format } = visit;
+  const { book, actionId } = props;
+  const toField = (debt: Debt, name: string, label: string) => ({
+    name: toRowPrefix(debt) + name,
+    label: `${label}, ${nameDebtor(visit, debt)}`,
+    isLabelHidden: true,
+  });
+  const amount = t('common.amountIn', { currency: book.currency });
+  const day = t('money.tick.paidOn');
+  return {
+    party: {
+      label: t('money.columns.party'),
+      cell: (debt) => <Choice debt={debt} book={book} isTicked={startsTicked(visit, props) && !debt.dispute} />,
+      note: (debt) =>
+        actionId
+          ? joinWithCommas(t(`recorded.bills.side.${debt.direction}`), describeDebt(visit, { ...debt, action: null }))
+          : describeDebt(visit, debt),
+    },
+    amount: {
+      label: amount,
+      cell: (debt) => (
+        <Input {...toField(debt, 'amount', amount)} currency={book.currency} value={debt.leftToEnter} size={10} />
+      ),
+    },
+    day: {
+      label: day,
+      cell: (debt) => <Input {...toField(debt, 'paidAt', day)} day="start" value={format.now} />,
+      // Today's date would make a payment late that was made in time.
+      note: ({ direction, standing, dueAt }) =>
+        direction === 'IN' &&
+        standing === 'OVERDUE' &&
+        dueAt &&
+        t('money.tick.overdue', { day: format.lastDay(dueAt) }),
+    },
+  };
+}
+
+/** The tick that chooses a row. forms/requests.ts explains the names of its fields. */
+function Choice({ debt, book, isTicked }: { readonly debt: Debt; readonly book: Book; readonly isTicked: boolean }) {
+  const { party, direction, billIds } = debt;
+  const about = nameDebtor(useMemberVisit(), debt);
+  const prefix = toRowPrefix(debt);
+  const fields = new URLSearchParams({ ...toPartyFields(book, party, direction), direction, about });
+  fields.set('reference', noReference);
+  if (book.consortium) fields.set('book', book.consortium);
+  for (const [index, id] of billIds.entries()) fields.append(index === 0 ? 'obligationId' : 'furtherObligationIds', id);
+  // If somebody else enters a part meanwhile, the tick gets another value, and the row comes back unticked.
+  fields.set('owed', debt.leftToEnter.amount);
+  return (
+    <>
+      <Checkbox name={prefix} value={fields.toString()} checked={isTicked}>
+        {about}
+      </Checkbox>
+      <Hidden values={{ [`same.${prefix}through`]: `till.${direction}` }} />
+    </>
+  );
+}
