@@ -81,6 +81,7 @@ test('Members pool money for a campaign and for a machine, using only the consol
     await openTask(coordinator, 'Collect the pledges');
     await send(coordinator, 'Request payment');
     await openTask(coordinator, 'Record the purchase');
+    await coordinator.getByLabel('It is new to us').check();
     await send(coordinator, 'Record purchase', { 'Purchase price': '60,000', 'Expected life': '10' });
     await approve(treasurer, machine);
 

@@ -252,6 +252,7 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     await open(second, actionId);
     await second.getByText(/Waiting for the coordinator to buy it/).waitFor();
     await open(coordinator, actionId);
+    await coordinator.getByLabel('It is new to us').check();
     await send(coordinator, 'Record purchase', { 'Purchase price': '40,000', 'Expected life': '10' });
     const [treasurer] = await signIn(server, village, [village.by.treasurer]);
     await open(treasurer, actionId);

@@ -29,6 +29,7 @@ test('Officers enter a machine’s purchase, costs, payment reversal and write-o
 
   await step('give the day on which it was bought', async () => {
     await coordinator.goto(`${home}/equipment/${assetId}`);
+    await coordinator.getByLabel('It is new to us').check();
     await send(coordinator, 'Record purchase', { 'Purchase price': '90', 'Expected life': '10', Date: '2026-03-02' });
     expect(await askAsset('acquisition { acquiredAt }')).toEqual({
       acquisition: { acquiredAt: '2026-03-01T21:00:00.000Z' },

@@ -53,6 +53,7 @@ fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: no
 /* Two short fields side by side, also on a phone. */
 .pair { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem .5rem; align-items: end }
 .as.pair { display: grid; align-items: stretch }
+form:has([name$=isAlreadyOwned][value=plan]:checked) .unless-planned, form:not(:has([name$=isAlreadyOwned][value=false]:checked)) .if-bought { display: none }
 .pair > :has(.error) { grid-column: 1 / -1 }
 :is(.pair, .share) .field > input[name] { inline-size: 100% }
 

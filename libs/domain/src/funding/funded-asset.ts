@@ -17,13 +17,19 @@ interface Cost {
 /** What a funding needs to know of a shared asset. Its status is ABSENT if something else is funded. */
 export type FundedAsset = {
   readonly status: string;
-  readonly acquisition?: { readonly price: Money; readonly granted?: Money; readonly itemId?: string };
+  readonly acquisition?: {
+    readonly price: Money;
+    readonly granted?: Money;
+    readonly itemId?: string;
+    readonly isAlreadyOwned?: boolean;
+  };
   readonly commissionedAt?: Instant;
   readonly costs?: { values(): Iterable<Cost> };
 };
 
+/** No funding has to pay for an asset that was already owned. */
 const fullPrice = ({ acquisition }: FundedAsset): number =>
-  (acquisition?.price.minor ?? 0) + (acquisition?.granted?.minor ?? 0);
+  acquisition?.isAlreadyOwned ? 0 : (acquisition?.price.minor ?? 0) + (acquisition?.granted?.minor ?? 0);
 
 /** Lists the joint action's other fundings that reached their target. */
 const otherFundings = ({ fundings }: FundingHistory, funding: Funding): Funding[] =>

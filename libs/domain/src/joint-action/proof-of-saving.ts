@@ -18,7 +18,12 @@ export interface SavingPapers {
 export function hasProofOfSaving(papers: SavingPapers, timeZone: string): boolean {
   const { evidence, comparisonEvidence, comparedAt, happenedAt } = papers;
   if (!evidence || !comparisonEvidence || !comparedAt) return false;
+  return evidence.sha256 !== comparisonEvidence.sha256 && isRecentPrice(comparedAt, happenedAt, timeZone);
+}
+
+/** Whether a price alone is from shortly before the action. */
+export function isRecentPrice(comparedAt: Instant, happenedAt: Instant, timeZone: string): boolean {
   const oldest = localTime(happenedAt, timeZone).subtract({ days: oldestDays.STANDALONE ?? 0 });
   const firstDay = instant(oldest.startOfDay().epochMilliseconds);
-  return evidence.sha256 !== comparisonEvidence.sha256 && firstDay <= comparedAt && comparedAt <= happenedAt;
+  return firstDay <= comparedAt && comparedAt <= happenedAt;
 }

@@ -26,7 +26,6 @@ const listBookingEvents = (world: SimulatedWorld) =>
     'BookingMissed',
     'BookingExcused',
     'AssetHandedOver',
-    'ReturnOverdue',
     'AssetReturned',
     'UseCorrected',
     'UseCorrectedFromLogbook',
@@ -88,13 +87,12 @@ function wasUsed(events: BookingEvents, lateReleaseOutcome: string): boolean | u
   return undefined;
 }
 
-/** Undefined if nobody has recorded a return, and none is overdue. */
+/** Undefined if nobody has recorded a return. */
 function wasReturnedBy(events: BookingEvents, end: Instant): boolean | undefined {
   for (const { type, data } of events.toReversed()) {
     if (type === 'UseWithdrawn') return undefined;
     if (type === 'UseCorrected' || type === 'UseCorrectedFromLogbook') return data.end <= end;
     if (type === 'AssetReturned') return data.isAsBooked ? undefined : data.at <= end;
-    if (type === 'ReturnOverdue') return false;
   }
   return undefined;
 }

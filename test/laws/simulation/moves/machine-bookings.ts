@@ -27,7 +27,7 @@ export function nextSlot({ now }: Play) {
   return { start, end: later(start, 3 * hour) };
 }
 
-function book(play: Play, assetId: string, details: object = {}, enterpriseId = play.dice.pick(members)) {
+export function book(play: Play, assetId: string, details: object = {}, enterpriseId = play.dice.pick(members)) {
   const sinceEvent = play.world.log.length;
   const { refusal } = play.member(domain.RequestBooking, { assetId, enterpriseId, ...nextSlot(play), ...details });
   return {
@@ -38,7 +38,7 @@ function book(play: Play, assetId: string, details: object = {}, enterpriseId = 
 }
 type Booked = ReturnType<typeof book>;
 
-function handOver(play: Play, booking: Booked): Booked {
+export function handOver(play: Play, booking: Booked): Booked {
   play.wait(3 / 24);
   play.officer(domain.RecordHandOver, { ...booking, condition: 'GOOD', reading: readMeter(play) });
   return booking;

@@ -5,7 +5,7 @@ import { later, type EnterpriseId } from '@jointly/kernel';
 import { members } from '../founding';
 import type { Play } from '../play';
 import { reason, type Detours } from './course';
-import { assetOf, readMeter, use as bookAndUse } from './machine-bookings';
+import { assetOf, book, handOver, readMeter, use as bookAndUse } from './machine-bookings';
 
 function enter(play: Play, assetId: string, enterpriseId: EnterpriseId = play.dice.pick(members)) {
   play.wait(1);
@@ -24,6 +24,19 @@ function pickUse(play: Play, assetId: string) {
 
 export const logbookDetours: Detours = {
   'a use is entered from the logbook': enter,
+  'the logbook shows that a missed or open booking was used': (play, assetId) => {
+    const booking = book(play, assetId);
+    if (play.dice.oneIn(2)) handOver(play, booking);
+    else play.wait(play.dice.pick([3, 4]) / 24);
+    const start = { startsAt: play.now, firstReading: readMeter(play) };
+    play.wait(2 / 24);
+    const end = { endsAt: play.now, lastReading: readMeter(play) };
+    play.wait(play.dice.pick([1, 40]));
+    const ids = { assetId, enterpriseId: booking.enterpriseId };
+    play.officer(domain.RecordPastUse, { ...ids, ...start, ...end });
+    const [bookingId = ''] = play.ids(assetId, 'bookingId');
+    if (play.dice.oneIn(3)) play.officer(domain.WithdrawUse, { ...ids, bookingId, reason });
+  },
   'a member disputes a use, and it is upheld': (play, assetId) => {
     enter(play, assetId);
     const { bookingId, enterpriseId } = pickUse(play, assetId) ?? {};

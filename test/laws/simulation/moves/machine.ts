@@ -37,6 +37,19 @@ function open(play: Play): string {
 }
 
 const bought = { price: etb(1500), salvage: etb(0), lifeYears: 10, supplierId, evidence: paper };
+const owned = { price: etb(1500), salvage: etb(0), lifeYears: 10, isAlreadyOwned: true };
+
+function setUp(play: Play, assetId: string): void {
+  play.officer(domain.CommissionAsset, {
+    assetId,
+    acquisition: { ...owned, isAlreadyOwned: !play.dice.oneIn(3), acquiredAt: play.inDays(-700) },
+    tariff: hourlyTariff,
+    hireRate: { per: 'HOUR', rate: price('300'), quotedAt: play.inDays(-1) },
+    reading: readMeter(play),
+    ...play.dice.maybe({ comparisonEvidence: paper }),
+  });
+  use(play, assetId);
+}
 
 function acquire(play: Play, assetId: string): void {
   play.officer(domain.AgreeOnSharing, { actionId: assetId, reserves: [], rest: play.dice.pick(['USE', 'EQUAL']) });
@@ -65,6 +78,10 @@ const originDetours: Detours = {
     play.officer(domain.RecordAcquisition, { assetId, ...bought, price: etb(0), donated: etb(1500) }),
   'grants paid a part of it': (play, assetId) =>
     play.officer(domain.RecordAcquisition, { assetId, ...bought, price: etb(1100), granted: etb(400) }),
+  'it needs no payment, or does after all': (play, assetId) => {
+    play.officer(domain.RecordAcquisition, { assetId, ...owned }, play.inDays(-play.dice.pick([1000, 10])));
+    if (play.dice.oneIn(2)) play.officer(domain.RecordAcquisition, { assetId, ...bought, isAlreadyOwned: false });
+  },
   'it was already owned': (play, assetId) =>
     play.officer(domain.RecordAcquisition, { assetId, ...bought }, play.inDays(-1000)),
 };
@@ -162,7 +179,7 @@ export const machine: Course = {
   open,
   stages: [
     [raise, { ...whileRaising, 'the plan is called off': callOff }],
-    [callPledges, afterRaising],
+    [callPledges, { ...afterRaising, 'it is set up with one approval': setUp }],
     [acquire, originDetours],
     [declareHireRate],
     [use, { ...bookingDetours, ...logbookDetours, ...runDetours, ...ownershipDetours, ...upkeepDetours }],

@@ -59,12 +59,13 @@ export async function listAssetSteps(
     const shouldHaveEnded = downtime.expectedEndAt <= models.clock.now();
     return [shouldHaveEnded && 'endDowntime'];
   }
-  if (phase === 'ACQUIRED') return ['commissionAsset'];
   const latestFunding = phase === 'FUNDING' ? (await models.fundings.ofAction(id)).at(-1) : undefined;
   const isReadyToBuy = phase === 'PROPOSED' || latestFunding?.outcome === 'REACHED';
-  if (!isReadyToBuy) return [];
-  // A cost that waits for a second person does not have to be entered again.
+  if (!isReadyToBuy && phase !== 'ACQUIRED') return [];
+  // A cost or a set-up that waits for a second person does not have to be entered again.
   const { entries } = await models.proposals.open(wholeList, id);
+  if (entries.some(({ approve }) => approve === 'ApproveCommissionAsset')) return [];
+  if (phase === 'ACQUIRED') return ['commissionAsset'];
   const isCostProposed = entries.some(({ kind }) => kind === 'INVOICE');
   return [!isCostProposed && 'recordAcquisition'];
 }

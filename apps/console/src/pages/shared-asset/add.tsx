@@ -6,6 +6,8 @@ import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { KindFields, OwnerFields } from './details';
 import { buildHiddenRuleValues, RulesFields, usualRules } from './rules';
+import { loadSuppliersForOfficer } from './set-up';
+import { SetUpFields } from './set-up-fields';
 import { bookValue } from '../../parts/joint-actions/book';
 import { formPage } from '../../parts/page-content';
 
@@ -41,6 +43,7 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
     ({ role, person }) => isViewer(who, person) || (role === 'TREASURER' && actsForMember),
   );
   const custodians = compact(custodianRoles.map(({ person }) => person));
+  const suppliers = await loadSuppliersForOfficer({ ...visit, firm: undefined });
   const title = t('equipment.add');
   return formPage(
     { back: [linkTo('equipment'), t('equipment.title')], title, note: t('equipment.addHelp') },
@@ -52,7 +55,16 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
       cancel={linkTo('equipment')}
     >
       <Input name="title" label={t('common.name')} />
-      <KindFields />
+      <SetUpFields currency={who.association?.currency ?? ''} suppliers={suppliers?.nodes} mayBePlan />
+      <details open={Boolean(visit.refused)}>
+        <summary>{t('equipment.setUp.meter')}</summary>
+        <Stack>
+          <KindFields />
+          <div class="unless-planned">
+            <Input name="reading" />
+          </div>
+        </Stack>
+      </details>
       <Cluster of={await loadClusters(visit)} />
       <CheckboxList
         name="custodians"

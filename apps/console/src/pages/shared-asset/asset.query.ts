@@ -140,6 +140,7 @@ export const assetDocument = graphql(
           corrects
           isReplaced
           isCorrectedAfterUse
+          isEstimate
           evidence {
             ...EarlierPaperFields
           }

@@ -5,7 +5,8 @@ import { Input, Notice } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset, AssetProps } from './asset.query';
-import { canSayWhen, WhenField } from './exchanges';
+import { WhenField } from './exchanges';
+import { canSayWhen } from './slot-fields';
 import { useAssetVisit } from './asset-visit';
 
 /** Whether a member still has the asset after the end of its booking. */

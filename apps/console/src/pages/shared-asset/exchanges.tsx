@@ -1,49 +1,66 @@
 // An exchange is the hand-over of a shared asset to a member, or the asset's return. This file has the forms that
 // record exchanges.
 import { sortBy } from 'es-toolkit';
-import { Input } from '../../components';
+import { Hidden, Input } from '../../components';
+import type { Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { unclear } from '../../texts/typed';
 import { shift } from '../../texts/moments';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetData, AssetProps } from './asset.query';
+import type { Slot } from './hours';
+import { canSayWhen, ZoneNote } from './slot-fields';
 import { describeSlot } from './times';
 
 const oneHour = 3_600_000;
 
 interface InputsProps extends AssetProps {
-  /** Whether the exchange is recorded afterwards. Its time is then required. */
-  readonly isLate?: boolean;
+  readonly booking: Slot;
+  /** Set for the hand-over of a booking that counts as missed. */
+  readonly isMissed?: boolean;
   /** At a hand-over, the field for the meter is filled in with the last reading. */
   readonly isHandOver?: boolean;
 }
 
-/**
- * Whether a form can ask for the time of an event on this asset. Times in forms are read in the association's time
- * zone, so the asset has to be in that zone too.
- */
-export const canSayWhen = ({ who }: MemberVisit, { timeZone }: Asset): boolean =>
-  timeZone === who.association?.timeZone;
-
 /** Asks when something happened that is recorded later. */
-export const WhenField = ({ asset, isLate }: InputsProps) => {
+export const WhenField = ({ asset }: AssetProps) => {
   const visit = useAssetVisit();
-  const { t } = visit;
-  return (
-    canSayWhen(visit, asset) && (
-      <Input
-        name="occurredAt"
-        label={isLate ? t('equipment.missed.when') : t('equipment.actualTime')}
-        required={isLate}
-      />
-    )
-  );
+  return canSayWhen(visit, asset) && <Input name="occurredAt" label={visit.t('equipment.actualTime')} />;
 };
 
 /**
- * The fields of a hand-over or a return. Members pay by the hour, so a person who records the exchange later can enter
- * its real time.
+ * Asks for the time of a hand-over or a return. Once the booked time has passed, the field begins with that time, so that
+ * the member does not pay for the wait until the form is sent.
  */
+function TimeField({ asset, booking, isHandOver, isMissed }: InputsProps) {
+  const { t, format } = useVisit();
+  const label = t(isHandOver ? 'equipment.missed.when' : 'equipment.returnedAt');
+  const isLate = isHandOver ? isMissed : format.now > booking.end;
+  const lateProps = isLate && {
+    label,
+    value: isHandOver ? booking.start : booking.end,
+    hint: t('equipment.bookedTimeHelp'),
+    required: true,
+  };
+  return (
+    <>
+      <Input name="occurredAt" label={t('equipment.actualTime')} {...lateProps} />
+      <Hidden values={{ bookedEnd: booking.end }} />
+      <ZoneNote asset={asset} />
+    </>
+  );
+}
+
+/** A page that was opened during the use may be sent long after it. */
+export const requireTimeOfLateReturn: Check = (form, { format }) => {
+  const bookedEnd = readText(form, 'bookedEnd');
+  const isTimeUnknown = bookedEnd !== '' && format.now > bookedEnd && !readText(form, 'occurredAt.at');
+  return isTimeUnknown ? { ...unclear('RETURN_TIME_NEEDED', {}), path: 'occurredAt' } : form;
+};
+
+/** The fields of a hand-over or a return. */
 export function ExchangeInputs(props: InputsProps) {
   const { t } = useVisit();
   const { asset } = props;
@@ -58,7 +75,7 @@ export function ExchangeInputs(props: InputsProps) {
           required
         />
       )}
-      <WhenField {...props} />
+      <TimeField {...props} />
       <Input
         name="condition"
         label={t('equipment.condition')}
@@ -97,7 +114,7 @@ function ExchangeForm({ asset, exchange: { command, booking }, place }: Exchange
       <p>
         <b>{visit.format.name(booking.enterprise)}</b>, {describeSlot(visit, booking)}
       </p>
-      <ExchangeInputs asset={asset} isHandOver={command === 'recordHandOver'} />
+      <ExchangeInputs asset={asset} booking={booking} isHandOver={command === 'recordHandOver'} />
     </>
   );
   return <NextSteps {...{ [place]: [command] }} values={{ bookingId: booking.id }} fieldsOf={() => fields} />;

@@ -6,7 +6,9 @@ import { askAboutHirePrice } from '../../parts/prices-alone/questions';
 import { leaveOutUnchangedDay } from './day-field';
 import { showBillOfNewEntry, showBillOfNewTimes } from './new-bill';
 import { askAboutLateRelease, askAboutNewPrices } from './questions';
-import { takeGrantsOffTotal } from './purchase';
+import { requireTimeOfLateReturn } from './exchanges';
+import { leaveOutDebtIfOwned, takeGrantsOffTotal } from './purchase';
+import { askAboutSetUpPrices, setUpChecks } from './set-up-checks';
 import { askAboutPlannedPrice, showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -17,7 +19,7 @@ export const sharedAssetForms = [
   defineForm('cancelRun', { unguarded: 'takesStep' }),
   defineForm('changeAccessRules'),
   defineForm('changeBooking', { questions: [askAboutLateRelease] }),
-  defineForm('commissionAsset', { unguarded: 'takesStep' }),
+  defineForm('commissionAsset', { unguarded: 'takesStep', checks: setUpChecks, questions: [askAboutSetUpPrices] }),
   defineForm('completeMaintenance', { unguarded: 'addsEntry' }),
   defineForm('completeRun', { unguarded: 'takesStep' }),
   defineForm('confirmBooking', { unguarded: 'takesStep' }),
@@ -43,7 +45,7 @@ export const sharedAssetForms = [
   defineForm('moveRun'),
   defineForm('nameCustodians', { checks: [requireTicked('custodians')] }),
   defineForm('recordAcquisition', {
-    checks: [leaveOutUnchangedDay, takeGrantsOffTotal],
+    checks: [leaveOutUnchangedDay, leaveOutDebtIfOwned, takeGrantsOffTotal],
     questions: [showCorrection, askAboutPlannedPrice],
   }),
   defineForm('recordAssetCost', {
@@ -55,11 +57,11 @@ export const sharedAssetForms = [
   defineForm('recordMeterReading', { unguarded: 'addsEntry' }),
   defineForm('recordPastUse', { unguarded: 'addsEntry', questions: [showBillOfNewEntry] }),
   defineForm('recordPastUses', { unguarded: 'addsEntry' }),
-  defineForm('recordReturn', { unguarded: 'takesStep' }),
+  defineForm('recordReturn', { unguarded: 'takesStep', checks: [requireTimeOfLateReturn] }),
   defineForm('registerAsset', {
     unguarded: 'addsEntry',
-    questions: [askAboutSecondAction('SharedAsset')],
-    checks: [requireTicked('custodians')],
+    questions: [askAboutSecondAction('SharedAsset'), askAboutSetUpPrices],
+    checks: [requireTicked('custodians'), ...setUpChecks],
   }),
   defineForm('releaseBooking', { unguarded: 'takesStep', questions: [askAboutLateRelease] }),
   defineForm('reportBreakdown', { unguarded: 'addsEntry' }),

@@ -5,9 +5,10 @@ import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, isViewer, useVisit, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
-import { canSayWhen, ExchangeInputs } from './exchanges';
+import { ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 import { describeSlot } from './times';
+import { UseFields } from './use-fields';
 
 /** A keeper is a coordinator, or a custodian of the asset. Keepers hand the asset over and take it back. */
 export const isKeeper = (visit: MemberVisit, { custodians }: Asset): boolean =>
@@ -32,8 +33,7 @@ function findMissed(visit: MemberVisit, asset: Asset) {
   const excusableBookings = [...noShows, ...lateReleases].filter(
     (booking) => !booking.excused && decidesOn(visit, asset, booking),
   );
-  const mayHandOver = !asset.retiredAt && canSayWhen(visit, asset);
-  return { toHandOver: mayHandOver ? uncollectedBookings : [], toExcuse: excusableBookings };
+  return { toHandOver: asset.retiredAt ? [] : uncollectedBookings, toExcuse: excusableBookings };
 }
 
 /** A longer list is folded, so that the coming bookings stay in view. */
@@ -71,7 +71,7 @@ export function Missed({ asset }: AssetProps) {
       }}
       menu={(booking) => (
         <>
-          {toHandOver.includes(booking) && <LateHandOver asset={asset} bookingId={booking.id} />}
+          {toHandOver.includes(booking) && <LateEntries asset={asset} booking={booking} />}
           {toExcuse.includes(booking) && <Excuse bookingId={booking.id} />}
         </>
       )}
@@ -79,12 +79,26 @@ export function Missed({ asset }: AssetProps) {
   );
 }
 
-function LateHandOver({ asset, bookingId }: AssetProps & { readonly bookingId: string }) {
-  const { t } = useVisit();
+/** Enters the whole use once the booked time is over, or only its hand-over. */
+function LateEntries({ asset, booking }: AssetProps & { readonly booking: Asset['missed']['nodes'][number] }) {
+  const { t, format } = useVisit();
+  const { id: bookingId, enterprise, end } = booking;
   return (
-    <MenuForm title={t('equipment.missed.submit')} mutation="recordHandOver" values={{ bookingId }}>
-      <ExchangeInputs asset={asset} isLate />
-    </MenuForm>
+    <>
+      {end <= format.now && (
+        <MenuForm
+          title={t('equipment.missed.enterUse')}
+          note={t('equipment.missed.enterUseHelp')}
+          mutation="recordPastUse"
+          values={{ assetId: asset.id, enterpriseId: enterprise?.id, bookingId }}
+        >
+          <UseFields asset={asset} times={booking} />
+        </MenuForm>
+      )}
+      <MenuForm title={t('equipment.missed.submit')} mutation="recordHandOver" values={{ bookingId }}>
+        <ExchangeInputs asset={asset} booking={booking} isHandOver isMissed />
+      </MenuForm>
+    </>
   );
 }
 

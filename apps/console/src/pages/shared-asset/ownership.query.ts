@@ -15,6 +15,7 @@ export const ownershipDocument = graphql(`
       acquisition {
         acquiredAt
         lifeYears
+        isAlreadyOwned
         supplier {
           id
           name

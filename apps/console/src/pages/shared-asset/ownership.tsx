@@ -1,5 +1,5 @@
 // Shows who paid for a shared asset, who owns it, and how its surplus is shared.
-import { maySend } from '../../api/mutations';
+import { hasRightTo } from '../../parts/funding/rights';
 import { Card, Columns, Facts, isOpened, MenuForm, Stack } from '../../components';
 import type { Suppliers } from '../../parts/funding/creditor';
 import { raisedBeyond } from '../../parts/funding/raised';
@@ -58,6 +58,7 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
         of={[
           [t('equipment.owner'), owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`)],
           acquisition && [purchaseLabel, invoiceTotal(acquisition)],
+          acquisition?.isAlreadyOwned && [t('change.field.isAlreadyOwned'), t('equipment.nothingOwed')],
           acquisition?.granted && [t('equipment.paidByGrants', acquisition.granted), format.exact(acquisition.granted)],
           acquisition?.donated && [t('change.field.donated'), format.money(acquisition.donated)],
           raisedBeyondPrice && [t('funding.beyondPrice'), format.money(raisedBeyondPrice)],
@@ -66,9 +67,10 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
         ]}
       />
       {raisedBeyondPrice && <small>{t('funding.beyondPriceHelp')}</small>}
-      {acquisition && maySend(asset, 'recordAcquisition') && (
+      {acquisition && hasRightTo(asset, 'recordAcquisition', 'ASSET_RETIRED') && (
         <MenuForm
           title={t('equipment.correctPurchase')}
+          note={asset.retiredAt && t('equipment.correctRetired')}
           mutation="recordAcquisition"
           row={asset.id}
           values={{ assetId: asset.id }}

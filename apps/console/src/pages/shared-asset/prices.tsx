@@ -114,6 +114,7 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
       <RateWithMenu rate={describeRate(hire.rate, hire.per)}>
         <CorrectHirePrice asset={asset} wrong={hire} />
       </RateWithMenu>
+      {hire.isEstimate && <small>{t('equipment.hire.estimate')}</small>}
       {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
     </>
   );

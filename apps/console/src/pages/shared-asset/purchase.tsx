@@ -36,17 +36,36 @@ export const takeGrantsOffTotal: Check = (form, { format }) => {
   return changedForm;
 };
 
+/** Nobody is paid for an asset that was already owned. */
+export const leaveOutDebtIfOwned: Check = (form) =>
+  form.get('isAlreadyOwned') === 'true'
+    ? toForm([...form].filter(([name]) => !/^(supplierId|granted)\b/.test(name)))
+    : form;
+
+/** Asks whether the price is owed. The answer is preset only if it is on record, or if money was raised for the price. */
+function OriginField({ asset: { owner, fundings }, wrong }: Omit<PurchaseProps, 'suppliers'>) {
+  const { t } = useVisit();
+  if (owner.kind === 'ENTERPRISE' || owner.kind === 'INSTITUTION') return null;
+  const isKnown = wrong !== undefined || fundings.some(({ outcome }) => outcome === 'REACHED');
+  const value = isKnown ? String(wrong?.isAlreadyOwned ?? false) : undefined;
+  const options = t.labels('equipment.origins', ['true', 'false']);
+  return (
+    <Input name="isAlreadyOwned" type="radio" label={t('equipment.origin')} options={options} value={value} required />
+  );
+}
+
 interface PurchaseProps extends AssetProps {
   readonly suppliers: Suppliers | undefined;
   /** The purchase that is corrected. */
-  readonly wrong?: Acquisition;
+  readonly wrong?: Acquisition | undefined;
 }
 
 /**
  * The fields of a purchase. For a new purchase, the price is prefilled with the targets of the successful fundings, and
  * the grants with the grants of those fundings.
  */
-export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong }: PurchaseProps) {
+export function PurchaseFields({ asset, suppliers, wrong }: PurchaseProps) {
+  const { currency, fundings } = asset;
   const { t } = useVisit();
   const successfulFundings = fundings.filter(({ outcome }) => outcome === 'REACHED');
   const plannedPrice = sum(successfulFundings.map(({ target }) => target));
@@ -55,6 +74,7 @@ export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong
   const price = { name: 'price', label: t('equipment.purchasePrice', { currency }), currency };
   return (
     <>
+      <OriginField asset={asset} wrong={wrong} />
       {wrong ? (
         <CorrectedInput {...price} value={invoiceTotal(wrong)} follows={t('funding.follows.price')} />
       ) : (

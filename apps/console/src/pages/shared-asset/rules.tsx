@@ -32,8 +32,8 @@ export const usualRules: Rules = {
   returnGraceHours: 4,
   reviewDays: 0,
   associationFee: null,
-  isBilledAsBooked: false,
-  isInvoicedMonthly: false,
+  isBilledAsBooked: true,
+  isInvoicedMonthly: true,
 };
 
 /** Returns the rules that `RulesFields` does not ask for, as values for hidden form fields. */

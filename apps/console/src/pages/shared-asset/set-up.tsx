@@ -12,6 +12,7 @@ import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/
 import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { AssetSteps, isToBeBought, isPurchaseAwaitingApproval, listStepsBeforeService } from './steps';
+import { setUpAgain } from './set-up-again';
 import { Prices } from './prices';
 import type { Asset } from './asset.query';
 import { Waiting } from '../../parts/tasks/due';
@@ -61,13 +62,18 @@ export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers
   );
 }
 
+const isSetUpAwaitingApproval = ({ proposals, retiredAt }: Asset): boolean =>
+  !retiredAt && proposals.some(({ terms }) => terms.some(({ value }) => value === 'CommissionAsset'));
+
 /**
  * The first tab of an asset that is not in use yet. Members raise the money first, unless the association already has
  * the asset or pays for it. While money is to be raised, the purchase is only a button below the funding.
  */
 export async function setUpTab(visit: MemberVisit, asset: Asset) {
+  if (isSetUpAwaitingApproval(asset)) return <Waiting of={asset} />;
   const suppliers = await loadSuppliersForOfficer(visit);
   const steps = listStepsBeforeService(asset);
+  const mayResend = !visit.firm && asset.phase === 'PROPOSED' && steps.includes('recordAcquisition');
   // A consortium buys with its own money. Only a meeting can call for more.
   const isOwnedByConsortium = Boolean(visit.book);
   const mustRaiseMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !isOwnedByConsortium;
@@ -80,7 +86,7 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
         <RejectedPapers of={asset} />
       </VisitContext.Provider>
       {visit.firm && isPurchaseDue && <Notice tone="wait">{visit.t('equipment.awaitingPurchase')}</Notice>}
-      <Waiting of={asset} />
+      {(mayResend && (await setUpAgain(visit, asset, suppliers?.nodes))) || <Waiting of={asset} />}
       {!mustRaiseMoneyFirst && officerSteps}
       {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset, suppliers?.nodes)}
       {mustRaiseMoneyFirst && officerSteps}

@@ -1,7 +1,7 @@
 import { Input, Row } from '../../components';
 import { useAssetVisit } from './asset-visit';
-import type { AssetProps } from './asset.query';
-import { canSayWhen } from './exchanges';
+import type { Asset, AssetProps } from './asset.query';
+import type { MemberVisit } from '../../visit';
 
 interface SlotProps extends AssetProps {
   readonly slot?: { readonly start: string; readonly end: string } | undefined;
@@ -20,6 +20,13 @@ export function SlotFields({ asset, slot }: SlotProps) {
     </>
   );
 }
+
+/**
+ * Whether a form can ask for the time of an event on this asset. Times in forms are read in the association's time
+ * zone, so the asset has to be in that zone too.
+ */
+export const canSayWhen = ({ who }: MemberVisit, { timeZone }: Asset): boolean =>
+  timeZone === who.association?.timeZone;
 
 /** Says that typed times are in the association's time zone. The note is shown only if the asset is in another zone. */
 export function ZoneNote({ asset }: AssetProps) {

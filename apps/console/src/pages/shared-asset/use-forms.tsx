@@ -1,23 +1,15 @@
 // The forms that enter, dispute and mend a past use of an asset. A use is either booked in advance, or entered
 // afterwards from a logbook (`enteredAt`). Keepers are the asset's custodians and the coordinators.
 import { days } from '@jointly/kernel';
-import {
-  addressWithForm,
-  Input,
-  LinkButton,
-  MenuForm,
-  MenuFormWithReason,
-  Row,
-  SignedPaperInput,
-} from '../../components';
+import { addressWithForm, Input, LinkButton, MenuForm, MenuFormWithReason, SignedPaperInput } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { shift } from '../../texts/moments';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
-import { canSayWhen } from './exchanges';
 import { decidesOn, isKeeper } from './missed';
-import { ZoneNote } from './slot-fields';
+import { canSayWhen } from './slot-fields';
+import { UseFields } from './use-fields';
 import type { Use } from './uses.query';
 
 /**
@@ -35,28 +27,19 @@ interface EntryProps extends AssetProps {
 
 function EntryFields({ asset, members, wrong }: EntryProps) {
   const { t } = useAssetVisit();
-  const { meterUnit: unit } = asset;
   const times = wrong && getActualTimes(wrong);
   const user = wrong?.enterprise;
   const isUserUnlisted = user && !members.some(({ id }) => id === user.id);
   const options = isUserUnlisted ? [user, ...members] : members;
-  const renderReadingInput = (name: 'firstReading' | 'lastReading', value: string | null | undefined) => (
-    <Input name={name} label={t(`equipment.logbook.${name}`, { unit: unit ?? '' })} value={value} expected={null} />
-  );
   return (
     <>
       <Input name="enterpriseId" label={t('common.member')} options={options} value={user?.id} required />
-      <Row>
-        <Input name="startsAt" label={t('equipment.booking.from')} value={times?.start} />
-        <Input name="endsAt" label={t('equipment.booking.until')} value={times?.end} />
-      </Row>
-      <ZoneNote asset={asset} />
-      {unit && (
-        <Row>
-          {renderReadingInput('firstReading', wrong?.handOver?.reading)}
-          {renderReadingInput('lastReading', wrong?.return?.reading)}
-        </Row>
-      )}
+      <UseFields
+        asset={asset}
+        times={times}
+        firstReading={wrong?.handOver?.reading}
+        lastReading={wrong?.return?.reading}
+      />
     </>
   );
 }
@@ -105,9 +88,9 @@ function MendUse({ asset, use, members }: EntryProps & OfUse) {
   const visit = useAssetVisit();
   const { t, format } = visit;
   const bill = format.money(use.bill?.amount ?? { amount: '0', currency: asset.currency });
-  const wasBookedInAdvance = !use.enteredAt;
+  const wasHandedOver = !use.enteredAt && !use.handOver?.isAsBooked;
   const hasTimesForm =
-    wasBookedInAdvance && decidesOn(visit, asset, use) && isCoordinator(visit) && canSayWhen(visit, asset);
+    wasHandedOver && decidesOn(visit, asset, use) && isCoordinator(visit) && canSayWhen(visit, asset);
   return (
     <>
       {hasTimesForm && <CorrectTimes use={use} />}

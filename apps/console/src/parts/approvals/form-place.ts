@@ -29,6 +29,8 @@ const formsOfActions: Readonly<Record<string, readonly string[]>> = {
   proposeDisputeOutcome: [],
   recordMarkAudit: [],
   recordAcquisition: [],
+  registerAsset: [],
+  commissionAsset: [],
   recordAssetCost: ['finances'],
   changeAccessRules: ['settings'],
   declareHireBaseline: ['settings'],

@@ -94,7 +94,7 @@ function collectFormValues(mutation: string, changes: NonNullable<EnteredProposa
  * Loads the values of an earlier proposal, to fill its form again. The proposal must be the viewer's own, so that no
  * link can put another person's values into a form.
  */
-async function loadDraft(visit: MemberVisit, id: string): Promise<Draft | undefined> {
+export async function loadDraft(visit: MemberVisit, id: string): Promise<Draft | undefined> {
   const { node } = await visit.query(draftDocument, { id });
   if (node?.__typename !== 'Proposal' || node.proposedBy?.id !== visit.who.me?.person?.id) return undefined;
   const { mutation, changes, enterprise } = node;

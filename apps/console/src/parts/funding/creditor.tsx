@@ -11,13 +11,17 @@ interface SuppliersProps {
 }
 
 /** Asks which supplier is owed a cost. Without one, the association has paid it itself. */
-export function CreditorField({ suppliers, recorded }: SuppliersProps) {
+export function CreditorField({
+  suppliers,
+  recorded,
+  name = 'supplierId',
+}: SuppliersProps & { readonly name?: string }) {
   const { t } = useVisit();
   const otherSuppliers = onlyActive(suppliers).filter(({ id }) => id !== recorded?.id);
   const options = recorded ? [recorded, ...otherSuppliers] : otherSuppliers;
   if (options.length === 0) return null;
   const blank = t('funding.noSupplier');
-  return <Input name="supplierId" label={t('common.owedTo')} options={options} blank={blank} value={recorded?.id} />;
+  return <Input name={name} label={t('common.owedTo')} options={options} blank={blank} value={recorded?.id} />;
 }
 
 /**

@@ -16,7 +16,7 @@ function findFields(form: FormData, pattern: RegExp): string[] {
 }
 
 /** Reads a price at the form's exchange rate. An empty or unclear one is NaN and raises no question. */
-function readPrice(form: FormData, { format }: MemberVisit, field: string): Price {
+export function readPrice(form: FormData, { format }: MemberVisit, field: string): Price {
   const path = `${field}.amount`;
   const currency = readText(form, `${field}.currency`);
   const amount = format.read(readText(form, path), currency ? { currency, isPrice: true } : {});

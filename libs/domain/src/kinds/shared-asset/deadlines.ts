@@ -159,7 +159,7 @@ function missedHandOverEvents(asset: Asset, booking: Booking, now: Instant): Sha
 function missedReturnEvent(asset: Asset, booking: Booking): SharedAssetEvent {
   const ids = bookingIds(asset, booking);
   const at = booking.end;
-  if (!requireUsage(booking).isAsBooked) return { type: 'ReturnOverdue', data: ids };
+  if (!requireUsage(booking).isAsBooked) return { type: 'ReturnOverdue', data: { ...ids, isJudgedAtReturn: true } };
   const times = {
     usedMinutes: minutesOf(booking),
     lateMinutes: 0,

@@ -15,6 +15,9 @@ import { tariffAt } from './state/tariffs';
 import { findTariff } from './rules/billing-again';
 import { changesUser, describeTariffCorrection, describeUse, withoutIdlePrice } from './rules/proposed-bills';
 import { describeReach, describeWrongRate } from './rules/proposed-rate';
+import { describeOwnership } from './rules/acquisition';
+import { describeCoveredBookings, describeRestoredNoShows } from './rules/covered-bookings';
+import { describeSetUp } from './rules/set-up';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
 
@@ -55,14 +58,18 @@ const standingTerms = [
  */
 export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   opened: {
-    HireBaselineDeclared: ({ assetId, baselineId: id }) => ({
-      id,
-      kind: 'BASELINE',
-      assetId,
-      approve: 'VerifyHireBaseline',
-      reject: 'RejectHireBaseline',
-      data: { assetId, baselineId: id },
-    }),
+    // The rate of a set-up has waited as a part of it.
+    HireBaselineDeclared: ({ assetId, baselineId: id }, { metadata }) =>
+      metadata.command === 'ApproveCommissionAsset'
+        ? undefined
+        : {
+            id,
+            kind: 'BASELINE',
+            assetId,
+            approve: 'VerifyHireBaseline',
+            reject: 'RejectHireBaseline',
+            data: { assetId, baselineId: id },
+          },
     // Without `decideBy`, nobody has to approve the booking.
     BookingRequested: (booking) => (booking.decideBy === undefined ? undefined : bookingProposal(booking)),
     // A booking moves up from the waitlist when somebody releases the time. Its proposer is the person who requested
@@ -121,10 +128,16 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     AcquisitionRecorded: {
-      effects: (bill, { acquisition }) => ({ total: sumPriceAndGrants(bill), isCorrection: acquisition && true }),
-      before: (_, { acquisition }) => {
+      effects: (bill, asset) => ({
+        total: sumPriceAndGrants(bill),
+        isCorrection: asset.acquisition && true,
+        ...describeOwnership(asset, bill, asset.acquisition),
+      }),
+      before: (bill, asset) => {
+        const { acquisition } = asset;
+        const ownership = acquisition && describeOwnership(asset, acquisition, bill);
         const { price, salvage, lifeYears, granted, donated, supplierId, acquiredAt, dueAt } = acquisition ?? {};
-        return { price, salvage, lifeYears, granted, donated, supplierId, acquiredAt, dueAt };
+        return { price, salvage, lifeYears, granted, donated, supplierId, acquiredAt, dueAt, ...ownership };
       },
     },
     RunCostStated: {
@@ -138,6 +151,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     },
   },
   changesOfPapers: {
+    CommissionAsset: { effects: (paper, asset, now) => describeSetUp(asset, paper, now) },
     CorrectAssetDetails: {
       before: (_, { kind, meterUnit, owner, shareCapital }) => ({ kind, meterUnit, owner, shareCapital }),
     },
@@ -158,6 +172,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         corrects: undefined,
         isCorrection: paper['corrects'] && true,
         bill: quoteEntry(asset, paper, now),
+        replacedBookings: describeCoveredBookings(asset, paper),
+        missedAgain: describeRestoredNoShows(asset, paper['corrects'], now, paper),
         wrongBill: changesUser(asset, paper) ? money(0, asset.currency) : undefined,
       }),
       before: (paper, asset) => {
@@ -166,10 +182,11 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     WithdrawUse: {
-      effects: ({ bookingId }, asset) => ({
+      effects: ({ bookingId }, asset, now) => ({
         ...describeUse(asset, bookingId),
         bookingId: undefined,
         bill: money(0, asset.currency),
+        missedAgain: describeRestoredNoShows(asset, bookingId, now),
       }),
       before: ({ bookingId }, asset) => ({ bill: describeUse(asset, bookingId).bill }),
     },

@@ -6,7 +6,7 @@ import { ifSet, type EnterpriseId, type Instant, type ResultFact } from '@jointl
 import { tookPart, type ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
-import { hireBaselineClass } from './facts/usage';
+import { classifyBaseline } from './facts/usage';
 import type { Asset } from './state/asset';
 import { calculateBillDifference, usesOfNextInvoice } from './state/uninvoiced';
 
@@ -84,9 +84,9 @@ function comparedUse(
   const { bookingId, enterpriseId: enterprise, amount } = data;
   // The asset's owner saves nothing, since it would also have used its own asset without the association.
   const comparisons = asset.owner.enterpriseId === enterprise ? [] : data.baselines;
-  const baselines = comparisons.map(({ basis, cost }) => ({
+  const baselines = comparisons.map(({ baselineId, basis, cost }) => ({
     basis,
-    class: hireBaselineClass[basis],
+    class: classifyBaseline(asset, baselineId, basis),
     minor: cost.minor,
   }));
   const amounts = { bill: amount.minor, compared: amount.minor };
@@ -102,7 +102,8 @@ function accruedFact(asset: Asset, bill: RecordedSharedAssetEvent<'UsageBilled'>
 }
 
 function acquiredFacts({ assetId: id, acquisition, commissionedAt }: Asset): ResultFact[] {
-  const amounts = { price: acquisition?.price.minor ?? 0, granted: acquisition?.granted?.minor ?? 0 };
+  const purchase = acquisition?.isAlreadyOwned ? undefined : acquisition;
+  const amounts = { price: purchase?.price.minor ?? 0, granted: purchase?.granted?.minor ?? 0 };
   return [{ fact: 'acquired', action: { kind: 'sharedAsset', id }, ...amounts, ...ifSet({ commissionedAt }) }];
 }
 

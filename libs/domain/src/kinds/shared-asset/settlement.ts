@@ -35,7 +35,8 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
     return postDebt(memberParty(enterpriseId), fee);
   },
   // The price of an asset that somebody else owns is not posted to these accounts.
-  AssetAcquired: ({ data }) => (data.isOthers ? [] : [...postPrice(data), ...postGift(data)]),
+  AssetAcquired: ({ data }) =>
+    data.isOthers ? [] : [...postPrice(data), ...postGift(data), ...postOpeningValue(data)],
   AssetRetired: ({ data: { assetId: actionId, openFundingId: fundingId } }) =>
     fundingId === undefined ? [] : [{ type: 'EndFundingOfCalledOffPlan', data: { actionId, fundingId } }],
   AssetDepreciated: postDepreciation,
@@ -147,29 +148,41 @@ function postMovedRunCost({ assetId, runId, moved }: RecordedSharedAssetEvent<'C
 type RunCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 
 /** Posts the asset's whole price, including what grants paid. Advances to the supplier are settled. */
-function postPrice(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
+function postPrice(bill: Acquired): Reaction[] {
   const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
   const action = assetAction(assetId);
   const cost = { ...bill, costId: buildPriceItemId(bill), amount: sumPriceAndGrants(bill), incurredAt };
   const freeAdvances = { type: 'FreeAdvances', data: { party: creditor(action, supplierId), action } };
   return [
-    ...(replaces ? postVoiding(action, replaces.itemId, replaces.supplierId) : []),
-    ...postCost(cost, 'asset'),
+    ...(replaces && !bill.replacesOpeningValue ? postVoiding(action, replaces.itemId, replaces.supplierId) : []),
+    ...(bill.openingValue ? [] : postCost(cost, 'asset')),
     ...(supplierId === undefined ? [] : [freeAdvances]),
   ];
 }
 
-/** Posts a donated value, for which nobody is owed anything. A correction first takes the wrong value back. */
-function postGift(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Reaction[] {
-  const { assetId, donated, acquiredAt, replacesGift } = bill;
-  const itemId = `${buildPriceItemId(bill)}_gift`;
-  const transfer = { action: assetAction(assetId), against: 'grant', to: 'asset' };
-  const reversal = replacesGift && { ...replacesGift, amount: negateMoney(replacesGift.amount) };
+type Acquired = RecordedSharedAssetEvent<'AssetAcquired'>['data'];
+type DatedValue = Acquired['openingValue'];
+
+/** Posts a value for which nobody is owed anything. A correction first takes the wrong value back. */
+function postValue(bill: Acquired, source: 'gift' | 'opening', value: DatedValue, wrongValue: DatedValue): Reaction[] {
+  const itemId = `${buildPriceItemId(bill)}_${source}`;
+  const transfer = { action: assetAction(bill.assetId), against: source === 'gift' ? 'grant' : 'opening', to: 'asset' };
+  const reversal = wrongValue && { ...wrongValue, amount: negateMoney(wrongValue.amount) };
   return [
     ...(reversal ? postTransfer({ ...transfer, ...reversal, itemId: `${itemId}_former` }) : []),
-    ...(donated ? postTransfer({ ...transfer, itemId, amount: donated, datedAt: acquiredAt }) : []),
+    ...(value ? postTransfer({ ...transfer, ...value, itemId }) : []),
   ];
 }
+
+const postGift = (bill: Acquired): Reaction[] =>
+  postValue(bill, 'gift', bill.donated && { amount: bill.donated, datedAt: bill.acquiredAt }, bill.replacesGift);
+
+/**
+ * The wear before the registration goes to the same account, which leaves the remaining value there. The account counts
+ * among the reserves, but not as the free reserve, since a machine can't pay for costs.
+ */
+const postOpeningValue = (bill: Acquired): Reaction[] =>
+  postValue(bill, 'opening', bill.openingValue, bill.replacesOpeningValue);
 
 function postDepreciation({ eventId, data }: RecordedSharedAssetEvent<'AssetDepreciated'>): Reaction[] {
   const { assetId, amount, writeDowns } = data;

@@ -50,6 +50,7 @@ export const bookingFolds = {
     ReleaseCutOffPassed: () => ({ cutOffPassed: true }),
     BookingMissed: (event, { end, noShowAt }) => ({
       ...asEnded(event, 'NO_SHOW'),
+      withdrawnAt: null,
       // The asset was reserved until the booking counted as missed.
       takenUntil: earliest(end, noShowAt),
     }),

@@ -16,9 +16,11 @@ import { requireSame, type Law } from '../law';
 import { asRecord } from './as-record';
 import { anyCase, carrierId, type Case, type Way } from './cases';
 import { longWay } from './long-way';
+import { shortMachine } from './short-machine';
 
 /** Each of these is compared with the long way, for the kinds that it has. */
 const otherWays: Readonly<Record<string, Partial<Way>>> = {
+  'with a machine that is set up at once': shortMachine,
   'as a billed record': asRecord,
 };
 

@@ -22,7 +22,7 @@ export function sumUsedUp(pocket: Pocket): number {
     owner ? owner.amount.minor - (replaces?.ownersAmount.minor ?? 0) : 0,
   );
   const lostAdvances = sumBy(advances, ({ minor, lost }) => Math.sign(minor) * lost);
-  const openingValues = -sumTransfers(pocket, 'asset', 'opening');
+  const openingValues = sumTransfers(pocket, 'opening', 'asset') - sumTransfers(pocket, 'asset', 'opening');
   const forgivenPrice = sumBy(debts, ({ against, lost }) => (against === 'asset' ? lost : 0));
   const gifts = sumTransfers(pocket, 'grant', 'asset') + forgivenPrice;
   // The account `action` has the costs that nobody was billed for yet, less what members were asked to pay ahead.

@@ -1,4 +1,5 @@
 export * from './ownership/acquisition';
+export { CommissionAsset } from './ownership/commissioning';
 export * from './ownership/retirement';
 export * from './booking/approval';
 export * from './ownership/baseline';

@@ -106,6 +106,10 @@ export const acquisitionFields = {
   granted: optional(amountSchema, 'What grants paid, in addition to the price.'),
   supplierId: optional(idSchema, 'The supplier who is owed both. Null if none was named.'),
   donated: optional(amountSchema, 'The value that was given in kind, in addition to the price. Nobody is owed it.'),
+  isAlreadyOwned: optional(
+    Type.Boolean(),
+    'Whether it was owned before it was registered. Nobody is then owed its price, and its remaining value adds to the reserves.',
+  ),
 };
 
 const acquisitionSchema = objectSchema({
@@ -137,6 +141,8 @@ export const AssetPriceRejected = defineEvent(
   { assetId: idSchema },
 );
 
+const datedValueSchema = objectSchema({ amount: amountSchema, datedAt: instantSchema });
+
 export const AssetAcquired = defineEvent(
   'AssetAcquired',
   'The asset was acquired: bought, lent or donated, with its price and depreciation. A later event of this type corrects an earlier one.',
@@ -145,10 +151,9 @@ export const AssetAcquired = defineEvent(
     isDepreciatedMonthly: optionalFlag(
       'Set if depreciation is posted after each calendar month, and not every 30 days.',
     ),
-    replacesGift: optional(
-      objectSchema({ amount: amountSchema, datedAt: instantSchema }),
-      'The donated value of the acquisition that this corrects.',
-    ),
+    replacesGift: optional(datedValueSchema, 'The donated value of the acquisition that this corrects.'),
+    openingValue: optional(datedValueSchema, 'For an asset that was already owned: what is posted in place of a debt.'),
+    replacesOpeningValue: optional(datedValueSchema, 'The opening value of the acquisition that this corrects.'),
   },
 );
 
@@ -242,6 +247,7 @@ export const hireBaselineFields = {
   ),
   quotedAt: described(instantSchema, 'The date of the rate, or of the figures that it is calculated from.'),
   evidence: optional(evidenceAbout('assetId'), 'The quote or list.'),
+  isEstimate: optional(Type.Boolean(), 'Set if no recent quote proves the hire rate. Its savings are then soft.'),
 };
 
 export const HireBaselineDeclared = defineEvent(

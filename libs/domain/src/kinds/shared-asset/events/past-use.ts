@@ -2,7 +2,14 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
-import { dayCountSchema, idSchema, objectSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
+import {
+  dayCountSchema,
+  idSchema,
+  objectSchema,
+  optionalFlag,
+  personIdSchema,
+  reasonSchema,
+} from '../../../framework/schemas';
 import { billingChoices, bookingIdFields, readingSchema, slotSchema } from './schemas';
 
 const reason = personal(reasonSchema, 'enterpriseId');
@@ -30,7 +37,11 @@ export const UseEntered = defineEvent(
 export const UseWithdrawn = defineEvent(
   'UseWithdrawn',
   'A use did not take place as recorded. It costs nothing, its readings no longer count, and its time is free.',
-  { ...bookingIdFields, reason: optional(reason) },
+  {
+    ...bookingIdFields,
+    reason: optional(reason),
+    isReplaced: optionalFlag('Set for a missed or open booking whose place a use from the logbook takes.'),
+  },
 );
 
 export const UseDisputed = defineEvent('UseDisputed', 'An enterprise said that the record of its use is wrong.', {

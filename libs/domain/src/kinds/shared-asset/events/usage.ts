@@ -50,7 +50,10 @@ export const AssetHandedOver = defineEvent(
 export const ReturnOverdue = defineEvent(
   'ReturnOverdue',
   'The booking and its grace period are over, and no return was recorded.',
-  bookingIdFields,
+  {
+    ...bookingIdFields,
+    isJudgedAtReturn: optionalFlag('Set if it counts for reliability only once the time of the return is recorded.'),
+  },
 );
 
 export const returnFields = {
@@ -188,7 +191,7 @@ export const BookingFeeWaived = defineEvent(
     chargeId: idSchema,
     creditId: idSchema,
     amount: amountSchema,
-    /** HANDED_OVER_IN_TIME: the hand-over was recorded late, so there was no no-show. */
+    /** HANDED_OVER_IN_TIME: the hand-over or the whole use was recorded late, so there was no no-show. */
     cause: oneOfSchema(['HANDED_OVER_IN_TIME', 'EXCUSED']),
   },
 );

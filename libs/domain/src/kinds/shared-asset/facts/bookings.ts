@@ -37,7 +37,7 @@ export function requested(
 
 export function confirmed(
   asset: Asset,
-  event: RecordedSharedAssetEvent<'BookingConfirmed' | 'AssetHandedOver'>,
+  event: RecordedSharedAssetEvent<'BookingConfirmed' | 'AssetHandedOver' | 'BookingMissed'>,
 ): NewFact[] {
   const booking = requireBookingOfEvent(asset, event);
   const noEarlierCommitment = undefined;
@@ -95,7 +95,8 @@ export const displaced = (
 
 export function missed(asset: Asset, event: RecordedSharedAssetEvent<'BookingMissed'>): NewFact[] {
   const booking = requireBookingOfEvent(asset, event);
-  return bookingResult(asset, booking, event, { outcome: '0', at: booking.noShowAt });
+  const restatedFacts = booking.wasMissed ? confirmed(asset, event) : [];
+  return [...restatedFacts, ...bookingResult(asset, booking, event, { outcome: '0', at: booking.noShowAt })];
 }
 
 /** The no-show or late release no longer counts. */

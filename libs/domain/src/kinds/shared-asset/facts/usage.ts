@@ -21,14 +21,9 @@ import {
 import type { HireBasis } from '../events/enums';
 import { factIds } from '../../../parts/fact-ids';
 
-/**
- * How firm a saving against each kind of baseline is. A hire rate is `HARD`, since there is evidence of a real price.
- * The cost of owning an asset is `SOFT`, since it is computed from estimates.
- */
-export const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
-  HIRE_RATE: 'HARD',
-  OWN_OWNERSHIP: 'SOFT',
-};
+/** A saving is `HARD` against a hire rate that a paper proves. The cost of owning an asset is always an estimate. */
+export const classifyBaseline = ({ baselines }: Asset, baselineId: string, basis: HireBasis): 'HARD' | 'SOFT' =>
+  basis === 'HIRE_RATE' && !baselines.get(baselineId)?.isEstimate ? 'HARD' : 'SOFT';
 
 /** The booking was kept. From now on the enterprise has to return the asset. */
 export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
@@ -44,13 +39,16 @@ export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetH
   ];
 }
 
-/** The return counts as missed once its grace period has ended, unless the asset broke down during the use. */
+/**
+ * A return that nobody has recorded does not count, since the custodian may only have forgotten to enter it. An event
+ * without `isJudgedAtReturn` counts it as missed, unless the asset broke down during the use.
+ */
 export function overdue(asset: Asset, event: RecordedSharedAssetEvent<'ReturnOverdue'>): NewFact[] {
   const booking = requireBookingOfEvent(asset, event);
   const at = graceEnd(booking);
   const use = { start: requireUsage(booking).handedOverAt, end: at };
   return returnResult(asset, booking, event, {
-    outcome: countDowntimeMinutes(asset, booking, use) > 0 ? neutral : '0',
+    outcome: event.data.isJudgedAtReturn || countDowntimeMinutes(asset, booking, use) > 0 ? neutral : '0',
     at,
   });
 }
@@ -116,7 +114,7 @@ export function saved(
   const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
   const earlierEventId = asset.bookings.get(bookingId)?.bill?.billedBy;
   const savings = data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
-    const comparison = { baseline, basis, class: hireBaselineClass[basis], quantity, baselineCost };
+    const comparison = { baseline, basis, class: classifyBaseline(asset, baseline, basis), quantity, baselineCost };
     const ids = factIds(`saving/${basis}`, eventId, earlierEventId);
     return assetFact(
       data,
@@ -137,9 +135,11 @@ export const invoiced = (asset: Asset, { data }: RecordedSharedAssetEvent<'UsesI
 
 /** A verified baseline is fixed, and uses can be compared with it. */
 export const factsOfLockedBaseline = (
-  _asset: Asset,
+  asset: Asset,
   { data }: RecordedSharedAssetEvent<'HireBaselineVerified'>,
 ): NewFact[] => {
   const { baselineId: baseline, basis } = data;
-  return [assetFact(data, { fact: 'baselineLocked', baseline, basis, class: hireBaselineClass[basis] })];
+  return [
+    assetFact(data, { fact: 'baselineLocked', baseline, basis, class: classifyBaseline(asset, baseline, basis) }),
+  ];
 };

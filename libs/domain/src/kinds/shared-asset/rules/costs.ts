@@ -2,7 +2,7 @@ import { sumMoney, type Money } from '@jointly/kernel';
 import type { AssociationLookups } from '../../../authority';
 import { spendingRefusal } from '../../../book-owner/spending';
 import type { Asset } from '../state/asset';
-import { sumPriceAndGrants } from './depreciation';
+import { sumOwed } from './depreciation';
 
 /**
  * Returns a refusal if a consortium owns the asset and may not spend `addition` on top of the asset's price and its
@@ -14,7 +14,7 @@ export function costRefusal(
   known: AssociationLookups,
 ) {
   const validCosts = [...costs.values()].filter(({ awaitsApproval, voided }) => !awaitsApproval && !voided);
-  const price = acquisition ? [sumPriceAndGrants(acquisition)] : [];
+  const price = acquisition ? [sumOwed(acquisition)] : [];
   const amounts = [addition, ...price, ...validCosts.map(({ amount }) => amount)];
   return spendingRefusal(known, { on: assetId, total: sumMoney(amounts, currency) });
 }

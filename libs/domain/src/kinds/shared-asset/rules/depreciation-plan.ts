@@ -1,6 +1,6 @@
 // Calculates the write-downs that an asset's books should have. Each lies within one calendar month, so a financial year
 // bears its own wear, whichever month it begins with.
-import { daysAfter, earliest, type Instant } from '@jointly/kernel';
+import { daysAfter, earliest, latest, type Instant } from '@jointly/kernel';
 import { momentBefore } from '../../../accounts/years/calendar';
 import type { WriteDown } from '../events';
 import type { Acquisition, Asset } from '../state/asset';
@@ -20,9 +20,10 @@ const daysToRegister = 30;
 
 /** Returns the time from which wear is a cost of sharing. For an asset that was owned before, that is its registration. */
 export function findStartOfSharing({
-  acquisition: { acquiredAt },
+  acquisition: { acquiredAt, isAlreadyOwned },
   registeredAt,
 }: Pick<AcquiredAsset, 'acquisition' | 'registeredAt'>): Instant {
+  if (isAlreadyOwned) return latest(registeredAt, acquiredAt);
   return registeredAt > daysAfter(acquiredAt, daysToRegister) ? registeredAt : acquiredAt;
 }
 

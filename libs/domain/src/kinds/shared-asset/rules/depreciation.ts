@@ -8,6 +8,10 @@ import type { Acquisition } from '../state/asset';
 export const sumPriceAndGrants = ({ price, granted }: { readonly price: Money; readonly granted?: Money }): Money =>
   granted ? addMoney(price, granted) : price;
 
+/** What the acquisition makes the book owe. That is nothing for an asset that was already owned. */
+export const sumOwed = (bill: Pick<Acquisition, 'price' | 'granted' | 'isAlreadyOwned'>): Money =>
+  bill.isAlreadyOwned ? money(0, bill.price.currency) : sumPriceAndGrants(bill);
+
 /** The part of the asset's value that others gave, as grants or in kind, in minor units. */
 export const sumSubsidy = ({ granted, donated }: Pick<Acquisition, 'granted' | 'donated'>): number =>
   (granted?.minor ?? 0) + (donated?.minor ?? 0);

@@ -40,15 +40,18 @@ const minutesPerDay = 1440;
 /**
  * Returns a refusal if the enterprise can't have had the asset in this time. A downtime is no obstacle, since the asset
  * may have broken down during the use.
+ * @param bookedEnd for a booked use. After it, the use may reach into a booking whose member had to wait.
  */
-export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant): Refusal | undefined {
+export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant, bookedEnd = time.end): Refusal | undefined {
   const { acquisition, commissionedAt = now, calendar, bookings } = asset;
   const arrivedAt = earliest(acquisition?.acquiredAt ?? commissionedAt, commissionedAt);
   if (time.end <= time.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: time.start, field: 'endsAt' });
   if (minutesOf(time) > longestUseDays * minutesPerDay)
     return refusal('TOO_LONG', { most: `${longestUseDays} days`, field: 'endsAt' });
   if (time.start < usesKeptSince(now) || time.end <= arrivedAt) return refusal('USE_TOO_LONG_AGO');
-  const isTakenInCalendar = blocksWithin(calendar, time).some(({ of: blockKind }) => blockKind !== 'DOWNTIME');
+  const isTakenInCalendar = blocksWithin(calendar, time).some(({ of: blockKind, start }) =>
+    blockKind === 'BOOKING' ? start < bookedEnd : blockKind !== 'DOWNTIME',
+  );
   if (isTakenInCalendar) return refusal('USE_OVERLAPS');
   // A use can last beyond its booked end, which the calendar does not show.
   const overlapsOtherUse = bookings.some(

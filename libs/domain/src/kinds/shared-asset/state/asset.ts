@@ -66,6 +66,8 @@ export interface Booking extends BookingTerms {
   /** The latest event that judged whether the booking was kept: a no-show, a late release or an excuse. */
   readonly blamedBy?: EventId;
   readonly excused?: true;
+  /** Set while a use from the logbook has replaced its no-show. */
+  readonly wasMissed?: true;
   /** Set for a use that was entered without a booking. */
   readonly isFromLogbook?: true;
   /** Set once the enterprise has disputed the record of its use, until that is corrected. */
@@ -109,6 +111,7 @@ export interface HireBaseline {
   readonly per: 'HOUR' | 'METER';
   readonly rate: UnitPrice;
   readonly declaredBy: PersonId;
+  readonly isEstimate?: boolean;
   /** From when it applies. A correction gets the time of the rate that it replaces. */
   readonly verifiedAt?: Instant;
   /** For a correction: from when the wrong rate applied. */
@@ -151,7 +154,7 @@ type AssetCost = Omit<RecordedSharedAssetEvent<'AssetCostRecorded'>['data'], 'as
 
 export interface Acquisition extends Omit<
   RecordedSharedAssetEvent<'AssetAcquired'>['data'],
-  'assetId' | 'isOthers' | 'replaces' | 'replacesGift' | 'evidence'
+  'assetId' | 'isOthers' | 'replaces' | 'replacesGift' | 'replacesOpeningValue' | 'evidence'
 > {
   /** The account's item for its price; absent if somebody else owns the asset. */
   readonly itemId?: string;

@@ -74,7 +74,7 @@ function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonl
 
 /** A no-show or a late release is kept as long as a use, since a corrected tariff changes its weight in reliability. */
 function canBeRevalued(booking: Booking, now: Instant): boolean {
-  const isBroken = booking.blamedBy !== undefined && !booking.excused && !booking.usage;
+  const isBroken = Boolean(booking.blamedBy ?? booking.wasMissed) && !booking.excused && !booking.usage;
   return isBroken && !isTooOld(booking, usesKeptSince(now));
 }
 

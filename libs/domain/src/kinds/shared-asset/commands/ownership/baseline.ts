@@ -33,7 +33,7 @@ interface BaselineInput {
   readonly evidence?: Evidence;
 }
 
-const hasNeededMeter: AssetRule<BaselineInput> = ({ meterUnit }, { data }) =>
+export const hasMeterForRate: AssetRule<Pick<BaselineInput, 'per'>> = ({ meterUnit }, { data }) =>
   data.per === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'per' }) : undefined;
 
 /**
@@ -112,7 +112,7 @@ export const DeclareHireBaseline = assetCommand({
   allowedWhenClosed: true,
   rules: [
     isSharedOrCorrection,
-    hasNeededMeter,
+    hasMeterForRate,
     isQuotedAlready,
     hasFiguresForBasis,
     isValidAmount,

@@ -1,7 +1,9 @@
 // Registers an asset to be shared, with its owner and its rules.
 import type { Static } from '@sinclair/typebox';
+import { omit, pick } from 'es-toolkit';
+import type { Command, DomainEvent } from '@jointly/kernel';
 import { accept, defineCommand, inputRefusal, optional, type StreamState, type Policy } from '@jointly/kernel';
-import { enterpriseRefusal, bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../../../authority';
+import { enterpriseRefusal, bookOwnerCanAct, requiresRole } from '../../../../authority';
 import { clusterExists, type ClusterLookups } from '../../../../programme/lookups';
 import type { AssociationState } from '../../../../party-states/association/state';
 import type { EnterpriseState } from '../../../../party-states/enterprise/state';
@@ -12,15 +14,21 @@ import { associationStream, enterpriseStream, newOwnedIdOf, sharedAssetStream } 
 import { timeZoneRefusal } from '../../../../parts/time-zone';
 import { accessRulesRefusal } from '../../rules/access-rules';
 import { custodiansAreKnown, lookUpCustodians } from './custodians';
-import { assetFields, ownershipFields, proposedFields, type SharedAssetEvent } from '../../events';
+import { assetFields, ownershipFields, proposedFields } from '../../events';
 import { refusal } from '../../refusals';
 import { shareCap } from '../../rules/shares';
 import type { SharedAssetState } from '../../state/asset';
+import { findFirstRefusal } from '../../../../framework/first-refusal';
+import type { CreditorLookups } from '../../../../joint-action/creditor';
+import { hasSetUp, setUpFields, type SetUp } from '../../rules/set-up';
+import { createAsset } from '../../state/evolve/asset';
+import { CommissionAsset, commissioningRules, withSupplierOfSetUp } from './commissioning';
 
 const registration = objectSchema({
   ...proposedFields,
   ...ownershipFields,
   ...bookField,
+  ...setUpFields,
   timeZone: optional(
     assetFields.timeZone,
     'The IANA time zone, such as Africa/Addis_Ababa. Absent for the association’s.',
@@ -32,7 +40,7 @@ type Registration = Static<typeof registration>;
  * `firm` is the state of the enterprise that owns the asset. A lookup can't be left out, so for other owners it is the
  * association's state, which no rule reads from there.
  */
-type Lookups = AssociationLookups & ClusterLookups & { readonly firm: StreamState<EnterpriseState | AssociationState> };
+type Lookups = CreditorLookups & ClusterLookups & { readonly firm: StreamState<EnterpriseState | AssociationState> };
 type Rule = Policy<Registration, SharedAssetState, Lookups>;
 
 export const newAssetId = newOwnedIdOf('asset');
@@ -69,13 +77,37 @@ const timeZoneIsKnown: Rule = ({ data }) => (data.timeZone === undefined ? undef
 
 const rulesMakeSense: Rule = ({ data: { rules } }) => accessRulesRefusal(rules);
 
-export const RegisterAsset = defineCommand<Registration, SharedAssetState, Lookups, SharedAssetEvent>({
+const setUpNames = Object.keys(setUpFields) as (keyof SetUp)[];
+
+/** Splits the input into what is registered at once, and the command that puts the new asset into service. */
+function splitRegistration(command: Command<Registration>, { association }: Lookups) {
+  const { id, now, data } = command;
+  const assetId = newAssetId(id, data.book);
+  const { currency, timeZone, rules } = requireExisting(association.state);
+  const settings = { currency, timeZone: data.timeZone ?? timeZone, disclosure: rules.disclosure };
+  const registered = { ...omit(data, ['book', ...setUpNames]), ...settings, assetId, rulesVersion: 1 };
+  return {
+    registered,
+    asset: createAsset({ data: registered, occurredAt: now, recordedAt: now }),
+    commissioning: { ...command, type: CommissionAsset.type, data: { ...pick(data, setUpNames), assetId } },
+  };
+}
+
+const setUpIsValid: Rule = (command, _state, known) => {
+  if (setUpNames.every((name) => command.data[name] === undefined)) return undefined;
+  if (!command.data.acquisition) return inputRefusal('acquisition', 'must be given to put the asset into service');
+  const { asset, commissioning } = splitRegistration(command, known);
+  return findFirstRefusal(commissioningRules, (rule) => rule(asset, commissioning, known));
+};
+
+export const RegisterAsset = defineCommand<Registration, SharedAssetState, Lookups, DomainEvent>({
   type: 'RegisterAsset',
   description:
-    'A coordinator proposes equipment, a facility or a specialist’s time to be shared. One person is enough: it binds no member that does not agree.',
+    'A coordinator proposes equipment, a facility or a specialist’s time to be shared. An `acquisition` and a `tariff` are proposed as by `commissionAsset`, and their approval opens bookings. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id, data }) => sharedAssetStream(association, newAssetId(id, data.book)),
   lookups: ({ association, data }) => ({
     ...lookUpCustodians({ association, data }),
+    ...withSupplierOfSetUp({ association, data }),
     ...withCluster({ association, data }),
     firm: data.owner.enterpriseId
       ? enterpriseStream(association, data.owner.enterpriseId)
@@ -94,13 +126,13 @@ export const RegisterAsset = defineCommand<Registration, SharedAssetState, Looku
     anyoneCanHoldShares,
     timeZoneIsKnown,
     rulesMakeSense,
+    setUpIsValid,
   ],
   // The id is derived from the command, so an existing asset with this id was registered by this very command.
-  decide: ({ id, data: { book, ...data } }, { status }, { association }) => {
+  decide: (command, { status }, known) => {
     if (status !== 'ABSENT') return accept();
-    const { currency, timeZone: associationTimeZone, rules } = requireExisting(association.state);
-    const settings = { currency, timeZone: data.timeZone ?? associationTimeZone, disclosure: rules.disclosure };
-    const registered = { ...data, ...settings, assetId: newAssetId(id, book), rulesVersion: 1 };
-    return accept({ type: 'AssetRegistered', data: registered });
+    const { registered, asset, commissioning } = splitRegistration(command, known);
+    const proposal = hasSetUp(command.data) ? CommissionAsset.decide(commissioning, asset, known).events : [];
+    return accept<DomainEvent>({ type: 'AssetRegistered', data: registered }, ...proposal);
   },
 });

@@ -63,6 +63,11 @@ const leavesTimeToRelease: AssetRule<TariffInput> = (asset, { data, now }) => {
 const hasNeededMeter: AssetRule<Pick<TariffTerms, 'basis'>> = ({ meterUnit }, { data }) =>
   data.basis === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'basis' }) : undefined;
 
+export const tariffRules: readonly AssetRule<Omit<TariffTerms, 'startsAt'>>[] = [
+  hasNeededMeter,
+  areValidAmounts('member', 'nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'),
+];
+
 /**
  * Skips the rule if the command corrects a wrong tariff. A correction applies to the past and needs no notice. An
  * enterprise that booked at a lower price can release its booking free of charge.
@@ -95,13 +100,7 @@ export const SetTariff = needsSecondPerson(
       'A coordinator sets the price of use from a point in time on, or corrects a wrong one. It takes two people once the asset is in service and has a price.',
     fields: tariff,
     allowed: [requiresRole('COORDINATOR')],
-    rules: [
-      unlessCorrecting(isNotInThePast),
-      hasNeededMeter,
-      areValidAmounts('member', 'nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'),
-      unlessCorrecting(leavesTimeToRelease),
-      canBeCorrected,
-    ],
+    rules: [unlessCorrecting(isNotInThePast), ...tariffRules, unlessCorrecting(leavesTimeToRelease), canBeCorrected],
     replacesWaiting: withSameRecord('startsAt'),
     // The start is calculated again when the second person approves, so a late approval can delay it.
     decide: ({ id, now, data }, asset) => {

@@ -27,9 +27,15 @@ import { refusal } from '../../refusals';
 import { isCommissioned, isCustodianOrCoordinator, isInService, isOwnBooking, type AssetRule } from '../../rules/asset';
 import { billEvents } from '../../rules/billing';
 import { mayBook } from '../../rules/booking-terms';
-import { stateAfter } from '../../rules/freeing';
+import {
+  contradictsHandOver,
+  listCoveredBookings,
+  replacementEvents,
+  restoredNoShowEvents,
+} from '../../rules/covered-bookings';
+import { stateAfter, withPromotions } from '../../rules/freeing';
 import { pastReadingsRefusal, pastTimeRefusal, useIsOver, withdrawalEvents } from '../../rules/past-uses';
-import { eventsIfMaintenanceIsDue, withDueMaintenance } from '../../rules/upkeep';
+import { withDueMaintenance } from '../../rules/upkeep';
 import type { Asset, Booking, SharedAssetState } from '../../state/asset';
 import { isCorrectable } from '../../state/old-bookings';
 import { sumCharged } from '../../state/uninvoiced';
@@ -87,9 +93,18 @@ function takesTwoToWithdraw(use: Booking, { actor, now }: Command<unknown>, know
 
 const findUse = (asset: SharedAssetState, id = '') => (isInService(asset) ? asset.bookings.get(id) : undefined);
 
-function withdrawalOfWrongUse(asset: Asset, { data, now }: Entry): SharedAssetEvent[] {
+/** Returns the events that remove what the entry replaces: the wrong use, and the bookings that it covers. */
+function clearingEvents(asset: Asset, { data, now }: Entry): SharedAssetEvent[] {
   const wrongUse = findUse(asset, data.corrects);
-  return wrongUse ? withdrawalEvents(asset, wrongUse, now) : [];
+  return [...(wrongUse ? withdrawalEvents(asset, wrongUse, now) : []), ...replacementEvents(asset, data)];
+}
+
+/** Like an excuse, clearing a no-show takes two people for an officer's firm. So does overruling a hand-over. */
+function takesTwoToReplace(asset: Asset, { data, now }: Entry, known: AssociationLookups): boolean {
+  const isOfficersFirm = actsForAny(known, ['enterprise'], listOfficers(known, now));
+  return listCoveredBookings(asset, data).some(
+    (booking) => contradictsHandOver(asset, booking, data) || (isOfficersFirm && booking.status === 'NO_SHOW'),
+  );
 }
 
 function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLookups): SharedAssetEvent {
@@ -139,16 +154,32 @@ const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
   if (asset.status === 'RETIRED' && data.corrects === undefined) return refusal('ASSET_RETIRED');
   const keptBooking = findKeptBooking(asset, data);
   if (keptBooking && repeatsRecord(asset, keptBooking, data)) return refusal('NOTHING_TO_CORRECT', { field: 'endsAt' });
-  const assetWithoutWrongUse = stateAfter(asset, withdrawalOfWrongUse(asset, command), now);
+  const assetWithoutWrongUse = stateAfter(asset, clearingEvents(asset, command), now);
   const time = { start: data.startsAt, end: data.endsAt };
-  return pastTimeRefusal(assetWithoutWrongUse, time, now) ?? pastReadingsRefusal(assetWithoutWrongUse, time, data);
+  return (
+    pastTimeRefusal(assetWithoutWrongUse, time, now, keptBooking?.end) ??
+    pastReadingsRefusal(assetWithoutWrongUse, time, data)
+  );
 };
+
+function entryEvents(asset: Asset, command: Entry, known: MemberLookups): SharedAssetEvent[] {
+  const { id, now, data } = command;
+  // If the entry changes only the times or readings of a booked use, that booking is corrected and not withdrawn.
+  const keptBooking = findKeptBooking(asset, data);
+  if (keptBooking) return [...replacementEvents(asset, data), ...keptBookingEvents(asset, keptBooking, command)];
+  const events = [...clearingEvents(asset, command), enteredEvent(asset, command, known)];
+  const assetAfter = stateAfter(asset, events, now);
+  const wrongUse = findUse(asset, data.corrects);
+  const replacesCharge = wrongUse !== undefined && sumCharged(asset, wrongUse) > 0;
+  const bill = billEvents(assetAfter, getOrThrow(assetAfter.bookings, newBookingId(id)), now, { replacesCharge });
+  return [...events, ...bill, ...(wrongUse ? restoredNoShowEvents(assetAfter, wrongUse, now) : [])];
+}
 
 export const RecordPastUse = needsSecondPerson(
   assetCommand({
     type: 'RecordPastUse',
     description:
-      'A custodian or coordinator enters a use without a booking from the logbook. It is billed at once, and the enterprise is told and can dispute it. It takes two people if the sender acts for the user or the owner, or if it corrects a booked use or one of an officer’s firm.',
+      'A custodian or coordinator enters a use from the logbook. It replaces the enterprise’s missed or open bookings that it overlaps, with their fees and their effect on reliability. It is billed at once, and the enterprise is told and can dispute it. It takes two people if the sender acts for the user or the owner, if it corrects a booked use or a hand-over, or if it replaces a use or a no-show of an officer’s firm.',
     fields: entryFields,
     lookups: withEnterprise,
     lookupsOf: lookUpBeneficiaries,
@@ -156,17 +187,9 @@ export const RecordPastUse = needsSecondPerson(
     allowedWhenClosed: true,
     replacesWaiting: withSameRecord('enterpriseId', 'startsAt'),
     decide: (command, asset, known: MemberLookups) => {
-      const { id, now } = command;
-      // If the entry changes only the times or readings of a booked use, that booking is corrected and not withdrawn.
-      const keptBooking = findKeptBooking(asset, command.data);
-      if (keptBooking) return accept(...withDueMaintenance(asset, keptBookingEvents(asset, keptBooking, command), now));
-      const events = [...withdrawalOfWrongUse(asset, command), enteredEvent(asset, command, known)];
-      const assetAfter = stateAfter(asset, events, now);
-      const wrongUse = findUse(asset, command.data.corrects);
-      const replacesCharge = wrongUse !== undefined && sumCharged(asset, wrongUse) > 0;
-      const enteredUse = getOrThrow(assetAfter.bookings, newBookingId(id));
-      const bill = billEvents(assetAfter, enteredUse, now, { replacesCharge });
-      return accept(...events, ...bill, ...eventsIfMaintenanceIsDue(assetAfter, now));
+      const events = entryEvents(asset, command, known);
+      // The rest of a replaced booking's time may still be of use to the waiting list.
+      return accept(...withPromotions(asset, withDueMaintenance(asset, events, command.now), command.now));
     },
   }),
   // This says when a second person is needed.
@@ -174,6 +197,7 @@ export const RecordPastUse = needsSecondPerson(
     const wrongUse = findUse(asset, command.data.corrects);
     const isOwnMatter = actsForAny(known, ['enterprise', 'lender'], [command.actor]);
     if (isOwnMatter) return true;
+    if (isInService(asset) && takesTwoToReplace(asset, command, known)) return true;
     if (!wrongUse) return false;
     const correctsBookedUse = !wrongUse.isFromLogbook;
     return correctsBookedUse || takesTwoToWithdraw(wrongUse, command, known, 'formerUser');
@@ -195,13 +219,16 @@ export const WithdrawUse = needsSecondPerson(
   assetCommand({
     type: 'WithdrawUse',
     description:
-      'A custodian or coordinator withdraws a use that did not take place, or was entered twice. Its charge is returned. It takes two people if a hand-over was recorded, or if the sender or an officer acts for the enterprise.',
+      'A custodian or coordinator withdraws a use that did not take place, or was entered twice. Its charge is returned, and a no-show that it had replaced counts again. It takes two people if a hand-over was recorded, or if the sender or an officer acts for the enterprise.',
     fields: { ...bookingIdFields, reason: described(reasonSchema, 'What is wrong with it.') },
     lookups: withEnterprise,
     rules: [isCustodianOrCoordinator, isOwnBooking, useIsOver],
     allowedWhenClosed: true,
-    decide: ({ now, data }, asset) =>
-      accept(...withdrawalEvents(asset, getOrThrow(asset.bookings, data.bookingId), now, data.reason)),
+    decide: ({ now, data }, asset) => {
+      const use = getOrThrow(asset.bookings, data.bookingId);
+      const events = withdrawalEvents(asset, use, now, data.reason);
+      return accept(...events, ...restoredNoShowEvents(stateAfter(asset, events, now), use, now));
+    },
   }),
   // This says when a second person is needed.
   (asset, command, known) => {

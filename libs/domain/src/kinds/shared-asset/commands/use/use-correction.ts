@@ -1,4 +1,5 @@
 // Corrects when an asset was handed over and returned, also after the use was billed.
+import { sortBy } from 'es-toolkit';
 import { accept, earliest, type Instant, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withSameFigures } from '../../../../framework/replacing';
@@ -14,7 +15,7 @@ import { stateAfter } from '../../rules/freeing';
 import { useIsOver } from '../../rules/past-uses';
 import type { Asset, Booking } from '../../state/asset';
 import { bookingIds, firstHandOver } from '../../state/bookings';
-import { blocksWithin } from '../../state/calendar';
+import { blocksWithin, overlap } from '../../state/calendar';
 import { requireReturnTime, requireUsage } from '../../state/usage';
 import { memberAssetCommand } from '../asset-command';
 import { minutesOfUse } from './return';
@@ -71,7 +72,20 @@ export function useCorrectionEvents(asset: Asset, data: Correction, now: Instant
     : { type: 'UseCorrectedFromLogbook', data: times };
   const assetAfter = stateAfter(asset, [event], now);
   const correctedBooking = getOrThrow(assetAfter.bookings, data.bookingId);
-  return [event, ...(correctedBooking.bill ? billEvents(assetAfter, correctedBooking, now) : [])];
+  const bill = correctedBooking.bill ? billEvents(assetAfter, correctedBooking, now) : [];
+  return [event, ...bill, ...waitingTimeEvents(asset, assetAfter, use, now)];
+}
+
+/** Nobody pays for waiting for the previous user. So a use is billed again if the correction shows that it waited. */
+function waitingTimeEvents(asset: Asset, assetAfter: Asset, correctedTime: Slot, now: Instant): SharedAssetEvent[] {
+  const hadToWait = (state: Asset, use: Booking) =>
+    findOtherUse(state, use, { start: use.start, end: requireUsage(use).handedOverAt }) !== undefined;
+  const lateUses = [...assetAfter.bookings.values()].filter(
+    (use) => use.bill && use.start < requireUsage(use).handedOverAt && overlap(use, correctedTime),
+  );
+  return sortBy(lateUses, ['start'])
+    .filter((use) => hadToWait(assetAfter, use) && !hadToWait(asset, use))
+    .flatMap((use) => billEvents(assetAfter, use, now));
 }
 
 /** Corrects the times of a use. The difference to the earlier bill is charged or refunded. */

@@ -30,7 +30,14 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   }),
   AssetPriceRejected: ({ recorded: _, ...asset }) => asset,
   AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
-    const acquisition = omit(data, ['assetId', 'isOthers', 'replaces', 'replacesGift', 'evidence']);
+    const acquisition = omit(data, [
+      'assetId',
+      'isOthers',
+      'replaces',
+      'replacesGift',
+      'replacesOpeningValue',
+      'evidence',
+    ]);
     // The price and the loss in value are in the books only if the association or a consortium owns the asset.
     const bookkeepingFields = !data.isOthers && { itemId: buildPriceItemId(data), depreciatedUntil: data.acquiredAt };
     return { ...asset, acquisition: { ...acquisition, ...bookkeepingFields } };
@@ -58,9 +65,9 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     bookings: repriceBookings(asset, tariff),
   }),
   HireBaselineDeclared: (asset, { data }) => {
-    const { baselineId, basis, per, rate, declaredBy, corrects } = data;
+    const { baselineId, basis, per, rate, declaredBy, corrects, isEstimate } = data;
     const correctsFrom = corrects === undefined ? undefined : getOrThrow(asset.baselines, corrects).verifiedAt;
-    const baseline = { baselineId, basis, per, rate, declaredBy, ...ifSet({ correctsFrom }) };
+    const baseline = { baselineId, basis, per, rate, declaredBy, ...ifSet({ correctsFrom, isEstimate }) };
     return { ...asset, baselines: asset.baselines.set(baselineId, baseline) };
   },
   HireBaselineVerified: (asset, { data: { baselineId, replaces, isAfterUse: isCompared }, recordedAt }) => {
@@ -72,7 +79,9 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   HireBaselineRejected: (asset, { data }) => ({ ...asset, baselines: asset.baselines.delete(data.baselineId) }),
 };
 
-function createAsset({ data, occurredAt, recordedAt }: RecordedSharedAssetEvent<'AssetRegistered'>): Asset {
+type Registered = Pick<RecordedSharedAssetEvent<'AssetRegistered'>, 'data' | 'occurredAt' | 'recordedAt'>;
+
+export function createAsset({ data, occurredAt, recordedAt }: Registered): Asset {
   const { title: _, custodians, ...asset } = data;
   return {
     status: 'SHARED',

@@ -42,7 +42,12 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
   BookingLapsed: endBookingAs('LAPSED'),
   // Only a late release counts as a booking that was not kept.
   BookingReleased: (asset, event) => endBookingAs('RELEASED', { isNotKept: event.data.late })(asset, event),
-  BookingMissed: endBookingAs('NO_SHOW', { isNotKept: true }),
+  BookingMissed: (asset, event) => {
+    const { wasMissed, ...booking } = getOrThrow(asset.bookings, event.data.bookingId);
+    // If the use that had replaced the no-show is withdrawn, this event states the commitment again.
+    const restored = wasMissed ? withBooking(asset, { ...booking, confirmedBy: event.eventId }) : asset;
+    return endBookingAs('NO_SHOW', { isNotKept: true })(restored, event);
+  },
   // `blamedBy` names the latest event that judged whether the booking was kept. A later judgement replaces it.
   BookingExcused: (asset, { data, eventId }) => amendedBooking(asset, data, { excused: true, blamedBy: eventId }),
   BookingDisplaced: endBookingAs('DISPLACED'),

@@ -22,10 +22,11 @@ export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEve
   },
   UseWithdrawn: (asset, { data: { bookingId }, recordedAt: closedAt }) => {
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['usage', 'bill', 'blamedBy', 'dispute']);
+    const mark = booking.status === 'NO_SHOW' && !booking.excused && { wasMissed: true as const };
     const readings = asset.readings.filter((reading) => reading.bookingId !== bookingId);
     // `withoutFalseAlarm` resets maintenance that was due only because of the removed readings.
     const assetWithoutUse = withoutFalseAlarm({ ...withoutCancelledLines(asset, bookingId), readings });
-    return withBooking(assetWithoutUse, { ...booking, status: 'RELEASED', closedAt });
+    return withBooking(assetWithoutUse, { ...booking, ...mark, status: 'RELEASED', closedAt });
   },
   UseDisputed: (asset, { data }) => amendedBooking(asset, data, { dispute: 'OPEN' }),
   UseUpheld: (asset, { data }) => amendedBooking(asset, data, { dispute: 'UPHELD' }),

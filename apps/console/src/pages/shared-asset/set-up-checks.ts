@@ -1,0 +1,61 @@
+// Turns the fields of a machine's set-up into the input of `registerAsset` or `commissionAsset`.
+import type { Ask, Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { listAttached } from '../../forms/kept-values';
+import { toForm } from '../../forms/requests';
+import { citeEarlierPaper, citingEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { askAboutGaps } from '../../parts/prices-alone/gaps';
+import { readPrice } from '../../parts/prices-alone/questions';
+import { unclear } from '../../texts/typed';
+
+const choiceField = 'acquisition.isAlreadyOwned';
+const figureFields = ['acquisition.price.amount', 'tariff.member.amount', 'hireRate.rate.amount'];
+const neededFields = [
+  'acquisition.price.amount',
+  'acquisition.acquiredAt.start',
+  'acquisition.lifeYears',
+  'tariff.member.amount',
+];
+const setUpFieldPattern = /^(acquisition|tariff|hireRate|evidence|comparisonEvidence|reading)\b/;
+
+const isFilled = (form: FormData, name: string): boolean => readText(form, name).trim() !== '';
+
+function findMissingField(form: FormData): string | undefined {
+  const hasQuote = form.has('comparisonEvidence.uri') || listAttached(form, 'comparisonEvidence').length > 0;
+  const isCompared = hasQuote || isFilled(form, 'hireRate.rate.amount');
+  const hireFields = isCompared ? ['hireRate.rate.amount', 'hireRate.quotedAt.start'] : [];
+  return [...neededFields, ...hireFields].find((name) => !isFilled(form, name));
+}
+
+function withUsualValues(typedForm: FormData): FormData {
+  const form = toForm([...typedForm]);
+  if (!isFilled(form, 'acquisition.salvage.amount')) form.set('acquisition.salvage.amount', '0');
+  if (!isFilled(form, 'tariff.nonMember.amount'))
+    form.set('tariff.nonMember.amount', readText(form, 'tariff.member.amount'));
+  if (form.get(choiceField) === 'true') form.delete('acquisition.supplierId');
+  form.set('hireRate.per', form.get('tariff.basis') === 'METER' ? 'METER' : 'HOUR');
+  return form;
+}
+
+/** A machine without figures is a plan. With figures, the person has to say whether its price is still owed. */
+const completeSetUp: Check = (form) => {
+  if (!form.has('acquisition.price.amount')) return form;
+  const choice = readText(form, choiceField);
+  const isPlan = choice === 'plan' || (!choice && !figureFields.some((name) => isFilled(form, name)));
+  if (isPlan) return toForm([...form].filter(([name]) => !setUpFieldPattern.test(name)));
+  if (!choice) return { ...unclear('ORIGIN_NEEDED', {}), path: choiceField };
+  const path = findMissingField(form);
+  return path ? { ...unclear('SET_UP_INCOMPLETE', {}), path } : withUsualValues(form);
+};
+
+export const setUpChecks = [citeEarlierPaper, citingEarlierPaper('comparisonEvidence'), completeSetUp];
+
+/** Asks if the hire rate is far above the tariff. A price by the booking can't be compared with it. */
+export const askAboutSetUpPrices: Ask = (form, visit) => {
+  if (form.get('tariff.basis') === 'BOOKING' || form.get(choiceField) === 'plan') return [];
+  const prices = {
+    alone: [readPrice(form, visit, 'hireRate.rate')],
+    together: [readPrice(form, visit, 'tariff.member')],
+  };
+  return askAboutGaps(visit, [{ name: readText(form, 'title'), ...prices }]);
+};

@@ -1,0 +1,35 @@
+// Sets a machine up with one command. Its uses are billed as booked.
+import * as domain from '@jointly/domain';
+import { custodian, easyRules, hourlyTariff, oilCluster, paper, supplierId } from '@jointly/domain/testing';
+import { receipt } from '../../moves/record-statements';
+import { created, type Play } from '../../play';
+import { sumValue, toMoney, toPrice, type Case, type Way } from './cases';
+
+function setUp(play: Play, { unitPrice, priceAlone }: Case): string {
+  const answer = play.officer(domain.RegisterAsset, {
+    clusterId: oilCluster,
+    title: 'Press',
+    kind: 'EQUIPMENT',
+    owner: { kind: 'ASSOCIATION' },
+    custodians: [custodian],
+    rules: { ...easyRules, isBilledAsBooked: true },
+    acquisition: { price: toMoney(0), salvage: toMoney(0), lifeYears: 10, acquiredAt: play.now, isAlreadyOwned: true },
+    tariff: { ...hourlyTariff, member: toPrice(unitPrice) },
+    hireRate: { per: 'HOUR', rate: toPrice(priceAlone), quotedAt: play.now },
+    comparisonEvidence: receipt,
+  });
+  return created(answer, 'assetId');
+}
+
+function useMachine(play: Play, papers: Case): void {
+  const assetId = setUp(play, papers);
+  const cost = { amount: toMoney(sumValue(papers)), supplierId, evidence: paper };
+  play.officer(domain.RecordAssetCost, { assetId, category: 'MAINTENANCE', variable: false, ...cost });
+  for (const { enterpriseId, quantity: hours } of papers.rows) {
+    const slot = { start: play.now, end: play.inDays(hours / 24) };
+    play.member(domain.RequestBooking, { assetId, enterpriseId, ...slot });
+    play.world.passTime(slot.end);
+  }
+}
+
+export const shortMachine: Partial<Way> = { MACHINE: useMachine };
