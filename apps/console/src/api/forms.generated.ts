@@ -145,6 +145,37 @@ const TermsInput: Fields = [
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
 ];
+const SetUpAcquisitionInput: Fields = [
+  { name: 'acquiredAt', type: 'DateTime', isRequired: true },
+  { name: 'donated', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'granted', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'isAlreadyOwned', type: 'Boolean' },
+  { name: 'lifeYears', type: 'Int', isRequired: true },
+  { name: 'price', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'salvage', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'supplierId', type: 'ID' },
+];
+const HireUnit = ['HOUR', 'METER'];
+const UnitPriceInput: Fields = [
+  { name: 'amount', type: 'Decimal', isRequired: true },
+  { name: 'currency', type: 'String', isRequired: true },
+];
+const SetUpHireRateInput: Fields = [
+  { name: 'per', type: 'HireUnit', isRequired: true, codes: HireUnit },
+  { name: 'quotedAt', type: 'DateTime', isRequired: true },
+  { name: 'rate', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+  { name: 'source', type: 'String' },
+];
+const TariffBasis = ['BOOKING', 'HOUR', 'METER'];
+const SetUpTariffInput: Fields = [
+  { name: 'basis', type: 'TariffBasis', isRequired: true, codes: TariffBasis },
+  { name: 'lateReleaseFee', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'member', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+  { name: 'minimumCharge', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'noShowFee', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'nonMember', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+];
 const HandOutEntryInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
   { name: 'enterpriseId', type: 'ID', isRequired: true },
@@ -175,10 +206,6 @@ const CorrectedAmountInput: Fields = [
 ];
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
-const UnitPriceInput: Fields = [
-  { name: 'amount', type: 'Decimal', isRequired: true },
-  { name: 'currency', type: 'String', isRequired: true },
-];
 const RunSharing = ['EQUAL', 'PROPORTIONAL'];
 const PromisedGradeInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
@@ -225,7 +252,6 @@ const OwnershipCostInput: Fields = [
   { name: 'salvage', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'variablePerUnit', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
 ];
-const HireUnit = ['HOUR', 'METER'];
 const DeclineReason = ['COORDINATION', 'COST', 'CULTURE', 'ENFORCEMENT', 'OTHER', 'TRUST'];
 const ForeignCurrencyInput: Fields = [
   { name: 'currency', type: 'String', isRequired: true },
@@ -528,7 +554,6 @@ const SelectionCriterionInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
   { name: 'weight', type: 'Int', isRequired: true },
 ];
-const TariffBasis = ['BOOKING', 'HOUR', 'METER'];
 const DutyOutcome = ['KEPT', 'MISSED', 'OPEN', 'WITHDRAWN'];
 const LotPartPaymentInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -832,8 +857,13 @@ export const forms = {
     { name: 'yearEndsAt', type: 'DateTime', isRequired: true },
   ] as Fields,
   commissionAsset: [
+    { name: 'acquisition', type: 'SetUpAcquisitionInput', fields: SetUpAcquisitionInput },
     { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'comparisonEvidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'hireRate', type: 'SetUpHireRateInput', fields: SetUpHireRateInput },
     { name: 'reading', type: 'Decimal' },
+    { name: 'tariff', type: 'SetUpTariffInput', fields: SetUpTariffInput },
   ] as Fields,
   completeMaintenance: [
     { name: 'assetId', type: 'ID', isRequired: true },
@@ -1600,6 +1630,7 @@ export const forms = {
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'granted', type: 'MoneyInput', fields: MoneyInput },
+    { name: 'isAlreadyOwned', type: 'Boolean' },
     { name: 'lifeYears', type: 'Int', isRequired: true },
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'price', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -1906,14 +1937,20 @@ export const forms = {
     { name: 'twinId', type: 'ID', isRequired: true },
   ] as Fields,
   registerAsset: [
+    { name: 'acquisition', type: 'SetUpAcquisitionInput', fields: SetUpAcquisitionInput },
     { name: 'book', type: 'ID' },
     { name: 'clusterId', type: 'ID' },
+    { name: 'comparisonEvidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'custodians', type: 'ID', isRequired: true, isList: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'hireRate', type: 'SetUpHireRateInput', fields: SetUpHireRateInput },
     { name: 'kind', type: 'AssetKind', isRequired: true, codes: AssetKind },
     { name: 'meterUnit', type: 'String' },
     { name: 'owner', type: 'OwnerInput', isRequired: true, fields: OwnerInput },
+    { name: 'reading', type: 'Decimal' },
     { name: 'rules', type: 'AccessRulesInput', isRequired: true, fields: AccessRulesInput },
     { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
+    { name: 'tariff', type: 'SetUpTariffInput', fields: SetUpTariffInput },
     { name: 'timeZone', type: 'String' },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,

@@ -134,6 +134,7 @@ describe('A second proposal', () => {
     expect(Object.fromEntries(fields)).toEqual({
       AddLateGrant: ['grantorId'],
       ChangeAccessRules: [],
+      CommissionAsset: [],
       CorrectAssetDetails: [],
       CorrectCluster: [],
       CorrectCompletedRun: ['runId'],

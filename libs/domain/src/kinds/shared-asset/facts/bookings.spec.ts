@@ -204,11 +204,11 @@ describe('the analytics facts of a use of an asset', () => {
     expect(used().back(time).returns.at(-1)).toMatchObject({ outcome, observedAt: monday(seen) });
   });
 
-  it('record a missing return as broken when its grace period ends, also if the asset comes back later', () => {
+  it('record a missing return as broken once the asset has come back after its grace period', () => {
     const story = used().at(monday('17:00'));
     const missing = { outcome: '0', observedAt: monday('16:00') };
-    expect(story.returns).toMatchObject([missing]);
-    expect(story.back('19:00').returns).toMatchObject([missing, { ...missing, supersedes: story.returns[0]!.id }]);
+    expect(story.returns).toMatchObject([{ outcome: neutral }]);
+    expect(story.back('19:00').returns).toMatchObject([{ outcome: neutral }, { ...missing, supersedes: story.returns[0]!.id }]);
   });
 
   it('record the real time of the return, if only its entry was late', () => {
