@@ -62,6 +62,8 @@ const pastTimes = allCommands.flatMap((definition) =>
 describe('A time in a command that must not lie in the future', () => {
   it('is refused if it is more than five minutes ahead, in each listed field such as EnterPayment.paidAt', () => {
     expect(pastTimes.map(([name]) => name).sort()).toEqual([
+      'CommissionAsset.acquisition.acquiredAt',
+      'CommissionAsset.hireRate.quotedAt',
       'CorrectTraining.heldAt',
       'CorrectUse.end',
       'DeclareBaseline.quotedAt',

@@ -53,7 +53,7 @@ const partiesCanAct: AssetRule<unknown, CreditorLookups> = (asset, command, know
 export const commissioningRules: readonly Rule[] = [
   isAcquiredAndNew,
   isComplete,
-  forPart('acquisition', [partiesCanAct, isPast('acquiredAt'), ...acquisitionRules]),
+  forPart('acquisition', [isPast('acquiredAt'), partiesCanAct, ...acquisitionRules]),
   forPart('tariff', tariffRules),
   forPart('hireRate', [hasMeterForRate, isQuotedAlready, areValidAmounts('rate')]),
   fitsTheMeter,

@@ -1,4 +1,5 @@
 import { daysBefore } from '@jointly/kernel';
+import { WriteOff } from '../../../../accounts';
 import {
   AssetStory,
   coordinator,
@@ -121,7 +122,8 @@ describe('A press of 3,000 that the association has owned for two years', () => 
 
   it('loses a wrong debt that was written off, with the write-off', () => {
     const story = withWrongDebt();
-    story.writeOff(supplierId, `${story.id}_price`);
+    const debt = { party: { kind: 'SUPPLIER', id: supplierId }, itemId: `${story.id}_price` } as const;
+ story.confirm(story.does(WriteOff, { ...debt, reason: 'It was paid long ago.', beforeDue: true }, treasurer));
     expect(readBooks(record(story, { isAlreadyOwned: true }))).toEqual(rightBooks);
   });
 
