@@ -28,6 +28,7 @@ import { bidPage } from './pages/bulk-purchase/tender/bid';
 import { chooseLanguage } from './texts/language';
 import { Formatter } from './texts/formatter';
 import { renderPageAt } from './page-at';
+import { loadApproverNames } from './parts/tasks/approvers';
 import { countOfTasks } from './parts/tasks/own';
 import { markSheetsAsSent, readSentSheets } from './cookies/sent-sheets';
 import { redirectTo } from './forms/sent-to';
@@ -192,10 +193,12 @@ async function respondForAssociation(
 }
 
 /** The answer to a form that was carried out. Its field `then` names the next page. */
-function redirectAfterForm(member: MemberVisit, path: string[], { form, awaitsApproval, cookie }: Received): Response {
+async function redirectAfterForm(member: MemberVisit, path: string[], received: Received): Promise<Response> {
+  const { form, awaitsApproval, waitingId, cookie } = received;
+  const approvers = waitingId && (await loadApproverNames(member, waitingId));
   const answer = redirectTo(
     readText(form, 'then') || member.linkTo(...path),
-    buildDoneHeader(member, form, awaitsApproval),
+    buildDoneHeader(member, form, awaitsApproval, approvers),
   );
   return cookie ? withCookie(answer, cookie) : answer;
 }

@@ -11,6 +11,8 @@ type Body = FormData | URLSearchParams;
 
 /** One person's browser without scripts: it keeps cookies, follows links and sends forms. */
 export class HttpPage implements Page, Tab {
+  /** The server's public address, if it has one. Forms have to come from there. */
+  publicOrigin: string | undefined;
   readonly cookies = newCookieJar();
   private html = '';
   private parsed: Element | undefined;
@@ -57,7 +59,9 @@ export class HttpPage implements Page, Tab {
       'accept-language': 'en-US',
       cookie: this.cookies.getCookieStringSync(url.href),
     };
-    const sent = body ? { method: 'POST', body, headers: { ...headers, origin: url.origin } } : { headers };
+    const sent = body
+      ? { method: 'POST', body, headers: { ...headers, origin: this.publicOrigin ?? url.origin } }
+      : { headers };
     const answer = await fetch(url, { ...sent, redirect: 'manual' });
     // A busy server says that it did nothing, and when to ask again.
     if (answer.status === 503 && (await answer.clone().text()).includes('Please wait a moment')) {

@@ -8,6 +8,7 @@ import { readCookie, withCookie } from '../cookies/cookies';
 
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;
+const mostLettersOfNames = 200;
 
 /** Writes the value of the header `set-cookie`. The cookie is valid only for the pages of this association. */
 function writeCookie({ address }: Visit, text: string, seconds = 60): string {
@@ -41,10 +42,18 @@ function describeApproval({ t }: MemberVisit, form: FormData, awaitsApproval: Aw
 }
 
 /** Builds the header that sets the cookie, for the answer to a form that was carried out. */
-export function buildDoneHeader(visit: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): HeadersInit {
+export function buildDoneHeader(
+  visit: MemberVisit,
+  form: FormData,
+  awaitsApproval: AwaitsApproval,
+  approvers?: string,
+): HeadersInit {
   const outcome = describeOutcome(visit, form, awaitsApproval).slice(0, mostLetters);
   const approval = describeApproval(visit, form, awaitsApproval);
-  const text = [outcome, approval].filter(Boolean).join(' ');
+  const namesApprovers = approvers && awaitsApproval === true && !form.has('notice.saysWhoApproves');
+  const key = readText(form, 'do') === 'decide' ? 'frame.askFurtherApprover' : 'frame.askApprover';
+  const request = namesApprovers && visit.t(key, { names: approvers.slice(0, mostLettersOfNames) });
+  const text = [outcome, approval, request].filter(Boolean).join(' ');
   return { 'set-cookie': writeCookie(visit, text) };
 }
 
@@ -53,9 +62,9 @@ export function readDone({ headers }: Request): string | undefined {
   return value && Buffer.from(value, 'base64url').toString();
 }
 
-/** Deletes the cookie, so that the sentence is shown only once. */
+/** Deletes the cookie, so that the sentence is shown only once. A redirect leaves it for the page that follows. */
 export const clearDoneCookie = (visit: Visit, page: Response): Response =>
-  visit.done ? withCookie(page, writeCookie(visit, '', 0)) : page;
+  visit.done && !page.headers.has('location') ? withCookie(page, writeCookie(visit, '', 0)) : page;
 
 /**
  * Sets the cookie again. It is for the page that asks the person to wait while the real page is not available. The

@@ -16,6 +16,7 @@ export interface Paragraph {
   /** What a text message leaves out first. */
   readonly details?: Sentences;
   readonly href: string;
+  readonly isApproval?: boolean;
   /** The member that it concerns. */
   readonly enterpriseId?: string | undefined;
   /**
@@ -58,10 +59,8 @@ export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragr
     const sharesNextLink = paragraph.href === includedParagraphs[index + 1]?.href;
     return sharesNextLink ? texts[index] : `${texts[index]}\n${linkTo(paragraph.href)}`;
   });
-  const { headline, href } = orThrow(givenParagraphs[0], 'the first paragraph of a message');
-  const isAboutOnePage = givenParagraphs.every((paragraph) => paragraph.href === href);
-  const homePage = visit.linkTo();
-  const link = linkTo(isAboutOnePage ? href : homePage);
+  const { headline } = orThrow(givenParagraphs[0], 'the first paragraph of a message');
+  const link = linkTo(chooseOnlyLink(visit, givenParagraphs, input));
   const body = [
     t('message.greeting', { person }),
     ...textsWithLinks,
@@ -77,6 +76,18 @@ export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragr
     short: textMessage(listWordings(visit, paragraphs, association, person), `\n${shortLink}`),
     parts: { person, association, tasks: texts.join('\n'), link, stop: unsubscribeLink },
   };
+}
+
+/**
+ * A text message has one link. If it is about several pages, the link leads to the approval, since somebody waits for
+ * that. Without an approval, or with a warning about a sign-in, it leads to the home page.
+ */
+function chooseOnlyLink({ linkTo }: MemberVisit, paragraphs: readonly Paragraph[], input: MessageInput): string {
+  const [firstHref, ...otherHrefs] = new Set(paragraphs.map(({ href }) => href));
+  if (firstHref && otherHrefs.length === 0) return firstHref;
+  const hasWarning = input.isAboutLostPhone || input.printedLinkIds.length > 0;
+  const approval = paragraphs.find(({ isApproval }) => isApproval);
+  return approval && !hasWarning ? approval.href : linkTo();
 }
 
 /** Puts the member's name before the paragraph, if the person acts for several members. */

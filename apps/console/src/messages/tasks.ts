@@ -121,7 +121,7 @@ function writeStep(visit: MemberVisit, waitingTask: Waiting): Paragraph | undefi
 
 /** A task in the words of the home page. */
 function writeAsOnPage(visit: MemberVisit, toDo: ToDo, { standsIn }: Pick<NamedTask, 'standsIn'>): Paragraph {
-  const { as: about, title, go: request, due, href } = toDo;
+  const { as: about, title, go: request, due, href, approvalHref } = toDo;
   const { t, format } = visit;
   const task = [title, request].filter(Boolean).join('. ');
   return {
@@ -131,6 +131,7 @@ function writeAsOnPage(visit: MemberVisit, toDo: ToDo, { standsIn }: Pick<NamedT
       due && dueBy(visit, format.lastDay(due)),
       standsIn && t('message.task.standsIn'),
     ],
-    href,
+    href: approvalHref ?? href,
+    isApproval: approvalHref !== undefined,
   };
 }

@@ -19,7 +19,12 @@ import type { Cookies } from './cookies';
 import { readForm, type FormReader } from './form';
 
 interface Payload extends Pick<Sent, 'createdId' | 'secret' | 'listed'> {
-  readonly proposals: readonly { readonly kind: string; readonly status: string; readonly noApprover: string | null }[];
+  readonly proposals: readonly {
+    readonly id: string;
+    readonly kind: string;
+    readonly status: string;
+    readonly noApprover: string | null;
+  }[];
   readonly consistencyToken: string | null;
   readonly userErrors: readonly Refusal[];
 }
@@ -62,6 +67,7 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
     return {
       refused: userErrors.map(parsed.placeInForm),
       awaitsApproval: areProposalsUnknown ? 'unknown' : findAwaitedApproval(proposals),
+      waitingId: proposals.filter(isBlocking).find(({ status }) => status === 'OPEN')?.id,
       createdId,
       secret,
       listed: listed === undefined ? null : { entered: 0, updated: 0, ...listed },
@@ -69,10 +75,12 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
   };
 }
 
+/** A proposal of the kind GAIN blocks nothing. The form has taken effect, and the gain is only checked afterwards. */
+const isBlocking = ({ kind }: Payload['proposals'][number]): boolean => kind !== 'GAIN';
+
 /** Whether the form's effect waits for an approval. Returns 'nobody' if there is nobody who could give it. */
 function findAwaitedApproval(proposals: Payload['proposals']): boolean | 'nobody' {
-  // A proposal of the kind GAIN blocks nothing. The form has taken effect, and the gain is only checked afterwards.
-  const blockingProposals = proposals.filter(({ kind }) => kind !== 'GAIN');
+  const blockingProposals = proposals.filter(isBlocking);
   if (blockingProposals.some(({ noApprover }) => noApprover)) return 'nobody';
   return blockingProposals.some(({ status }) => status === 'OPEN');
 }
@@ -133,7 +141,7 @@ function writeMutationText(schema: GraphQLSchema, mutation: string): string {
   const createdIdField = Object.values(fields).find(({ type }) => String(type) === 'ID');
   return `mutation($input: ${findInputType(schema, mutation).name}!) {
     done: ${mutation}(input: $input) {
-      consistencyToken proposals { kind status noApprover } userErrors { code message path values { name text } }
+      consistencyToken proposals { id kind status noApprover } userErrors { code message path values { name text } }
       ${createdIdField ? `createdId: ${createdIdField.name}` : ''}
       ${fields['listed'] ? 'listed { entered updated }' : ''}
       ${fields['secret'] ? 'secret' : ''}

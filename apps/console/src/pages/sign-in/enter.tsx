@@ -8,13 +8,20 @@ import type { Visit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
 import { withCookie } from '../../cookies/cookies';
 
+/** The page to open after signing in. The link in a message has the parameter `to`, and is itself that page. */
+function findNextPath({ address: { pathname, search, searchParams }, refused }: Visit): string | null {
+  if (refused) return readText(refused.form, 'then');
+  return searchParams.get('then') ?? (searchParams.has('to') ? pathname + search : null);
+}
+
 /**
  * The page to sign in with a code. A code has two halves, which come in two messages or on two sheets of paper, and can
  * be entered in any order. A link or QR code contains one half. A code works once. Messengers open links for a preview,
  * so opening a link must not use up the code. The person has to press the button.
  */
-export function signInPage({ t, address }: Visit, code = '', extraContent?: ComponentChildren): PageContent {
-  const nextPath = address.searchParams.get('then');
+export function signInPage(visit: Visit, code = '', extraContent?: ComponentChildren): PageContent {
+  const { t } = visit;
+  const nextPath = findNextPath(visit);
   const isWholeCode = code.length === 10;
   return withHeader(
     { title: t('signIn.title') },

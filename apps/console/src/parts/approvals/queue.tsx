@@ -17,13 +17,15 @@ export interface ApprovalRequest {
 }
 
 /** Whether the viewer has opened this request, or has just tried to decide on it. */
-function isChosen({ address, refused }: Visit, { proposals }: ApprovalRequest): boolean {
-  const chosenId = refused?.form.get('decisions.0.proposalId') ?? address.searchParams.get('request');
+function isChosen({ address, refused }: Visit, { proposals }: ApprovalRequest, firstId?: string): boolean {
+  const chosenId = refused?.form.get('decisions.0.proposalId') ?? address.searchParams.get('request') ?? firstId;
   return proposals.some(({ id }) => id === chosenId);
 }
 
 interface QueueProps {
   readonly requests: readonly ApprovalRequest[];
+  /** The proposal whose request comes first. */
+  readonly firstId?: string;
   readonly mostCards: number;
   /** Further requests are only counted. The page "Tasks" lists all. */
   readonly mostLines?: number;
@@ -31,10 +33,10 @@ interface QueueProps {
   readonly subjectOf?: (proposal: QueuedProposal) => string | undefined;
 }
 
-export function ApprovalQueue({ requests, mostCards, mostLines = Infinity, subjectOf }: QueueProps) {
+export function ApprovalQueue({ requests, firstId, mostCards, mostLines = Infinity, subjectOf }: QueueProps) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
-  const queue = partition(requests, (request) => isChosen(visit, request)).flat();
+  const queue = partition(requests, (request) => isChosen(visit, request, firstId)).flat();
   const laterRequests = queue.slice(mostCards);
   const allTasksLink = laterRequests.length > mostLines && <a href={linkTo('tasks')}>{t('home.allTasks')}</a>;
   return (

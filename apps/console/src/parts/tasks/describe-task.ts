@@ -2,11 +2,11 @@
 // does it, and its `subject` is what it is about. It has an `enterprise` if the viewer does it for a member.
 import { orThrow } from '@jointly/kernel';
 import { fingerprint } from '../../components/form-identity';
-import type { MemberVisit } from '../../visit';
+import { isStaff, type MemberVisit } from '../../visit';
 import { getQuestion } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
 import { billFor } from '../money/bill';
-import { getDecisionPath, titleAbout, titleWithBook } from './proposal-place';
+import { getApprovalPath, getDecisionPath, titleAbout, titleWithBook } from './proposal-place';
 import type { Waiting } from './to-do.query';
 
 export interface TaskWords {
@@ -75,7 +75,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
       return {
         title: askApproval(visit, subject),
         as: titleAbout(subject),
-        path: getDecisionPath(subject),
+        path: isOnPageOfAction(visit, subject) ? getDecisionPath(subject) : getApprovalPath(subject),
       };
     case 'Dispute':
       return { title: t('task.dispute'), as: subject.action?.title, path: ['disputes', id] };
@@ -96,6 +96,12 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
       return folder && { ...words, path: [folder, id] };
     }
   }
+}
+
+/** A consortium's page has no card for a count of votes. A member's page of a round has one only for a phone order. */
+function isOnPageOfAction(visit: MemberVisit, { kind, round }: Proposal): boolean {
+  if (kind === 'VOTE_COUNT') return false;
+  return !round || kind === 'PHONE_ORDER' || isStaff(visit);
 }
 
 /** An asset's page shows only the earliest hand-over or return. These parameters open the form of this booking. */

@@ -3,6 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { LinkButton, MenuLink, Notice, Row } from '../../components';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../visit';
+import { nameSome } from './approvers';
 import { NextStepCard } from './next-steps';
 
 export const dueFields = graphql(`
@@ -75,7 +76,7 @@ const LinkCard = ({ title, note, href }: Readonly<Record<'title' | 'note' | 'hre
  */
 export function PaymentStep({ of: action, isRoutine }: Props & { readonly isRoutine?: boolean }) {
   const visit = useMemberVisit();
-  const { t, format, linkTo, who } = visit;
+  const { t, linkTo, who } = visit;
   const step = action.dueSteps.find(({ command }) => command === 'enterPayments');
   if (!step) return null;
   const viewerSteps = listViewerSteps(visit, action);
@@ -85,7 +86,7 @@ export function PaymentStep({ of: action, isRoutine }: Props & { readonly isRout
   const mayEnter = viewerSteps.includes(step);
   const mayApprove = step.approvers.some((person) => isViewer(who, person));
   const isNext = step === viewerSteps[0] && !mayApprove && !isRoutine;
-  const names = format.either(step.approvers.map(format.name));
+  const names = nameSome(visit, step.approvers);
   const wait = names
     ? t('money.confirm.waitsFor', { names })
     : !mayEnter && !isRoutine && describeWait(visit, step, title);

@@ -38,3 +38,11 @@ export function getDecisionPath(proposal: Proposal): readonly string[] {
   if (subject?.__typename === 'SupplyAgreement') return ['rounds', subject.id];
   return subject && kind === 'DISPUTE' ? ['disputes', subject.id] : ['tasks'];
 }
+
+/** The path of the page that shows the approval to whoever may give it. Payments and lists need more than a card. */
+export function getApprovalPath(proposal: Proposal & { readonly id: string }): readonly string[] {
+  const { id, kind, subject } = proposal;
+  if (kind === 'PAYMENT') return ['money', 'confirm'];
+  const isList = subject?.__typename === 'Batch' || subject?.__typename === 'SupplyAgreement';
+  return isList ? getDecisionPath(proposal) : ['tasks', id];
+}

@@ -5,6 +5,7 @@ import { withQuery } from '../../address/with-query';
 import type { IconName } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { describePayments, describeTask, nameDebtor, type TaskWords } from './describe-task';
+import { getApprovalPath } from './proposal-place';
 import type { Waiting } from './to-do.query';
 
 /** Something that the viewer has to do, with a link to its page. */
@@ -13,6 +14,8 @@ export interface ToDo extends TaskWords {
   /** True if there is time until the end of the day of `due`, as for a bill. */
   readonly isDueByDay?: boolean;
   readonly href: string;
+  /** For an approval: the page that shows it and nothing else. Messages lead there. */
+  readonly approvalHref?: string | undefined;
   readonly icon?: IconName | undefined;
 }
 
@@ -72,13 +75,17 @@ function findGroup(task: Waiting): (typeof groups)[number]['name'] | 'refunds' |
   return kindsAboutPeople.includes(subject.kind) ? 'people' : undefined;
 }
 
+const linkToApproval = ({ linkTo }: MemberVisit, { subject }: Waiting): string | undefined =>
+  subject?.__typename === 'Proposal' ? linkTo(...getApprovalPath(subject)) : undefined;
+
 /** Single tasks in the order of the API, and then the groups. */
 export function listToDos(visit: MemberVisit, waiting: readonly Waiting[]): ToDo[] {
   const singleEntries = waiting.filter((task) => !findGroup(task)).flatMap((task) => toToDo(visit, task) ?? []);
   const groupEntries = groups.flatMap(({ name, title, path, icon }) => {
     const tasks = waiting.filter((task) => findGroup(task) === name);
     const count = name === 'codes' ? sumBy(tasks, countCodes) : tasks.length;
-    return count > 0 ? { title: visit.t(title, { count }), href: visit.linkTo(...path), icon } : [];
+    const approvalHref = tasks[0] && linkToApproval(visit, tasks[0]);
+    return count > 0 ? { title: visit.t(title, { count }), href: visit.linkTo(...path), approvalHref, icon } : [];
   });
   const refunds = waiting.filter((task) => findGroup(task) === 'refunds');
   return [...withoutRepeats(singleEntries), ...groupEntries, ...listRefunds(visit, refunds)];
@@ -110,12 +117,17 @@ export function toToDo(visit: MemberVisit, task: Waiting): ToDo | undefined {
   const { path, query = {}, ...words } = description;
   const href = withQuery(visit.linkAs(enterprise?.id, ...path), query);
   const isDueByDay = task.command === 'enterPayments' || subject?.__typename === 'AccountItem';
-  return { due, isDueByDay, as: enterprise?.name, icon: icons[subject?.__typename ?? ''], href, ...words };
+  const icon = icons[subject?.__typename ?? ''];
+  const approvalHref = linkToApproval(visit, task);
+  return { due, isDueByDay, as: enterprise?.name, icon, href, approvalHref, ...words };
 }
 
 /** Shows equal tasks once, with their number: several answers from one paper are confirmed together. */
 function withoutRepeats(toDos: readonly ToDo[]): ToDo[] {
-  const groupsOfEqualToDos = groupBy(toDos, ({ title, as, about, href }) => JSON.stringify([title, as, about, href]));
+  // The page of one approval also lists the others.
+  const toKey = ({ title, as, about, href }: ToDo) =>
+    JSON.stringify([title, as, about, href.replace(/\/proposal_.*/, '')]);
+  const groupsOfEqualToDos = groupBy(toDos, toKey);
   return [...groupsOfEqualToDos.values()].map((group) => {
     const toDo = orThrow(group[0], 'the first task of a group');
     return group.length === 1 ? toDo : { ...toDo, title: `${toDo.title} (${group.length})` };

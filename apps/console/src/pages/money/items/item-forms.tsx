@@ -25,12 +25,13 @@ interface BillFormProps extends ItemProps, WithChildren {
 
 /** The card that records the payment of an open item. */
 export function BillForm({ book, item, then, note, children }: BillFormProps) {
-  const { t } = useVisit();
+  const { t, linkTo } = useMemberVisit();
+  const allPayments = item.action && <a href={linkTo('money', 'enter', item.action.id)}>{t('money.tick.several')}</a>;
   // The payment names the bill that it settles. It names nothing if it refunds a credit, which is money that the party
   // paid beyond its debts, or if the open item is a reversal.
   const obligationId = isCredit(item) || item.undoes ? undefined : item.id;
   return (
-    <Card title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')} note={note}>
+    <Card title={t(isCredit(item) ? 'money.item.refund' : 'money.cash.title')} note={note} footer={allPayments}>
       <Form
         mutation="enterPayments"
         submit={t('money.submitPayment')}

@@ -1,7 +1,8 @@
 // The page that records a member's payment. The payment settles the member's bill that is due first.
 import type { JSX } from 'preact';
+import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
-import { Card, Field, Form, Input } from '../../../components';
+import { Card, Field, Form, Input, LinkButton } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -72,8 +73,10 @@ export async function cash(visit: MemberVisit, book: Book) {
     bank: (words) => <a href={book.linkTo('bank')}>{words}</a>,
     pay: (words) => <a href={book.linkTo('pay')}>{words}</a>,
   });
+  const cashSheet = withQuery(book.linkTo('received'), { cash: 'true' });
+  const actions = <LinkButton href={cashSheet}>{t('money.tick.several')}</LinkButton>;
   return withHeader(
-    { back: book.back, title: t('money.cash.title'), note: t('money.cash.help'), isNarrow: true },
+    { back: book.back, title: t('money.cash.title'), note: t('money.cash.help'), actions, isNarrow: true },
     <Card footer={<small>{linksForOtherPayments}</small>}>
       {(hasMore || search) && (
         <form class="inline" role="search">

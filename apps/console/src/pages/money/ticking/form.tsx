@@ -36,6 +36,7 @@ export function TickForm(props: Props) {
   const { debts, then } = props;
   const visit = useMemberVisit();
   const { t } = visit;
+  const till = visit.address.searchParams.has('cash') ? 'CASH' : 'BANK';
   return (
     <Form
       mutation="enterPayments"
@@ -58,7 +59,7 @@ export function TickForm(props: Props) {
         isBare
       />
       {uniq(debts.map(({ direction }) => direction)).map((direction) => (
-        <TillField name={`till.${direction}`} label={t(`money.tick.till.${direction}`)} />
+        <TillField name={`till.${direction}`} label={t(`money.tick.till.${direction}`)} value={till} />
       ))}
       <Input name="evidence" label={t('money.tick.paper')} />
       <RestsOn facts={debts.map(({ id, leftToEnter }) => [id, leftToEnter.amount])} />
@@ -71,6 +72,10 @@ function startsTicked({ address }: MemberVisit, { debts, actionId }: Props): boo
   const isPastAction = actionId?.startsWith('recorded_') ?? false;
   return isPastAction || debts.length === 1 || address.searchParams.has('ticked');
 }
+
+/** A disputed bill waits for its outcome, and a member's credit is usually kept for its next bill. */
+const isUsuallyPaid = ({ dispute, action, billIds }: Debt): boolean =>
+  !dispute && (action !== null || billIds.length > 0);
 
 /** A row's number follows from its bill. So a refused row keeps what was typed, although the entered rows are gone. */
 const toRowPrefix = ({ id }: Debt): string => `each.payments.${parseInt(hash('sha256', id).slice(0, 10), 16)}.`;
@@ -88,7 +93,7 @@ function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
   return {
     party: {
       label: t('money.columns.party'),
-      cell: (debt) => <Choice debt={debt} book={book} isTicked={startsTicked(visit, props) && !debt.dispute} />,
+      cell: (debt) => <Choice debt={debt} book={book} isTicked={startsTicked(visit, props) && isUsuallyPaid(debt)} />,
       note: (debt) =>
         actionId
           ? joinWithCommas(t(`recorded.bills.side.${debt.direction}`), describeDebt(visit, { ...debt, action: null }))
