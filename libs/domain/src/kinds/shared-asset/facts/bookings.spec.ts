@@ -208,7 +208,10 @@ describe('the analytics facts of a use of an asset', () => {
     const story = used().at(monday('17:00'));
     const missing = { outcome: '0', observedAt: monday('16:00') };
     expect(story.returns).toMatchObject([{ outcome: neutral }]);
-    expect(story.back('19:00').returns).toMatchObject([{ outcome: neutral }, { ...missing, supersedes: story.returns[0]!.id }]);
+    expect(story.back('19:00').returns).toMatchObject([
+      { outcome: neutral },
+      { ...missing, supersedes: story.returns[0]!.id },
+    ]);
   });
 
   it('record the real time of the return, if only its entry was late', () => {

@@ -44,13 +44,13 @@ const namesNoDebtIfOwned: AssetRule<Purchase> = (asset, { data }) => {
  * the earlier acquisition is left out of the total.
  */
 export const priceRefusal = ({ acquisition: _, ...asset }: Asset, bill: Purchase, known: AssociationLookups) =>
-  costRefusal(asset, sumOwed(bill), known);
+  bill.isAlreadyOwned ? undefined : costRefusal(asset, sumOwed(bill), known);
 
 export const acquisitionRules: readonly AssetRule<Purchase, AssociationLookups>[] = [
   areValidAmounts('price', 'salvage', 'granted', 'donated'),
   isPlausiblePrice,
   namesNoDebtIfOwned,
-  (asset, { data }, known) => priceRefusal(asset, { ...data, isAlreadyOwned: wasOwnedBefore(asset, data) }, known),
+  (asset, { data }, known) => (wasOwnedBefore(asset, data) ? undefined : priceRefusal(asset, data, known)),
 ];
 
 /** Adds who is owed the price, and when. A correction keeps the earlier due date, unless it names another. */

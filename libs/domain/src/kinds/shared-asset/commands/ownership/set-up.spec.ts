@@ -123,7 +123,7 @@ describe('A press of 3,000 that the association has owned for two years', () => 
   it('loses a wrong debt that was written off, with the write-off', () => {
     const story = withWrongDebt();
     const debt = { party: { kind: 'SUPPLIER', id: supplierId }, itemId: `${story.id}_price` } as const;
- story.confirm(story.does(WriteOff, { ...debt, reason: 'It was paid long ago.', beforeDue: true }, treasurer));
+    story.confirm(story.does(WriteOff, { ...debt, reason: 'It was paid long ago.', beforeDue: true }, treasurer));
     expect(readBooks(record(story, { isAlreadyOwned: true }))).toEqual(rightBooks);
   });
 
