@@ -29,7 +29,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 10,
+  foldVersion: 11,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

@@ -79,7 +79,9 @@ export const tables = {
   /** The meter of each asset, by the asset's stream. */
   meters: documents<Meter>(),
   stretches: documents<Stretch>(),
-  /** The enterprises for which a person was appointed. */
+  /** The person whom each mandate names, if it needed confirmation. */
+  appointees: documents<{ readonly personId: string }>(),
+  /** The enterprises for which a person has or had a mandate. */
   delegates: documents<{ readonly enterpriseIds: readonly string[] }>(),
 };
 export type Tables = Writers<typeof tables>;

@@ -29,7 +29,8 @@ import type { Viewer } from '../../core/rights/viewer';
  * disputed item. The result is empty for a person who is not involved.
  */
 export async function findInvolvement(disputeId: string, { person }: Who, models: ReadModels) {
-  const [mandate] = await models.directory.mandatesOfPerson(person);
+  // An appointment that is only recorded was never confirmed, so the person never acted under it.
+  const mandate = (await models.directory.mandatesOfPerson(person)).find(({ given }) => given !== 'RECORDED_ON_BEHALF');
   if (mandate) return { memberId: mandate.enterpriseId };
   const [dispute] = await models.disputes.byIds([disputeId]);
   // Events of the dispute itself do not count, since mediating is no involvement.

@@ -147,7 +147,9 @@ export const actsFor = (enterprise: EnterpriseState, person: PersonId, now: Inst
 
 /**
  * Whether the person has or ever had a mandate of the enterprise. They then have a personal interest in its matters,
- * even if they gave up the mandate a minute ago.
+ * even if they gave up the mandate a minute ago. An appointment that nobody confirmed never let them act, and does not
+ * count. Otherwise one coordinator could keep any officer from a member's matters.
  */
 export const everMandated = (enterprise: EnterpriseState, person: PersonId): boolean =>
-  enterprise.status !== 'ABSENT' && enterprise.mandates.some(({ personId }) => personId === person);
+  enterprise.status !== 'ABSENT' &&
+  enterprise.mandates.some(({ personId, awaits }) => personId === person && awaits === undefined);

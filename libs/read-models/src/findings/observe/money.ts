@@ -81,15 +81,23 @@ const readChangeEvent = ({ steps }: Pick<Found, 'steps'>) => orThrow(steps[0], '
 
 type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | SupplierEvent>;
 
+/** Stores who acts for which enterprise. An appointment from a signed paper counts once it is confirmed. */
+function observeMandates({ type, data }: PartyEvent, { appointees, delegates }: Tables): void {
+  const addDelegate = (personId: string, enterpriseId: string) =>
+    delegates.put(personId, { enterpriseIds: uniq([...(delegates.get(personId)?.enterpriseIds ?? []), enterpriseId]) });
+  if (type === 'DelegateAppointed' && data.consent.how === 'RECORDED_ON_BEHALF')
+    appointees.put(data.mandateId, { personId: data.personId });
+  else if (type === 'DelegateAppointed' || type === 'MandateMoved') addDelegate(data.personId, data.enterpriseId);
+  else if (type === 'MandateConfirmed') addDelegate(appointees.getOrThrow(data.mandateId).personId, data.enterpriseId);
+}
+
 /** Stores the latest change of each party's contact, and of the account that members pay to. */
-export function observeChanges(event: PartyEvent, { changes, delegates }: Tables): void {
+export function observeChanges(event: PartyEvent, tables: Tables): void {
+  const { changes, delegates } = tables;
   const findEnterpriseIds = (personId: string) => delegates.get(personId)?.enterpriseIds ?? [];
   const noteChange = (id: string, details: Partial<Found>) =>
     changes.put(id, { change: { variant: 'CONTACT', steps: [toStep(event)], ...details } });
-  if (event.type === 'DelegateAppointed' || event.type === 'MandateMoved') {
-    const { personId, enterpriseId } = event.data;
-    delegates.put(personId, { enterpriseIds: uniq([...findEnterpriseIds(personId), enterpriseId]) });
-  }
+  observeMandates(event, tables);
   // The first account is no change. It gets an empty document, so that the next one counts as a change.
   if (event.type === 'PaymentAccountConfirmed') {
     if (changes.get(paymentAccountKey)) noteChange(paymentAccountKey, { variant: 'PAY_TO_ACCOUNT' });
