@@ -21,7 +21,7 @@ export * from './parts/edited-rows';
 export * from './lists/remembered';
 export * from './parties/finding/notes';
 export * from './authority';
-export { leftOfBudget, spentOfBudget } from './book-owner/budget';
+export { leftOfBudget, listBudgetedPurposes, spentOfBudget } from './book-owner/budget';
 export * from './book-owner/schemas';
 export { mostToSpend } from './book-owner/spending';
 export * from './kinds/bulk-purchase';

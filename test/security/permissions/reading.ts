@@ -1,12 +1,27 @@
 // Reads everything that a person can get from a server.
 import { getNamedType, getNullableType, isInterfaceType, isListType, isObjectType } from 'graphql';
+import { limits } from '../../../apps/api/src/core/graphql/execution/options';
 import type { Client } from '../../support/harness/client';
 import { crawl, firstOfEachKind } from '../../support/harness/crawl';
 import type { Browsing } from '../../support/harness/sign-in';
-import type { SpawnedServer } from '../../support/harness/spawned-server';
+import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest } from '../../support/harness/story';
 import { everyField, listCalls, type Descend, type Given } from '../../released/every-field';
 import { givenFor, idsIn } from '../../released/failures';
 import { schema } from './requests';
+
+/** Starts a server for one test, without the limits that questions for every field would exceed. */
+export async function serverForLongQuestions(): Promise<SpawnedServer> {
+  // Lists with all fields of their entries cost more than one request may.
+  jest.replaceProperty(limits, 'cost', Infinity);
+  jest.replaceProperty(limits, 'tokens', Infinity);
+  // Compiling these long documents takes longer than answering them.
+  jest.replaceProperty(limits, 'usesBeforeCompiling', 0);
+  afterTest(() => jest.restoreAllMocks());
+  const server = await SpawnedServer.here(freshDirectory(), { JOINTLY_WORK_PER_PERSON: '1000000' });
+  afterTest(() => server.discard());
+  return server;
+}
 
 /** There are many people and enterprises that are alike, so one of each is enough. */
 const maxObjectsByType: Readonly<Record<string, number>> = { Person: 1, Enterprise: 1 };

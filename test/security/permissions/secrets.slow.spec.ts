@@ -1,9 +1,7 @@
-import { limits } from '../../../apps/api/src/core/graphql/execution/options';
 import { signedIn } from '../../support/harness/sign-in';
-import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
-import { afterTest, step } from '../../support/harness/story';
+import { step } from '../../support/harness/story';
 import { birr } from '../../support/scenes/village';
-import { answersTo, everyQuestion, filesIn, pagesFor } from './reading';
+import { answersTo, everyQuestion, filesIn, pagesFor, serverForLongQuestions } from './reading';
 import { markers, patternOf, upload, villageWithSecrets, type Secret } from './secrets';
 
 const books = ['COORDINATOR', 'TREASURER', 'AUDITOR'];
@@ -45,14 +43,7 @@ const readersOf: Readonly<Record<Secret, readonly string[]>> = {
 };
 
 test('Each confidential value of an association reaches exactly the people who may see it', async () => {
-  // Lists with all fields of their entries cost more than one request may.
-  jest.replaceProperty(limits, 'cost', Infinity);
-  jest.replaceProperty(limits, 'tokens', Infinity);
-  // Compiling these long documents takes longer than answering them.
-  jest.replaceProperty(limits, 'usesBeforeCompiling', 0);
-  afterTest(() => jest.restoreAllMocks());
-  const server = await SpawnedServer.here(freshDirectory(), { JOINTLY_WORK_PER_PERSON: '1000000' });
-  afterTest(() => server.discard());
+  const server = await serverForLongQuestions();
   const { village, readers, statement, receipt, purchaseId, assetId, priceListId } = await villageWithSecrets(server);
   const { enterpriseId, personId } = village.members[0]!;
 

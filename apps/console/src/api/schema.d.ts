@@ -1401,7 +1401,9 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'liabilities': { name: 'liabilities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
       'netAssets': { name: 'netAssets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
-      'surplus': { name: 'surplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+      'surplus': { name: 'surplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'until': { name: 'until'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'workingCapital': { name: 'workingCapital'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } }; }; };
     'ConsortiumBudget': { kind: 'OBJECT'; name: 'ConsortiumBudget'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'endsAt': { name: 'endsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'left': { name: 'left'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

@@ -30,6 +30,14 @@ export function spentOfBudget(owner: BookOwner): Money {
   return money(minor, owner.currency);
 }
 
+/** The ids of the joint actions and expenses that count against the present budget. */
+export function listBudgetedPurposes(owner: BookOwner): string[] {
+  if (!owner.budget) return [];
+  return [...(owner.spending?.byThing ?? [])]
+    .filter(([purposeId, { before: coveredEarlier }]) => coveredByBudgets(owner, purposeId) > coveredEarlier)
+    .map(([purposeId]) => purposeId);
+}
+
 /** What is left of the present budget. It is zero if there is no budget. */
 export function leftOfBudget(owner: BookOwner): Money {
   if (!owner.budget) return money(0, owner.currency);

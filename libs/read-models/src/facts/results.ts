@@ -93,8 +93,8 @@ export class ResultQueries {
   }
 
   /** The facts behind a member's results: its bills and credits as they stand, by id, and what disputes changed. */
-  async account(enterprise: EnterpriseId) {
-    return buildAccountOnce(await this.factsOfMember(enterprise, {}));
+  async account(enterprise: EnterpriseId, knowledgeLimit: KnowledgeLimit = {}) {
+    return buildAccountOnce(await this.factsOfMember(enterprise, knowledgeLimit));
   }
 
   /** Returns a member's facts. The list is cached until their number changes, since facts are only ever added. */

@@ -44,15 +44,15 @@ async function findEvents({ actionId, upTo }: PastMoment, models: ReadModels): P
   return [...eventsOfAgreement, ...ownEvents].sort((first, second) => first - second);
 }
 
-/** Folds the events up to the moment. `history` has the states of their streams, and `queries` reads the documents. */
-async function foldAction(moment: PastMoment, models: ReadModels) {
+/** Folds the events with these numbers. `history` has the states of their streams, and `queries` reads the documents. */
+export async function foldEvents(allSequences: readonly number[], models: ReadModels) {
   const history = new History();
   const action = new ActionInMemory();
   const prepare = (sequence: number): PreparedEvent => {
     const event = { ...registry.upcast(eventAt(sequence, models).event), sequence, position: 0n } as Recorded;
     return { event, category: parseStreamId(event.stream).category, states: history.add(event) };
   };
-  for (const sequences of chunk(await findEvents(moment, models), foldedAtOnce)) {
+  for (const sequences of chunk(allSequences, foldedAtOnce)) {
     action.fold(sequences.map(prepare));
     await nextTurn();
   }
@@ -65,7 +65,7 @@ async function foldAction(moment: PastMoment, models: ReadModels) {
  */
 const getFoldCache = oncePerState(
   (_models: ReadModels) =>
-    new LRUCache<string, ReturnType<typeof foldAction>>({ max: 4, ttl: 20_000, ttlAutopurge: true }),
+    new LRUCache<string, ReturnType<typeof foldEvents>>({ max: 4, ttl: 20_000, ttlAutopurge: true }),
 );
 
 /**
@@ -77,7 +77,8 @@ export async function modelsAt(moment: PastMoment, models: ReadModels): Promise<
   const { actionId, upTo } = moment;
   const asOf = moment.asOf as Instant;
   const key = `${actionId} ${upTo}`;
-  const folding = getFoldCache(models).get(key) ?? foldAction(moment, models);
+  const folding =
+    getFoldCache(models).get(key) ?? findEvents(moment, models).then((sequences) => foldEvents(sequences, models));
   getFoldCache(models).set(key, folding);
   const { history, queries } = await folding;
   return {

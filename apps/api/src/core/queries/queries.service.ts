@@ -19,6 +19,7 @@ import { modelsAt } from './past-models';
 import { readModelNames, type QueryDefinition } from './query';
 import { loadReader, type Reader } from '../rights/taking-part';
 import type { Viewer } from '../rights/viewer';
+import { modelsUntil } from './audited-models';
 
 /** A query on Nest's query bus, with the viewer and the position that the answer must include. */
 class Question<Args = unknown> {
@@ -29,6 +30,7 @@ class Question<Args = unknown> {
     readonly atLeast: Position | undefined,
     readonly recorded?: RecordedByOthers,
     readonly past?: RequestContext['past'],
+    readonly readsUntil?: Reader['readsUntil'],
   ) {}
 }
 
@@ -72,13 +74,14 @@ export class QuestionHandler implements IQueryHandler<Question> {
     }
   }
 
-  private async answer({ definition, viewer, args, atLeast, recorded, past }: Question): Promise<unknown> {
+  private async answer({ definition, viewer, args, atLeast, recorded, past, readsUntil }: Question): Promise<unknown> {
     const projections = readModelNames(definition.waitsFor);
     await waitForOthers(this.models, projections, recorded);
     const position = definition.latest ? await this.models.head() : atLeast;
     await this.models.status.waitFor(projections, position ?? 0n, maxWaitMs);
     const models = this.models.of(viewer.association);
-    return definition.answer(viewer, args, past ? await modelsAt(past, models) : models);
+    if (past) return definition.answer(viewer, args, await modelsAt(past, models));
+    return definition.answer(viewer, args, readsUntil ? await modelsUntil(readsUntil, models) : models);
   }
 }
 
@@ -113,10 +116,18 @@ export class Queries {
     args: Args,
   ): Promise<Answer> {
     const pendingReader = getOrAdd(this.readersByRequest, context, () => this.identifyReader(context));
-    const { viewer, takesPart, limit, atLeast, recorded } = await pendingReader;
+    const { viewer, takesPart, limit, atLeast, recorded, readsUntil } = await pendingReader;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
     if (limit?.allows && !(await limit.allows(args as object))) throw forbidden(limit.message);
-    const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded, context.past);
+    const question = new Question(
+      definition,
+      viewer,
+      args,
+      context.written ?? atLeast,
+      recorded,
+      context.past,
+      readsUntil,
+    );
     const cacheKey = JSON.stringify(args);
     const answer = viewer.once(definition, cacheKey, () => this.bus.execute<Question<Args>, Answer>(question));
     if (!limit) return answer;
@@ -161,7 +172,8 @@ export class Queries {
     const upToDatePerson = isBehind ? { ...person, asOf: atLeast } : person;
     const reader = await loadReader(upToDatePerson, this.models.of(person.association));
     context.permitted = reader.viewer.permit?.scope;
-    return { ...reader, atLeast, recorded };
+    const viewer = (context.past ?? reader.readsUntil) ? reader.viewer.inPast() : reader.viewer;
+    return { ...reader, viewer, atLeast, recorded };
   }
 
   private decodePosition(association: AssociationId, token: string | undefined): Position | undefined {

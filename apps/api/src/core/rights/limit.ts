@@ -11,6 +11,8 @@ import { filterAsync } from '../queries/filter-async';
 import { loadEnterprise } from '../queries/states';
 import { actionStream } from './permit';
 import type { Viewer } from './viewer';
+import { eventAt } from '../queries/event-at';
+import { isLasting } from './sight';
 
 type Document = Readonly<Record<string, unknown>>;
 
@@ -34,16 +36,24 @@ function findActionId({ association }: Viewer, document: object): string | undef
   return undefined;
 }
 
+/** `since` is the number of a document's first event. */
+function isMadeAfterPeriod({ auditedUntil }: Viewer, { since }: Document, models: ReadModels): boolean {
+  if (!auditedUntil || typeof since !== 'number') return false;
+  return eventAt(since, models).event.recordedAt >= auditedUntil;
+}
+
 /**
  * Returns the limit for an auditor. It closes each joint action outside the permit, and the documents that belong to
- * that joint action. Account items pass, since the rights in their book decide about them.
+ * that joint action. Account items pass, since the rights in their book decide about them. A lasting joint action's
+ * documents, such as invoices, proposals and disputes, are also closed if they were made after the permit's period.
  */
-export const limitOfAuditor = (viewer: Viewer): Limit => ({
+export const limitOfAuditor = (viewer: Viewer, models: ReadModels): Limit => ({
   message: 'Your audit permit does not cover all of this. `history` shows the part that it covers.',
   async opens(document) {
-    const id = findActionId(viewer, document);
+    const id = findActionId(viewer, document) ?? findActionId(viewer, document['action'] ?? {});
     const isAccountItem = 'inFavourOf' in document;
     if (id === undefined || isAccountItem) return true;
+    if (isLasting(id) && isMadeAfterPeriod(viewer, document, models)) return false;
     return (await viewer.within(id)).isAuditing;
   },
 });

@@ -19,9 +19,9 @@ export function actionStream(association: AssociationId, id: string): StreamId |
 }
 
 /**
- * Whether the permit opens the joint action or the book with this id. A joint action is opened whole if it touches the
+ * Whether the permit opens the joint action or the book with this id. A joint action is opened if it touches the
  * permit's period: it ran in that period, or an entry on an account named it in that period. `Viewer.withRightsIn`
- * limits the rights in a book further.
+ * limits the rights in a book further, and `modelsUntil` cuts a lasting joint action off at the period's end.
  */
 export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadModels): Promise<boolean> {
   const { association, log, history } = models;

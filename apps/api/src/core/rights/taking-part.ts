@@ -1,6 +1,7 @@
 // Decides whether a person takes part in an association now. Only then do they read its data.
 import { consortia, directory, sharedAssets } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import type { Instant } from '@jointly/kernel';
 import type { AssociationPerson } from '../auth/viewers.service';
 import { filterAsync } from '../queries/filter-async';
 import { loadAsset, loadPerson } from '../queries/states';
@@ -15,6 +16,8 @@ export interface Reader {
   readonly takesPart: boolean;
   /** Restricts the answers. It is set if the person is here only as an auditor or for a former member. */
   readonly limit?: Limit;
+  /** Set for a person who is here only to audit a period that has ended. Lasting joint actions are cut off then. */
+  readonly readsUntil?: Instant | undefined;
 }
 
 /** The person whose rights are loaded. `ignoresPermit` is set for subscriptions, which can't use an audit permit. */
@@ -56,8 +59,8 @@ export async function findPart(viewer: Viewer, models: ReadModels): Promise<Read
   if (hasRemainingEnterprise) return fullReader;
   if (await hasOfficeOrCustody(viewer, models)) return fullReader;
   if (leftAt) return { ...fullReader, limit: limitOfFormer(viewer, enterprises, leftAt, models) };
-  if (viewer.roles.includes('AUDITOR')) return { ...fullReader, limit: limitOfAuditor(viewer) };
-  return { viewer, takesPart: false };
+  if (!viewer.roles.includes('AUDITOR')) return { viewer, takesPart: false };
+  return { ...fullReader, limit: limitOfAuditor(viewer, models), readsUntil: viewer.auditedUntil };
 }
 
 /** Whether they have an office in a consortium, or the custody of an asset. */

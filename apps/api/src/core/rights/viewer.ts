@@ -35,6 +35,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../queries/filter-async';
 import { Fault, notFound } from '../http/fault';
+import { findSightByRole, isLasting, type Sight } from './sight';
 
 /** Whether the viewer's permit opens this joint action or book. If so, the look has been recorded. */
 export type OpensUnderPermit = (viewer: Viewer, id: string) => Promise<boolean>;
@@ -46,6 +47,8 @@ interface Access {
   readonly opens?: OpensUnderPermit;
   /** Set for subscriptions. Each read under a permit is an event, which would make the subscription read again. */
   readonly ignoresPermit?: boolean | undefined;
+  /** Set if the read models show lasting joint actions as they were within the permit's period. */
+  readonly readsPast?: boolean;
 }
 
 /** Roles that only allow reading. */
@@ -65,15 +68,14 @@ export class Viewer {
     readonly association: AssociationId,
     readonly person: PersonId,
     private readonly state: Extract<AssociationState, { status: 'ACTIVE' }>,
-    private readonly models: Pick<ReadModels, 'load' | 'directory'>,
+    private readonly models: ReadModels,
     private readonly now: Instant,
     private readonly access: Access,
     /** The consortium that owns the book that is read. Undefined for the association's own book. */
     private readonly owner?: StreamState<ConsortiumState>,
     /** The joint action and the cluster that are read. A role that is limited to other ones gives no rights there. */
     private readonly place?: Place,
-    /** Whether the person's audit permit covers the joint action or the book that is read. */
-    readonly isAuditing = false,
+    private readonly sight: Sight = 'BY_ROLE',
   ) {}
 
   /** @throws Fault ASSOCIATION_UNKNOWN for the installation itself, whose operators belong to no association */
@@ -118,7 +120,7 @@ export class Viewer {
     const owner = isBook ? await this.loadOwner(book) : viewer.owner;
     const { start, end } = this.permit?.scope ?? {};
     const isClosedByPeriod = isBook && Boolean(start ?? end);
-    return viewer.with(owner, viewer.place, viewer.isAuditing && !isClosedByPeriod);
+    return viewer.with(owner, viewer.place, isClosedByPeriod ? 'BY_ROLE' : viewer.sight);
   }
 
   /**
@@ -132,9 +134,21 @@ export class Viewer {
     const viewerInBook = owner === this.owner ? this : this.with(owner, this.place);
     const viewer = await viewerInBook.withRolesIn(id);
     // The permit is used only if the roles are not enough, since each use is recorded in the log.
-    if (!this.permit || viewer.isCoordinatorOrTreasurer) return viewer;
-    const isOpenedByPermit = await this.access.opens?.(this, id);
-    return viewer.with(viewer.owner, viewer.place, isOpenedByPermit);
+    if (viewer.isCoordinatorOrTreasurer) return viewer;
+    const sight = await this.once(findSightByRole, id, () => viewer.with(viewer.owner, viewer.place).findSight(id));
+    return sight === viewer.sight ? viewer : viewer.with(viewer.owner, viewer.place, sight);
+  }
+
+  private async findSight(id: string): Promise<Sight> {
+    const isOpenedByPermit = this.permit && (await this.access.opens?.(this, id));
+    if (!isOpenedByPermit) return findSightByRole(this, id, this.models);
+    return isLasting(id) && this.auditedUntil && !this.access.readsPast ? 'AUDIT_OF_PERIOD' : 'AUDIT';
+  }
+
+  /** The same person, for read models that show lasting joint actions as they were within the permit's period. */
+  inPast(): Viewer {
+    const { association, person, state, models, now, access } = this;
+    return new Viewer(association, person, state, models, now, { ...access, readsPast: true });
   }
 
   private async loadOwner(book: string): Promise<StreamState<ConsortiumState> | undefined> {
@@ -151,10 +165,10 @@ export class Viewer {
     return this.with(this.owner, determinePlace(state, {}));
   }
 
-  /** Copies the viewer for another book, another joint action or cluster, or another verdict of the audit permit. */
-  private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, isAuditing = false): Viewer {
+  /** Copies the viewer for another book, another joint action or cluster, or another sight. */
+  private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, sight?: Sight): Viewer {
     const { association, person, state, models, now, access } = this;
-    return new Viewer(association, person, state, models, now, access, owner, place, isAuditing);
+    return new Viewer(association, person, state, models, now, access, owner, place, sight);
   }
 
   private get grants(): readonly RoleGrant[] {
@@ -219,16 +233,28 @@ export class Viewer {
     return this.access.ignoresPermit ? undefined : findAuditPermit(this.state.grants, this.person, this.now);
   }
 
+  /** The end of their permit's period, once it has passed. */
+  get auditedUntil(): Instant | undefined {
+    const end = this.permit?.scope.end;
+    return end && end <= this.now ? end : undefined;
+  }
+
+  /** Whether their permit covers the joint action or the book that is read, at least for a period. */
+  get isAuditing(): boolean {
+    return this.sight === 'AUDIT' || this.sight === 'AUDIT_OF_PERIOD';
+  }
+
   /**
    * Whether they may see every member's quantities, prices and accounts: for coordinators, people who keep the
    * accounts, and auditors within what their permit opens.
    */
   get seesMembers(): boolean {
-    return this.isAuditing || this.isCoordinatorOrTreasurer;
+    return this.sight === 'AUDIT' || this.isCoordinatorOrTreasurer;
   }
 
   /** Whether they may see totals over all members. */
   get seesTotals(): boolean {
+    if (this.sight === 'NO_TOTALS') return false;
     return this.seesMembers || this.holds('COMMISSION', 'CDA', 'VERIFIER', 'INSPECTOR', 'AWARD_COMMITTEE');
   }
 

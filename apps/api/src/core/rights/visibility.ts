@@ -7,6 +7,7 @@ import type { TProperties, TSchema } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import { getOrAdd } from '@jointly/kernel';
 import type { Viewer } from './viewer';
+import { isLargeGroup } from './small-groups';
 
 /** What a viewer may see of others in a joint action. A property that is absent counts as false or empty. */
 export interface Visibility {
@@ -95,15 +96,12 @@ export const visibleParts = <MemberPart extends Part>(
   { all: seesAll = false, own = [] }: Visibility,
 ): MemberPart[] => parts.filter(({ enterpriseId }) => seesAll || own.includes(enterpriseId));
 
-/** Totals over fewer enterprises are withheld. With two, each could calculate the other's part from its own. */
-const minParts = 3;
-
 /**
  * Whether the viewer may see the sum of these parts: they may see totals, or there are enough parts, and at least two
  * that are not their own.
  */
 export function maySeeSum(parts: readonly Part[], { totals = false, own = [] }: Visibility): boolean {
   const validParts = parts.filter(({ status }) => status !== 'WITHDRAWN');
-  const others = validParts.filter(({ enterpriseId }) => !own.includes(enterpriseId));
-  return totals || (validParts.length >= minParts && others.length > 1);
+  const members = validParts.map(({ enterpriseId }) => enterpriseId);
+  return totals || isLargeGroup(members, own);
 }

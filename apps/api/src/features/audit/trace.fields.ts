@@ -2,11 +2,12 @@
 // action's saving is split by member. For one joint action, the events and papers behind the saving are listed too.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
+import { flatMapAsync, mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { calculateSaving, savingsFigures, type SavingLine } from '@jointly/indicators';
 import {
+  type Instant,
   addMoney,
   described,
   enumSchema,
@@ -29,6 +30,7 @@ import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
 import { tracedResultFields, traceResults } from './traced-results';
+import { isLasting } from '../../core/rights/sight';
 
 /** A realised saving of the joint action or the member with this id. */
 type Realised = Pick<SavingLine, 'basis' | 'class' | 'baselineCost' | 'jointCost'> & { readonly id: string };
@@ -51,6 +53,21 @@ async function readRealised(subject: Scope, { indicators }: ReadModels): Promise
   return savingLines
     .filter(({ stage }) => stage === 'REALISED')
     .map((line) => ({ ...line, id: subject.action ? line.enterprise : line.action.id }));
+}
+
+/** Reads what each member had realised in one joint action by a time. */
+async function readRealisedUntil(
+  end: Instant,
+  subject: Scope,
+  { indicators, results }: ReadModels,
+): Promise<Realised[]> {
+  const members = uniq((await results.lines(subject)).flatMap(({ enterprise }) => enterprise ?? []));
+  return flatMapAsync(members, async (enterprise) => {
+    const { figure } = await indicators.savings({ ...subject, enterprise }, end);
+    return figure.flatMap(({ realised, ...comparison }) =>
+      realised ? { ...comparison, ...realised, id: enterprise } : [],
+    );
+  });
 }
 
 /** Groups the savings that may be added up, called a "comparison": those with the same basis, class and currency. */
@@ -150,15 +167,20 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   waitsFor: [...waitsFor, facts],
   async answer(viewer, { actionId, enterpriseId }, models) {
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
-    const { actions } = await (actionId ? inspectOnce(viewer, look, models) : inspectAll(viewer, look, models));
-    // The permit's period is dropped, since a joint action that touches it may be read from its beginning to its end.
-    const log = { scope: ifSet({ actions }), models };
+    const { actions, end: permitEnd } = await (actionId
+      ? inspectOnce(viewer, look, models)
+      : inspectAll(viewer, look, models));
+    // A joint action that touches the permit's period is read whole. Only a lasting one is cut off at the period's end.
+    const end = actionId && isLasting(actionId) ? permitEnd : undefined;
+    const results = end ? models.results.knownAt({ asOf: end }) : models.results;
+    const log = { scope: ifSet({ actions, end }), models: { ...models, results } };
     const action = actionId ? await requireAction(viewer, actionId, models) : undefined;
     const subject = ifSet({ action: action?.id, enterprise: (enterpriseId || null) as EnterpriseId | null });
+    const realised = await (end ? readRealisedUntil(end, subject, models) : readRealised(subject, models));
     return {
       within: action && { id: action.id, name: action.title },
       ...(await traceResults(subject, log)),
-      totals: await sumByComparison(await readRealised(subject, models), log),
+      totals: await sumByComparison(realised, log),
       sources: action ? await findSources(action, enterpriseId ?? null, log) : [],
     };
   },
@@ -168,7 +190,8 @@ export const savingTrace = defineField('Query', 'savingTrace', {
 export async function requireAction(viewer: Viewer, id: string, { history }: ReadModels): Promise<TitledDocument> {
   const [action] = (await history.events.titledById([id])).filter(isJointAction);
   if (!action) throw notFound('joint action');
-  if ((await viewer.within(id)).seesMembers) return action;
+  const { seesMembers, isAuditing } = await viewer.within(id);
+  if (seesMembers || isAuditing) return action;
   throw forbidden('This joint action is outside the period of your permit.');
 }
 
@@ -196,7 +219,7 @@ async function findSources(action: TitledDocument, forMember: string | null, log
   const filters = { ...mapValues(typesOfStep, (type) => ({ type })), OTHER: otherPapers };
   const sources = await mapAsync(Object.entries<EventFilter>(filters), async ([step, filter]) => {
     const { entries, hasNextPage: hasMore } = await log.models.history.events.find(
-      { owner: action.id, forMember, ...filter },
+      { owner: action.id, forMember, end: log.scope.end, ...filter },
       { first: maxSources, backward: true },
     );
     // The approved terms of a round have both the prices alone and the supplier's prices.

@@ -40,6 +40,7 @@ import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
 import { loadPurchase } from '../../core/queries/states';
+import { isCompetingOfficer } from '../indicators/withheld-actions';
 
 const waitsFor = [bulkPurchases];
 
@@ -88,10 +89,10 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
       const purchases = await models.bulkPurchases.actions(pageRequest(args), filter);
       return pageToConnection(purchases, (action) => visibleTo(viewer, action));
     });
-    // Offices in a consortium, limited roles and permits give rights in single purchases.
-    const hasLimitedRoleOrPermit = viewer.isLimited || viewer.permit !== undefined;
+    // Offices in a consortium, limited roles, permits and an officer's own firm change the rights in single purchases.
+    const doRightsVary = viewer.isLimited || viewer.permit !== undefined || (await isCompetingOfficer(viewer));
     const belongsToConsortium = ({ bookId }: ActionDocument): boolean => bookId !== null;
-    const idsToCheck = idsOf(page.nodes.filter((action) => hasLimitedRoleOrPermit || belongsToConsortium(action)));
+    const idsToCheck = idsOf(page.nodes.filter((action) => doRightsVary || belongsToConsortium(action)));
     if (idsToCheck.length === 0) return page;
     const purchasesById = indexBy(await purchasesShownTo(viewer, idsToCheck, models), 'id');
     const checkedPurchases = page.nodes.map((action) => purchasesById.get(action.id) ?? action);

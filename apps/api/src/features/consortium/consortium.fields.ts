@@ -14,6 +14,7 @@ import {
   type MeetingDocument,
   type RulePackDocument,
 } from '@jointly/read-models';
+import type { VisibleScope } from '@jointly/audit';
 import type { Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { OptionalArg } from '../../core/fields/arg-decorators';
@@ -33,6 +34,12 @@ import { hasEnded } from '../parties/has-ended';
 
 const waitsFor = [consortia, directory];
 
+interface ConsortiumVisibility extends Visibility {
+  readonly own: readonly string[];
+  /** The period to which the books are limited, if the viewer sees them only as an auditor. */
+  readonly audited: VisibleScope | undefined;
+}
+
 /**
  * Returns what the viewer may see of a consortium. Its owners, its officers and the people who keep the association's
  * accounts see everything. Other people see the consortium's description.
@@ -41,15 +48,16 @@ async function findVisibility(
   viewer: Viewer,
   { id, officers }: ConsortiumDocument,
   models: ReadModels,
-): Promise<Visibility> {
+): Promise<ConsortiumVisibility> {
   const own = await viewer.ownEnterprises();
   const isOfficer = officers.some(({ personId }) => personId === viewer.person);
   const holdings = await models.consortia.capTable(id);
   // A role that is limited to other joint actions does not count here.
-  const { seesMembers } = await viewer.within(id);
+  const { seesMembers, isAuditing, permit } = await viewer.within(id);
   const isOwner = visibleParts(holdings, { own }).length > 0;
   const seesEverything = seesMembers || isOfficer || isOwner;
-  return { own, all: seesEverything };
+  const isOnlyAuditor = isAuditing && !isOfficer && !isOwner;
+  return { own, all: seesEverything, audited: isOnlyAuditor ? permit?.scope : undefined };
 }
 
 /** Returns the consortia with these ids, without those that do not exist. */
@@ -85,7 +93,7 @@ export const consortiumList = defineField('Query', 'consortia', {
 export const newestConsortia = listInOrder('newest');
 
 /** What the viewer may see of a consortium. Found out once in a request. @throws Fault NOT_FOUND */
-export const consortiumVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<Visibility> =>
+export const consortiumVisibility = (viewer: Viewer, id: string, models: ReadModels): Promise<ConsortiumVisibility> =>
   viewer.once(consortiumVisibility, id, async () => {
     const [consortium] = await models.consortia.consortiaById([id]);
     if (!consortium) throw notFound('consortium');

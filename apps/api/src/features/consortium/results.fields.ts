@@ -9,8 +9,9 @@ import { defineField } from '../../core/fields/define-field';
 import { loadConsortium } from '../../core/queries/states';
 import { keepsBook } from '../accounts/book-rights';
 import { loadBalancesBetween, buildSections } from '../financial-years/annual-statement.fields';
-import { readBook, waitsFor, type Book } from '../financial-years/book-years';
+import { isYearWithin, readBook, waitsFor, type Book } from '../financial-years/book-years';
 import { consortiumVisibility } from './consortium.fields';
+import { exposesMember, listBilledIn } from '../../core/rights/small-groups';
 
 const describeMembersTotal = (sentence: string) =>
   nullable(
@@ -43,23 +44,25 @@ function addUpForMembers(lines: readonly ResultLine[], currency: Currency) {
   };
 }
 
-/** Whether each joint action had more than two members. A total of two members tells each of them the other's part. */
-function totalsHideMembersParts(lines: readonly ResultLine[]): boolean {
+/** Whether each joint action billed so many members that its total exposes none of them. */
+function totalsHideMembersParts(lines: readonly ResultLine[], own: readonly string[]): boolean {
   const linesByAction = groupBy(lines, ({ action }) => action.id);
-  return [...linesByAction.values()].every((actionLines) => {
-    const members = new Set(actionLines.flatMap(({ enterprise }) => enterprise ?? []));
-    return members.size > 2;
-  });
+  return [...linesByAction.values()].every((actionLines) => !exposesMember(listBilledIn(actionLines), own));
 }
 
-async function readYear(book: Book, year: FinancialYear, isBookkeeper: boolean, { results }: ReadModels) {
+interface BookReader {
+  readonly isBookkeeper: boolean;
+  readonly own: readonly string[];
+}
+
+async function readYear(book: Book, year: FinancialYear, { isBookkeeper, own }: BookReader, { results }: ReadModels) {
   const balances = await loadBalancesBetween(book, cutsOfYear(year, book.years));
   const { income, expenses, surplus } = buildSections(book, balances);
   // The consortium itself is a joint action with the same id as its book. It is left out of the members' totals.
   const actionIds = idsOf(await results.actions()).filter((id) => id !== book.id && bookOf(id) === book.id);
   const lines = await results.lines({ action: actionIds }, { period: { from: year.startsAt, until: year.endsAt } });
   const hasYearEnded = year.endsAt <= book.now;
-  const showsMembersTotals = isBookkeeper || (hasYearEnded && totalsHideMembersParts(lines));
+  const showsMembersTotals = isBookkeeper || (hasYearEnded && totalsHideMembersParts(lines, own));
   const membersTotals = showsMembersTotals
     ? addUpForMembers(lines, book.currency)
     : { bought: null, sold: null, membersSaved: null };
@@ -69,7 +72,7 @@ async function readYear(book: Book, year: FinancialYear, isBookkeeper: boolean, 
 
 export const consortiumYears = defineField(consortiumShape, 'years', {
   description:
-    'Its results in the present financial year, and then in the year before if it kept books then. Empty before its registration, and for those who may not see the shareholders.',
+    'Its results in the present financial year, and then in the year before if it kept books then. Empty before its registration, and for those who may not see the shareholders. An auditor gets the last years that the permit covers.',
   type: [yearShape],
   cost: 500,
   waitsFor: [...waitsFor, consortia, facts],
@@ -77,14 +80,17 @@ export const consortiumYears = defineField(consortiumShape, 'years', {
     const state = await loadConsortium(id, models);
     const isRegistered = state.status !== 'ABSENT' && Boolean(state.enterpriseId);
     if (!isRegistered) return [];
-    const visibility = await consortiumVisibility(viewer, id, models);
-    if (!visibility.all) return [];
+    const { all: seesBooks, own, audited } = await consortiumVisibility(viewer, id, models);
+    if (!seesBooks && !audited) return [];
     const book = await readBook(id, models);
-    const isBookkeeper = await keepsBook(viewer, id);
-    const presentYear = book.yearAt(book.now);
+    const isBookkeeper = audited !== undefined || (await keepsBook(viewer, id));
+    const until = audited && viewer.auditedUntil;
+    const presentYear = book.yearAt(until ? momentBefore(until) : book.now);
     const years = [presentYear];
     const hasEarlierEntries = book.firstDate && book.firstDate < presentYear.startsAt;
     if (hasEarlierEntries) years.push(book.yearAt(momentBefore(presentYear.startsAt)));
-    return mapAsync(years, (year) => readYear(book, year, isBookkeeper, models));
+    const period = { periodStartsAt: audited?.start ?? null, periodEndsAt: audited?.end ?? null };
+    const permittedYears = years.filter((year) => isYearWithin(period, book, year));
+    return mapAsync(permittedYears, (year) => readYear(book, year, { isBookkeeper, own }, models));
   },
 });

@@ -2,6 +2,7 @@
 // budget. The part of an expense that is above the limit is an "excess", which goes onto the agenda of a meeting.
 import { Type } from '@sinclair/typebox';
 import {
+  listBudgetedPurposes,
   excessStatusSchema,
   instantSchema,
   leftOfBudget,
@@ -16,6 +17,7 @@ import { accounts, consortia, consortiumShape, defineDocument, directory, sealed
 import { defineField } from '../../core/fields/define-field';
 import { loadConsortium } from '../../core/queries/states';
 import { consortiumVisibility } from './consortium.fields';
+import { hasSmallAction } from './lone-amounts';
 
 const budgetShape = defineDocument('ConsortiumBudget', 'What a meeting lets officers spend in total.', {
   amount: described(moneySchema, 'What the meeting approved.'),
@@ -64,7 +66,8 @@ async function readExcesses(consortium: Consortium, models: ReadModels) {
 }
 
 export const consortiumSpending = defineField(consortiumShape, 'spending', {
-  description: 'Its budget and limits. Only for those who may see the shareholders, and null before its registration.',
+  description:
+    'Its budget and limits. Only for those who may see the shareholders, and null before its registration. Also null for owners without an office while the budget includes an order of one or two members.',
   type: spendingShape,
   nullable: true,
   waitsFor: [accounts, consortia, directory],
@@ -74,6 +77,9 @@ export const consortiumSpending = defineField(consortiumShape, 'spending', {
     if (state.status === 'ABSENT' || !state.enterpriseId) return null;
     const visibility = await consortiumVisibility(viewer, id, models);
     if (!visibility.all) return null;
+    // Orders count against the budget. Officers need to know what is left of it, but other owners do not.
+    const isOnlyOwner = !viewer.seesMembers && !state.officers.has(viewer.person);
+    if (isOnlyOwner && (await hasSmallAction(listBudgetedPurposes(state), visibility.own, models))) return null;
     return {
       budget: state.budget ? { ...state.budget, spent: spentOfBudget(state), left: leftOfBudget(state) } : null,
       officersLimit: mostToSpend(state),

@@ -2,9 +2,9 @@
 // "cut" selects the entries whose accounting date is before the cut's `until`. The figures of a year are computed from
 // two cuts, one at its start (`opening`) and one at its end (`closing`). For a closed year, a cut also leaves out the
 // entries that were recorded after the year was closed. Apart from cuts, a "closing" is the record that closed a year.
-import { balancesOfYear, type AccountClass, type Balances } from '@jointly/domain';
+import { momentBefore, balancesOfYear, type AccountClass, type Balances } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { money, subtractMoney } from '@jointly/kernel';
+import { type Instant, money, subtractMoney } from '@jointly/kernel';
 import {
   annualStatementShape,
   cutsBefore,
@@ -51,9 +51,10 @@ export function buildSections({ currency }: Book, balances: Balances, previousBa
   };
 }
 
-/** The statement of the present year, without the year before. */
-export async function presentSections(book: Book) {
-  const cuts = cutsOfYear(book.yearAt(book.now), book.years);
+/** The statement of the present year, or of the entries dated before `until` in their last year. */
+export async function readSections(book: Book, until?: Instant) {
+  const { opening, closing } = cutsOfYear(book.yearAt(until ? momentBefore(until) : book.now), book.years);
+  const cuts = { opening, closing: { ...closing, until: until ?? closing.until } };
   const balances = await loadBalancesBetween(book, cuts);
   return buildSections(book, await separateDebtsFromCredits(book, balances, cuts));
 }

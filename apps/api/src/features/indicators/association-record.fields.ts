@@ -18,7 +18,7 @@ import { accounts, directory, facts } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
-import { inspect } from '../../core/rights/inspect';
+import { findPart } from '../../core/rights/taking-part';
 
 class YearArgs {
   @OptionalArg(Int, 'The calendar year, such as 2026. Absent for the year of the last finished quarter.')
@@ -86,7 +86,8 @@ export const record = defineField('Query', 'associationRecord', {
   waitsFor: [facts, accounts, directory],
   async answer(viewer, args, models): Promise<AssociationRecord> {
     // An auditor gets the quarters within the permit's period.
-    const { start, end } = viewer.isAuditing ? await inspect(viewer, { at: 'FIGURES' }, models) : {};
+    const { limit } = await findPart(viewer, models);
+    const { start, end } = (limit && viewer.permit?.scope) ?? {};
     const { timeZone } = await requireAssociation(models);
     const now = models.clock.now();
     const isShown = ({ from, until }: Period): boolean => {

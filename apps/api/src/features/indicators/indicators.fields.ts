@@ -20,6 +20,7 @@ import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { limitToPermit, permittedMoment, requireScope, visibleFigure } from './permitted-scope';
 import { ScopeArgs } from './scope.args';
+import { withoutWithheld } from './withheld-actions';
 
 const waitsFor = [facts, directory, ...jointActions.waitsFor];
 
@@ -30,7 +31,8 @@ export const participation = defineField('Query', 'participation', {
   args: ScopeArgs,
   cost: 300,
   waitsFor,
-  async answer(viewer, args, models): Promise<Participation & LogTime> {
+  async answer(person, args, models): Promise<Participation & LogTime> {
+    const viewer = await person.within(args.actionId ?? '');
     const scope = await requireScope(viewer, args, models);
     const asOf = permittedMoment(viewer, args);
     // `logTime` names the last event that the figure includes, and when it was recorded.
@@ -76,8 +78,9 @@ export const savings = defineField('Query', 'savings', {
   args: ScopeArgs,
   cost: 400,
   waitsFor,
-  async answer(viewer, args, models) {
-    const scope = await requireScope(viewer, args, models);
+  async answer(person, args, models) {
+    const viewer = await person.within(args.actionId ?? '');
+    const scope = await withoutWithheld(viewer, await requireScope(viewer, args, models), models);
     const { figure, ...logTime } = await models.indicators.savings(scope, permittedMoment(viewer, args));
     const { formulaVersion } = savingsIndicator;
     return figure.map((saving) => ({ ...saving, ...logTime, formulaVersion }));

@@ -11,6 +11,7 @@ import { requireAssociation } from '../../core/queries/states';
 import { participation } from './indicators.fields';
 import { limitToPermit, requireScope, visibleFigure } from './permitted-scope';
 import { SubjectArgs } from './scope.args';
+import { withoutWithheld } from './withheld-actions';
 
 const maxMonths = 36;
 
@@ -45,9 +46,10 @@ export const figuresByMonth = defineField('Query', 'figuresByMonth', {
   args: MonthsArgs,
   cost: 2_000,
   waitsFor: participation.waitsFor,
-  async answer(viewer, { start, end, ...subject }, models) {
+  async answer(person, { start, end, ...subject }, models) {
+    const viewer = await person.within(subject.actionId ?? '');
     const period = requirePeriod({ start, end }, maxMonths * 31);
-    const scope = await requireScope(viewer, subject, models);
+    const scope = await withoutWithheld(viewer, await requireScope(viewer, subject, models), models);
     const { timeZone } = await requireAssociation(models);
     const monthEnds = [...listMonthEnds(period.from, limitToPermit(viewer, end), timeZone)];
     const { formulaVersion } = savingsIndicator;

@@ -5,7 +5,7 @@ import type { Participation } from '@jointly/indicators';
 import { earliest, ifSet, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { inspect } from '../../core/rights/inspect';
+import { inspect, isFull } from '../../core/rights/inspect';
 import { forbidden } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 import { requireCluster, findClusterScope } from '../programme/cluster-actions';
@@ -61,6 +61,9 @@ export const visibleFigure = <Figure extends Participation>(
   figure: Figure,
 ): Figure => {
   const isAboutOneEnterprise = enterprise !== undefined;
-  const maySeeMembers = viewer.seesMembers || viewer.permit || isAboutOneEnterprise;
+  // With a role that sees totals, the figure has all times, whatever period the permit names.
+  const isLimitedToPermit = viewer.isAuditing || (viewer.permit && !viewer.seesTotals);
+  const hasFullPermit = viewer.permit && isFull(viewer.permit.scope);
+  const maySeeMembers = viewer.seesMembers || isLimitedToPermit || hasFullPermit || isAboutOneEnterprise;
   return { ...figure, members: maySeeMembers ? figure.members : [] };
 };

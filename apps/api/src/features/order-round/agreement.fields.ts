@@ -26,6 +26,7 @@ import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
 import { CodeArgs, OfBookPageArgs, PriceListsArgs } from './round.args';
 import { loadAgreement, loadArticles, loadPriceList, pageOfAll, seesAgreements } from './reading';
 import { defineArticleList } from './article-list';
+import { listWithheldActions } from '../indicators/withheld-actions';
 
 const waitsFor = [orderRounds];
 const emptyPage = pageToConnection({ entries: [], hasNextPage: false });
@@ -99,6 +100,8 @@ export const ceiling = defineField(supplyAgreementShape, 'ceiling', {
     const agreement = await loadAgreement(id, models);
     const { ceiling } = agreement.approved?.terms ?? {};
     if (!ceiling || !viewer.seesTotals) return null;
+    const withheldIds = await listWithheldActions(viewer, models);
+    if (withheldIds.some((roundId) => agreement.orders.has(roundId))) return null;
     return { ceiling, ordered: money(orderedInLastYear(agreement, models.clock.now()), ceiling.currency) };
   },
 });

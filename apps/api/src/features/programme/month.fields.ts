@@ -17,6 +17,7 @@ import { chooseReportPeriod, type ReportPeriod } from './report-period';
 import { membersOverTime, ties } from './tie.fields';
 import { trainedUntil } from './training.fields';
 import { requireCluster, findClusterScope } from './cluster-actions';
+import { withoutWithheld } from '../indicators/withheld-actions';
 
 const countSchema = Type.Integer();
 
@@ -102,7 +103,7 @@ export const months = defineField(clusterShape, 'months', {
     const { plans, minutes } = await requireCluster(id, models);
     const trainings = await models.directory.trainings(id);
     const memberCounts = await membersOverTime(id, ends, period, models);
-    const scope = await findClusterScope(viewer, id, models);
+    const scope = await withoutWithheld(viewer, await findClusterScope(viewer, id, models), models);
     const figures = await models.indicators.overTime(scope, ends);
     const targets = await loadResultsAt(ends, scope, period, models);
     const lateRecords = await mapAsync(ends, (end) => countLateRecords(scope, { ...period, end }, models));

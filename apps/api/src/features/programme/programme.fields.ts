@@ -21,6 +21,7 @@ import { smallestGroup } from './training.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
+import { withoutWithheld } from '../indicators/withheld-actions';
 
 /** The fields that say on how many firms a total of firms' reports rests. */
 export const basisFields = {
@@ -108,7 +109,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
     });
     const plan = cluster.plans[planIndex];
     if (!plan) return [];
-    const scope = await findClusterScope(viewer, id, models);
+    const scope = await withoutWithheld(viewer, await findClusterScope(viewer, id, models), models);
     const nextPlan = cluster.plans[planIndex + 1];
     const from = start ?? plan.startsAt;
     // Without an end and without a later plan, the figures are those of now.

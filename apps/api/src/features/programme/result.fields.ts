@@ -12,6 +12,7 @@ import { targetResults } from './programme.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod, readLinesUntil, readTies, type ReportPeriod } from './report-period';
 import { listClusterActions } from './cluster-actions';
+import { listWithheldActions } from '../indicators/withheld-actions';
 
 const resultShape = defineDocument('ActionResult', 'What came of a joint action in a period.', {
   actionId: described(idSchema, 'The joint action.'),
@@ -82,8 +83,9 @@ export const results = defineField(clusterShape, 'results', {
     const ties = once(() => readTies(period, models));
     // Joint actions that had ended before the period began are skipped.
     const unendedActionIds = new Set(idsOf(await models.results.actions(undefined, period.start)));
-    const actionIds = (await listClusterActions(viewer, id, models)).filter((actionId) =>
-      unendedActionIds.has(actionId),
+    const withheldIds = await listWithheldActions(viewer, models);
+    const actionIds = (await listClusterActions(viewer, id, models)).filter(
+      (actionId) => unendedActionIds.has(actionId) && !withheldIds.includes(actionId),
     );
     return flatMapAsync(actionIds, async (actionId) => {
       const result = await readResult(actionId, period, models);

@@ -23,6 +23,7 @@ import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
 import { listMembersDuring, withEarlierAdmissions } from '../../core/queries/members-during';
 import { smallestGroup } from './training.fields';
+import { listWithheldActions } from '../indicators/withheld-actions';
 
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
   start: described(instantSchema, 'The first moment of the three months, which is included.'),
@@ -72,6 +73,9 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const allMembers = listMembersDuring(await withEarlierAdmissions(entries, models), period);
     const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, allMembers);
     if (Math.max(takingPart, participants.k) < smallestGroup) return null;
+    // An officer who sees the other joint actions could subtract them from the quarter's savings.
+    const withheldLines = await models.results.lines({ action: await listWithheldActions(viewer, models) }, { period });
+    if (withheldLines.length > 0) return { start, end, members, takingPart, participants, achieved: null, saved: null };
     const savings = {
       achieved: viewer.seesTotals ? saved : null,
       saved: await calculateRecordedSaving(period, currency, models),

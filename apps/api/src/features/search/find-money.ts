@@ -4,7 +4,7 @@
 import { mapAsync, TimeoutError, withTimeout } from 'es-toolkit';
 import { isWithin } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { groupBy } from '@jointly/kernel';
+import { ifSet, groupBy } from '@jointly/kernel';
 import { Fault } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 import { findPeriod } from '../accounts/book-rights';
@@ -12,6 +12,7 @@ import type { Party } from './find-named';
 import type { Hit } from './hits';
 import { loadMoneyEntries, type MoneyEntry } from './money-index';
 import { rank, rankTerm, type Term } from './terms';
+import { isLasting } from '../../core/rights/sight';
 
 const maxWaitMs = 2_000;
 
@@ -54,9 +55,9 @@ function findMatches(entries: Iterable<MoneyEntry>, terms: readonly Term[], part
 async function findVisiblePeriod(viewer: Viewer, { group, placeId }: MoneyEntry) {
   const isInJointAction = group === 'MEMBER_INVOICES' && placeId !== null;
   if (!isInJointAction) return findPeriod(viewer, { book: placeId });
-  const { seesMembers } = await viewer.withRightsIn(placeId);
-  const allTime = {};
-  return seesMembers ? allTime : undefined;
+  const { seesMembers, isAuditing, auditedUntil } = await viewer.withRightsIn(placeId);
+  const end = isAuditing && isLasting(placeId) ? auditedUntil : undefined;
+  return seesMembers ? ifSet({ end }) : undefined;
 }
 
 /** Returns a hit for each matching invoice or account item that the viewer may see. */

@@ -4,7 +4,7 @@ import { withQuery } from '../../address/with-query';
 import { Badge, Card, Notice, Row, RowMenu } from '../../components';
 import { isAboveZero, subtract } from '../../parts/money/amounts';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { Books } from './books';
+import { useBooksTitle, Books } from './books';
 import type { MeetingCallData } from './call.query';
 import { MendItem } from './change-agenda';
 import { EditQuestion, hasOpenQuestion } from './edit-question';
@@ -117,7 +117,7 @@ function Accounts({ meeting, item: { motion } }: ItemProps) {
   const exceedsBooks = isAboveZero(subtract(amountInMotion, amountInBooks));
   return (
     <>
-      <b>{t('consortium.books.title')}</b>
+      <b>{useBooksTitle(books)}</b>
       <Books of={books} />
       {exceedsBooks && <Notice tone="bad">{t('meeting.aboveBooks')}</Notice>}
     </>

@@ -2,6 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Facts } from '../../components';
 import { useVisit } from '../../visit';
+import { lastMomentBefore } from '../../texts/moments';
 
 const rowFields = graphql(`
   fragment BooksRowFields on AnnualStatementRow {
@@ -29,6 +30,11 @@ export const booksFields = graphql(
           ...BooksRowFields
         }
       }
+      until
+      workingCapital {
+        amount
+        currency
+      }
       netAssets {
         amount
         currency
@@ -42,7 +48,14 @@ export const booksFields = graphql(
   [rowFields],
 );
 
-/** What a consortium owns and owes today, as its members see it. */
+/** Names the day of the books. An auditor gets those of the last day of the permit's period. */
+export function useBooksTitle({ until }: ResultOf<typeof booksFields>): string {
+  const { t, format } = useVisit();
+  if (!until) return t('consortium.books.title');
+  return t('consortium.books.titleOn', { day: format.dayAndYear(lastMomentBefore(until)) });
+}
+
+/** What a consortium owns and owes, as its members see it. */
 export function Books({ of: books }: { readonly of: ResultOf<typeof booksFields> }) {
   const { t, format } = useVisit();
   const rows = (['assets', 'liabilities'] as const).flatMap((side) =>
@@ -56,6 +69,7 @@ export function Books({ of: books }: { readonly of: ResultOf<typeof booksFields>
   return (
     <Facts
       of={[
+        [t('consortium.books.workingCapital'), books.workingCapital],
         ...rows,
         [t('consortium.books.netAssets'), <b>{format.money(books.netAssets)}</b>],
         [t('consortium.books.surplus'), books.surplus],

@@ -6,7 +6,7 @@ import { ownCapital } from '../../parts/money/own-capital';
 import { Contribution } from '../../parts/funding/contribution';
 import { Raised } from '../../parts/funding/raised';
 import { isOpen } from '../../parts/funding/steps';
-import { Books } from './books';
+import { useBooksTitle, Books } from './books';
 import { loadBusinessSection } from './business';
 import { type Consortium, type SectionProps } from './consortium.query';
 import { FoundingSteps, loadPaperSigners } from './founding';
@@ -93,7 +93,7 @@ function Finances({ of: consortium }: SectionProps) {
       <Results of={years ?? []} />
       {spending && <Spending of={spending} action={decideLink} />}
       {books && (
-        <Card title={t('consortium.books.title')}>
+        <Card title={useBooksTitle(books)}>
           <Books of={books} />
         </Card>
       )}

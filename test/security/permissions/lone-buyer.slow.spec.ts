@@ -1,0 +1,116 @@
+import { mapValues } from 'es-toolkit';
+import { caughtUp } from '../../support/harness/caught-up';
+import type { Client } from '../../support/harness/client';
+import { signedIn } from '../../support/harness/sign-in';
+import { step } from '../../support/harness/story';
+import { settleAll } from '../../support/scenes/export-company';
+import { companyWithLoneBuyer, markers } from './lone-buyer';
+import { answersTo, everyQuestion, pagesFor, serverForLongQuestions } from './reading';
+import { patternOf } from './secrets';
+
+const owners = ['rival with a share', 'rival in the commission', 'rival who verifies', 'rival who audits'];
+
+/** Who finds each secret. Everybody else must not. */
+const readersOf: Readonly<Record<keyof typeof markers, readonly string[]>> = {
+  'the bill of a use in the period': ['treasurer', 'auditor', 'rival who audits'],
+  'the bill of a later use': ['treasurer'],
+  'the bills of both uses': ['treasurer'],
+  'a later dispute': ['treasurer'],
+  'a later budget': ['treasurer', ...owners],
+  'the lone buyer’s bill': ['treasurer'],
+  'the lone buyer’s saving': ['treasurer'],
+};
+
+/** Says which secrets a reader finds and must not, or may read and does not find. */
+function listSurprises(who: string, read: readonly [string, string][]): string[] {
+  return Object.entries(readersOf).flatMap(([secret, readers]) => {
+    const pattern = patternOf(markers[secret as keyof typeof markers]);
+    const finds = read.flatMap(([where, text]) => {
+      const at = text.search(pattern);
+      return at < 0 ? [] : `${who} finds ${secret} in ${where}: ${text.slice(Math.max(0, at - 150), at)}`;
+    });
+    if (!readers.includes(who)) return finds;
+    return finds.length > 0 ? [] : `${who} does not find ${secret}`;
+  });
+}
+
+test('No total shows a lone member’s amount to a rival, and no auditor reads past the end of the period', async () => {
+  const server = await serverForLongQuestions();
+  const { company, readers, assetId, roundId, buyerId } = await companyWithLoneBuyer(server);
+  const { book, clusterId } = company;
+  const readBooks = async (reader: Client) => {
+    const fields = 'until assets { rows { group } total { amount } } workingCapital { amount } netAssets { amount }';
+    return (await reader.ask(`{ consortium(id: "${book}") { books { ${fields} } } }`)).consortium.books;
+  };
+  const capital = { amount: '8000.00' };
+
+  await step('in any field, page or download', async () => {
+    const ids = {
+      enterpriseId: buyerId,
+      partyId: buyerId,
+      clusterId,
+      purchaseId: roundId,
+      id: assetId,
+      actionId: assetId,
+      assetId,
+    };
+    const times = {
+      start: '2025-12-31T21:00:00Z',
+      end: '2026-04-30T21:00:00Z',
+      asOf: '2026-04-10T10:00:00Z',
+      date: '2026-03-03',
+    };
+    const about = mapValues({ ...ids, ...times }, (value) => JSON.stringify(value));
+    const questions = await everyQuestion(server, readers.treasurer, [buyerId], about);
+    const answers = await answersTo(questions, Object.values(readers));
+    // Everybody also tries the addresses that only the treasurer has links to.
+    const paths = ['/village'];
+    const surprises: string[] = [];
+    for (const [who, reader] of Object.entries(readers)) {
+      const pages = await pagesFor(await signedIn(server, reader), paths);
+      if (reader === readers.treasurer) paths.push(...pages.map(([path]) => path));
+      surprises.push(...listSurprises(who, [...pages, ...(answers.get(reader) ?? [])]));
+    }
+    expect(surprises).toEqual([]);
+  });
+
+  await step('or by searching for the amount', async () => {
+    for (const secret of ['the bill of a later use', 'the lone buyer’s bill'] as const)
+      for (const [who, reader] of Object.entries(readers)) {
+        const { search } = await reader.ask(`{ search(text: "${markers[secret]}", first: 1) { totalCount } }`);
+        expect([who, secret, search.totalCount > 0]).toEqual([who, secret, readersOf[secret].includes(who)]);
+      }
+  });
+
+  await step('while everybody can still open the pages of the consortium and the machine', async () => {
+    for (const [who, reader] of Object.entries(readers)) {
+      const open = await signedIn(server, reader);
+      const paths = [`consortia/${book}`, `assets/${assetId}`, ...(who === 'auditor' ? [] : [`rounds/${roundId}`])];
+      for (const path of paths) expect([who, path, (await open(`/village/${path}`)).status]).toEqual([who, path, 200]);
+    }
+  });
+
+  await step('and the auditor gets the books and the bookings of the period', async () => {
+    expect(await readBooks(readers.auditor)).toMatchObject({
+      until: '2026-02-28T21:00:00.000Z',
+      assets: { total: capital },
+    });
+    const { sharedAsset } = await readers.auditor.ask(
+      `{ sharedAsset(id: "${assetId}") { bookings(first: 9) { nodes { start } } } }`,
+    );
+    expect(sharedAsset.bookings.nodes).toEqual([{ start: '2026-02-24T06:00:00.000Z' }]);
+  });
+
+  await step('and an owner gets the net assets, and all rows again once the bills are paid', async () => {
+    const owner = readers['rival with a share'];
+    expect(await readBooks(owner)).toEqual({
+      until: null,
+      assets: { rows: [], total: capital },
+      workingCapital: capital,
+      netAssets: capital,
+    });
+    await settleAll(company, '2026-04-10T10:00:00Z');
+    await caughtUp(server);
+    expect(await readBooks(owner)).toMatchObject({ assets: { rows: [{ group: 'BANK' }] }, workingCapital: null });
+  });
+});
