@@ -85,7 +85,7 @@ test('No total shows a lone member’s amount to a rival, and no auditor reads p
   await step('while everybody can still open the pages of the consortium and the machine', async () => {
     for (const [who, reader] of Object.entries(readers)) {
       const open = await signedIn(server, reader);
-      const paths = [`consortia/${book}`, `assets/${assetId}`, ...(who === 'auditor' ? [] : [`rounds/${roundId}`])];
+      const paths = [`consortia/${book}`, `equipment/${assetId}`, ...(who === 'auditor' ? [] : [`rounds/${roundId}`])];
       for (const path of paths) expect([who, path, (await open(`/village/${path}`)).status]).toEqual([who, path, 200]);
     }
   });

@@ -9,16 +9,21 @@ import {
   type Story,
   treasurer,
 } from '@jointly/domain/testing';
-import { days, later, orThrow, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import { orThrow, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { entriesOf, exported, verified } from '../testing/story-log';
 
 const enterpriseId = memberId(1);
 const evidence = { uri: 'file:mandate.pdf', sha256: 'a'.repeat(64) };
 
-/** The coordinator records a mandate for one day. */
+/** The coordinator records a mandate from a signed paper. */
 function appoint(story: Story, personId: PersonId) {
-  const end = later(story.world.now, days(1));
-  const { events } = story.does(AppointDelegate, { enterpriseId, personId, scopes: ['COMMIT'], end, evidence });
+  const { events } = story.does(AppointDelegate, {
+    enterpriseId,
+    personId,
+    scopes: ['COMMIT'],
+    evidence,
+    identity: identityOf(personId),
+  });
   return { enterpriseId, mandateId: events[0]?.data['mandateId'] as string };
 }
 
@@ -29,23 +34,27 @@ function confirm(story: Story, mandate: ReturnType<typeof appoint>, personId: Pe
 
 const begin = (): Story => new AssetStory().knows(treasurer).knows(secondTreasurer);
 
+/** The treasurer enters a payment of the member. It takes two approvals if the member is the treasurer's own firm. */
+const isOneApprovalEnough = (story: Story): boolean =>
+  story.pay(enterpriseId, 100).events.some(({ type }) => type === 'ItemPosted');
+
 describe('A treasurer who was appointed as a member’s delegate', () => {
   it.each([
     ['rejected', secondTreasurer],
     ['withdrawn', coordinator],
-  ])('enters its payments if the appointment was %s', (_how, actor) => {
+  ])('is impartial in its payments if the appointment was %s', (_how, actor) => {
     const story = begin();
     story.does(EndMandate, appoint(story, treasurer), actor);
-    expect(story.enter(enterpriseId, 100)).toMatchObject({ events: [{ type: 'ItemEntered' }] });
+    expect(isOneApprovalEnough(story)).toBe(true);
   });
 
-  it('enters its payments while the appointment waits, and never again once it is confirmed', () => {
+  it('is impartial in its payments while the appointment waits, and never again once it is confirmed', () => {
     const story = begin();
     const mandate = appoint(story, treasurer);
-    expect(story.enter(enterpriseId, 100).refusal).toBeUndefined();
+    expect(isOneApprovalEnough(story)).toBe(true);
     confirm(story, mandate, treasurer);
     story.does(EndMandate, mandate);
-    expect(story.enter(enterpriseId, 200).refusal?.code).toBe('OWN_PAYMENT');
+    expect(isOneApprovalEnough(story)).toBe(false);
   });
 });
 

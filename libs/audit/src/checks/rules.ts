@@ -29,6 +29,7 @@ import {
 import { hashFigure, Figures, findFormulaVersion, toHashedForm, type ShownFigure } from '../figures/figures';
 import { History } from '../history';
 import { fault, harmless, type Check, type Remark } from './check';
+import { withFormerInterests } from './former-interests';
 import { helpedConsortiumFormerly, wasAllowedFormerly } from './former-rules';
 import { invariants } from './invariants';
 import { lenderRecordRemarks } from './lender-records';
@@ -136,7 +137,9 @@ async function replayRights(event: RecordedEvent, history: History): Promise<Rem
   if (obstacle) return [fault(`nobody can check whether ${actor} was allowed to do this: ${obstacle}`)];
   const refusal = await replayRules(event, history);
   if (refusal === undefined || !isForLackOfRights(refusal)) return [];
-  if (wasAllowedFormerly(event, refusal, history) || (await lackedOnlyRoleOfHelper(event, history)))
+  const formerRefusal = await replayRules(event, withFormerInterests(history));
+  const stoodInFormerly = formerRefusal === undefined || !isForLackOfRights(formerRefusal);
+  if (stoodInFormerly || wasAllowedFormerly(event, refusal, history) || (await lackedOnlyRoleOfHelper(event, history)))
     return [harmless(`${actor} did what only earlier releases allowed: ${refusal.message}`)];
   // The right may have been taken away while the command was being decided.
   const outdatedRead = streamsRead.find(({ stream, revision }) => history.at(stream).revision > revision);
