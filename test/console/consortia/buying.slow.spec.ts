@@ -45,6 +45,7 @@ test('A consortium’s chair and treasurer run a bulk purchase that is paid from
     await chair.goto(`${home}/purchases`);
     await chair.getByRole('link', { name: 'New purchase for Export plc' }).click();
     expect(await textOf(chair)).toContain('In the books of Export plc');
+    await chair.getByRole('link', { name: 'Ask for offers' }).click();
     await send(chair, 'Create purchase', { ...goods, 'Total quantity': '300', 'Number of members': '2' });
     purchase = chair.url();
   });
@@ -114,6 +115,7 @@ test('A consortium’s chair and treasurer ask suppliers for sealed bids in the 
   await chair.goto(`${home}/consortia/${consortiumId}`);
   await chair.getByText('Start a joint action').click();
   await chair.getByRole('link', { name: 'New purchase' }).click();
+  await chair.getByRole('link', { name: 'Ask for offers' }).click();
   await send(chair, 'Create purchase', { ...goods, 'Total quantity': '200', 'Number of members': '2' });
   const purchase = chair.url();
   await send(chair, 'Invite members');

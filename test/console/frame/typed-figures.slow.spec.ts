@@ -15,7 +15,7 @@ describe('A typed number that can be read in two ways', () => {
 
   it('makes the page ask which is meant, and nothing is recorded until it is corrected', async () => {
     const fill = (name: string, value: string) => coordinator.locator(`[name="${name}"]`).fill(value);
-    await coordinator.goto(`${server.url}/village/purchases/new?language=fr`);
+    await coordinator.goto(`${server.url}/village/purchases/new?way=offers&language=fr`);
     await fill('title', 'Graines');
     await fill('item.name', 'Niger');
     await fill('item.unit', 'kg');

@@ -23,7 +23,7 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
 
   await step('is opened by a coordinator, and every member requests a quantity', async () => {
     const { coordinator } = staff;
-    await coordinator.goto(`${server.url}/village/purchases/new`);
+    await coordinator.goto(`${server.url}/village/purchases/new?way=offers`);
     await send(coordinator, 'Create purchase', {
       'Unit, such as': 'kg',
       Name: 'Oilseed for spring',

@@ -21,7 +21,7 @@ test('A bulk purchase that requires prepayment leaves members who have not paid 
   const at = (page: Page): Promise<unknown> => page.goto(`${server.url}${purchase}`);
 
   await step('is opened with the size of a bag, and half of the money asked for by a day', async () => {
-    await coordinator.goto(`${server.url}/village/purchases/new`);
+    await coordinator.goto(`${server.url}/village/purchases/new?way=offers`);
     const said = {
       Name: 'Feed in bags',
       Product: 'Feed',

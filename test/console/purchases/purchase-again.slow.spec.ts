@@ -56,7 +56,8 @@ test('A purchase bills members for what was handed out, and is then repeated wit
 
   await step('is opened again with its members, whose requests keep what they did not change', async () => {
     await coordinator.goto(purchase);
-    await choose(coordinator, 'Open again');
+    await choose(coordinator, 'Do this again');
+    await coordinator.getByRole('link', { name: 'Ask for offers' }).click();
     await send(coordinator, 'Open purchase', { Name: 'Oilseed for autumn' });
     await coordinator.getByRole('heading', { name: 'Oilseed for autumn' }).waitFor();
     const invited = coordinator.getByText('No answer yet (3)');

@@ -48,7 +48,7 @@ test('A coordinator and a treasurer run a whole purchase without any other offic
   };
 
   await step('ask all members, with and without a phone', async () => {
-    await coordinator.goto(`${server.url}/village/purchases/new`);
+    await coordinator.goto(`${server.url}/village/purchases/new?way=offers`);
     await send(coordinator, 'Create purchase', {
       'Unit, such as': 'kg',
       Name: 'Seed',

@@ -41,6 +41,8 @@ export function found(dice: Dice): SimulatedWorld {
   for (const person of [...officers, ...members.map(cast.delegateOf)])
     world.tell(personStream(testAssociation, person), cast.personRegistered(person));
   for (const [person, role] of furtherOfficers) story.grant(person, role);
+  // This treasurer can accept goods together with their invoice.
+  story.grant('person_treasurer3' as PersonId, 'INSPECTOR');
   for (const id of [buyerId, cast.municipality])
     world.tell(supplierStream(testAssociation, id), cast.supplierRegistered(id));
   const officersWithFirms = [coordinator, treasurer, verifier].slice(0, dice.pick([2, 3]));

@@ -74,6 +74,35 @@ const LoginInput: Fields = [
   { name: 'subject', type: 'String', isRequired: true },
 ];
 const MandateScope = ['BOOK', 'COMMIT', 'PLEDGE', 'VOTE'];
+const CostKind = ['DUTY', 'FEE', 'FREIGHT', 'GOODS', 'INSURANCE', 'OTHER'];
+const OfferChargeInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'kind', type: 'CostKind', isRequired: true, codes: CostKind },
+];
+const ItemInput: Fields = [
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'specification', type: 'String' },
+  { name: 'unit', type: 'String', isRequired: true },
+  { name: 'unitDecimals', type: 'Int', isRequired: true },
+];
+const QuantityInput: Fields = [
+  { name: 'unit', type: 'String', isRequired: true },
+  { name: 'value', type: 'Decimal', isRequired: true },
+];
+const UnitPriceInput: Fields = [
+  { name: 'amount', type: 'Decimal', isRequired: true },
+  { name: 'currency', type: 'String', isRequired: true },
+];
+const PaymentTime = ['BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS', 'ON_DELIVERY'];
+const PrepaymentTermsInput: Fields = [
+  { name: 'dueAt', type: 'DateTime', isRequired: true },
+  { name: 'share', type: 'Decimal', isRequired: true, isShare: true },
+  { name: 'waivedForGoodRecord', type: 'Boolean' },
+];
+const TierInput: Fields = [
+  { name: 'from', type: 'Decimal', isRequired: true },
+  { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+];
 const VoteChoice = ['ABSTAIN', 'AGAINST', 'FOR'];
 const ApprovalRule = ['NONE', 'REQUIRED'];
 const Weekday = ['FR', 'MO', 'SA', 'SU', 'TH', 'TU', 'WE'];
@@ -120,15 +149,6 @@ const AllocationTermsInput: Fields = [
   { name: 'OTHER', type: 'AllocationMethod', isRequired: true, codes: AllocationMethod },
 ];
 const BuyerOfRecord = ['ASSOCIATION_AS_AGENT', 'ASSOCIATION_AS_PRINCIPAL'];
-const QuantityInput: Fields = [
-  { name: 'unit', type: 'String', isRequired: true },
-  { name: 'value', type: 'Decimal', isRequired: true },
-];
-const PrepaymentTermsInput: Fields = [
-  { name: 'dueAt', type: 'DateTime', isRequired: true },
-  { name: 'share', type: 'Decimal', isRequired: true, isShare: true },
-  { name: 'waivedForGoodRecord', type: 'Boolean' },
-];
 const ShortageRule = ['PRO_RATA'];
 const SurplusRule = ['TO_ASSOCIATION'];
 const TermsInput: Fields = [
@@ -157,10 +177,6 @@ const SetUpAcquisitionInput: Fields = [
   { name: 'supplierId', type: 'ID' },
 ];
 const HireUnit = ['HOUR', 'METER'];
-const UnitPriceInput: Fields = [
-  { name: 'amount', type: 'Decimal', isRequired: true },
-  { name: 'currency', type: 'String', isRequired: true },
-];
 const SetUpHireRateInput: Fields = [
   { name: 'per', type: 'HireUnit', isRequired: true, codes: HireUnit },
   { name: 'quotedAt', type: 'DateTime', isRequired: true },
@@ -236,10 +252,6 @@ const DecisionInput: Fields = [
 const BaselineBasis = ['BENCHMARK', 'BUDGET', 'LAST_PAID', 'STANDALONE', 'WEIGHTED_AVG'];
 const MemberPriceInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
-  { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
-];
-const TierInput: Fields = [
-  { name: 'from', type: 'Decimal', isRequired: true },
   { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
 ];
 const HireBasis = ['HIRE_RATE', 'OWN_OWNERSHIP'];
@@ -336,6 +348,20 @@ const AuditScopeInput: Fields = [
 ];
 const PriceListMark = ['COMMA', 'DOT'];
 const PricePer = ['CASE', 'UNIT'];
+const InvoiceLineInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'description', type: 'String' },
+  { name: 'kind', type: 'CostKind', isRequired: true, codes: CostKind },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
+];
+const EnclosedInvoiceInput: Fields = [
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+  { name: 'invoicedAt', type: 'DateTime' },
+  { name: 'lines', type: 'InvoiceLineInput', isRequired: true, isList: true, fields: InvoiceLineInput },
+  { name: 'number', type: 'String', isRequired: true },
+  { name: 'total', type: 'MoneyInput', fields: MoneyInput },
+];
 const RejectionReason = ['DAMAGED', 'OTHER', 'QUALITY', 'SHORT_WEIGHT', 'WRONG_SPECIFICATION'];
 const SelectionMarkInput: Fields = [
   { name: 'criterion', type: 'String', isRequired: true },
@@ -345,12 +371,6 @@ const SelectionMarkInput: Fields = [
 const GradePriceInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
   { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
-];
-const ItemInput: Fields = [
-  { name: 'name', type: 'String', isRequired: true },
-  { name: 'specification', type: 'String' },
-  { name: 'unit', type: 'String', isRequired: true },
-  { name: 'unitDecimals', type: 'Int', isRequired: true },
 ];
 const DisputeReason = ['NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER', 'WRONG_FIGURE'];
 const DisputeSide = ['ASSOCIATION', 'MEMBER'];
@@ -419,7 +439,6 @@ const PricesAloneSourceInput: Fields = [
   { name: 'quotedAt', type: 'DateTime', isRequired: true },
 ];
 const FreightBasis = ['VALUE', 'WEIGHT'];
-const PaymentTime = ['BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS', 'ON_DELIVERY'];
 const SupplyTermsInput: Fields = [
   { name: 'ceiling', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'expiresAt', type: 'DateTime', isRequired: true },
@@ -451,13 +470,6 @@ const QuantityTakenInput: Fields = [
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
 ];
 const AssetCondition = ['DAMAGED', 'GOOD'];
-const CostKind = ['DUTY', 'FEE', 'FREIGHT', 'GOODS', 'INSURANCE', 'OTHER'];
-const InvoiceLineInput: Fields = [
-  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
-  { name: 'description', type: 'String' },
-  { name: 'kind', type: 'CostKind', isRequired: true, codes: CostKind },
-  { name: 'taxRate', type: 'Decimal', isShare: true },
-];
 const RecordedActionKind = ['CAMPAIGN', 'MACHINE', 'PURCHASE', 'SALE'];
 const RecordedRowInput: Fields = [
   { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
@@ -468,10 +480,6 @@ const RecordedRowInput: Fields = [
 ];
 const RecordSettlement = ['BILLED', 'OUTSIDE'];
 const MarkSubject = ['APPLICATION', 'LICENCE'];
-const OfferChargeInput: Fields = [
-  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
-  { name: 'kind', type: 'CostKind', isRequired: true, codes: CostKind },
-];
 const ExchangeRateInput: Fields = [
   { name: 'publishedAt', type: 'DateTime' },
   { name: 'rate', type: 'Decimal', isRequired: true },
@@ -698,6 +706,29 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'grantId', type: 'ID', isRequired: true },
     { name: 'partyId', type: 'ID' },
+  ] as Fields,
+  buyAtKnownPrice: [
+    { name: 'book', type: 'ID' },
+    { name: 'charges', type: 'OfferChargeInput', isList: true, fields: OfferChargeInput },
+    { name: 'clusterId', type: 'ID' },
+    { name: 'commitmentsCloseAt', type: 'DateTime', isRequired: true },
+    { name: 'comparedAt', type: 'DateTime' },
+    { name: 'comparisonEvidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
+    { name: 'maximumQuantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'maximumUnitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'minimumMembers', type: 'Int' },
+    { name: 'minimumQuantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'packSize', type: 'Decimal' },
+    { name: 'payment', type: 'PaymentTime', codes: PaymentTime },
+    { name: 'prepayment', type: 'PrepaymentTermsInput', fields: PrepaymentTermsInput },
+    { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'purchaseId', type: 'ID' },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+    { name: 'supplierMemberId', type: 'ID' },
+    { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
+    { name: 'title', type: 'String' },
   ] as Fields,
   callGuarantee: [
     { name: 'debt', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -1298,7 +1329,9 @@ export const forms = {
   inspectDelivery: [
     { name: 'accepted', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
     { name: 'deliveryId', type: 'ID', isRequired: true },
+    { name: 'invoice', type: 'EnclosedInvoiceInput', fields: EnclosedInvoiceInput },
     { name: 'isCorrection', type: 'Boolean' },
+    { name: 'isLast', type: 'Boolean' },
     { name: 'rejected', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
     { name: 'rejectionReason', type: 'RejectionReason', codes: RejectionReason },
     { name: 'remark', type: 'String' },

@@ -13,6 +13,7 @@ import { isCovered, isQuorate, votesOnce } from './statutes';
 import { anotherPerson, inOrder } from './steps';
 import { waivedByRecord } from './waivers';
 import { yearsInOrder } from './years';
+import { provesKnownPriceSaving } from './known-price';
 
 /**
  * Lists the rules that must always hold, each with the function that finds its violations. docs/auditing.md has the
@@ -31,6 +32,10 @@ export const invariants = (): readonly (readonly [rule: string, findFaults: Inva
   ['a member is spared paying ahead only as far as its own account allows', waivedByRecord()],
   ['a second person verifies, approves or confirms', anotherPerson()],
   ['the baseline is verified before the first offer, and the award approved before the first commitment', inOrder()],
+  [
+    'at a known price, the baseline comes with the offer, takes two people, and is hard only with its own recent paper',
+    provesKnownPriceSaving,
+  ],
   ['a round’s invoices follow from its baskets, and add up to what the supplier gets', billedAsOrdered()],
   ['only one enterprise has an asset at a time', bookings],
   ['what a meter counted is billed only once', billedOnce()],

@@ -175,7 +175,8 @@ const withoutRoles = (definition: AnyCommandDefinition): AnyCommandDefinition =>
  * it replaces (`WordTurnedDown`). Only the main event after these has the later command's own signed paper.
  */
 function mayPrecedeMainEvent({ type, metadata }: Pick<RecordedEvent, 'type' | 'metadata'>): boolean {
-  if (type !== 'WordTurnedDown') return false;
+  // At a known price, a member's first answer may begin with its invitation.
+  if (type !== 'WordTurnedDown' && type !== 'EnterpriseInvited') return false;
   const definition = commands.get(metadata.command ?? '');
   const acceptsSignedPaper = definition?.input.properties['evidence'] !== undefined;
   return acceptsSignedPaper;

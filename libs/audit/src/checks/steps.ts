@@ -120,8 +120,13 @@ function listEndedProposals(event: RecordedEvent): readonly string[] {
   return [approvals, lapsedIds].flat().filter((ending): ending is string => typeof ending === 'string');
 }
 
-/** Checks that the first step of each pair was taken before the second. */
-export const inOrder = (): Invariant =>
-  checkStepPairs(inThisOrder, (firstActor, _actor, firstType) =>
+/** Checks that the first step of each pair was taken before the second. A known price comes before its baseline. */
+export const inOrder = (): Invariant => {
+  const checkOrder = checkStepPairs(inThisOrder, (firstActor, _actor, firstType) =>
     firstActor === undefined ? `${firstType} did not come before it` : undefined,
   );
+  return (event, stateAfter) => {
+    const isKnownPrice = event.type === 'OfferRecorded' && 'knownPrice' in (stateAfter as object);
+    return isKnownPrice ? [] : checkOrder(event, stateAfter);
+  };
+};

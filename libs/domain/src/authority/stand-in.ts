@@ -118,7 +118,7 @@ export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
       const isUsuallyRefused = firstRefusal(step.policies, command, state, known) !== undefined;
       const delegateStandsIn = isUsuallyRefused && findStandIn(step, command, state, known) === 'DELEGATE';
       if (!delegateStandsIn) return decision;
-      const inputWithoutPersonalFields = omit(command.data, ['reason', 'opened']);
+      const inputWithoutPersonalFields = omit(command.data, ['reason', 'opened', 'invitedIds']);
       return { ...decision, lookups: { withoutThirdOfficer: 'DELEGATE', input: inputWithoutPersonalFields } };
     },
   };

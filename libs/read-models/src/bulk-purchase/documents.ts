@@ -11,6 +11,7 @@ import {
   inspectionFields,
   instantSchema,
   itemSchema,
+  knownPriceFields,
   nameSchema,
   lineTax,
   newInvoiceLineSchema,
@@ -117,6 +118,7 @@ const baseline = defineDocument(
     verifiedById: nullable(idSchema, 'The person who verified it.'),
     corrects: optional(idSchema, 'The verified baseline that it replaces, or will once it is verified.'),
     isAfterOffer: optional(Type.Boolean(), 'True if it was corrected when an offer was known already.'),
+    isWithOffer: optional(Type.Boolean(), 'True if it was stated together with a known price.'),
   },
 );
 
@@ -145,6 +147,11 @@ const award = defineDocument('Award', 'The award: the chosen offer, by whom, and
 const previous = defineDocument('PreviousPurchase', 'The earlier purchase that a purchase repeats.', {
   purchaseId: described(idSchema, 'The purchase, as `bulkPurchases` lists it.'),
   supplierId: nullable(idSchema, 'The supplier that was awarded it. Null if none was.'),
+});
+
+const knownPrice = defineDocument('KnownPrice', 'The bounds of a purchase whose price was known from the start.', {
+  ...knownPriceFields,
+  rejectionReason: memberTotal(nullable(sealedText), 'Why the latest version was rejected. Null if it was not.'),
 });
 
 const conflict = defineDocument('ConflictOfInterest', 'An officer’s personal interest in a supplier.', {
@@ -216,6 +223,7 @@ export const purchaseDetailsShape = defineDocument('BulkPurchase', 'A bulk purch
   terms: described(termsSchema, 'The current terms.'),
   fee: frozenFee,
   previous: nullable(previous, 'What it repeats. Null unless it was opened again.'),
+  knownPrice: optional(knownPrice, 'Null unless it was opened by `buyAtKnownPrice`.'),
   baselines: described(Type.Array(baseline), 'A baseline, against which savings are measured.'),
   offers: described(Type.Array(offer), 'Suppliers’ offers.'),
   award: nullable(award, 'The award. Null before there is one.'),

@@ -56,7 +56,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
 export const bulkPurchases = defineProjection({
   // The database file has this name. With another name, every server would fold all purchases again.
   name: 'action-board',
-  foldVersion: 14,
+  foldVersion: 15,
   categories: [bulkPurchase.category],
   aggregates: [bulkPurchase],
   tables,

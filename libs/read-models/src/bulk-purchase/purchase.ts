@@ -92,6 +92,7 @@ export const purchaseFolds = {
   },
   CostsAllocated: markInvoicesAllocated,
   ...changeFolds(updatePurchase)({
+    KnownPriceStated: ({ data }) => ({ knownPrice: { ...data, rejectionReason: null } }),
     TermsChanged: ({ data, occurredAt }, { terms, movedAt }) => {
       const isDeadlineMoved = data.keepsAnswers && data.terms.demandClosesAt !== terms.demandClosesAt;
       if (!isDeadlineMoved) return { terms: data.terms };
@@ -105,8 +106,8 @@ export const purchaseFolds = {
       };
     },
     BaselineDeclared: (event, { baselines }) => {
-      const { baselineId: id, ...declaration } = dataWithSealPlaces(event);
-      const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
+      const { baselineId: id, declaredBy = event.metadata.actor, ...declaration } = dataWithSealPlaces(event);
+      const status = { status: 'DECLARED', declaredById: declaredBy, verifiedById: null } as const;
       return { baselines: [...baselines, { id, ...declaration, ...status }] };
     },
     BaselineVerified: (event, { baselines }) => {
@@ -132,7 +133,11 @@ export const purchaseFolds = {
     }),
     AwardProposed: (event) => {
       const { approvalsNeeded: approvalsOutstanding, ...proposal } = dataWithSealPlaces(event);
-      const decisions = { proposedById: event.metadata.actor, approvedByIds: [], approvalsOutstanding };
+      const decisions = {
+        proposedById: event.data.proposedBy ?? event.metadata.actor,
+        approvedByIds: [],
+        approvalsOutstanding,
+      };
       return { award: { ...proposal, ...decisions } };
     },
     AwardApproved: (event, { award }) => ({
@@ -142,7 +147,10 @@ export const purchaseFolds = {
         approvalsOutstanding: event.data.approvalsOutstanding,
       },
     }),
-    AwardRejected: () => ({ award: null }),
+    AwardRejected: (event, { knownPrice }) => ({
+      award: null,
+      ...(knownPrice && { knownPrice: { ...knownPrice, rejectionReason: dataWithSealPlaces(event).reason } }),
+    }),
     // The supplier will not deliver, so its offer is no longer valid either.
     AwardWithdrawn: ({ data }, { offers }) => ({
       award: null,

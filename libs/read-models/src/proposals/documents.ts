@@ -71,7 +71,7 @@ export const proposalShape = defineDocument(
     ),
     comparisonEvidence: optional(
       evidence,
-      'For a recorded action: the paper with the price alone. It is withheld like `evidence`.',
+      'The paper with the price alone, if both prices are approved together. It is withheld like `evidence`.',
     ),
     evidence: nullable(
       evidence,

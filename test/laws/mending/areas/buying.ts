@@ -5,6 +5,7 @@ const toldToSuppliers = final('It only notes that suppliers were sent a message.
 
 export const buying: Area = {
   OpenBulkPurchase: by('CorrectEntry', 'ChangeTerms', 'MovePurchaseDates', 'CancelBulkPurchase'),
+  BuyAtKnownPrice: by('BuyAtKnownPrice', 'CancelBulkPurchase'),
   OpenBulkPurchaseAgain: by('CorrectEntry', 'ChangeTerms', 'MovePurchaseDates', 'CancelBulkPurchase'),
   ChangeTerms: sentAgain(),
   MovePurchaseDates: sentAgain(),

@@ -45,7 +45,8 @@ export const withVisibleTotals = <Action extends { readonly id: string }>(
 
 function hideRestricted(visibility: Visibility, shape: TSchema, value: unknown): unknown {
   if (Array.isArray(value)) return value.map((entry) => hideRestricted(visibility, shape.items as TSchema, entry));
-  if (typeof value !== 'object' || value === null) return value;
+  // A sealed text is an object too, but its shape has no fields.
+  if (typeof value !== 'object' || value === null || !shape.properties) return value;
   const whole = value as Readonly<Record<string, unknown>>;
   const visibleCopy = { ...whole };
   for (const [field, schema] of listGuardedFields(shape)) {

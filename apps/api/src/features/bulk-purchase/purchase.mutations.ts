@@ -1,5 +1,6 @@
 import {
   AwardDirectly,
+  BuyAtKnownPrice,
   DeclareBaseline,
   InspectDelivery,
   newBaselineId,
@@ -23,6 +24,7 @@ import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
 import { openAndInvite } from './open-again';
 import { unlessCounted } from '../recorded-action/repeats/refusing';
+import { withSupplyingMember } from './known-price';
 
 export const returns = [changedEntity(bulkPurchaseShape)];
 
@@ -35,6 +37,12 @@ const invoicePart: Part = { field: 'invoiceId', follows: ['purchaseId'] };
 /** The mutations that need options. The other commands of a purchase get theirs from `@RegisterCommands`. */
 export const purchaseMutations = [
   mutationInCluster(OpenBulkPurchase, { returns, creates: ['purchaseId', idOfStream] }),
+  mutationInCluster(BuyAtKnownPrice, {
+    returns,
+    creates: ['purchaseId', idOfStream],
+    omit: [],
+    normalize: withSupplyingMember,
+  }),
   mutation(OpenBulkPurchaseAgain, { returns, creates: ['purchaseId', idOfStream], handle: openAndInvite }),
 
   mutation(DeclareBaseline, { returns, creates: ['baselineId', newBaselineId] }),
@@ -43,7 +51,7 @@ export const purchaseMutations = [
   mutation(AwardDirectly, { returns, part: offerPart }),
 
   mutation(RecordDelivery, { returns, creates: ['deliveryId', newDeliveryId] }),
-  mutation(InspectDelivery, { returns, part: deliveryPart }),
+  mutation(InspectDelivery, { returns, part: deliveryPart, handle: unlessCounted(InspectDelivery) }),
   mutation(WithdrawInspection, { returns, part: deliveryPart }),
   mutation(RecordHandOut, { returns, creates: ['handOutId', newHandOutId] }),
 

@@ -5,7 +5,9 @@ import {
   areBidsSealed,
   bulkPurchase,
   bulkPurchaseStream,
-  getOrThrow,
+  commitmentCounts,
+  isOpenToAllMembers,
+  isWithinLargestQuantity,
   MakeCommitment,
   RegisterDemand,
   type BulkPurchasePhase,
@@ -14,7 +16,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
 import { flatMapAsync, union } from 'es-toolkit';
-import { idsOf, indexBy } from '@jointly/kernel';
+import { idsOf, indexBy, type EnterpriseId } from '@jointly/kernel';
 import { refusalNow } from '../../core/queries/refusal';
 import { stateLoader } from '../../core/queries/states';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
@@ -23,7 +25,15 @@ import { findNextSteps } from '../joint-actions/next-step';
 import { type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
 import { partsOfPurchase } from './purchase.fields';
 
-export const purchaseCommands: CommandTarget = { aggregate: bulkPurchase, id: 'purchaseId', parts: partsOfPurchase };
+export const purchaseCommands: CommandTarget = {
+  aggregate: bulkPurchase,
+  id: 'purchaseId',
+  parts: partsOfPurchase,
+  async wholeInputs(purchaseId, models) {
+    const { knownPrice } = await loadPurchase(purchaseId, models);
+    return { BuyAtKnownPrice: knownPrice ? [{ purchaseId }] : [] };
+  },
+};
 
 /** The names of the mutations that are due in each phase, the most urgent first. A step that is not due is `false`. */
 const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> = {
@@ -39,8 +49,15 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
     !areBidsSealed(tender) && 'recordOffer',
     baselines.isEmpty() && 'declareBaseline',
   ],
-  TENDERING: () => ['openBids', 'awardDirectly'],
-  COMMITTING: () => ['confirmPurchase', 'leaveOutUnpaid'],
+  // A known price is sent again if it was rejected, or was not approved in time.
+  TENDERING: ({ knownPrice }) => (knownPrice ? ['buyAtKnownPrice'] : ['openBids', 'awardDirectly']),
+  AWARDED: ({ knownPrice, offers }) => [
+    knownPrice !== undefined && offers.every(({ expired }) => expired) && 'buyAtKnownPrice',
+  ],
+  COMMITTING: (purchase) => {
+    const tooMuchRefusal = isWithinLargestQuantity(purchase);
+    return tooMuchRefusal ? ['buyAtKnownPrice'] : ['confirmPurchase', 'leaveOutUnpaid'];
+  },
   ORDERED: () => ['recordDelivery'],
   DELIVERING: ({ deliveries }) => {
     const awaitsInspection = deliveries.some(({ inspection }) => !inspection);
@@ -112,19 +129,31 @@ export const findMissingAnswers: FindTasks = async (search) => {
   const ids = idsOf(entries);
   return flatMapAsync(ownEnterprises, async (enterpriseId) => {
     const parts = indexBy(await models.bulkPurchases.memberParts(enterpriseId, ids), 'purchaseId');
-    const invitedTo = entries.filter(({ id }) => parts.has(id));
-    return flatMapAsync(invitedTo, async (action) => {
-      const answer = await findExpectedAnswer(action, getOrThrow(parts, action.id), search);
+    return flatMapAsync(entries, async (action) => {
+      const part = parts.get(action.id);
+      const answer = await (part ? findExpectedAnswer(action, part, search) : findUninvitedAnswer(action, search));
       const input = { purchaseId: action.id, enterpriseId };
       return answer ? [{ ...answer, input, subjectId: action.id, enterpriseId }] : [];
     });
   });
 };
 
+async function findUninvitedAnswer({ id, phase, commitmentsCloseAt }: ActionDocument, { models }: TaskSearch) {
+  const mayOrder = phase === 'COMMITTING' && isOpenToAllMembers(await loadPurchase(id, models));
+  return mayOrder ? { definition: MakeCommitment, dueAt: commitmentsCloseAt } : undefined;
+}
+
+/** Whether a known price was corrected to more than the member's maximum. */
+async function isOutpriced(id: string, member: EnterpriseId, { models }: TaskSearch): Promise<boolean> {
+  const purchase = await loadPurchase(id, models);
+  if (!purchase.knownPrice || purchase.offers.size === 1 || !purchase.commitments.has(member)) return false;
+  return !commitmentCounts(purchase, member, { banded: purchase.disclosure !== 'OPEN' });
+}
+
 /** The next answer that is expected of an invited member. */
 async function findExpectedAnswer(
   { id, phase, demandClosesAt, commitmentsCloseAt, answersCountFrom }: ActionDocument,
-  { response, demand, commitment }: ParticipantDocument,
+  { enterpriseId, response, demand, commitment }: ParticipantDocument,
   search: TaskSearch,
 ): Promise<Pick<PossibleTask, 'definition' | 'dueAt'> | undefined> {
   if (response === 'DECLINED') return undefined;
@@ -134,7 +163,8 @@ async function findExpectedAnswer(
     const hasValidDemand = demand && demand.termsVersion >= answersCountFrom;
     return hasValidDemand ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
   }
-  if (!commitment) return { definition: MakeCommitment, dueAt: commitmentsCloseAt };
+  if (!commitment || (await isOutpriced(id, enterpriseId as EnterpriseId, search)))
+    return { definition: MakeCommitment, dueAt: commitmentsCloseAt };
   const areCommitmentsOpen = search.models.clock.now() < commitmentsCloseAt;
   if (areCommitmentsOpen) return undefined;
   // Once commitments are closed, only a member whose price rose above its maximum may commit again.

@@ -53,7 +53,7 @@ const duesPreviewShape = defineDocument('DuesPreview', 'What a run of dues would
 });
 
 /** The present members of the association or, in a consortium's book, the holders of its shares. */
-async function findPayers(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
+export async function findPayers(book: string | null, models: ReadModels): Promise<DuesPayer[]> {
   const isAssociationsBook = book === null;
   const joinedAtByHolder = isAssociationsBook ? undefined : await models.consortia.holdersSince(book);
   const enterprises = joinedAtByHolder

@@ -28,6 +28,7 @@ import { withdrawalOf } from './own-steps.fields';
 import { proposalsById } from './proposal.fields';
 import { fieldsAcceptedBy, requiresReason } from './rights';
 import { sendUnlessCounted } from '../recorded-action/repeats/refusing';
+import { withInvitedMembers } from '../bulk-purchase/known-price';
 
 const decision = named(
   'Decision',
@@ -119,7 +120,7 @@ async function decideOnOne(
     const { repeated } = await context.rehearsed().send({ type }, input);
     if (!repeated) await requireNoHistory(context, proposal.subjectId);
   }
-  const outcome = await sendUnlessCounted(context, { type }, input);
+  const outcome = await sendUnlessCounted(context, { type }, await withInvitedMembers(type, input, context.ask));
   // A consortium's net assets limit what its meeting can pay out. The approved entry may have changed them, so they are
   // recorded again while a meeting still has something to decide.
   // `book` names the owner of the accounts that the entry belongs to.

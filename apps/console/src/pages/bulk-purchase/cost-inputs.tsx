@@ -14,7 +14,7 @@ export interface Cost {
 
 interface CostInputsProps {
   /** The list in the mutation's input. */
-  readonly list: 'charges' | 'lines';
+  readonly list: 'charges' | 'lines' | 'invoice.lines';
   /** The kinds that always have a field. */
   readonly kinds: readonly CostKind[];
   /** The costs to begin with. */

@@ -2,18 +2,24 @@
 import { defineForm } from '../../forms/define-form';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
-import { askAboutBaseline, askAboutOffer } from '../../parts/prices-alone/questions';
+import { askAboutBaseline, askAboutKnownPrice, askAboutOffer } from '../../parts/prices-alone/questions';
 import { requireShownQuantity } from './member/answer';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
-import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { citeEarlierPaper, citingEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutQuantities } from './planned-quantity';
 import { askAboutTotal } from './staff/invoices';
+import { askAboutEnclosedTotal, completeInvoice } from './known-price/accepting';
 
 export const bulkPurchaseForms = [
   defineForm('absorbExcessCost', { unguarded: 'confirmsShown' }),
   defineForm('answerBidder', { unguarded: 'addsEntry' }),
   defineForm('awardDirectly', { unguarded: 'confirmsShown' }),
+  defineForm('buyAtKnownPrice', {
+    unguarded: 'addsEntry',
+    checks: [citeEarlierPaper, citingEarlierPaper('comparisonEvidence')],
+    questions: [askAboutKnownPrice, askAboutSecondAction('BulkPurchase')],
+  }),
   defineForm('cancelBulkPurchase', { unguarded: 'takesStep' }),
   defineForm('changeTerms'),
   defineForm('closeDemand', { unguarded: 'takesStep' }),
@@ -28,7 +34,11 @@ export const bulkPurchaseForms = [
   defineForm('declineInvitation', { unguarded: 'statesChoice' }),
   defineForm('endConflictOfInterest', { unguarded: 'takesStep' }),
   defineForm('giveLeftoverGoods', { unguarded: 'confirmsShown' }),
-  defineForm('inspectDelivery', { unguarded: 'addsEntry', questions: [showCorrection] }),
+  defineForm('inspectDelivery', {
+    unguarded: 'addsEntry',
+    checks: [completeInvoice],
+    questions: [showCorrection, askAboutEnclosedTotal],
+  }),
   defineForm('inviteEnterprises', { unguarded: 'addsEntry', checks: [requireTicked('each.enterpriseIds.')] }),
   defineForm('inviteSuppliers', { unguarded: 'addsEntry', checks: [requireTicked('supplierIds')] }),
   defineForm('leaveOutUnpaid', { unguarded: 'confirmsShown' }),

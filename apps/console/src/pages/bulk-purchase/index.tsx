@@ -3,7 +3,7 @@ import { furtherCost } from './staff/further-cost';
 import { handOut } from './staff/hand-out';
 import { memberPurchase } from './member/member';
 import { onPaper } from './paper/on-paper';
-import { openAgain, openPurchase } from './open';
+import { openAgain, openPurchase, repeatPurchase } from './open';
 import { listToSign } from './paper/list-to-sign';
 import { staffPurchase } from './staff/staff';
 import { purchaseList } from './list';
@@ -16,6 +16,7 @@ import { correctOrder } from './mending/order';
 import { correctRequest } from './mending/request';
 import { editTerms } from './mending/terms';
 import { withdrawInspection, withdrawRecord } from './mending/withdraw';
+import { correctPrice } from './known-price/form';
 
 type Subpage = (visit: MemberVisit, id: string, recordId?: string) => Promise<PageContent | undefined>;
 
@@ -26,6 +27,8 @@ const subpages = new Map<string, Subpage>([
   ['cost', furtherCost],
   ['list', listToSign],
   ['again', openAgain],
+  ['repeat', repeatPurchase],
+  ['price', correctPrice],
   ['terms', editTerms],
   ['correct', correctRecord],
   ['order', correctOrder],

@@ -26,6 +26,11 @@ const document = graphql(`
             name
           }
         }
+        knownPrice {
+          maximumQuantity {
+            value
+          }
+        }
         demandClosesAt
         commitmentsCloseAt
       }

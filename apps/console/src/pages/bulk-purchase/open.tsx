@@ -1,33 +1,71 @@
+import type { ComponentChildren } from 'preact';
+import { readChoice, readParameter } from '../../address/parameters';
+import { withQuery } from '../../address/with-query';
 import { graphql } from '../../api/graphql';
-import { Form, Input } from '../../components';
+import { Card, Form, Input, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import type { MemberVisit } from '../../visit';
+import { isCoordinator, type MemberVisit } from '../../visit';
 import { TermsFields, presetTerms } from './terms-fields';
 import { loadClusters } from '../../parts/pickers/clusters';
 import { bookValue } from '../../parts/joint-actions/book';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
-import { formPage } from '../../parts/page-content';
+import { formPage, withHeader } from '../../parts/page-content';
+import { loadFiguresToRepeat } from './known-price/earlier';
+import { buildPriceForm } from './known-price/form';
 
-/** The page that opens a new bulk purchase. In `then`, the server replaces `{id}` with the new purchase's id. */
-export async function openPurchase(visit: MemberVisit): Promise<PageContent> {
+/** The page that opens a purchase: at a known price or, with `?way=offers`, by asking suppliers for offers. */
+export async function openPurchase(visit: MemberVisit): Promise<PageContent | undefined> {
+  const earlierId = readParameter(visit, 'from');
+  const wasSentForOffers = visit.form?.get('do') === 'openBulkPurchase';
+  const asksForOffers = readChoice(visit, 'way', ['offers']) || wasSentForOffers || !isCoordinator(visit);
+  if (asksForOffers) return withWays(visit, 'offers', await buildOffersForm(visit));
+  return earlierId ? repeatPurchase(visit, earlierId) : withWays(visit, 'price', await buildPriceForm(visit, {}));
+}
+
+/** The form for a known price, with the figures of an earlier purchase or record. */
+export async function repeatPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const earlier = isCoordinator(visit) && (await loadFiguresToRepeat(visit, id));
+  if (!earlier) return undefined;
+  const offersLink = id.startsWith('purchase_') ? visit.linkTo('purchases', id, 'again') : undefined;
+  return withWays(visit, 'price', await buildPriceForm(visit, earlier), offersLink);
+}
+
+function withWays(visit: MemberVisit, way: 'price' | 'offers', form: ComponentChildren, offersLink?: string) {
   const { t, linkTo } = visit;
-  return formPage(
+  const title = t('jointActions.start.purchases');
+  const href = linkTo('purchases', 'new');
+  const tabs = [
+    { href, label: t('purchase.known.title'), isCurrent: way === 'price' },
     {
-      back: [linkTo('purchases'), t('navigation.to.purchases')],
-      title: t('jointActions.start.purchases'),
-      note: t('purchase.open.help'),
+      href: offersLink ?? withQuery(href, { way: 'offers' }),
+      label: t('purchase.open.askForOffers'),
+      isCurrent: way === 'offers',
     },
+  ];
+  const note = t(way === 'price' ? 'purchase.known.help' : 'purchase.open.help');
+  return withHeader(
+    { back: [linkTo('purchases'), t('navigation.to.purchases')], title, note, isNarrow: true },
+    <>
+      {isCoordinator(visit) && <Tabs label={title} tabs={tabs} />}
+      {form}
+    </>,
+  );
+}
+
+/** In `then`, the server replaces `{id}` with the new purchase's id. */
+const buildOffersForm = async (visit: MemberVisit) => (
+  <Card>
     <Form
       mutation="openBulkPurchase"
       values={{ ...presetTerms, ...bookValue(visit) }}
-      submit={t('purchase.open.submit')}
-      then={linkTo('purchases', '{id}')}
+      submit={visit.t('purchase.open.submit')}
+      then={visit.linkTo('purchases', '{id}')}
     >
       <ItemFields clusters={await loadClusters(visit)} />
       <TermsFields />
-    </Form>,
-  );
-}
+    </Form>
+  </Card>
+);
 
 const previousDocument = graphql(`
   query PurchaseToRepeat($id: ID!) {

@@ -17,7 +17,11 @@ interface PlannedQuantityProps {
   /** What stands before `quantity.value` in the name of the field. */
   readonly row?: string;
   readonly label: string;
-  readonly purchase: { readonly phase: string; readonly threshold: { readonly quantity: Quantity } };
+  readonly purchase: {
+    readonly phase: string;
+    readonly knownPrice?: { readonly maximumQuantity: { readonly value: string } } | null;
+    readonly threshold: { readonly quantity: Quantity };
+  };
   readonly member: { readonly demand: Answer; readonly commitment: Answer } | null;
 }
 
@@ -25,9 +29,14 @@ interface PlannedQuantityProps {
 const usualMultiple = 2;
 
 /** The hidden fields with which a member's quantity is checked. An order is also compared with the member's request. */
-export function PlannedQuantity({ row = '', label, purchase: { phase, threshold }, member }: PlannedQuantityProps) {
+export function PlannedQuantity({
+  row = '',
+  label,
+  purchase: { phase, threshold, knownPrice },
+  member,
+}: PlannedQuantityProps) {
   const { format } = useVisit();
-  const usualMaximum = usualMultiple * Number(threshold.quantity.value);
+  const usualMaximum = Number(knownPrice?.maximumQuantity.value ?? usualMultiple * Number(threshold.quantity.value));
   const requestedQuantity = Number(member?.demand?.quantity.value ?? 0);
   const orderedQuantity = Number(member?.commitment?.quantity.value ?? 0);
   const hiddenFields = {

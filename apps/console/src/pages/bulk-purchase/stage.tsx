@@ -25,6 +25,7 @@ export type Phase = keyof typeof stageByPhase;
 
 interface Staged {
   readonly phase: Phase;
+  readonly knownPrice?: object | null;
   readonly demandClosesAt: string;
   readonly commitmentsCloseAt: string;
 }
@@ -36,12 +37,17 @@ function getDeadline({ phase, demandClosesAt, commitmentsCloseAt }: Staged): str
   return undefined;
 }
 
-/** The stages of a purchase, and its current one. */
-export const purchaseProgress = (purchase: Staged, { t }: Visit): StageProgress => ({
-  stages: Object.values(t.labels('purchase.stages', ['demand', 'offers', 'order', 'delivery', 'payment'])),
-  current: stageByPhase[purchase.phase],
-  dueAt: getDeadline(purchase),
-});
+/** The stages of a purchase, and its current one. At a known price, an approval replaces requests and offers. */
+export function purchaseProgress(purchase: Staged, { t }: Visit): StageProgress {
+  const { knownPrice, phase } = purchase;
+  const firstStages = knownPrice ? (['approval'] as const) : (['demand', 'offers'] as const);
+  const stage = stageByPhase[phase];
+  return {
+    stages: Object.values(t.labels('purchase.stages', [...firstStages, 'order', 'delivery', 'payment'])),
+    current: knownPrice && stage > 0 ? stage - 1 : stage,
+    dueAt: getDeadline(purchase),
+  };
+}
 
 /** The stages, with the deadline of the current one. */
 export function PurchaseStages({ of }: { readonly of: Staged }) {

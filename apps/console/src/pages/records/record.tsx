@@ -7,7 +7,7 @@ import { mayRecord, nameParty } from '../../parts/records/listed';
 import { RecordApprovalCard } from '../../parts/records/request';
 import { PaymentStep, Waiting } from '../../parts/tasks/due';
 import { joinWithDots } from '../../texts/join';
-import { isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { isCoordinator, isStaff, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { Bills, loadBills } from './bills';
 import { getCountedSaving, partColumns } from './figures';
 import { loadCorrected } from './form/correction';
@@ -16,6 +16,7 @@ import { OwnPart } from './own-part';
 import { recordDocument, type Part, type RecordProps, type ShownRecord } from './query';
 import { Ending, Saving, WaitingRequest } from './standing';
 import { EarlierVersions, Statement } from './versions';
+import { withQuery } from '../../address/with-query';
 
 export async function recordPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
@@ -102,6 +103,12 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
         menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
         empty={false}
       />
+      {record.kind === 'PURCHASE' && isCoordinator(visit) && (
+        <MenuLink
+          href={withQuery(visit.linkTo('purchases', 'new'), { from: record.id })}
+          label={visit.t('purchase.known.again')}
+        />
+      )}
       {mayRecord(visit) && <CorrectOrWithdraw record={record} />}
     </>
   );

@@ -1,7 +1,7 @@
 // The card of one proposal: a question that names what is at stake, all changes, and what follows from an approval.
 import { difference, isEqual } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
-import { Approval, Checks, Notice } from '../../components';
+import { Approval, Checks, Notice, PaperLink } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
@@ -15,7 +15,7 @@ import type { ApprovalRequest } from './queue';
  * fields whose values appear in it. The first title is used whose fields all have a value in the proposal.
  */
 const titlesByQuestion: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
-  AWARD: { offer: ['supplierId'], buyer: ['buyerId'] },
+  AWARD: { knownPrice: ['supplierId', 'maximumQuantity'], offer: ['supplierId'], buyer: ['buyerId'] },
   BATCH_REVERSAL: { lineCorrection: ['changedBy'], runCorrection: ['correctedRun'], withdrawal: [] },
   BOOKING: { booking: ['enterpriseId'] },
   BUDGET: { budget: ['total'] },
@@ -99,6 +99,7 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   const { kind, amount, changes, obstacle, warnings = [] } = proposal;
   const { title, stated } = buildTitle(visit, proposal);
   const invoiceNumber = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
+  const pricePaper = proposal.comparisonEvidence?.path;
   const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
   const shownChanges = changes && difference(changes, unchangedTerms);
@@ -109,7 +110,12 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
       proposal={proposal}
       title={title}
       {...shown}
-      aside={aside}
+      aside={
+        <>
+          {pricePaper && <PaperLink href={pricePaper}>{t('recorded.page.pricePaper')}</PaperLink>}
+          {aside}
+        </>
+      }
       pricesOf={setsPrices ? getAction(proposal)?.id : undefined}
       isImpossible={Boolean(obstacle)}
       isDoubtful={warnings.length > 0 || Boolean(doubt) || isDearer(changes ?? [])}

@@ -15,6 +15,7 @@ type Entry = ResultOf<typeof proposalTaskFields> & {
 /** The path of each mutation's form below the page of its joint action. An empty path means that page itself. */
 const formsOfActions: Readonly<Record<string, readonly string[]>> = {
   awardDirectly: [],
+  buyAtKnownPrice: ['price'],
   declareBaseline: [],
   inviteSuppliers: [],
   recordInvoice: [],

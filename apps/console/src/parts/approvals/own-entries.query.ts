@@ -70,7 +70,13 @@ function toFormValue({ type, text, at, money, unitPrice, quantity, subject }: En
 }
 
 /** The lists whose rows people type freely. The rows of other forms are fixed, and may come in another order. */
-const freeLists = ['declareBaseline.schedule', 'recordOffer.tiers', 'proposeCampaignBudget.lines'];
+const freeLists = [
+  'buyAtKnownPrice.tiers',
+  'buyAtKnownPrice.charges',
+  'declareBaseline.schedule',
+  'recordOffer.tiers',
+  'proposeCampaignBudget.lines',
+];
 
 /** Returns the values of a proposal by the names of the form's fields, such as "amount" or "lines.0.name". */
 function collectFormValues(mutation: string, changes: NonNullable<EnteredProposal['changes']>) {

@@ -56,6 +56,9 @@ export const proposalFields = graphql(
       evidence {
         path
       }
+      comparisonEvidence {
+        path
+      }
       obstacle {
         code
         message

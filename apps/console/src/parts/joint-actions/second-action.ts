@@ -51,9 +51,9 @@ export function isNearlySame(title: string, otherTitle: string): boolean {
 export const askAboutSecondAction =
   (type: string): Ask =>
   async (form, { query }) => {
+    if (form.has('isCorrection')) return [];
+    const field = readText(form, 'title') ? 'title' : 'item.name';
     const { jointActions } = await query(document, { type });
-    const similarAction = jointActions?.nodes.find(({ title }) => isNearlySame(title, readText(form, 'title')));
-    return similarAction
-      ? [question('REPEATED_ACTION', similarAction.id, { title: similarAction.title }, 'title')]
-      : [];
+    const similarAction = jointActions?.nodes.find(({ title }) => isNearlySame(title, readText(form, field)));
+    return similarAction ? [question('REPEATED_ACTION', similarAction.id, { title: similarAction.title }, field)] : [];
   };

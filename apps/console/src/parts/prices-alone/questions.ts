@@ -96,3 +96,9 @@ export const askAboutApprovedPrices: Ask = async (form, visit) => {
   const id = readText(form, 'pricesOf');
   return id ? askAboutGaps(visit, await loadPrices(visit, id)) : [];
 };
+
+export const askAboutKnownPrice: Ask = (form, visit) => {
+  const alone = [readPrice(form, visit, 'priceAlone')];
+  const together = [readPrice(form, visit, 'tiers.0.unitPrice')];
+  return askAboutGaps(visit, [{ name: readText(form, 'item.name'), alone, together }]);
+};

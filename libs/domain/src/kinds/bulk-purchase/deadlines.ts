@@ -4,12 +4,12 @@
 import { daysAfter, type Deadline, type EnterpriseId } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { progressDeadline, progressDeadlines, progressPublished } from '../../parts/progress';
-import { purchaseFailedEvent } from './commands/confirmation';
+import { isWithinLargestQuantity, purchaseFailedEvent } from './commands/confirmation';
 import { demandClosedEvent } from './commands/pooling/demand';
 import type { BulkPurchaseEvent } from './events';
 import { settlementEvents } from './rules/closing';
 import { calculatePurchaseOutlook } from './rules/outlook';
-import { expectedPool } from './rules/pool';
+import { awardedOffer, expectedPool } from './rules/pool';
 import { restDueDates, prepaymentReturnEvents } from './rules/prepayment';
 import type { BulkPurchaseState, Purchase } from './state/purchase';
 
@@ -43,8 +43,11 @@ function deadlinesBeforeOrder(state: Purchase): Deadline[] {
 }
 
 /** First commitments close. If the purchase can go ahead, some days follow in which it must be confirmed. */
-function commitmentDeadlines({ thresholdMet, terms }: Purchase): Deadline[] {
-  const areCommitmentsOpen = thresholdMet === undefined;
+function commitmentDeadlines(purchase: Purchase): Deadline[] {
+  const { thresholdMet, terms, knownPrice } = purchase;
+  // A known price that nobody has approved in time can still be sent again with a later deadline.
+  const isPriceWaiting = knownPrice && !awardedOffer(purchase);
+  const areCommitmentsOpen = thresholdMet === undefined && !isPriceWaiting;
   if (areCommitmentsOpen) return [{ name: commitmentDeadline, due: terms.commitmentsCloseAt }];
   return [{ name: confirmationDeadline, due: daysAfter(terms.commitmentsCloseAt, terms.confirmationDays) }];
 }
@@ -81,7 +84,9 @@ export function passPurchaseDeadline(state: BulkPurchaseState, { name, due }: De
 
 /** Builds the events of the deadline for commitments. A purchase that can't go ahead fails at the same time. */
 function closeCommitments(purchase: Purchase): readonly BulkPurchaseEvent[] {
-  const { failure } = calculatePurchaseOutlook(purchase);
+  // If members have ordered too much, officers can still raise the largest quantity or correct orders.
+  const tooMuchRefusal = isWithinLargestQuantity(purchase);
+  const failure = tooMuchRefusal ? undefined : calculatePurchaseOutlook(purchase).failure;
   const thresholdMet = failure === undefined;
   const closedEvent = { type: 'CommitmentsClosed' as const, data: { purchaseId: purchase.purchaseId, thresholdMet } };
   return thresholdMet ? [closedEvent] : [closedEvent, purchaseFailedEvent(purchase, failure)];

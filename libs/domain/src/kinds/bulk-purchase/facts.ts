@@ -26,12 +26,9 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   DemandRevised: (before, event) => [intendedFact(before, event)],
   DemandWithdrawn: (before, event) => [intendedFact(before, event)],
   BaselineVerified: (before, event) => {
-    const { baselineId: baseline, basis, corrects } = event.data;
+    const { baselineId: baseline, basis } = event.data;
     const lockedFact = purchaseFact(before, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] });
-    return [
-      lockedFact,
-      ...(corrects === undefined ? [] : restatedSavingFacts(before, withVerifiedBaseline(before, event))),
-    ];
+    return [lockedFact, ...restatedSavingFacts(before, withVerifiedBaseline(before, event))];
   },
   CommitmentMade: committedFacts,
   CommitmentWithdrawn: endedCommitmentFacts,
@@ -59,6 +56,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   BulkPurchaseCancelled: calledOffFacts,
   ...withoutFacts(
     'BulkPurchaseOpened',
+    'KnownPriceStated',
     'TermsChanged',
     'PurchaseDatesMoved',
     'ClusterCorrected',
@@ -230,10 +228,11 @@ const areGoodsBilled = ({ invoices }: Purchase): boolean =>
 
 /** Restates all savings after a baseline was corrected. If it has no price for a member, that saving becomes zero. */
 function restatedSavingFacts(before: Purchase, after: Purchase): NewFact[] {
+  const hasLostBasis = before.baselines.some((old) => !after.baselines.some(({ basis }) => basis === old.basis));
   return [...after.commitments.filter(({ released }) => !released)].flatMap(([enterprise, commitment]) => {
     const hasLostPrice = commitment.baselines.length < getOrThrow(before.commitments, enterprise).baselines.length;
     return listSavingStages(after, enterprise).flatMap(({ stage, quantity, cost }) => [
-      ...(hasLostPrice ? zeroSavingFacts(before, enterprise, stage) : []),
+      ...(hasLostPrice || hasLostBasis ? zeroSavingFacts(before, enterprise, stage) : []),
       ...withoutTax(savingFacts(after, stage, enterprise, quantity, cost), memberCostOf(after, enterprise).supplierTax),
     ]);
   });

@@ -20,6 +20,7 @@ import { moveEffects, type Move } from './rules/moved-order';
 import { awardedOffer } from './rules/pool';
 import { withApproved } from './rules/waiting-invoices';
 import { type Correcting } from './rules/purchase';
+import { changesOfCorrectedPrice, describeKnownPrice } from './known-price/changes';
 
 type InvoiceData = Pick<
   RecordedBulkPurchaseEvent<'InvoiceApproved'>['data'],
@@ -149,14 +150,17 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       reject: 'RejectPaperBid',
       data: { purchaseId, offerId: id },
     }),
-    BaselineDeclared: ({ purchaseId, baselineId: id }) => ({
-      id,
-      kind: 'BASELINE',
-      purchaseId,
-      approve: 'VerifyBaseline',
-      reject: 'RejectBaseline',
-      data: { purchaseId, baselineId: id },
-    }),
+    BaselineDeclared: ({ purchaseId, baselineId: id, isWithOffer }) =>
+      isWithOffer
+        ? undefined
+        : {
+            id,
+            kind: 'BASELINE',
+            purchaseId,
+            approve: 'VerifyBaseline',
+            reject: 'RejectBaseline',
+            data: { purchaseId, baselineId: id },
+          },
     HandOutRecorded: ({ purchaseId, handOutId }) => ({
       id: handOutProposalId({ purchaseId }),
       kind: 'HAND_OUT',
@@ -173,7 +177,8 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   },
   changes: {
     AwardProposed: {
-      effects: ({ offerId }, { offers }) => offerTerms(offers.get(offerId)),
+      leftOut: ['comparisonEvidence'],
+      effects: ({ offerId }, purchase) => describeKnownPrice(purchase) ?? offerTerms(purchase.offers.get(offerId)),
     },
     // The links to bid go to these contacts.
     SuppliersInvited: {
@@ -181,7 +186,11 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...presentContacts(id) })) }),
     },
     PaperBidEntered: { leftOut: ['termsVersion', 'paper', 'corrects'], before: correctedOffer },
-    BaselineDeclared: { leftOut: ['corrects'], effects: describeReach, before: correctedPrices },
+    BaselineDeclared: {
+      leftOut: ['corrects', 'isWithOffer', 'declaredBy'],
+      effects: describeReach,
+      before: correctedPrices,
+    },
     HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
     InvoiceRecorded: { leftOut: ['corrects'], effects: invoiceEffects, before: correctedFigures },
     InvoiceQuestioned: {
@@ -193,6 +202,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     },
   },
   changesOfPapers: {
+    BuyAtKnownPrice: changesOfCorrectedPrice,
     MakeCommitment: { before: presentCommitment },
     WithdrawFromPurchase: { before: presentCommitment },
     ChangeTerms: { before: (_, { terms }) => ({ terms }) },

@@ -84,6 +84,17 @@ export const purchaseRefusals = {
     'Members are committed under these terms, so the terms can’t change. Award another offer, or call the purchase off and open a new one.',
   NOT_AWARDED: ['No award is approved, and none waits for a decision. Wait until an award is proposed.', 'WAIT'],
 
+  PRICE_IS_KNOWN: 'This purchase has a known price. Correct the purchase as a whole, and have it approved.',
+  GOODS_ARE_FIXED:
+    'Members were invited, so the goods, their packages and the prepayment can’t change. Call the purchase off, and open another.',
+  LARGEST_BELOW_SMALLEST: ['The smallest possible order is {least}. Allow at least that much.', 'maximumQuantity'],
+  MAXIMUM_BELOW_PRICE: [
+    'The smallest order costs {price} per unit with all charges. Raise the maximum price or the smallest quantity.',
+    'maximumUnitPrice',
+  ],
+  ABOVE_LARGEST_QUANTITY:
+    'At most {most} can be bought in this purchase. Order less, or ask a coordinator to raise the largest quantity.',
+
   NOT_COMMITTED: ['The enterprise has no commitment in this purchase.', 'enterpriseId', 'REFRESH'],
   COMMITMENTS_CLOSED: 'Commitments are closed. Nobody can join, commit or withdraw any more.',
   COMMITMENTS_STILL_OPEN: 'Commitments are still open. Record a new commitment, which replaces this one.',

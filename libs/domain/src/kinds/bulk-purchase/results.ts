@@ -22,9 +22,8 @@ import { memberCostOf } from './state/evolve/settlement';
 import type { Purchase } from './state/purchase';
 
 export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
-  // After a baseline is corrected, every bill is compared again.
-  BaselineVerified: (_before, { data, occurredAt }, purchase) => {
-    if (data.corrects === undefined) return [];
+  // After a baseline is corrected or added, every bill is compared again.
+  BaselineVerified: (_before, { occurredAt }, purchase) => {
     const billedMembers = [...purchase.memberCosts.keys()];
     return billedMembers.map((member) => compareBill(purchase, member, billedQuantity(purchase, member), occurredAt));
   },

@@ -28,6 +28,8 @@ export function observePapers(event: Recorded, tables: Tables): void {
   const purpose = usesByEvent[event.type];
   const { evidence, number = '', supplierId, buyerId } = event.data as Fields;
   if (!purpose || !evidence) return;
+  // An estimate that was stated with a known price may cite the offer, and claims no proof.
+  if (event.data['isWithOffer'] && event.data['basis'] === 'BENCHMARK') return;
   const { id } = parseStreamId(event.stream);
   // This names what the paper proves. An offer is named by its sender, since one price list serves many purchases.
   const subject = { BILL: `${id} ${number}`, OFFER: supplierId ?? buyerId ?? '', BASELINE: id }[purpose];

@@ -41,6 +41,8 @@ export function observePurchase(event: PurchaseEvent, tables: Tables, { after }:
 function findChange(event: PurchaseEvent, purchase: Purchase, state: PurchaseState, tables: Tables) {
   const step = toStep(event);
   switch (event.type) {
+    case 'KnownPriceStated':
+      return { goods: event.data.item.name, unit: event.data.item.unit };
     case 'BaselineDeclared':
       return { baselines: [...purchase.baselines, ...toBaseline(event, step)] };
     case 'BaselineVerified':

@@ -17,11 +17,13 @@ import { asRecord } from './as-record';
 import { anyCase, carrierId, type Case, type Way } from './cases';
 import { longWay } from './long-way';
 import { shortMachine } from './short-machine';
+import { shortPurchase } from './short-purchase';
 
 /** Each of these is compared with the long way, for the kinds that it has. */
 const otherWays: Readonly<Record<string, Partial<Way>>> = {
   'with a machine that is set up at once': shortMachine,
   'as a billed record': asRecord,
+  'at a known price': shortPurchase,
 };
 
 export const anyWay: Law = {

@@ -11,6 +11,7 @@ import { defineQuery, type QueryDefinition, type WaitsFor } from '../../../core/
 import { loadRound } from '../../order-round/reading';
 import { recordedUseRefusal, repeatedUseRefusal } from './machine-uses';
 import { loadPartyNames } from './parties';
+import { loadPurchase } from '../../../core/queries/states';
 
 type InvoiceTerms = Omit<TradeTerms, 'minor' | 'happenedAt'>;
 
@@ -77,6 +78,16 @@ async function recordedInvoiceRefusal({ number: reference, supplierId: sender, r
   return invoices.some(({ rows, status }) => rows && status === 'COUNTED') ? refusal('INVOICE_RECORDED') : undefined;
 }
 
+async function enclosedInvoiceRefusal(input: { purchaseId: string; invoice?: Invoice }, models: ReadModels) {
+  const purchase = await loadPurchase(input.purchaseId, models);
+  if (!input.invoice || purchase.status === 'ABSENT' || !purchase.confirmation) return undefined;
+  const found = await recordedInvoiceRefusal(
+    { ...input.invoice, supplierId: purchase.confirmation.supplierId },
+    models,
+  );
+  return found && { ...found, field: 'invoice.number' };
+}
+
 type Check = QueryDefinition<{ readonly input: JsonObject; readonly isApproval: boolean }, Refusal | undefined>;
 
 const defineCheck = (
@@ -92,6 +103,7 @@ const defineCheck = (
 const checksByCommand: Readonly<Record<string, Check>> = {
   RecordJointAction: defineCheck(modelsOfRepeats, countedRecordRefusal),
   RecordInvoice: defineCheck([trades, directory], recordedInvoiceRefusal),
+  InspectDelivery: defineCheck([trades, directory], enclosedInvoiceRefusal),
   RecordRoundInvoice: defineCheck([trades, directory, orderRounds], recordedInvoiceRefusal),
   RecordPastUse: defineCheck(modelsOfRepeats, recordedUseRefusal),
 };

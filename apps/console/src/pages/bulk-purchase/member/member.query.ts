@@ -22,6 +22,11 @@ export const memberDocument = graphql(
         termsVersion
         answersCountFrom
         currency
+        knownPrice {
+          maximumQuantity {
+            value
+          }
+        }
         demandClosesAt
         commitmentsCloseAt
         deliveryAt

@@ -39,7 +39,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
     {
       back: [visit.linkTo('purchases'), visit.t('navigation.to.purchases')],
       title: purchase.title,
-      note: purchase.item.name,
+      note: purchase.item.name !== purchase.title && purchase.item.name,
       isNarrow: true,
     },
     <>

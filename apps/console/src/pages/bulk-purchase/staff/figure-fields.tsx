@@ -13,14 +13,14 @@ import type { Baseline, Delivery, Offer, OfPurchase, StaffData } from './data';
 
 /** The fields of a baseline, which is the price list against which members' savings are measured. */
 export function BaselineFields({
-  purchase: { currency, item },
+  purchase: { currency, item, knownPrice },
   baseline,
 }: OfPurchase & { readonly baseline?: Baseline }) {
   const { t, format } = useVisit();
   return (
     <>
-      {/* By default, what a member would pay if it bought alone. */}
-      <Hidden values={{ basis: baseline?.basis ?? 'STANDALONE' }} />
+      {/* By default, what a member would pay if it bought alone. At a known price, the paper decides. */}
+      <Hidden values={{ basis: baseline && !knownPrice ? baseline.basis : 'STANDALONE' }} />
       <small>{t('common.enterWithoutTax')}</small>
       <Prices name="schedule" rows={3} currency={currency} unit={item.unit} tiers={baseline?.schedule} />
       <Input name="source" label={t('purchase.fields.priceSource')} value={baseline?.source} />
@@ -65,7 +65,7 @@ export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & 
 }
 
 /** Returns how much of the order has not arrived yet. The delivery that is being corrected does not count. */
-function calculateMissingQuantity(
+export function calculateMissingQuantity(
   { confirmation, deliveries }: OfPurchase['purchase'],
   correctedDelivery?: Delivery,
 ): Decimal {

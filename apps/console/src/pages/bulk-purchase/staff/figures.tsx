@@ -16,10 +16,10 @@ import { ActionSavings, type ActionSaving } from '../../../parts/results/action-
  */
 export function BeforeOrder({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
-  const { threshold, committed, demanded, item, phase, participants } = purchase;
+  const { threshold, committed, demanded, item, phase, participants, knownPrice } = purchase;
   const isOrdering = phase === 'COMMITTING';
   const totals = isOrdering ? committed : demanded;
-  if (!totals || phase === 'DRAFT' || isOver(phase)) return null;
+  if (!totals || phase === 'DRAFT' || isOver(phase) || (knownPrice && !isOrdering)) return null;
   const formatQuantity = (value: Decimal.Value) =>
     format.quantity({ value: new Decimal(value).toFixed(), unit: item.unit });
   const value = Number(totals.quantity.value);
@@ -42,7 +42,10 @@ export function BeforeOrder({ purchase }: OfPurchase) {
       >
         <Meter value={value} of={Math.max(value, minimum)} tone="gold" />
       </Stat>
-      {isOrdering && (
+      {knownPrice && (
+        <Stat label={t('change.field.maximumQuantity')} value={format.quantity(knownPrice.maximumQuantity)} />
+      )}
+      {isOrdering && !knownPrice && (
         <Stat label={t('purchase.figures.notOrderedYet')} value={formatQuantity(sumUnorderedRequests(purchase))} />
       )}
       <Stat

@@ -38,7 +38,7 @@ export function Offers({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { currency, item, phase } = purchase;
-  const hasOffersToCompare = comparesOffers(phase) && purchase.offers.length > 0;
+  const hasOffersToCompare = !purchase.knownPrice && comparesOffers(phase) && purchase.offers.length > 0;
   // `offerComparison` is null for viewers who may not see the total that members have requested.
   const comparison = hasOffersToCompare ? purchase.offerComparison : null;
   const offerRows = buildOfferRows(visit, purchase, comparison);
@@ -167,11 +167,11 @@ function buildBaselineRows(
 ): Row[] {
   const name = t('purchase.offers.alone');
   const rows = purchase.baselines.map((baseline): Row => {
-    const { id, schedule, source, status, isAfterOffer } = baseline;
+    const { id, schedule, source, status, isAfterOffer, isWithOffer, basis } = baseline;
     const tone = status === 'VERIFIED' ? undefined : 'wait';
     return {
       name,
-      note: source,
+      note: isWithOffer ? t('purchase.known.statedWithOffer', { basis }) : source,
       tiers: schedule,
       badge: { text: t(`purchase.offers.baseline.${status}`), tone },
       isAfterOffer,

@@ -11,6 +11,7 @@ export const recordFields = graphql(`
       quotedAt
       corrects
       isAfterOffer
+      isWithOffer
       evidence {
         path
         uri

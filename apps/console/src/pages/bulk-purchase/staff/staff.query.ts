@@ -35,6 +35,13 @@ export const staffDocument = graphql(
           unit
         }
         endReason
+        knownPrice {
+          rejectionReason
+          maximumQuantity {
+            value
+            unit
+          }
+        }
         termsVersion
         answersCountFrom
         ...DueFields

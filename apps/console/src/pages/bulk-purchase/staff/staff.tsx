@@ -23,6 +23,7 @@ import { listSpecialTerms } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
 import { MoveDates } from '../mending/terms';
 import { PurchaseWaiting } from './waiting';
+import { CorrectionStep } from '../known-price/correction-step';
 
 /** The page of a purchase for officers. It shows the current stage, the next step, and each member's answer. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -34,11 +35,12 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
   const { saving, invoices } = await loadOutcome(visit, purchase);
   const waitingAnswerCount = membersCanAnswer(purchase) ? waitingAnswers(purchase).length : 0;
   const specialTerms = isOver(phase) ? [] : listSpecialTerms(visit, purchase);
+  const isChoosingOffer = comparesOffers(phase) && !purchase.knownPrice;
   return withHeader(
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],
       title,
-      note: [item.name, ...specialTerms].join(' · '),
+      note: [item.name, ...specialTerms].filter((text) => text !== title).join(' · '),
       actions: <Actions purchase={purchase} />,
     },
     <>
@@ -46,6 +48,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       <ExpectedDelivery purchase={purchase} />
       <MoveDates purchase={purchase} />
       <Ended purchase={purchase} />
+      <CorrectionStep purchase={purchase} />
       <HeldBack purchase={purchase} />
       {waitingAnswerCount > 0 && (
         <Notice tone="wait">{t('purchase.onPaper.waiting', { count: waitingAnswerCount })}</Notice>
@@ -53,7 +56,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>}
       {purchase.confirmation ? <AfterOrder purchase={purchase} saving={saving} /> : <BeforeOrder purchase={purchase} />}
       <Conflicts purchase={purchase} />
-      {comparesOffers(phase) && <Offers purchase={purchase} />}
+      {isChoosingOffer && <Offers purchase={purchase} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <PurchaseWaiting purchase={purchase} />
       <RejectedPapers of={purchase} />
@@ -63,7 +66,7 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
         <Steps data={data} />
       </WithSupplierSearch>
       <Answers purchase={purchase} invoices={invoices} />
-      {!comparesOffers(phase) && <Offers purchase={purchase} />}
+      {!isChoosingOffer && <Offers purchase={purchase} />}
       <PurchaseRecord purchase={purchase} />
     </>,
   );
@@ -80,14 +83,14 @@ function Actions({ purchase }: OfPurchase) {
   );
   const showHandOut = isOver(phase) ? entry : button;
   const showRepeat = isOver(phase) ? button : entry;
-  const canBeRepeated = isOver(phase) || phase === 'SETTLING';
+  const canBeRepeated = isOver(phase) || purchase.confirmation !== null;
   return (
     <>
       {membersCanAnswer(purchase) && isCoordinator(visit) && button('answers', t('purchase.onPaper.title'))}
       <GroupMessage purchase={purchase} />
       {maySend(purchase, 'recordHandOut') && showHandOut('hand-out', t('purchase.handOut.title'))}
       {maySend(purchase, 'recordInvoice') && entry('cost', t('purchase.cost.title'))}
-      {canBeRepeated && isCoordinator(visit) && showRepeat('again', t('purchase.again.title'))}
+      {canBeRepeated && isCoordinator(visit) && showRepeat('repeat', t('purchase.known.again'))}
       {maySend(purchase, 'changeTerms') && entry('terms', t('purchase.editTerms.title'))}
     </>
   );

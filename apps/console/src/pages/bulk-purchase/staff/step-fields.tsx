@@ -10,6 +10,7 @@ import { waitingAnswers, type StaffData, type StaffPurchase } from './data';
 import type { FunctionComponent } from 'preact';
 import type { TitledStep } from '../../../parts/tasks/next-steps';
 import { BaselineFields, DeliveryFields, InspectionFields, RecordedOfferFields } from './figure-fields';
+import { EnclosedInvoice, MissingGoods } from '../known-price/accepting';
 
 export const findUninspectedDelivery = ({ deliveries }: StaffPurchase) =>
   deliveries?.find(({ inspection }) => !inspection);
@@ -88,7 +89,11 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
   withdrawInvitation: ReasonField,
   recordDelivery: DeliveryFields,
   inspectDelivery: ({ purchase }) => (
-    <InspectionFields purchase={purchase} delivery={findUninspectedDelivery(purchase)} />
+    <>
+      <InspectionFields purchase={purchase} delivery={findUninspectedDelivery(purchase)} />
+      <MissingGoods purchase={purchase} />
+      <EnclosedInvoice purchase={purchase} />
+    </>
   ),
   recordInvoice: NewInvoice,
   absorbExcessCost: ({ purchase }) => {

@@ -7,6 +7,7 @@ import { isOfAwardedSupplier, validInvoices } from './invoices';
 import type { Phase } from '../stage';
 import type { StaffData, StaffPurchase } from './data';
 import { findAmountsAboveReserve, fields, findUninspectedDelivery, listUninvitedMembers } from './step-fields';
+import { takesInvoice } from '../known-price/accepting';
 
 /** The steps of each phase in their usual order. The first possible one is the next step. */
 const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
@@ -68,7 +69,7 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
   if (step === 'recordInvoice')
     return phase !== 'SETTLING' || validInvoices(purchase).some((invoice) => isOfAwardedSupplier(purchase, invoice));
   if (step === 'recordDelivery') return phase === 'SETTLING' || findUninspectedDelivery(purchase) !== undefined;
-  if (step === 'declareBaseline') return baselines.length > 0;
+  if (step === 'declareBaseline') return baselines.length > 0 || purchase.knownPrice !== null;
   if (step === 'recordOffer') return tender?.isSealed === true;
   if (step === 'registerSupplier') return suppliers.length > 0;
   return false;
@@ -80,6 +81,7 @@ function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   if (step === 'inviteEnterprises' && listUninvitedMembers(data).length === 0) return false;
   if (step === 'recordLinksSent' && purchase.tender?.linksToBeSentBy.length === 0) return false;
   if (step === 'remindSuppliers' && maySend(purchase, 'recordBidDeadlineTold')) return false;
+  if (step === 'declareBaseline' && purchase.knownPrice && purchase.baselines.length > 0) return false;
   // A purchase has one price for buying alone. That price is corrected from its row in the table of offers.
   if (step === 'declareBaseline' && purchase.baselines.some(({ basis }) => basis === 'STANDALONE')) return false;
   // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.
@@ -95,12 +97,18 @@ export function Steps({ data }: { readonly data: StaffData }) {
   const visit = useMemberVisit();
   const { id, phase } = data.purchase;
   const stepsOfPhase: Step[] = [...(stepsByPhase[phase] ?? []), 'cancelBulkPurchase'];
+  if (data.purchase.knownPrice) stepsOfPhase.unshift('declareBaseline');
   const offeredSteps = stepsOfPhase.filter((step) => isOffered(visit, step, data));
   return (
     <NextSteps
       steps={offeredSteps.filter((step) => !comesLater(step, data))}
       also={offeredSteps.filter((step) => comesLater(step, data))}
       values={{ purchaseId: id, ...bookValue(visit) }}
+      textOf={(step, name) =>
+        step === 'inspectDelivery' && takesInvoice(data.purchase)
+          ? visit.t.optional(`purchase.known.accept.${name}`)
+          : undefined
+      }
       fieldsOf={(step) => {
         const Fields = fields[step];
         return Fields && <Fields {...data} />;

@@ -26,9 +26,13 @@ import { contractEvents } from '../rules/sharing';
 import type { Purchase } from '../state/purchase';
 import { requireAward } from '../state/required-parts';
 import { purchaseCommand } from './purchase-command';
+import { largestQuantityRefusal } from '../known-price/rules';
 
 export const isUndecided: PurchaseRule = ({ confirmation }) =>
   confirmation ? refusal('ALREADY_CONFIRMED') : undefined;
+
+export const isWithinLargestQuantity = (purchase: Purchase) =>
+  largestQuantityRefusal(purchase, calculatePurchaseOutlook(purchase).pool.quantity);
 
 const canGoAhead: PurchaseRule = (purchase) => {
   const { failure } = calculatePurchaseOutlook(purchase);
@@ -97,6 +101,7 @@ export const ConfirmPurchase = purchaseCommand({
     noWithdrawalWaits,
     everybodyHasPrepaid,
     everybodyKnowsThePrice,
+    isWithinLargestQuantity,
     canGoAhead,
     fillsWholePacks,
     isApprovedByOwner,

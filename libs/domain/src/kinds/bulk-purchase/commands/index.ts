@@ -26,3 +26,4 @@ export * from '../tender/commands';
 export * from '../tender/move-deadline';
 export * from './pooling/withdraw';
 export * from './awarding/withdraw-award';
+export * from '../known-price/buy';

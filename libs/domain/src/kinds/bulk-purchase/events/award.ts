@@ -37,6 +37,8 @@ export const BaselineDeclared = defineEvent(
     memberPrices: optional(nonEmptyListSchema(memberPriceSchema, 1000)),
     corrects: optional(idSchema, 'The verified baseline that it replaces once it is verified itself.'),
     isAfterOffer: optionalFlag('Set for a correction that was declared when an offer was known already.'),
+    isWithOffer: optionalFlag('Set if it was stated together with a known price. It is approved with the award.'),
+    declaredBy: optional(personIdSchema, 'Who stated it with a known price.'),
     evidence: evidenceAbout('purchaseId'),
   },
 );
@@ -134,10 +136,9 @@ export const AwardProposed = defineEvent(
     /** If one approval is enough: the largest amount that may be bought under this award. */
     limit: optional(moneySchema),
     approvalsNeeded: positiveIntegerSchema,
-    proposedBy: optional(
-      personIdSchema,
-      'Who withdrew the award before it, if another person’s approval recorded this.',
-    ),
+    proposedBy: optional(personIdSchema, 'Who proposed it, since another person’s approval may have recorded this.'),
+    evidence: optional(evidenceAbout('supplierId'), 'At a known price: the offer.'),
+    comparisonEvidence: optional(evidenceAbout('purchaseId'), 'At a known price: the paper with the price alone.'),
   },
 );
 

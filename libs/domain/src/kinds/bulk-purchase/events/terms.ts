@@ -1,9 +1,18 @@
 // The events that open a purchase and change its terms.
-import { defineEvent, optional } from '@jointly/kernel';
+import { defineEvent, described, optional, quantitySchema } from '@jointly/kernel';
 import { frozenDisclosure, frozenFee } from '../../../party-states/association/rules';
-import { currencySchema, idSchema, nameSchema, optionalFlag, instantSchema } from '../../../framework/schemas';
+import {
+  currencySchema,
+  enterpriseIdSchema,
+  idSchema,
+  nameSchema,
+  optionalFlag,
+  instantSchema,
+} from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
 import { termsSchema, termsVersionSchema } from './schemas';
+import { unitPriceSchema } from '../../../framework/price';
+import { evidenceSchema } from '../../../parts/evidence';
 
 export const BulkPurchaseOpened = defineEvent(
   'BulkPurchaseOpened',
@@ -22,6 +31,29 @@ export const BulkPurchaseOpened = defineEvent(
     roundsAlike: optionalFlag('An invoice’s id has no effect on which member pays an odd cent.'),
     previousPurchaseId: optional(idSchema, 'The purchase that it repeats.'),
     previousSupplierId: optional(idSchema, 'The supplier that was awarded that purchase.'),
+  },
+);
+
+/** The fields of a known price, in the command, the event and the purchase. */
+export const knownPriceFields = {
+  maximumQuantity: described(quantitySchema, 'The most that is ordered. The limits for awards apply to this quantity.'),
+  maximumUnitPrice: optional(
+    unitPriceSchema,
+    'The maximum price with all costs that members are asked to agree to. Absent for the price of the smallest order.',
+  ),
+  supplierMemberId: optional(enterpriseIdSchema, 'The member that is itself the supplier. Its people can’t approve.'),
+};
+
+export const KnownPriceStated = defineEvent(
+  'KnownPriceStated',
+  'A coordinator stated or corrected a purchase at a known price. Members state no demand. The baseline, the offer and the proposed award follow, and are approved together.',
+  {
+    purchaseId: idSchema,
+    item: itemSchema,
+    ...knownPriceFields,
+    comparedAt: optional(instantSchema, 'The date of the price alone.'),
+    offerHash: described(evidenceSchema.properties.sha256, 'The offer’s paper, which can’t prove a price alone.'),
+    timeZone: described(nameSchema, 'The time zone in which the age of a price alone is counted.'),
   },
 );
 

@@ -4,7 +4,7 @@ import { amountAt, pricePerUnit, unitPriceSchema, type UnitPrice } from '../../.
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { knownPriceAlone } from '../state/baseline';
 import { toMoney } from './bounds';
-import { demandPool, openOffers, currentDemands } from './pool';
+import { openOffers, plannedQuantity, currentDemands } from './pool';
 import { canBeOrdered, landedPrice, landedTotal } from './pricing';
 import type { Offer, Purchase } from '../state/purchase';
 
@@ -51,7 +51,7 @@ export type OfferComparison = Static<typeof offerComparisonShape>;
  * expensive one after freight. Undefined while nobody demands anything.
  */
 export function compareOffers(purchase: Purchase): OfferComparison | undefined {
-  const { quantity } = demandPool(purchase);
+  const quantity = plannedQuantity(purchase);
   if (quantity.isZero()) return undefined;
   const priceAt = (offer: Offer, ordered: Decimal): UnitPrice => landedPrice(offer, purchase, ordered);
   const calculateCosts = (offer: Offer): ComparedOffer => {
@@ -87,6 +87,7 @@ function cheapestFirst(first: ComparedOffer, second: ComparedOffer): number {
 
 /** What the members would pay alone. Left out if the price is not known for one of them. */
 function costAlone(purchase: Purchase, totalQuantity: Decimal): Pick<OfferComparison, 'alone' | 'aloneUnitPrice'> {
+  if (purchase.knownPrice) return {};
   let sum = new Decimal(0);
   for (const [enterprise, { quantity }] of currentDemands(purchase)) {
     const price = knownPriceAlone(purchase, enterprise, quantity);

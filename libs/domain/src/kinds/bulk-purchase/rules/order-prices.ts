@@ -47,10 +47,11 @@ export const orderPrices = oncePerState((purchase: Purchase): OrderPrice[] => {
     ];
     // The price has to cover the member's share both in the smallest pool and in the pool that it is quoted.
     const shares = pools.map((pool) => highestShare(poolCost(offer, purchase, pool.quantity), pool, memberQuantity));
-    const largestShare = Decimal.max(...shares);
+    const neededPrice = pricePerUnit(Decimal.max(...shares), memberQuantity, currency);
+    const askedPrice = purchase.knownPrice?.maximumUnitPrice;
     return {
       enterpriseId,
-      unitPrice: pricePerUnit(largestShare, memberQuantity, currency),
+      unitPrice: askedPrice && new Decimal(askedPrice.amount).gt(neededPrice.amount) ? askedPrice : neededPrice,
       holdsBack: membersHoldingBack.has(enterpriseId),
     };
   });

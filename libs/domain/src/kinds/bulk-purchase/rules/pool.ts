@@ -1,8 +1,9 @@
 // The "pool" is the quantity that members buy together, with the number of these members. This file calculates the
 // pools of demands and of commitments, and finds the offers that price them.
 import { Decimal, orThrow, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
-import { type Pool, toPool } from './pricing';
+import { landedTotal, type Pool, toPool } from './pricing';
 import type { Offer, Purchase } from '../state/purchase';
+import type { Priced } from '../state/exchange';
 
 /**
  * The demands under the current terms. After a change to the members' disadvantage, an older demand does not count
@@ -13,6 +14,22 @@ export const currentDemands = ({ demands, answersCountFrom }: Purchase) =>
 
 /** The quantity that members intend to buy under the current terms. */
 export const demandPool = (purchase: Purchase): Pool => toPool(currentDemands(purchase));
+
+/** The quantity for which offers are made: the demand or, at a known price, the largest quantity. */
+export const plannedQuantity = (purchase: Purchase): Decimal =>
+  purchase.knownPrice ? quantityToDecimal(purchase.knownPrice.maximumQuantity) : demandPool(purchase).quantity;
+
+/**
+ * The value to which the limits for awards apply, in minor units. At a known price, it is that of the dearest possible
+ * order, which may be just below a cheaper tier.
+ */
+export function calculateOfferValue(offer: Priced, purchase: Purchase, largest = purchase.knownPrice?.maximumQuantity) {
+  if (!largest) return landedTotal(offer, purchase, demandPool(purchase).quantity);
+  const step = new Decimal(10).pow(-purchase.item.unitDecimals);
+  const belowTiers = offer.tiers.slice(1).map(({ from }) => Decimal.min(new Decimal(from).minus(step), largest.value));
+  const quantities = [quantityToDecimal(largest), ...belowTiers];
+  return Decimal.max(...quantities.map((quantity) => landedTotal(offer, purchase, quantity)));
+}
 
 /** The quantity that members are committed to. */
 export const committedPool = ({ committedQuantity, commitments }: Purchase): Pool => ({

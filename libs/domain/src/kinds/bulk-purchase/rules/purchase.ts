@@ -9,6 +9,8 @@ import { refusal } from '../refusals';
 import type { Purchase } from '../state/purchase';
 import { demandPool } from './pool';
 import { isAskedAgain } from './prepayment';
+import { hasNoKnownPrice, isOpenToAllMembers } from '../known-price/rules';
+import { mostMembers } from './bounds';
 
 /** A check of a command against the purchase. It returns a refusal, or undefined if it has no objection. */
 export type PurchaseRule<Data = unknown, Lookups = unknown> = ActionRule<Purchase, Data, Lookups>;
@@ -17,12 +19,14 @@ export const isUnderway: PurchaseRule = ({ status }) =>
   status === 'UNDERWAY' ? undefined : refusal('PURCHASE_IS_OVER', { status: status.toLowerCase() });
 
 export const hasDemand: PurchaseRule = (purchase) =>
-  demandPool(purchase).members > 0 ? undefined : refusal('NO_DEMAND');
+  hasNoKnownPrice(purchase) ?? (demandPool(purchase).members > 0 ? undefined : refusal('NO_DEMAND'));
 
 export const demandIsOpen: PurchaseRule = ({ demandClosed }) => (demandClosed ? refusal('DEMAND_CLOSED') : undefined);
 
-export const isInvited: PurchaseRule<ByEnterprise> = ({ invitations }, { data }) =>
-  invitations.has(data.enterpriseId) ? undefined : refusal('NOT_INVITED');
+export const isInvited: PurchaseRule<ByEnterprise> = (purchase, { data }) => {
+  const mayJoin = isOpenToAllMembers(purchase) && purchase.invitations.size < mostMembers;
+  return mayJoin || purchase.invitations.has(data.enterpriseId) ? undefined : refusal('NOT_INVITED');
+};
 
 /**
  * The command must name a version of the terms that still counts. The oldest such version is `answersCountFrom`: no

@@ -27,6 +27,7 @@ import { inWholePacks, smallestStep, memberQuantityRefusal } from './packs';
 import { committedPool, openOffers, quotedPool, smallestPool } from './pool';
 import { highestShare, landedTotal, nextTier, poolCost, type Pool } from './pricing';
 import type { Offer, Purchase } from '../state/purchase';
+import { largestQuantityRefusal } from '../known-price/rules';
 
 const landedPriceFields = {
   unitPrice: described(
@@ -89,7 +90,7 @@ export const quoteShape = named(
     present: described(landedPrice, 'The price for that pool, this quantity included.'),
     highest: described(
       landedPrice,
-      'The price if the purchase just reaches its threshold, or the present price if that is higher. A member that takes it as its maximum price is not released if the others order less than expected.',
+      'The price if the purchase just reaches its threshold, or the present price or the `maximumUnitPrice` of a known price if that is higher. A member that takes it as its maximum price is not released if the others order less than expected.',
     ),
     atNextTier: optional(nextTierPrice, 'The same quantity at the next tier. Null at the highest.'),
     alone: optional(
@@ -146,7 +147,11 @@ export function quote(
     present,
     // The smallest pool is usually the dearest. But if the fee is shared equally, large orders of others raise this
     // member's part of it.
-    highest: present.total.minor > atThreshold.total.minor ? present : atThreshold,
+    highest: atLeastAskedMaximum(
+      purchase,
+      quantity,
+      present.total.minor > atThreshold.total.minor ? present : atThreshold,
+    ),
     ...comparedWithAlone(purchase, enterprise, quantity, present),
     ...atNextTier(purchase, offer, pool, (largerTierPool) => priceInPool(largerTierPool, quantityTaken)),
     oneUnitMore: priceInPool(largerPool, largerQuantity),
@@ -165,6 +170,7 @@ export function quoteRefusal(purchase: Purchase, quantity: Quantity, member?: En
   const invalidQuantity = isOwnQuantity ? undefined : memberQuantityRefusal(purchase, quantity, 'quantity');
   return (
     invalidQuantity ??
+    (isOwnQuantity ? undefined : largestQuantityRefusal(purchase, quantityTaken, 'quantity')) ??
     amountRefusal(highestCostAlone(purchase, quantityTaken), 'quantity') ??
     findFirstRefusal(offersInForce(purchase), (offer) => {
       const highestCost = highestTotal(offer, purchase, quantityTaken.plus(smallestStep(purchase)));
@@ -212,6 +218,14 @@ function comparedWithAlone(purchase: Purchase, enterprise: EnterpriseId, quantit
   if (!unitPrice) return {};
   const total = amountAt(unitPrice, quantity);
   return { alone: { unitPrice, total }, saving: money(total.minor - together.total.minor, total.currency) };
+}
+
+/** At a known price, members may be asked for a maximum that leaves room for further costs. */
+function atLeastAskedMaximum(purchase: Purchase, quantity: Quantity, price: LandedPrice): LandedPrice {
+  const unitPrice = purchase.knownPrice?.maximumUnitPrice;
+  if (!unitPrice) return price;
+  const total = toMoney(amountRoundedDown(unitPrice, quantity), purchase);
+  return total.minor < price.total.minor ? price : { unitPrice, total };
 }
 
 function priceAt(purchase: Purchase, offer: Offer, pool: Pool, taken: Decimal): LandedPrice {

@@ -233,6 +233,8 @@ export interface Purchase extends Opened, Accepted {
   /** How full the pool is, in the coarse steps that are published to members. */
   readonly progress: Progress;
   readonly demandClosed: boolean;
+  /** Present in a purchase at a known price, which has no demands. */
+  readonly knownPrice?: Omit<RecordedBulkPurchaseEvent<'KnownPriceStated'>['data'], 'purchaseId' | 'item'>;
   readonly baselines: Map<string, Baseline>;
   readonly offers: Map<string, Offer>;
   readonly award?: Award;

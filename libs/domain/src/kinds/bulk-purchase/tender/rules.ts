@@ -2,8 +2,7 @@ import { systemActor } from '@jointly/kernel';
 import { getRules, type AssociationLookups, requiresRole } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { refusal } from '../refusals';
-import { demandPool, openOffers } from '../rules/pool';
-import { landedTotal } from '../rules/pricing';
+import { calculateOfferValue, openOffers } from '../rules/pool';
 import type { PurchaseRule } from '../rules/purchase';
 import { inPurchaseCurrency, type Priced } from '../state/exchange';
 import { requireTender } from '../state/required-parts';
@@ -47,7 +46,7 @@ export const undercutsNoKnownBid: PurchaseRule<{ readonly supplierId: string }> 
 export const needsNoSealedBid: PurchaseRule<Priced, AssociationLookups> = (purchase, { data }, { association }) => {
   const { sealedBidsAbove: limit } = getRules(association);
   if (!limit?.minor || purchase.tender) return undefined;
-  const total = landedTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity);
+  const total = calculateOfferValue(inPurchaseCurrency(data, purchase), purchase);
   return total.lte(limit.minor) ? undefined : refusal('SEALED_BIDS_NEEDED', { limit });
 };
 

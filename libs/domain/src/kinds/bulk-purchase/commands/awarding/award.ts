@@ -1,6 +1,15 @@
 // The award is the choice of one supplier's offer. A coordinator proposes it, and other people approve or reject it.
 // This file also has the rules that make an offer valid. A rule returns a refusal, or undefined if it has no objection.
-import { accept, defineIdKind, optional, described, type Money, type Refusal } from '@jointly/kernel';
+import {
+  accept,
+  defineIdKind,
+  optional,
+  described,
+  ifSet,
+  type EnterpriseId,
+  type Money,
+  type Refusal,
+} from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -12,22 +21,28 @@ import { spendingRefusal } from '../../../../book-owner/spending';
 import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
-import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  listSchema,
+  reasonSchema,
+  type FieldValues,
+} from '../../../../framework/schemas';
 import { hasNoConflict } from '../../../../joint-action/conflict';
 import { quantityRefusal } from '../../../../parts/item';
-import { offerFields } from '../../events';
+import { offerFields, type BulkPurchaseEvent } from '../../events';
 import type { OfferCharge } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal, highestTotal, toMoney } from '../../rules/bounds';
 import { isBestOffer } from '../../rules/compare-offers';
-import { awardedOffer, demandPool } from '../../rules/pool';
-import { landedTotal } from '../../rules/pricing';
+import { awardedOffer, calculateOfferValue, plannedQuantity } from '../../rules/pool';
 import { positiveAmountRefusal, scheduleRefusal, hasDemand, type PurchaseRule } from '../../rules/purchase';
 import { inPurchaseCurrency, offerCurrency } from '../../state/exchange';
 import type { Purchase } from '../../state/purchase';
 import { requireAward } from '../../state/required-parts';
 import { bidsAreNotSealed } from '../../tender/rules';
 import { purchaseCommand, purchaseApproval } from '../purchase-command';
+import { invitationEvents, ownSupplyRefusal } from '../../known-price/rules';
 
 type OfferInput = Omit<FieldValues<typeof offerFields>, 'supplierId'>;
 
@@ -64,8 +79,7 @@ export const isAnOffer: PurchaseRule<OfferInput> = (purchase, { data, now }) => 
   if (data.expiresAt <= now) return refusal('OFFER_EXPIRED', { field: 'expiresAt' });
 
   const convertedOffer = inPurchaseCurrency(data, purchase);
-  const demandedQuantity = demandPool(purchase).quantity;
-  return amountRefusal(highestTotal(convertedOffer, purchase, demandedQuantity), 'tiers');
+  return amountRefusal(highestTotal(convertedOffer, purchase, plannedQuantity(purchase)), 'tiers');
 };
 
 const chargeRefusal = (purchase: Purchase, { kind, amount }: OfferCharge, field: string): Refusal | undefined =>
@@ -99,10 +113,10 @@ function offerRefusal({ offers, answersCountFrom }: Purchase, offerId: string): 
   return offer.expired ? refusal('OFFER_EXPIRED') : undefined;
 }
 
-/** What the demanded quantity costs under this offer, with all charges. */
+/** What the planned quantity costs under this offer, with all charges. */
 export function calculateAwardValue(purchase: Purchase, offerId: string): Money {
   const offer = getOrThrow(purchase.offers, offerId);
-  return toMoney(landedTotal(offer, purchase, demandPool(purchase).quantity), purchase);
+  return toMoney(calculateOfferValue(offer, purchase), purchase);
 }
 
 /**
@@ -177,13 +191,36 @@ const isNotApprovedByActor: PurchaseRule = (purchase, { actor }) =>
 /** The offer may have expired, or the terms may have changed, since the award was proposed. */
 const isOfferStillValid: PurchaseRule = (purchase) => offerRefusal(purchase, requireAward(purchase).offerId);
 
+export const mayApproveAwards = [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent];
+
+const isNotOwnSupply: PurchaseRule<unknown, AssociationLookups> = ({ knownPrice }, command, known) =>
+  ownSupplyRefusal(knownPrice?.supplierMemberId, command, known);
+
+/** So many invitations fit into the append of an approval. Further members are invited when they answer. */
+export const mostInvitedByApproval = 300;
+
+/** The last approval of a known price also verifies its comparison, and invites the members. */
+export function awardApprovedEvents(purchase: Purchase, members: readonly EnterpriseId[] = []): BulkPurchaseEvent[] {
+  const { purchaseId, knownPrice, baselines } = purchase;
+  const { offerId, approvalsOutstanding: missingBefore } = requireAward(purchase);
+  const approvalsOutstanding = missingBefore - 1;
+  const approval = { type: 'AwardApproved' as const, data: { purchaseId, offerId, approvalsOutstanding } };
+  if (!knownPrice || approvalsOutstanding > 0) return [approval];
+  const waitingBaselines = [...baselines.filter(({ status }) => status === 'DECLARED')];
+  const verifications = waitingBaselines.map(([baselineId, { basis, corrects }]) => ({
+    type: 'BaselineVerified' as const,
+    data: { purchaseId, baselineId, basis, ...ifSet({ corrects }) },
+  }));
+  return [approval, ...verifications, ...invitationEvents(purchase, members)];
+}
+
 /** The last approval accepts the offer, which then no longer expires. */
 export const [ApproveAward, RejectAward] = purchaseApproval({
   fields: {
     offerId: optional(idSchema, 'The offer whose award this is about. Absent for the award that waits for a decision.'),
   },
-  allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
-  rules: [hasNoConflict],
+  allowed: mayApproveAwards,
+  rules: [hasNoConflict, isNotOwnSupply],
   findProposal: ({ award, delegates }) => {
     if (!award) return refusal('NOT_AWARDED');
     return award.approvalsOutstanding === 0 ? refusal('ALREADY_APPROVED') : { by: award.proposedBy, delegates };
@@ -193,13 +230,11 @@ export const [ApproveAward, RejectAward] = purchaseApproval({
     description:
       'A person other than the proposer approves the award. After the last approval, members can commit. It takes two people.',
     rules: [isTheNamedAward, isNotApprovedByActor, isOfferStillValid],
-    decide: ({ data }, purchase) => {
-      const { offerId, approvalsOutstanding } = requireAward(purchase);
-      return accept({
-        type: 'AwardApproved',
-        data: { ...data, offerId, approvalsOutstanding: approvalsOutstanding - 1 },
-      });
+    fields: {
+      invitedIds: optional(listSchema(enterpriseIdSchema, mostInvitedByApproval), 'At a known price: the members.'),
     },
+    foundByServer: ['invitedIds'],
+    decide: ({ data }, purchase) => accept(...awardApprovedEvents(purchase, data.invitedIds)),
   },
   reject: {
     type: 'RejectAward',

@@ -6,6 +6,7 @@ import {
   optional,
   described,
   type EnterpriseId,
+  type Instant,
   type Refusal,
   recordAs,
   ifSet,
@@ -33,6 +34,7 @@ import type { Baseline, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 import { isDeclaredByAnother, isQuotedAlready, newBaselineId, oldestDays } from '../../../../joint-action/baseline';
 import { noSuch } from '../../../../framework/refusals';
+import { findVerifiedBaseline, hasNoWaitingPrice, judgeBasis } from '../../known-price/rules';
 
 const declaration = {
   ...baselineFields,
@@ -67,6 +69,7 @@ function findVerifiedBaselineId({ baselines }: Purchase, namedId = ''): string |
 const isInTime: PurchaseRule<Declaration> = (purchase, command, known) => {
   const corrects = correctedId(command.data);
   if (corrects !== undefined && !purchase.baselines.has(corrects)) return noSuch('baseline', 'corrects');
+  if (purchase.knownPrice) return hasNoWaitingPrice(purchase) ?? shopPriceRefusal(command.data);
   const verifiedBaseline = purchase.baselines.get(findVerifiedBaselineId(purchase, corrects) ?? '');
   if (!verifiedBaseline) return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
   return verifiedBaseline.basis === command.data.basis
@@ -74,8 +77,23 @@ const isInTime: PurchaseRule<Declaration> = (purchase, command, known) => {
     : inputRefusal('basis', 'must be that of the corrected baseline');
 };
 
+/** A purchase at a known price has one baseline. It can be added or proven later. */
+const shopPriceRefusal = ({ basis }: Declaration) =>
+  isMemberBasis(basis) ? inputRefusal('basis', 'must have one price for all members at a known price') : undefined;
+
+function describeLateBaseline(purchase: Purchase, { basis, evidence, quotedAt }: Declaration, now: Instant) {
+  const papers = { comparisonEvidence: evidence, comparedAt: quotedAt };
+  return {
+    basis: basis === 'STANDALONE' ? judgeBasis(purchase, papers, now) : basis,
+    isAfterOffer: true as const,
+    ...ifSet({ corrects: findVerifiedBaseline(purchase) }),
+  };
+}
+
 /** Prices change, so a reliable comparison needs a price from the time of the purchase. */
-const isRecentEnough: PurchaseRule<Declaration> = ({ openedAt }, { data: { basis, quotedAt } }) => {
+const isRecentEnough: PurchaseRule<Declaration> = ({ openedAt, knownPrice }, { data: { basis, quotedAt } }) => {
+  // At a known price, an older price counts as an estimate.
+  if (knownPrice) return undefined;
   const maximumAgeInDays = oldestDays[basis];
   return maximumAgeInDays === undefined || quotedAt >= daysBefore(openedAt, maximumAgeInDays)
     ? undefined
@@ -110,10 +128,12 @@ export const DeclareBaseline = purchaseCommand({
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [isNotCalledOff, isInTime, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
   allowedWhenClosed: true,
-  decide: ({ id, data: { corrects: namedId, ...data } }, purchase) => {
+  decide: ({ id, now, data: { corrects: namedId, ...data } }, purchase) => {
     const corrects = findVerifiedBaselineId(purchase, namedId);
     const afterOfferField = !purchase.offers.isEmpty() && { isAfterOffer: true as const };
-    const correction = corrects !== undefined && { corrects, ...afterOfferField };
+    const correction = purchase.knownPrice
+      ? describeLateBaseline(purchase, data, now)
+      : corrects !== undefined && { corrects, ...afterOfferField };
     return accept<BulkPurchaseEvent>(...replacedEvents(purchase, data.basis, namedId), {
       type: 'BaselineDeclared',
       data: { baselineId: newBaselineId(id), ...data, ...correction },
@@ -125,15 +145,20 @@ export const DeclareBaseline = purchaseCommand({
  * Builds the events that reject the unverified baselines which a new declaration replaces. These are the baseline that
  * the declaration names in `corrects`, and any baseline with the same basis.
  */
-const replacedEvents = ({ purchaseId, baselines }: Purchase, newBasis: string, namedId?: string): BulkPurchaseEvent[] =>
+const replacedEvents = (
+  { purchaseId, baselines, knownPrice }: Purchase,
+  newBasis: string,
+  namedId?: string,
+): BulkPurchaseEvent[] =>
   [...baselines]
-    .filter(([id, { status, basis }]) => status === 'DECLARED' && (id === namedId || basis === newBasis))
+    .filter(([id, { status, basis }]) => status === 'DECLARED' && (id === namedId || basis === newBasis || knownPrice))
     .map(([baselineId]) => ({ type: 'BaselineRejected', data: { purchaseId, baselineId, reason: replacedReason } }));
 
 /** Once there is an offer, only a correction that waits can be verified. */
 const isOpenToDecision: PurchaseRule<{ readonly baselineId: string }> = (purchase, command, known) => {
   const isCorrection = purchase.baselines.get(command.data.baselineId)?.corrects !== undefined;
-  if (isCorrection) return isNotCalledOff(purchase, command, known);
+  if (isCorrection || purchase.knownPrice)
+    return isNotCalledOff(purchase, command, known) ?? hasNoWaitingPrice(purchase);
   return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
 };
 

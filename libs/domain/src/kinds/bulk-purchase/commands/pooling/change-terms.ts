@@ -10,6 +10,7 @@ import { isDemandFixed } from '../../state/evolve/terms';
 import { bidsAreNotSealed } from '../../tender/rules';
 import { purchaseCommand } from '../purchase-command';
 import { termsRefusal } from './open';
+import { hasNoWaitingPrice } from '../../known-price/rules';
 
 const minimums = ['minimumQuantity', 'minimumMembers'] as const;
 
@@ -76,7 +77,7 @@ export const ChangeTerms = purchaseCommand({
     terms: described(termsSchema, 'All terms, in their new version.'),
   },
   allowed: [requiresRole('COORDINATOR')],
-  rules: [changesLatestVersion, areChangeable],
+  rules: [hasNoWaitingPrice, changesLatestVersion, areChangeable],
   decide: ({ data }, { terms }) => {
     const keepsAnswersField = !isToDisadvantage(terms, data.terms) && { keepsAnswers: true as const };
     return accept({

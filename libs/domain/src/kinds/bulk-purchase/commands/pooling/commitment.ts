@@ -25,6 +25,7 @@ import { requireAward } from '../../state/required-parts';
 import { memberPurchaseCommand } from '../purchase-command';
 import type { ByEnterprise } from '../../../../framework/lookups';
 import type { FieldValues } from '../../../../framework/schemas';
+import { invitationEvents, largestQuantityRefusal } from '../../known-price/rules';
 
 type CommitmentInput = ByEnterprise & FieldValues<typeof commitmentFields>;
 
@@ -68,6 +69,10 @@ const isWithinAwardLimit: PurchaseRule<CommitmentInput> = (purchase, { data }) =
   return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
 };
 
+/** For the same reason, only the member's own quantity is compared with the largest one. */
+const isWithinLargestQuantity: PurchaseRule<CommitmentInput> = (purchase, { data }) =>
+  largestQuantityRefusal(purchase, quantityToDecimal(data.quantity), 'quantity');
+
 /**
  * Whether a good record can free a member from a part of its prepayment. The terms must allow it, and commitments must
  * still be open, since the prepayment is fixed afterwards.
@@ -100,6 +105,7 @@ export const MakeCommitment = memberPurchaseCommand({
     isAboutTermsInForce,
     hasRightUnits,
     isWithinBounds,
+    isWithinLargestQuantity,
     isWithinAwardLimit,
   ],
   decide: ({ id, now, data }, purchase, known) => {
@@ -112,7 +118,7 @@ export const MakeCommitment = memberPurchaseCommand({
       estimatedCost: cost,
       ...(mayWaivePrepayment(purchase) && waiverFields(cost, purchaseId, now, known)),
     };
-    const events: BulkPurchaseEvent[] = [];
+    const events: BulkPurchaseEvent[] = invitationEvents(purchase, [enterpriseId]);
     if (purchase.commitments.has(enterpriseId)) events.push({ type: 'CommitmentWithdrawn', data: withdrawalOfEarlier });
     events.push({ type: 'CommitmentMade', data: commitment });
     // Once commitments are closed, a member that agrees to a higher price pays the difference with its bill.

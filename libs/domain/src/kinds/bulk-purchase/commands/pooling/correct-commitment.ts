@@ -22,6 +22,7 @@ import { findOrder, isTakenOut, withQuantity } from '../../state/evolve/commitme
 import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand } from '../purchase-command';
 import { deliveryCompletedEvents, isAllInspected } from '../settling/delivery';
+import { largestQuantityRefusal } from '../../known-price/rules';
 
 type CorrectionRule = PurchaseRule<CorrectedQuantity, MemberLookups>;
 
@@ -83,8 +84,13 @@ export function awardLimitRefusal(changedPurchase: Purchase, known: MemberLookup
   return spendingRefusal(known, { on: changedPurchase.purchaseId, total });
 }
 
-const isWithinAward: CorrectionRule = (purchase, { data }, known) =>
-  awardLimitRefusal(withQuantity(purchase, data), known);
+const isWithinAward: CorrectionRule = (purchase, { data }, known) => {
+  const changedPurchase = withQuantity(purchase, data);
+  const total = quantityToDecimal(changedPurchase.committedQuantity);
+  const isRaised = total.gt(purchase.committedQuantity.value);
+  const tooMuchRefusal = isRaised ? largestQuantityRefusal(purchase, total, 'quantity') : undefined;
+  return tooMuchRefusal ?? awardLimitRefusal(changedPurchase, known);
+};
 
 /**
  * Builds the events that share the goods among the members again. They are needed if the delivery was complete already

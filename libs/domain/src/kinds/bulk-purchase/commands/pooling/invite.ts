@@ -1,7 +1,7 @@
 // Coordinators invite members to a purchase, and members may decline.
 import { Type } from '@sinclair/typebox';
 import { accept, described, orThrow, type EnterpriseId, type StreamState } from '@jointly/kernel';
-import { requiresRole, type AssociationLookups } from '../../../../authority';
+import { requiresRole, type AssociationLookups, type MemberLookups } from '../../../../authority';
 import { withAssociation, type ByEnterprise } from '../../../../framework/lookups';
 import { enterpriseIdSchema } from '../../../../framework/schemas';
 import { enterpriseStream } from '../../../../framework/streams';
@@ -13,6 +13,7 @@ import { mostMembers } from '../../rules/bounds';
 import { awardedOffer } from '../../rules/pool';
 import { isInvited, type PurchaseRule } from '../../rules/purchase';
 import { memberPurchaseCommand, purchaseCommand } from '../purchase-command';
+import { hasNoWaitingPrice, invitationEvents } from '../../known-price/rules';
 
 /** Limits the invitations in one command, since each enterprise is looked up before the decision. */
 export const mostInvitedAtOnce = 50;
@@ -60,7 +61,7 @@ export const InviteEnterprises = purchaseCommand({
     ...Object.fromEntries(data.enterpriseIds.map((id) => [`enterprise:${id}`, enterpriseStream(association, id)])),
   }),
   allowed: [requiresRole('COORDINATOR', 'CDA')],
-  rules: [canStillJoin, areMembers, areNotTooMany],
+  rules: [hasNoWaitingPrice, canStillJoin, areMembers, areNotTooMany],
   decide: ({ data: { purchaseId, enterpriseIds } }, { invitations }) =>
     accept(
       ...enterpriseIds
@@ -84,6 +85,9 @@ const takesNoPart: PurchaseRule<ByEnterprise> = (purchase, { data }) => {
   return hasOpenDemand || commitments.has(data.enterpriseId) ? refusal('DEMAND_STANDS') : undefined;
 };
 
+const isInvitedOrMember: PurchaseRule<ByEnterprise, MemberLookups> = ({ invitations }, { data }, { enterprise }) =>
+  invitations.has(data.enterpriseId) || isMember(enterprise.state) ? undefined : refusal('NOT_INVITED');
+
 export const DeclineInvitation = memberPurchaseCommand({
   type: 'DeclineInvitation',
   description:
@@ -92,12 +96,12 @@ export const DeclineInvitation = memberPurchaseCommand({
   mandate: 'COMMIT',
   // Any earlier answer that was recorded from the member's signed paper and still waits for confirmation is rejected.
   replacesUnconfirmed: true,
-  rules: [isInvited, canStillJoin, takesNoPart],
-  decide: ({ data }, { demands }) => {
+  rules: [isInvited, isInvitedOrMember, canStillJoin, takesNoPart],
+  decide: ({ data }, purchase) => {
     const { purchaseId, enterpriseId, consent } = data;
     const reason = 'The member declined the offer.';
-    const events: BulkPurchaseEvent[] = [];
-    if (demands.has(enterpriseId))
+    const events: BulkPurchaseEvent[] = invitationEvents(purchase, [enterpriseId]);
+    if (purchase.demands.has(enterpriseId))
       events.push({ type: 'DemandWithdrawn', data: { purchaseId, enterpriseId, consent, reason } });
     events.push({ type: 'InvitationDeclined', data });
     return accept(...events);

@@ -10,6 +10,7 @@ import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 import { prepaymentRefusal } from './open';
 import { areBidsSealed } from '../../tender/tender';
+import { hasNoWaitingPrice } from '../../known-price/rules';
 
 type Dates = FieldValues<typeof movedDates>;
 
@@ -65,7 +66,7 @@ const datesAreAhead: PurchaseRule<Dates> = (purchase, { data, now }) => {
  * A new deadline for commitments must leave committed members one day to withdraw. If the present deadline is less than
  * a day away, the new one must only not be earlier than that.
  */
-const leavesTimeToWithdraw: PurchaseRule<Dates> = (purchase, { data, now }) => {
+export const leavesTimeToWithdraw: PurchaseRule<Dates> = (purchase, { data, now }) => {
   const { commitmentsCloseAt: newDeadline } = findMovedDates(purchase, data);
   const { commitmentsCloseAt: presentDeadline } = purchase.terms;
   const inOneDay = daysAfter(now, 1);
@@ -95,7 +96,7 @@ export const MovePurchaseDates = purchaseCommand({
     'A coordinator moves the deadlines for demand and commitments until the order, and then the day of delivery. A date that is left out stays. Members are told, and their answers stay. One person is enough: every member can withdraw until the new deadline.',
   fields: movedDates,
   allowed: [requiresRole('COORDINATOR')],
-  rules: [isNotDelivered, datesCanMove, datesAreAhead, deadlinesStayInOrder, leavesTimeToWithdraw],
+  rules: [hasNoWaitingPrice, isNotDelivered, datesCanMove, datesAreAhead, deadlinesStayInOrder, leavesTimeToWithdraw],
   decide: ({ data }, purchase) => {
     const changedDates = findMovedDates(purchase, data);
     if (Object.keys(changedDates).length === 0) return accept();

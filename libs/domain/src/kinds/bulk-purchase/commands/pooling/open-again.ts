@@ -39,8 +39,8 @@ type Repetition = Static<typeof repetitionSchema>;
 type Lookups = AssociationLookups & { readonly previous: StreamState<BulkPurchaseState> };
 
 /** The last terms of the earlier purchase, with all deadlines moved by the same time. */
-function repeatedTerms({ terms, openedAt }: Purchase, repetition: Repetition, now: Instant): Terms {
-  const timeForDemand = millisecondsBetween(openedAt, terms.demandClosesAt);
+function repeatedTerms({ terms, openedAt, knownPrice }: Purchase, repetition: Repetition, now: Instant): Terms {
+  const timeForDemand = millisecondsBetween(openedAt, knownPrice ? terms.commitmentsCloseAt : terms.demandClosesAt);
   const demandClosesAt = repetition.demandClosesAt ?? later(now, timeForDemand);
   const shiftDeadline = (deadline: Instant): Instant =>
     later(demandClosesAt, millisecondsBetween(terms.demandClosesAt, deadline));

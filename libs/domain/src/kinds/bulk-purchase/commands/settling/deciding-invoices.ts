@@ -26,6 +26,7 @@ import type { BulkPurchaseEvent } from '../../events';
 import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
+import { findSupplyingMember, ownSupplyRefusal } from '../../known-price/rules';
 
 const invoiceIdField = { invoiceId: described(idSchema, 'The invoice or credit note.') };
 
@@ -97,6 +98,11 @@ function invoiceApprovedEvent(purchase: Purchase, data: OnInvoice & { readonly p
   return { type: 'InvoiceApproved' as const, data: { ...data, ...debtFields, ...relatedInvoices } };
 }
 
+const isNotOwnInvoice: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, command, known) => {
+  const { supplierId } = getOrThrow(purchase.invoices, command.data.invoiceId);
+  return ownSupplyRefusal(findSupplyingMember(purchase, supplierId), command, known);
+};
+
 export const ApproveInvoice = purchaseCommand({
   type: 'ApproveInvoice',
   description:
@@ -107,7 +113,14 @@ export const ApproveInvoice = purchaseCommand({
     reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.'),
   },
   allowed: mayKeepBooks,
-  rules: [invoiceStands, waitsForNoOther, isProposedByAnother, isApprovedByOwner, hasStillUnusedNumber],
+  rules: [
+    invoiceStands,
+    waitsForNoOther,
+    isProposedByAnother,
+    isNotOwnInvoice,
+    isApprovedByOwner,
+    hasStillUnusedNumber,
+  ],
   allowedWhenClosed: true,
   decide: ({ data }, purchase) => {
     const correctedInvoiceId = findStandingOriginal(purchase, data.invoiceId);

@@ -18,6 +18,7 @@ import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 import { deliveryCompletedEvents, isAllInspected, isUninspected } from './delivery';
+import { enclosedInvoiceSchema, hasValidInvoice, withEnclosedInvoice } from './enclosed-invoice';
 
 interface InspectionInput {
   readonly deliveryId: string;
@@ -25,6 +26,7 @@ interface InspectionInput {
   readonly rejected: Quantity;
   readonly rejectionReason?: string;
   readonly isCorrection?: boolean;
+  readonly isLast?: boolean;
 }
 
 /**
@@ -72,6 +74,9 @@ const endsRecount = ({ acceptedBefore, deliveries }: Purchase, deliveryId: strin
   getOrThrow(deliveries, deliveryId).wasAccepted === true &&
   !deliveries.delete(deliveryId).some(isUninspected);
 
+const canBeLast: PurchaseRule<InspectionInput> = ({ deliveries }, { data }) =>
+  data.isLast && deliveries.delete(data.deliveryId).some(isUninspected) ? refusal('UNINSPECTED_DELIVERY') : undefined;
+
 /** Completes the delivery if everything that was ordered has arrived and no goods wait for inspection. */
 export const InspectDelivery = purchaseCommand({
   type: 'InspectDelivery',
@@ -82,23 +87,33 @@ export const InspectDelivery = purchaseCommand({
     ...inspectionFields,
     remark: optional(reasonSchema, 'The inspector’s remark.'),
     isCorrection: optional(Type.Boolean(), 'True to replace the delivery’s inspection. Members’ parts follow.'),
+    isLast: optional(Type.Boolean(), 'True if missing goods will not come. What was accepted is then shared.'),
+    invoice: optional(
+      enclosedInvoiceSchema,
+      'The invoice, if the inspector is a treasurer. It counts as by `recordInvoice`.',
+    ),
   },
   allowed: [requiresRole('INSPECTOR')],
-  rules: [isStillOpen, isOrdered, mayBeInspectedByActor, isPossibleInspection],
+  rules: [isStillOpen, isOrdered, mayBeInspectedByActor, isPossibleInspection, canBeLast, hasValidInvoice],
   allowedWhenClosed: true,
-  decide: ({ data: { isCorrection, ...data } }, purchase) => {
+  decide: (command, purchase, known) => {
+    const { isCorrection, isLast, invoice: _, ...data } = command.data;
     const { purchaseId, deliveryId } = data;
     const inspection = { ...data, supplierId: requireConfirmation(purchase).supplierId };
     const purchaseAfter = withInspection(purchase, inspection);
     // A correction completes a delivery again that was complete before.
     const completesDelivery =
-      purchase.accepted !== undefined || isAllInspected(purchaseAfter) || endsRecount(purchase, deliveryId);
+      isLast === true ||
+      purchase.accepted !== undefined ||
+      isAllInspected(purchaseAfter) ||
+      endsRecount(purchase, deliveryId);
     const correctsQuantity = isCorrection === true && !totalAccepted(purchaseAfter).eq(totalAccepted(purchase));
-    return accept<BulkPurchaseEvent>(
+    const events: BulkPurchaseEvent[] = [
       ...(isCorrection ? withdrawalEvents(purchase, { purchaseId, deliveryId, reason: replacedReason }) : []),
       { type: 'DeliveryInspected', data: inspection },
       ...(completesDelivery ? deliveryCompletedEvents(purchaseAfter, 'LAST_INSPECTION', { correctsQuantity }) : []),
-    );
+    ];
+    return accept(...withEnclosedInvoice(events, purchase, command, known));
   },
 });
 

@@ -65,8 +65,9 @@ import { findReplacedInvoices, findWaitingCorrection, isWaiting, tookTwoPeople }
 import { canBeVoided, invoiceVoidedEvent, isUndoneByTwo } from './deciding-invoices';
 import { replacedReason } from '../../../../framework/approval';
 import { withSameFigures } from '../../../../framework/replacing';
+import { findSupplyingMember, ownSupplyRefusal } from '../../known-price/rules';
 
-const invoiceFields = {
+export const purchaseInvoiceFields = {
   supplierId: described(
     idSchema,
     'The supplier; "association" for the association’s own fee, which goes into its reserve.',
@@ -92,7 +93,7 @@ const invoiceFields = {
   ),
   evidence: described(evidenceSchema, 'A photo or PDF of the supplier’s invoice.'),
 };
-type InvoiceInput = FieldValues<typeof invoiceFields>;
+type InvoiceInput = FieldValues<typeof purchaseInvoiceFields>;
 
 export const newInvoiceId = defineIdKind('invoice');
 
@@ -210,7 +211,7 @@ export const RecordInvoice = purchaseCommand({
   type: 'RecordInvoice',
   description:
     'A treasurer records a supplier’s invoice or credit note, or corrects one. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it. So is a correction or a credit note for an invoice that took two people. It takes two people unless it matches what two people agreed.',
-  fields: invoiceFields,
+  fields: purchaseInvoiceFields,
   lookups: ({ association, data }) => ({
     ...withSupplier({ association, data }),
     account: accountStream(association, data.supplierId, bookOfCommand(data)),
@@ -231,8 +232,9 @@ export const RecordInvoice = purchaseCommand({
   ],
   allowedWhenClosed: true,
   replacesWaiting: withSameFigures,
-  decide: ({ id, now, data }, currentPurchase, { association }) => {
-    const rules = getRules(association);
+  decide: (command, currentPurchase, known) => {
+    const { id, now, data } = command;
+    const rules = getRules(known.association);
     const purchase = withoutCorrected(currentPurchase, data);
     const correctedInvoice = currentPurchase.invoices.get(data.corrects ?? '');
     const amounts = calculateRecordedAmounts(purchase, data, rules);
@@ -253,6 +255,7 @@ export const RecordInvoice = purchaseCommand({
       waitsWithInvoice ||
       tookTwoPeople(creditedInvoice) ||
       correctsWhatTookTwo ||
+      ownSupplyRefusal(findSupplyingMember(purchase, data.supplierId), command, known) !== undefined ||
       differsFromAgreement(purchase, data.supplierId, net, rules.invoiceTolerance);
     const invoiceData = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: countingId }), dueAt };
     const approvalFlags = {

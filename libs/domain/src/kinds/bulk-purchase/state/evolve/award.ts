@@ -48,8 +48,8 @@ export const withRecordedOffer = (purchase: Purchase, { corrects, ...offer }: Of
 
 export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents>> = {
   BaselineDeclared: (purchase, { data, metadata }) => {
-    const { baselineId, basis, schedule = [], memberPrices = [], corrects } = data;
-    const baseline = { basis, schedule, memberPrices, declaredBy: metadata.actor, status: 'DECLARED' as const };
+    const { baselineId, basis, schedule = [], memberPrices = [], corrects, declaredBy = metadata.actor } = data;
+    const baseline = { basis, schedule, memberPrices, declaredBy, status: 'DECLARED' as const };
     return { ...purchase, baselines: purchase.baselines.set(baselineId, { ...baseline, ...ifSet({ corrects }) }) };
   },
   BaselineVerified: withVerifiedBaseline,

@@ -5,7 +5,7 @@ import { frozenBaselines } from '../baseline';
 import type { Purchase } from '../purchase';
 
 /**
- * Marks a baseline as verified. If it is a correction, the wrong baseline is removed, and the prices of buying alone
+ * Marks a baseline as verified. If it is a correction, the wrong baseline is removed. The prices of buying alone
  * are looked up again for every commitment.
  */
 export function withVerifiedBaseline(
@@ -14,8 +14,7 @@ export function withVerifiedBaseline(
 ): Purchase {
   const { corrects: _, ...baseline } = getOrThrow(purchase.baselines, data.baselineId);
   const baselines = purchase.baselines.set(data.baselineId, { ...baseline, status: 'VERIFIED' });
-  if (data.corrects === undefined) return { ...purchase, baselines };
-  const corrected = { ...purchase, baselines: baselines.delete(data.corrects) };
+  const corrected = { ...purchase, baselines: baselines.delete(data.corrects ?? '') };
   const commitments = purchase.commitments.map((commitment, member) => ({
     ...commitment,
     baselines: frozenBaselines(corrected, member, commitment.quantity),

@@ -1,6 +1,6 @@
 // How each event changes the state of a purchase.
 import { Map } from 'immutable';
-import type { RecordedEvent } from '@jointly/kernel';
+import type { Command, RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../../../authority/delegates';
 import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';
 import { withChangedPart, noProgress, withToldProgress } from '../../../../parts/progress';
@@ -14,7 +14,8 @@ import { demandFolds } from './demand';
 import { handOutFolds } from './hand-out';
 import { settlementFolds } from './settlement';
 import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../../../parts/title';
-import { withMovedDates, withTerms } from './terms';
+import { withKnownPrice, withMovedDates, withTerms } from './terms';
+import { requireExisting } from '../../../../framework/existing';
 
 /**
  * Applies an event to a purchase. `applyEvent` makes the change that belongs to the event's type. `withDelegate` notes
@@ -29,6 +30,19 @@ export const evolveBulkPurchase = withUnconfirmedCommands(
       : purchase;
   },
 );
+
+/** The purchase as it will be once these events of the command are recorded. */
+export function withEvents(
+  state: BulkPurchaseState,
+  events: readonly BulkPurchaseEvent[],
+  { actor, now }: Command<unknown>,
+) {
+  const envelope = { occurredAt: now, recordedAt: now, metadata: { actor } };
+  let stateAfter = state;
+  for (const event of events)
+    stateAfter = evolveBulkPurchase(stateAfter, { ...event, ...envelope } as RecordedEvent<BulkPurchaseEvent>);
+  return requireExisting(stateAfter);
+}
 
 /**
  * Events by which a member changes its own quantity. Members may see how full the pool is only in coarse steps, and a
@@ -68,6 +82,7 @@ function withContinuation(purchase: Purchase, { type, data, recordedAt }: Record
 /** How each event type changes a purchase. */
 const applyEvent = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   BulkPurchaseOpened: { creates: createPurchase },
+  KnownPriceStated: withKnownPrice,
   TermsChanged: withTerms,
   PurchaseDatesMoved: withMovedDates,
   ClusterCorrected: withCorrectedCluster,

@@ -6,9 +6,9 @@ import type { Terms } from '../../events/schemas';
 import type { Purchase } from '../purchase';
 import { areBidsSealed } from '../../tender/tender';
 
-/** Whether suppliers' bids, an award or commitments build on the demand, so that it can't open again. */
-export const isDemandFixed = ({ award, commitments, tender }: Purchase): boolean =>
-  award !== undefined || !commitments.isEmpty() || areBidsSealed(tender);
+/** Whether the demand can't open again: the price is known, or bids, an award or commitments build on it. */
+export const isDemandFixed = ({ award, commitments, tender, knownPrice }: Purchase): boolean =>
+  knownPrice !== undefined || award !== undefined || !commitments.isEmpty() || areBidsSealed(tender);
 
 /**
  * Applies new terms. If they are worse for members, `keepsAnswers` is absent: earlier demands and offers stop counting,
@@ -29,6 +29,12 @@ export function withTerms(purchase: Purchase, { data }: RecordedBulkPurchaseEven
   const hasSameMinimum = terms.minimumQuantity.value === purchase.terms.minimumQuantity.value;
   const progress = hasSameMinimum ? purchase.progress : noProgress;
   return { ...purchase, terms, termsVersion, progress, demandClosed: isDemandFixed(purchase) };
+}
+
+export function withKnownPrice(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'KnownPriceStated'>): Purchase {
+  const { purchaseId: _, item, ...knownPrice } = data;
+  const committedQuantity = { ...purchase.committedQuantity, unit: item.unit };
+  return { ...purchase, item, knownPrice, committedQuantity, demandClosed: true };
 }
 
 type MovedDates = Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'prepaymentDueAt', Instant>>;

@@ -1,0 +1,93 @@
+// At a known price, the form that inspects a delivery also takes the supplier's invoice.
+import Decimal from 'decimal.js';
+import { maySend } from '../../../api/mutations';
+import { FieldGroup, Input } from '../../../components';
+import type { Ask, Check } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+import { listAttached } from '../../../forms/kept-values';
+import { toForm } from '../../../forms/requests';
+import { sum } from '../../../parts/money/amounts';
+import { SellerWarning } from '../../../parts/money/seller-warning';
+import { useVisit } from '../../../visit';
+import { CostInputs } from '../cost-inputs';
+import type { OfPurchase, StaffPurchase } from '../staff/data';
+import { calculateMissingQuantity } from '../staff/figure-fields';
+import { AgreedTotal, askAboutTotal } from '../staff/invoices';
+
+export const takesInvoice = (purchase: StaffPurchase): boolean =>
+  purchase.knownPrice !== null &&
+  maySend(purchase, 'recordInvoice') &&
+  !purchase.invoices?.some(({ voided, supplier }) => !voided && supplier?.id === purchase.award?.supplier?.id);
+
+/** Asks whether missing goods are still to come, since members are billed only when the delivery is complete. */
+export function MissingGoods({ purchase }: OfPurchase) {
+  const { t, format } = useVisit();
+  const missing = calculateMissingQuantity(purchase);
+  const uninspected = purchase.deliveries?.filter(({ inspection }) => !inspection);
+  if (!purchase.knownPrice || missing.lte(0) || uninspected?.length !== 1) return null;
+  const quantity = format.quantity({ value: missing.toFixed(), unit: purchase.item.unit });
+  const options = { true: t('purchase.known.noMoreComes'), false: t('purchase.known.moreComes') };
+  return (
+    <Input name="isLast" type="radio" label={t('purchase.known.missing', { quantity })} options={options} required />
+  );
+}
+
+/** The agreed costs, for the quantity that has arrived. */
+function listExpectedCosts(purchase: StaffPurchase) {
+  const missingValue = calculateMissingQuantity(purchase).times(purchase.confirmation?.unitPrice.amount ?? 0);
+  return purchase.uninvoiced.map(({ kind, amount: { amount, currency } }) => {
+    const decimals = amount.split('.')[1]?.length ?? 0;
+    const expected = new Decimal(amount).minus(kind === 'GOODS' ? missingValue : 0);
+    return { kind, amount: { amount: expected.toFixed(decimals), currency } };
+  });
+}
+
+export function EnclosedInvoice({ purchase }: OfPurchase) {
+  const { t } = useVisit();
+  if (!takesInvoice(purchase)) return null;
+  const costs = listExpectedCosts(purchase);
+  return (
+    <>
+      <SellerWarning missing={purchase.missingSellerDetails} />
+      <AgreedTotal of={sum(costs.map(({ amount }) => amount))} />
+      <Input
+        name="invoice.number"
+        label={t('common.invoiceNumber')}
+        hint={t('purchase.known.invoiceHint')}
+        required={false}
+      />
+      <Input name="invoice.invoicedAt" day="start" />
+      <FieldGroup label={t('purchase.known.netAmounts')}>
+        <CostInputs list="invoice.lines" kinds={['GOODS', 'FREIGHT']} costs={costs} currency={purchase.currency} />
+        <Input name="invoice.lines.0.taxRate" label={t('purchase.known.taxRate')} size={4} />
+      </FieldGroup>
+      <Input name="invoice.evidence" label={t('purchase.known.invoicePaper')} required={false} />
+    </>
+  );
+}
+
+const prefix = 'invoice.';
+
+const hasInvoice = (form: FormData): boolean =>
+  readText(form, 'invoice.number').trim() !== '' || listAttached(form, 'invoice.evidence').length > 0;
+
+/** Drops the preset amounts if no invoice came. Otherwise, the one rate of tax applies to every filled line. */
+export const completeInvoice: Check = (form) => {
+  const isSent = hasInvoice(form);
+  const request = toForm([...form].filter(([name]) => isSent || !name.startsWith(prefix)));
+  const rate = readText(form, 'invoice.lines.0.taxRate.percent');
+  for (const [name, amount] of isSent ? form : []) {
+    const line = /^(invoice\.lines\.\d+)\.amount\.amount$/.exec(name)?.[1];
+    if (line) request.set(`${line}.taxRate.percent`, amount === '' ? '' : rate);
+  }
+  return request;
+};
+
+export const askAboutEnclosedTotal: Ask = async (form, visit) => {
+  if (!hasInvoice(form)) return [];
+  const questions = await askAboutTotal(
+    toForm([...form].map(([name, value]) => [name.replace(prefix, ''), value])),
+    visit,
+  );
+  return questions.map((question) => ({ ...question, path: `${prefix}${question.path}` }));
+};

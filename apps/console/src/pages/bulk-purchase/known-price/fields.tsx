@@ -1,0 +1,166 @@
+// The fields of a purchase at a known price. Those that most purchases don't need are folded.
+import { range } from 'es-toolkit';
+import { Checkbox, FieldGroup, Hidden, Input, Stack } from '../../../components';
+import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
+import { quantitySteps } from '../../../parts/joint-actions/item-fields';
+import type { Named } from '../../../parts/pickers/parties';
+import { useVisit } from '../../../visit';
+import { CostInputs } from '../cost-inputs';
+import type { Earlier } from './earlier';
+
+interface FieldsProps {
+  readonly earlier: Earlier;
+  readonly currency: string;
+  readonly suppliers: readonly Named[];
+  readonly members: readonly Named[];
+  readonly clusters: readonly Named[];
+}
+
+export function Goods({ earlier: { item, supplier }, suppliers }: FieldsProps) {
+  const { t, format } = useVisit();
+  const decimals = item?.unitDecimals ?? 0;
+  const steps = { ...quantitySteps(format), [decimals]: format.number((10 ** -decimals).toFixed(decimals)) };
+  return (
+    <>
+      <Input
+        name="supplierId"
+        hint={t('purchase.known.supplierHint')}
+        options={suppliers}
+        value={supplier?.id}
+        blank=""
+        required
+      />
+      <Input name="item.name" label={t('purchase.open.item')} value={item?.name} />
+      <Hidden values={{ 'item.specification': item?.specification ?? undefined }} />
+      <FieldGroup label={t('purchase.open.measure')}>
+        <Input name="item.unit" label={t('purchase.open.unit')} value={item?.unit} />
+        <Input name="item.unitDecimals" label={t('purchase.open.quantityStep')} options={steps} value={`${decimals}`} />
+      </FieldGroup>
+    </>
+  );
+}
+
+export function Price({ earlier, currency }: FieldsProps) {
+  const { t, format } = useVisit();
+  const { tiers, charges, evidence } = earlier;
+  return (
+    <>
+      <FieldGroup label={t('purchase.known.together')}>
+        <Hidden values={{ 'tiers.0.from': format.typed(tiers?.[0]?.from ?? '0') }} />
+        <Input
+          name="tiers.0.unitPrice"
+          label={t('purchase.known.price', { currency })}
+          currency={currency}
+          value={tiers?.[0]?.unitPrice}
+          required
+        />
+        <CostInputs list="charges" kinds={['FREIGHT']} costs={charges} currency={currency} />
+      </FieldGroup>
+      <EarlierPaper of={evidence} label={t('purchase.known.offer')} />
+    </>
+  );
+}
+
+export function Tiers({ earlier: { tiers = [] }, currency }: FieldsProps) {
+  const { t, refused } = useVisit();
+  return (
+    <details open={tiers.length > 1 || Boolean(refused?.form.get('tiers.1.from'))}>
+      <summary>{t('purchase.known.tiers')}</summary>
+      <Stack>
+        {range(1, Math.max(4, tiers.length)).map((row) => (
+          <FieldGroup label={t('purchase.fields.furtherTier')}>
+            <Input name={`tiers.${row}.from`} label={t('purchase.known.tierFrom')} value={tiers[row]?.from} />
+            <Input
+              name={`tiers.${row}.unitPrice`}
+              label={t('purchase.known.tierPrice', { currency })}
+              currency={currency}
+              value={tiers[row]?.unitPrice}
+            />
+          </FieldGroup>
+        ))}
+      </Stack>
+    </details>
+  );
+}
+
+export function Comparison({ earlier, currency }: FieldsProps) {
+  const { t } = useVisit();
+  return (
+    <>
+      <FieldGroup label={t('purchase.known.alone')}>
+        <Input
+          name="priceAlone"
+          label={t('purchase.known.priceAlone', { currency })}
+          currency={currency}
+          value={earlier.priceAlone}
+        />
+        <Input name="comparedAt" day="start" label={t('purchase.fields.quotedOn')} value={earlier.comparedAt} />
+      </FieldGroup>
+      <EarlierPaper name="comparisonEvidence" of={earlier.comparisonEvidence} label={t('purchase.known.receipt')} />
+      <small>{t('purchase.known.proof')}</small>
+    </>
+  );
+}
+
+const usualDaysToOrder = 7;
+
+export function Orders({ earlier, currency }: FieldsProps) {
+  const { t, format } = useVisit();
+  const { commitmentsCloseAt: closesAt = '' } = earlier;
+  const deadline = closesAt > format.now ? { value: closesAt } : { text: format.fieldInDays(usualDaysToOrder) };
+  const quantity = { unitFrom: 'item.unit', expected: null };
+  return (
+    <>
+      <FieldGroup label={t('purchase.known.quantity')}>
+        <Input name="minimumQuantity" label={t('purchase.known.least')} value={earlier.minimumQuantity} {...quantity} />
+        <Input name="maximumQuantity" label={t('purchase.known.most')} value={earlier.maximumQuantity} {...quantity} />
+      </FieldGroup>
+      <Input
+        name="maximumUnitPrice"
+        label={t('purchase.known.maximum', { currency })}
+        hint={t('purchase.known.maximumHint')}
+        currency={currency}
+        value={earlier.maximumUnitPrice}
+      />
+      <Input name="commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} {...deadline} />
+    </>
+  );
+}
+
+export function RareFields({ earlier, members, clusters }: FieldsProps) {
+  const { t, refused } = useVisit();
+  const { title, minimumMembers, packSize, prepaymentShare, supplierMemberId } = earlier;
+  const paymentTimes = t.labels('tender.bid.paymentTerms', [
+    'ON_DELIVERY',
+    'BEFORE_LOADING',
+    'IN_30_DAYS',
+    'IN_60_DAYS',
+  ]);
+  return (
+    <details open={[refused, title, minimumMembers, packSize, prepaymentShare, supplierMemberId].some(Boolean)}>
+      <summary>{t('purchase.known.more')}</summary>
+      <Stack>
+        <Input name="title" value={title} />
+        {clusters.length > 1 && (
+          <Input name="clusterId" label={t('purchase.open.cluster')} options={clusters} value={earlier.clusterId} />
+        )}
+        <Input name="supplierMemberId" options={members} value={supplierMemberId} blank="" />
+        <Input name="payment" options={paymentTimes} value={earlier.payment} blank="" />
+        <Input name="minimumMembers" value={minimumMembers} />
+        <Input name="packSize" hint={t('purchase.open.packSizeHint')} value={packSize} expected={null} />
+        <FieldGroup label={t('purchase.open.prepayment')}>
+          <Input name="prepayment.share" label={t('purchase.open.prepaymentShare')} value={prepaymentShare} />
+          <Input
+            name="prepayment.dueAt"
+            day="end"
+            label={t('purchase.open.prepaymentUntil')}
+            value={earlier.prepaymentDueAt}
+          />
+        </FieldGroup>
+        <Checkbox name="prepayment.waivedForGoodRecord" checked={earlier.waivedForGoodRecord ?? false}>
+          {t('purchase.open.waivedForGoodRecord')}
+        </Checkbox>
+      </Stack>
+    </details>
+  );
+}

@@ -1,0 +1,51 @@
+// What the approver of a known price sees: the goods, both prices, the quantities and the deadline.
+import { pick } from 'es-toolkit';
+import { ifSet, type Instant, type JsonObject } from '@jointly/kernel';
+import type { Values } from '../../../framework/changes';
+import { toMoney } from '../rules/bounds';
+import { calculateOfferValue } from '../rules/pool';
+import type { Purchase } from '../state/purchase';
+import { judgeBasis } from './rules';
+import { toStatedOffer, type Figures, type Statement } from './statement';
+
+/** Fields that are set to undefined are shown in another form, or beside the changes. */
+function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: boolean): Values {
+  const { item, tiers, priceAlone, minimumMembers = 1, maximumQuantity } = figures;
+  const hasOnePrice = tiers.length === 1 && Number(tiers[0]?.from) === 0;
+  const value = calculateOfferValue(toStatedOffer(figures), purchase, maximumQuantity);
+  return {
+    ...pick(figures, ['supplierId', 'supplierMemberId']),
+    title: figures.title === item.name ? undefined : figures.title,
+    item: pick(item, ['name', 'specification']),
+    unitPrice: hasOnePrice ? tiers[0]?.unitPrice : undefined,
+    tiers: hasOnePrice ? undefined : tiers,
+    ...(priceAlone && { unitPriceAlone: priceAlone, comparedAt: figures.comparedAt, isSavingProven }),
+    ...pick(figures, ['minimumQuantity', 'maximumQuantity', 'charges', 'payment', 'packSize', 'prepayment']),
+    minimumMembers: minimumMembers > 1 ? minimumMembers : undefined,
+    ...pick(figures, ['maximumUnitPrice', 'commitmentsCloseAt']),
+    largestValue: toMoney(value, purchase),
+    ...Object.fromEntries(replacedFields.map((field) => [field, undefined])),
+  };
+}
+
+const replacedFields = ['priceAlone', 'estimatedValue', 'comparisonEvidence', 'clusterId', 'reason'];
+
+/** Describes the price whose award is proposed or approved. Undefined in any other purchase. */
+export function describeKnownPrice(purchase: Purchase): Values | undefined {
+  const { knownPrice, award, offers, baselines, terms, title, item } = purchase;
+  const offer = award && offers.get(award.offerId);
+  if (!knownPrice || !offer) return undefined;
+  const shownStatus = award.approvalsOutstanding > 0 ? 'DECLARED' : 'VERIFIED';
+  const baseline = baselines.find(({ status }) => status === shownStatus);
+  const comparison = ifSet({ priceAlone: baseline?.schedule[0]?.unitPrice });
+  const figures = { ...terms, ...offer, ...knownPrice, ...comparison, title, item };
+  return describeFigures(figures, purchase, baseline?.basis === 'STANDALONE');
+}
+
+export const changesOfCorrectedPrice = {
+  effects(input: JsonObject, purchase: Purchase, now: Instant): Values {
+    const statement = input as Statement;
+    return describeFigures(statement, purchase, judgeBasis(purchase, statement, now) === 'STANDALONE');
+  },
+  before: (_input: JsonObject, purchase: Purchase): Values => describeKnownPrice(purchase) ?? {},
+};
