@@ -1,41 +1,9 @@
 import { caughtUp } from '../../support/harness/caught-up';
-import { proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
-import { found, type Village } from '../../support/scenes/village';
+import { found } from '../../support/scenes/village';
 import { menuEntries, send, signIn } from '../driver';
 import { walk, type Answers } from './walk';
-
-interface OpenItem {
-  readonly id: string;
-  readonly inFavourOf: string;
-  readonly open: object;
-  readonly party: { readonly __typename: string; readonly id: string } | null;
-}
-
-/** Pays everything of a joint action that is in one of the lists under Money. It fails if that list has nothing. */
-async function pay({ by }: Village, actionId: string, list: string): Promise<void> {
-  const fields = 'id inFavourOf open { amount currency } party { __typename id }';
-  const { accountItems } = await by.treasurer.ask(
-    `{ accountItems(actionId: "${actionId}", open: true, first: 20) { nodes { ${fields} } } }`,
-  );
-  const payments = (accountItems.nodes as OpenItem[])
-    .filter(({ inFavourOf }) => inFavourOf === (list === 'pay' ? 'PARTY' : 'ASSOCIATION'))
-    .map(({ id, open, party }) => ({
-      party: party
-        ? { kind: party.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER', id: party.id }
-        : { kind: 'BOOK', id: 'association' },
-      ...{
-        direction: list === 'pay' ? 'OUT' : 'IN',
-        amount: open,
-        obligationId: id,
-        reference: id,
-        paidAt: '2026-01-05T00:00:00Z',
-      },
-    }));
-  expect(payments).not.toEqual([]);
-  await by.coordinator.does('decide', verdict(await by.treasurer.does('enterPayments', { payments }, proposals)));
-}
 
 test('People can finish a sale, a fair and a machine using only the forms that the pages offer, and none of these is refused', async () => {
   const server = await SpawnedServer.here();
@@ -60,7 +28,7 @@ test('People can finish a sale, a fair and a machine using only the forms that t
       await caughtUp(server);
       return (await by.coordinator.ask(`{ node(id: "${id}") { ... on JointAction { stage } } }`)).node.stage === end;
     };
-    return walk({ address, ...people, answers, isCurious, isAtEnd, pay: (list) => pay(village, id, list) });
+    return walk({ address, ...people, answers, isCurious, isAtEnd });
   };
 
   const startSale = (name: string) =>

@@ -3,6 +3,7 @@ import { paper, type Page } from '../driver';
 import { fieldsIn, type Element } from '../driver/dom';
 import { chosenFiles } from '../driver/form';
 import type { HttpPage } from '../driver/http-page';
+import { approvePayments, tickPayments } from '../short-ways/payments';
 
 /** What people type. Each key is a pattern for `<mutation> <field>`. Other required fields get a default. */
 export type Answers = Readonly<Record<string, string>>;
@@ -16,12 +17,12 @@ export interface Walk {
   /** Whether people also send each form of the menus once, before what is due. */
   readonly isCurious: boolean;
   isAtEnd(): Promise<boolean>;
-  /** Records and approves the payments of the list to which the next step leads. */
-  pay(list: string): Promise<void>;
 }
 
 /** These would end the story early, undo what it needs, or make it wait for a day. */
 const endsStory = /^(cancel|callOff|retire|withdraw|decline|void|endCampaign|decide|correctFundingTarget)/;
+
+const cashSheet = { ...paper, buffer: Buffer.from('%PDF-1.7 a cash sheet') };
 
 const maxRounds = 40;
 
@@ -98,7 +99,7 @@ async function openNewForm(page: Page, isNew: (mutation: string) => boolean): Pr
  * It fails if a form is refused, or if nobody has anything to do before the end.
  * @returns what was done, each as "<name> <mutation>"
  */
-export async function walk({ address, officers, members, answers, isCurious, isAtEnd, pay }: Walk): Promise<string[]> {
+export async function walk({ address, officers, members, answers, isCurious, isAtEnd }: Walk): Promise<string[]> {
   const done: string[] = [];
   const takeTurn = async (name: string, page: Page): Promise<void> => {
     await page.goto(address);
@@ -114,8 +115,9 @@ export async function walk({ address, officers, members, answers, isCurious, isA
       done.push(`${name} ${mutationOf(form)}`);
       expect({ done, refused: await submit(page, form, answers) }).toEqual({ done, refused: [] });
     } else if (paymentsLink) {
-      done.push(`${name} enterPayments`);
-      await pay(paymentsLink.getAttribute('href')!.split('/').at(-1)!);
+      const approves = paymentsLink.getAttribute('href')!.includes('/confirm/');
+      done.push(`${name} ${approves ? 'decide' : 'enterPayments'}`);
+      await (approves ? approvePayments(page) : tickPayments(page, { paper: cashSheet }));
     }
   };
   const takeTurns = async (people: Walk['members']): Promise<boolean> => {

@@ -28,7 +28,7 @@ test('A text message leads through signing in to its approval, and from there to
   }
   await page.getByRole('button', { name: /^Approve/ }).click();
   expect(page.url()).toContain(`/recorded/${recordId}`);
-  expect(await page.locator('#done').innerText()).toContain('Approved');
+  expect(await page.locator('#done').innerText()).toContain('You approved the request.');
   await page.goto(link);
   await page.getByText('This request is not waiting for you').waitFor();
 });

@@ -124,6 +124,7 @@ test('A bank statement with a payout to the treasurer’s firm is imported whole
   await treasurer.getByLabel(/^Choose the bank’s list/).setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer });
   await treasurer.getByRole('button', { name: 'Preview' }).click();
   await confirmColumns(treasurer);
+  await treasurer.getByRole('radio', { name: /Presser 0/ }).check();
   await treasurer.getByRole('button', { name: /^Enter/ }).click();
   expect(await countItems('status: ENTERED')).toBe(2);
   await approvePayments(await open(coordinator, 'tasks'));

@@ -19,7 +19,6 @@ import {
   hourlyTariff,
   identityOf,
   idIn,
-  memberId,
   monday,
   paper,
   price,

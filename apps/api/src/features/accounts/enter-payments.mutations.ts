@@ -132,6 +132,7 @@ const enterRow: MutationHandler = (context, { incomeCategory, expenseCategory, t
 /** One payment of the input, as far as this mutation reads it. */
 interface PaymentInput extends ListedPayment {
   readonly book?: string | null;
+  readonly through?: string | null;
   readonly evidence?: Evidence | null;
   readonly correctedFrom?: string | null;
 }
@@ -185,14 +186,18 @@ export const enterPayments = defineMutation(
         // Each payment names the left-out rows, since any payment can be refused, or be hidden from an approver.
         ...(leftOutRows && { leftOutRows }),
       }));
-      // Payments of one party are entered in their order, the others at the same time.
+      // Payments of one party are entered in their order, the others at the same time. If cash or mobile money goes
+      // out, all keep their order. Otherwise a payout could overtake the money that covers it, and be doubted.
+      const paysFromTill = payments.some(
+        ({ direction, through }) => direction === 'OUT' && (through ?? 'BANK') !== 'BANK',
+      );
       const list = {
         field: 'payments',
         items,
         idempotencyKey,
         // The index is part of each payment's idempotency key, so a retry must keep the order.
         nameOf: (_payment: object, index: number) => `${index}`,
-        groupOf: ({ party }: PaymentInput) => party.id,
+        groupOf: ({ party }: PaymentInput) => (paysFromTill ? 'all' : party.id),
       };
       // `path` is the payment's place in the input, such as "payments.3", which errors name.
       const enterOne = (item: PaymentInput, itemEnvelope: Envelope, path: string): Promise<Answer> =>

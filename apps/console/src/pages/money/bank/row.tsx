@@ -215,7 +215,13 @@ function listPartyOptions({ t, format }: MemberVisit, book: Book, match: Match) 
     return [optionForAllItems];
   }
   const advanceOptions = party
-    ? [{ value: encodePartyAndItems(book, match, []), party, note: t('money.bank.advancePayment') }]
+    ? [
+        {
+          value: encodePartyAndItems(book, match, []),
+          party,
+          note: t(match.direction === 'IN' ? 'money.bank.advancePayment' : 'money.bank.refund'),
+        },
+      ]
     : [];
   const account = findLastCategory(book, match);
   const lastCategoryOptions = account
