@@ -3,7 +3,7 @@ import { step } from '../../support/harness/story';
 import { flawsOf } from '../browser/browser';
 import { send } from '../driver';
 import { walk, type Answers } from '../kinds/walk';
-import { findBrokenLinks, openOffice, payAll, textOf } from './office';
+import { findBrokenLinks, openOffice, textOf } from './office';
 
 test('A consortium’s chair and treasurer start a joint sale, a fair campaign and a machine purchase from the consortium’s page', async () => {
   const office = await openOffice();
@@ -31,7 +31,7 @@ test('A consortium’s chair and treasurer start a joint sale, a fair campaign a
       return (await village.by.coordinator.ask(query)).node.stage === end;
     };
     const people = { officers: { chair, treasurer }, members: { third, fourth } };
-    await walk({ address, ...people, answers, isCurious: false, isAtEnd, pay: (list) => payAll(office, list) });
+    await walk({ address, ...people, answers, isCurious: false, isAtEnd });
     for (const page of [chair, treasurer, third]) expect(await findBrokenLinks(page, address)).toEqual([]);
   };
 
