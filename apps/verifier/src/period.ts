@@ -9,11 +9,13 @@ function formatLabel(comparison: ComparedFigure, t: Translate): string {
   const { figure, of: subject } = comparison;
   if (subject === null || isOfParty(comparison))
     return [t(`recompute.figure.${figure}`), subject].filter(Boolean).join(', ');
-  // Any other figure is the balance of a group of accounts. A group such as INCOME_DUES is named by its category.
-  const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(subject) ?? [];
-  const groupKey = side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${subject}`;
-  const group = t(groupKey as Key);
-  return `${t('recompute.figure.balance')}, ${group}`;
+  return `${t('recompute.figure.balance')}, ${nameGroup(subject, t)}`;
+}
+
+/** Names a group of accounts. A group such as INCOME_DUES is named by its category. */
+export function nameGroup(group: string, t: Translate): string {
+  const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(group) ?? [];
+  return t((side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${group}`) as Key);
 }
 
 function formatLine(comparison: ComparedFigure, { currency }: RecomputedPeriod, t: Translate): string {

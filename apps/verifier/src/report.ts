@@ -1,7 +1,7 @@
 // Puts the result of a check into words: what is wrong, what was checked, and what was not.
 import type { Finding, Kept, Verdict } from '@jointly/audit';
 import { platform } from '@jointly/kernel';
-import { periodSection } from './period';
+import { recomputedSections } from './statements';
 import type { Translate } from './translate';
 
 export interface Result {
@@ -49,7 +49,7 @@ export function buildVerifierReport(result: Result, t: Translate): Report {
   const sections = [
     { title: t('verifier.wrong'), lines: faultLines },
     { title: t('verifier.contents'), lines: [...describeOtherLogIds(result, t), ...describeContents(result, t)] },
-    ...(result.verdict.period ? [periodSection(result.verdict.period, t)] : []),
+    ...recomputedSections(result.verdict, t),
     { title: t('verifier.checked'), lines: faultLines.length > 0 ? [] : describeChecked(result, t) },
     { title: t('verifier.remarks'), lines: result.verdict.remarks.map((remark) => formatFinding(remark, t)) },
     { title: t('verifier.notChecked'), lines: describeUnchecked(result, t) },

@@ -96,7 +96,7 @@ function readRow(log: StoredLog, association: AssociationId, row: LogRow): Audit
 type Dated<Answer> = Answer & { readonly sequence: number };
 
 /** The queries with which a server answers for its pages. */
-interface ServerQueries {
+export interface ServerQueries {
   readonly association: AssociationId;
   readonly indicators: { all(): Promise<Dated<{ readonly figure: object; readonly asOf: Instant }>> };
   readonly results: { lines(scope: object, known: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };

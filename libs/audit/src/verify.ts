@@ -2,14 +2,18 @@
 // is added to its association's hash tree, which is compared with checkpoints, and is given to all checks.
 import { pick } from 'es-toolkit';
 import type { AssociationId, Instant } from '@jointly/kernel';
+import { associationBook } from '@jointly/domain';
 import type { Check, Finding, Remark } from './checks/check';
 import { hasOtherId, readCheckpoint, type Kept } from './proofs/checkpoint';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures/figures';
 import type { AuditInput } from './input';
-import { PeriodCheck, periodFigure, type RecomputedPeriod } from './period';
+import { isAmount, PeriodCheck, periodFigure, type RecomputedPeriod } from './period';
 import { UntrustedNote, type NoteKey } from './proofs/note';
 import { Roots } from './proofs/roots';
+import { StatementCheck } from './statement/check';
+import { statementsFigure } from './statement/export-line';
+import type { RecomputedStatement } from './statement/lines';
 
 export type { Finding };
 
@@ -45,6 +49,8 @@ export interface Verdict {
   readonly otherLogIds?: readonly string[];
   /** The figures of the period of a permit, beside those of the server. Only an export under such a permit has them. */
   readonly period?: RecomputedPeriod;
+  /** The closed statements that an export reaches, each beside its recomputation. Absent if there are none. */
+  readonly statements?: readonly RecomputedStatement[];
 }
 
 /** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
@@ -62,6 +68,7 @@ export class Verification {
   private readonly firstChangedSequences = new Map<AssociationId, number>();
   private readonly otherLogIds = new Set<string>();
   private readonly period = new PeriodCheck();
+  private readonly statements = new StatementCheck();
   private faultsInAll = 0;
   private comparedFigureCount = 0;
 
@@ -79,13 +86,14 @@ export class Verification {
 
   async take(input: AuditInput): Promise<void> {
     this.period.take(input);
+    this.statements.take(input, this.period.opening);
     if (input.is === 'checkpoint') return this.compareCheckpoint(input);
     if (input.is === 'unreadable') return this.addFault(input);
     // A decrypted name needs no check here. Its key was checked when the name was read.
     if (input.is === 'opened') return;
     if (input.is === 'shown') {
-      // The figures of a period are compared by `this.period`.
-      if (input.figure !== periodFigure) this.compareFigure(input);
+      // The figures of a period and of statements have checks of their own.
+      if (input.figure !== periodFigure && input.figure !== statementsFigure) this.compareFigure(input);
       return;
     }
     const { entry, fault } = input;
@@ -110,7 +118,8 @@ export class Verification {
       this.addFault({ association, sequence, says: 'no checkpoint covers it: the end of this export is missing' });
     for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? [])) this.addFault(finding);
     const { period, remarks: periodRemarks } = this.period.result();
-    for (const remark of periodRemarks) {
+    const { statements, remarks: statementRemarks } = this.statements.result();
+    for (const remark of [...periodRemarks, ...statementRemarks]) {
       const location = pick(remark, ['association', 'sequence', 'stream']);
       this.addRemark(location, remark);
     }
@@ -132,6 +141,7 @@ export class Verification {
       figures,
       ...otherLogIdsField,
       ...(period && { period }),
+      ...(statements.length > 0 && { statements }),
     };
   }
 
@@ -190,4 +200,18 @@ export class Verification {
     this.faultsInAll++;
     if (this.faults.length < maxListed) this.faults.push({ association, sequence, ...(stream && { stream }), says });
   }
+}
+
+/**
+ * Returns the figures of the period that a report lists. They count only what was recorded in the period. So a statement
+ * that was closed later replaces their amounts of money, unless the server's differ.
+ */
+export function selectReportedPeriod({ period, statements = [] }: Verdict): RecomputedPeriod | undefined {
+  if (!period) return undefined;
+  const isReplaced = statements.some(({ book, closedAt }) => book === associationBook && closedAt > period.asOf);
+  if (!isReplaced) return period;
+  return {
+    ...period,
+    figures: period.figures.filter((figure) => !isAmount(figure) || figure.shown !== figure.recomputed),
+  };
 }

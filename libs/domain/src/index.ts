@@ -41,6 +41,7 @@ export * from './parts/evidence';
 export * from './framework/existing';
 export * from './framework/fact-table';
 export { getOrThrow } from './framework/get-or-throw';
+export * from './catalogue/decision-steps';
 export * from './catalogue/facts';
 export * from './catalogue/leaving';
 export * from './catalogue/order-outcome';

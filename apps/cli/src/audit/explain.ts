@@ -1,11 +1,12 @@
 // `jointly audit explain` recomputes a figure of one enterprise from a log or an export, and prints the events that the
 // figure follows from. These events are called steps. The class `Explained` collects them while the log is read.
-import { Explained, type AskedFigure, type ExplainedSaving, type RecomputedPeriod, type Step } from '@jointly/audit';
-import { savings, calculateSaving } from '@jointly/indicators';
-import { gatePrice, formatFigure, type Money } from '@jointly/kernel';
+import { Explained, type AskedFigure, type RecomputedPeriod, type Step } from '@jointly/audit';
+import { savings } from '@jointly/indicators';
+import { formatFigure, type Money } from '@jointly/kernel';
 import { describeEvent } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
 import { figuresInWords, periodHeading } from './period';
+import { savingsInWords, stepLines } from './saving-words';
 import { readUntil } from './source-of';
 
 interface Options {
@@ -36,18 +37,26 @@ export async function explain(path: string, enterprise: string, { figure, to, js
 function printSavings(enterprise: string, explained: Explained, json?: true): void {
   const period = explained.ofPeriod;
   const periodSavings = period && limitToFigure('savings', period);
-  if (explained.savings.length === 0 && !periodSavings?.figures.length)
+  const { results } = explained;
+  if (explained.savings.length === 0 && !results?.actions.length && !periodSavings?.figures.length)
     throw new Failure(`There are no savings of ${enterprise} up to that time. ${advice}`);
   if (json) {
     const { figures, savings: lines } = explained;
     console.log(
-      JSON.stringify({ formulaVersion: savings.formulaVersion, figures, savings: lines, period: periodSavings }),
+      JSON.stringify({
+        formulaVersion: savings.formulaVersion,
+        figures,
+        savings: lines,
+        results,
+        period: periodSavings,
+      }),
     );
     return;
   }
-  for (const saving of latestStages(explained.savings))
-    for (const line of sentencesFor(saving, explained)) console.log(line);
-  if (periodSavings) console.log([periodHeading(periodSavings), ...figuresInWords(periodSavings)].join('\n'));
+  for (const line of savingsInWords(explained, results)) console.log(line);
+  // The period's own figures leave late entries out.
+  if (periodSavings && !explained.hasLateEntries)
+    console.log([periodHeading(periodSavings), ...figuresInWords(periodSavings)].join('\n'));
 }
 
 /** For each figure that can be asked for, the names of the figures of a permit's period that belong to it. */
@@ -93,42 +102,4 @@ function printFigure(figure: AskedFigure, enterprise: string, explained: Explain
   const valueText = figure === 'balance' ? formatFigure(value as Money) : JSON.stringify(value);
   console.log(`The ${figure} of ${enterprise}: ${valueText}`);
   for (const line of steps.flatMap(stepLines)) console.log(line);
-}
-
-/** Writes one event as a line with its number, time, description and papers, and below it the parts of a charge. */
-function stepLines({ sequence, recordedAt, says, shares: chargeLines, evidence: paperHashes }: Step): string[] {
-  const papers = paperHashes.map((hash) => ` [paper ${hash.slice(0, 12)}…]`).join('');
-  const line = `  ${String(sequence).padStart(6)}  ${recordedAt.slice(0, 16)}  ${says}${papers}`;
-  return [line, ...chargeLines.map((chargeLine) => `            ${chargeLine}`)];
-}
-
-/** A sale is compared with the price that a member would get alone. So the member gains money, and does not save it. */
-const verbsOfSale = { saved: 'gained', cost: 'brought', wouldSave: 'would gain', wouldCost: 'would bring' };
-const verbsOfPurchase = { saved: 'saved', cost: 'cost', wouldSave: 'would save', wouldCost: 'would cost' };
-
-function* sentencesFor(saving: ExplainedSaving, { nameOf }: Explained): Generator<string> {
-  const { enterprise, action, stage, basis, quantity, baselineCost, jointCost, steps } = saving;
-  const isSale = basis === gatePrice;
-  const { saved, cost, wouldSave, wouldCost } = isSale ? verbsOfSale : verbsOfPurchase;
-  const isDone = stage === 'REALISED' || stage === 'VERIFIED';
-  const saves = isDone ? saved : wouldSave;
-  const costs = isDone ? cost : wouldCost;
-  yield `${nameOf(enterprise)} ${saves} ${formatFigure(calculateSaving(saving))} with ${action.kind} ${action.id} (${stage}, against ${basis}):`;
-  yield `  alone, ${formatFigure(quantity)} would have ${cost} ${formatFigure(baselineCost)}; together they ${costs} ${formatFigure(jointCost)}.`;
-  for (const step of steps) yield* stepLines(step);
-  yield '';
-}
-
-/**
- * Keeps the latest saving of each joint action, part and basis, since earlier ones were estimates. In the map, a later
- * saving replaces an earlier one with the same key.
- */
-function latestStages(savings: readonly ExplainedSaving[]): ExplainedSaving[] {
-  const latestByKey = new Map<string, ExplainedSaving>();
-  for (const saving of savings) {
-    const { action, basis } = saving;
-    const key = `${action.id} ${action.part ?? ''} ${basis}`;
-    latestByKey.set(key, saving);
-  }
-  return [...latestByKey.values()];
 }

@@ -16,6 +16,7 @@ import {
   type AuditInput,
   type Entry,
   type ShownFigure,
+  type VisibleScope,
 } from '@jointly/audit';
 import { LogRows } from '@jointly/event-store';
 import { associationStream, findAuditPermit, type AssociationState, type Permit } from '@jointly/domain';
@@ -43,14 +44,15 @@ export async function exportLog(association: string, { dataDir, to, names, permi
   try {
     if (!rows.trees().some((tree) => tree.association === association))
       throw new Failure(`There are no events of ${association}. Check its id.`);
-    const scope = permit === undefined ? undefined : permittedScope(rows, association as AssociationId, permit);
+    const permitted = permit === undefined ? undefined : permittedScope(rows, association as AssociationId, permit);
     const existingFile = to && existsSync(to) ? to : undefined;
-    if (scope && existingFile) throw new Failure(`${to} may show more than this permit does. Name a new file.`);
+    if (permitted && existingFile) throw new Failure(`${to} may show more than this permit does. Name a new file.`);
     const nothingWritten = new Map<string, number>();
     const written = existingFile ? await cutToLastCheckpoint(existingFile, association, rows) : nothingWritten;
     // The server's figures are read before the events. So the export has every event that the figures follow from, even
     // if the server records more meanwhile.
-    const shownFigures = await serverFigures(dataDir, association as AssociationId, rows, scope);
+    const source = { association: association as AssociationId, log: rows };
+    const { scope, shownFigures } = await serverFigures(dataDir, source, permitted);
     const trees = exportedTrees(rows.trees(), association);
     progress.begin('Exporting', countTreeEvents(trees));
     const content = { association, scope, withNames: Boolean(names), shownFigures, written };
@@ -71,8 +73,8 @@ export async function exportLog(association: string, { dataDir, to, names, permi
 
 interface ExportContent {
   readonly association: string;
-  /** What the auditor's permit covers. Without it, no event is hidden. */
-  readonly scope: Permit['scope'] | undefined;
+  /** What the auditor's permit covers. If it is empty, no event is hidden. */
+  readonly scope: VisibleScope;
   readonly withNames: boolean;
   /** The server's figures. Each is written after the event up to which it counts. */
   readonly shownFigures: readonly ShownFigure[];

@@ -1,43 +1,59 @@
 // Reads the figures that the server shows, so that an export contains their hashes.
 import { join } from 'node:path';
-import { shownFigures, shownPeriod, type ShownFigure, type StoredLog, type VisibleScope } from '@jointly/audit';
-import { platform, type AssociationId } from '@jointly/kernel';
+import { LateEntries, readExportFigures, type ShownFigure, type StoredLog, type VisibleScope } from '@jointly/audit';
+import { ifSet, platform, type AssociationId } from '@jointly/kernel';
 import { openReadModel, readFileStatus } from '@jointly/projections';
-import { AccountQueries, accounts, facts, IndicatorQueries, Reader, ResultQueries } from '@jointly/read-models';
+import { accounts, directory, facts, Reader, readSignedStatements } from '@jointly/read-models';
+import { AccountQueries, DirectoryQueries, IndicatorQueries, PeriodQueries, ResultQueries } from '@jointly/read-models';
+
+interface Source {
+  readonly association: AssociationId;
+  readonly log: StoredLog;
+}
 
 /**
- * Returns the figures of an association as the server shows them. The list is empty if the read models contain nothing
- * yet, and for the installation's own log, which has no figures.
- * @param scope what an auditor's permit covers. If it is limited, the figures are those of its period, with their
- * opening values.
+ * Returns the figures of an association as the server shows them, and the scope with its late events. There are no
+ * figures if the read models contain nothing yet, or for the installation's own log.
+ * @param permitted what an auditor's permit covers. If it is limited, the figures are those of its period.
  */
 export async function serverFigures(
   dataDir: string,
-  association: AssociationId,
-  log: StoredLog,
-  scope?: VisibleScope,
-): Promise<ShownFigure[]> {
-  if (association === platform) return [];
-  const directory = join(dataDir, 'read');
-  const positions = [facts, accounts].map((readModel) => readFileStatus(directory, readModel).position);
-  const isAnyReadModelEmpty = positions.includes(0n);
-  if (isAnyReadModelEmpty) return [];
-  const indicators = openReadModel(directory, facts);
-  const ledger = openReadModel(directory, accounts);
+  source: Source,
+  permitted: VisibleScope = {},
+): Promise<{ readonly scope: VisibleScope; readonly shownFigures: ShownFigure[] }> {
+  const folder = join(dataDir, 'read');
+  const hasNoFigures =
+    source.association === platform ||
+    [facts, accounts, directory].some((model) => readFileStatus(folder, model).position === 0n);
+  if (hasNoFigures) return { scope: await withLateEvents(permitted, source), shownFigures: [] };
+  const { files, queries } = openQueries(folder, source.association);
   try {
-    const queries = {
-      association,
-      log,
-      indicators: new IndicatorQueries(new Reader(facts, indicators, association)),
-      results: new ResultQueries(new Reader(facts, indicators, association)),
-      accounts: new AccountQueries(new Reader(accounts, ledger, association)),
-    };
-    const isLimited = scope !== undefined && hasLimit(scope);
-    return await (isLimited ? shownPeriod(queries, scope) : shownFigures(queries));
+    // Statements are read first, so that the late events include their closings.
+    const statements = await readSignedStatements(permitted, queries);
+    const scope = await withLateEvents(permitted, source);
+    return { scope, shownFigures: await readExportFigures({ ...source, ...queries }, { scope, statements }) };
   } finally {
-    await Promise.all([indicators.destroy(), ledger.destroy()]);
+    await Promise.all(files.map((file) => file.destroy()));
   }
 }
 
-/** Whether a permit covers only certain joint actions, or only a certain period. */
-const hasLimit = ({ actions, start, end }: VisibleScope): boolean => Boolean(actions ?? start ?? end);
+function openQueries(folder: string, association: AssociationId) {
+  const indicators = openReadModel(folder, facts);
+  const ledger = openReadModel(folder, accounts);
+  const parties = openReadModel(folder, directory);
+  const factReader = new Reader(facts, indicators, association);
+  const queries = {
+    indicators: new IndicatorQueries(factReader),
+    results: new ResultQueries(factReader),
+    periods: new PeriodQueries(factReader),
+    accounts: new AccountQueries(new Reader(accounts, ledger, association)),
+    directory: new DirectoryQueries(new Reader(directory, parties, association)),
+  };
+  return { files: [indicators, ledger, parties], queries };
+}
+
+async function withLateEvents(scope: VisibleScope, source: Source): Promise<VisibleScope> {
+  const { coversLateEntries, start, end } = scope;
+  if (!coversLateEntries || !end) return scope;
+  return { ...scope, lateEvents: await new LateEntries(source, { ...ifSet({ start }), end }).find() };
+}

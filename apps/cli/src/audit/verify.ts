@@ -13,6 +13,7 @@ import {
   provesEvent,
   readCheckpoint,
   readKept,
+  selectReportedPeriod,
   UntrustedNote,
   Verification,
   type Finding,
@@ -26,6 +27,7 @@ import { Failure } from '@jointly/terminal';
 import { Papers } from './papers';
 import { periodInWords } from './period';
 import { openSource } from './source';
+import { statementsInWords } from './statement';
 import { readTextOrFile, readArgument } from './read-argument';
 
 interface Options {
@@ -150,7 +152,9 @@ function* verdictInWords(verdict: Verdict, isExport: boolean, key?: NoteKey): Ge
   const { associations, faults, faultsInAll, remarks, unmet, figures, otherLogIds = [] } = verdict;
   for (const verified of associations) yield* associationInWords(verified);
   if (key) for (const logId of otherLogIds) yield* otherIdInWords(logId, key);
-  if (verdict.period) yield* periodInWords(verdict.period);
+  yield* statementsInWords(verdict);
+  const period = selectReportedPeriod(verdict);
+  if (period) yield* periodInWords(period);
   for (const remark of remarks) yield `Note: ${describeFinding(remark)}`;
   for (const fault of faults) yield `Wrong: ${describeFinding(fault)}`;
   if (faultsInAll > faults.length) yield `… and ${faultsInAll - faults.length} more.`;

@@ -4,7 +4,7 @@
 // that it covers, so the check decides only after the last event.
 import { sortBy } from 'es-toolkit';
 import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
-import { getOrAdd, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
+import { getOrAdd, ifSet, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { History } from '../history';
 import { listPermitIds, isOfParties, isShownUnder } from '../exports/scope';
@@ -118,8 +118,9 @@ class ExportedAssociation {
   private coversShown({ scope }: Permit): boolean {
     // A permit that lists no joint actions allows all of them.
     const isPermitted = (id: string) => scope.actions?.includes(id) ?? true;
+    const period = scope.coversLateEntries ? ifSet({ start: scope.start }) : scope;
     return [...this.shown].every(([groupKey, { firstAt, lastAt }]) => {
-      const isInPermittedPeriod = isWithin(scope, firstAt) && isWithin(scope, lastAt);
+      const isInPermittedPeriod = isWithin(period, firstAt) && isWithin(period, lastAt);
       const ids = groupKey.split(' ');
       return isInPermittedPeriod && ids.some(isPermitted);
     });

@@ -1,6 +1,6 @@
 // Limits an export to what an auditor may see.
 import { isWithin, type Permit } from '@jointly/domain';
-import { ifSet, parseStreamId, type StoredEvent, type StreamId } from '@jointly/kernel';
+import { ifSet, parseStreamId, type ResultFact, type StoredEvent, type StreamId } from '@jointly/kernel';
 import { hideEntry, type Entry } from '../entry';
 
 /**
@@ -17,7 +17,21 @@ export const isOfParties = (stream: StreamId): boolean => partyCategories.has(pa
 const isAlwaysShown = (stream: StreamId): boolean => /^(association|log|platform)-/.test(stream);
 
 /** What a permit allows to see: some joint actions or all, in a period. */
-export type VisibleScope = Pick<Permit['scope'], 'actions' | 'start' | 'end'>;
+export interface VisibleScope extends Omit<Permit['scope'], 'purpose'> {
+  /** The events that `coversLateEntries` adds, by their ids, once they were looked up in the log. */
+  readonly lateEvents?: ReadonlyMap<string, LateEvent>;
+}
+
+/** An event that was recorded after a period, and belongs to it. */
+export interface LateEvent {
+  readonly sequence: number;
+  /** What it means for the period's results. A reader uses this only if hidden events leave its stream's state unknown. */
+  readonly facts: readonly ResultFact[];
+}
+
+/** Whether the permit covers the event although it was recorded after the permit's period. */
+export const isCoveredLate = (event: Pick<StoredEvent, 'eventId' | 'stream' | 'data'>, scope: VisibleScope): boolean =>
+  scope.lateEvents?.has(event.eventId) === true && isOfNamedActions(event, scope);
 
 /** Whether the event is about people, roles and rights, or about a joint action that the permit names. */
 export function isOfNamedActions(
@@ -48,4 +62,4 @@ export function isShownUnder(scope: VisibleScope, event: Pick<StoredEvent, 'stre
 
 /** Hides an entry unless the permit shows it. A hidden entry keeps only its stream, its revision and its time. */
 export const limitToScope = (entry: Entry, scope: VisibleScope): Entry =>
-  !entry.event || isShownUnder(scope, entry.event) ? entry : hideEntry(entry);
+  !entry.event || isShownUnder(scope, entry.event) || isCoveredLate(entry.event, scope) ? entry : hideEntry(entry);

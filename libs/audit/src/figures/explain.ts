@@ -1,32 +1,26 @@
 // Explains the figures of one enterprise: its savings, participation, reliability and balance. Each figure is computed
 // from the log, and listed with the events that it follows from. A "fact" is what an event means for such a figure.
+import { pick } from 'es-toolkit';
 import { factsOfFigure, savings, type SavingLine, type SavingsFigure, type SavingsState } from '@jointly/indicators';
+import { associationStream, translateToStoredFacts, type ActiveAssociation } from '@jointly/domain';
 import {
-  associationStream,
-  translateToStoredFacts,
-  type ActiveAssociation,
-  type AllocatedLine,
-  type RoundData,
-} from '@jointly/domain';
-import {
-  formatFigure,
-  formatMoney,
   getOrAdd,
   instant,
   latest,
-  money,
   orThrow,
   parseStreamId,
   platform,
   systemActor,
-  withUnit,
   type EventId,
   type Instant,
   type RecordedEvent,
 } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { findPaperHashes } from '../papers';
+import { explainCharge } from './charges';
 import { Figures } from './figures';
+import { MemberSavings, type NumberedEvent } from './member-savings';
+import { isShown } from '../period/facts';
 import { History } from '../history';
 import { Names } from '../names';
 import { PeriodCheck, periodFigure, postedLines, type Counted, type RecomputedPeriod } from '../period';
@@ -57,7 +51,15 @@ const factsByFigure: Readonly<Record<Exclude<AskedFigure, 'balance'>, readonly s
   reliability: factsOfFigure.RELIABILITY,
 };
 
-type NumberedEvent = { readonly sequence: number; readonly event: RecordedEvent };
+const resultFields = [
+  'saved',
+  'softSaved',
+  'costAlone',
+  'costTogether',
+  'subsidy',
+  'incomeAlone',
+  'incomeTogether',
+] as const;
 
 /** Computes the savings and other figures of one enterprise from the events themselves. */
 export class Explained {
@@ -81,6 +83,7 @@ export class Explained {
   /** Under a permit for a period, the figures are those of that period. */
   private readonly period = new PeriodCheck();
   private readonly eventsInPeriod = new Map<AskedFigure, NumberedEvent[]>();
+  private readonly memberSavings = new MemberSavings((enterprise) => this.isAsked(enterprise));
 
   /** @param enterprise the id of the enterprise to explain, or its name if the input has the keys of names */
   constructor(
@@ -99,8 +102,12 @@ export class Explained {
     }
     const countedInPeriod = this.period.take(input);
     // An export for a period hides the earlier events. One of its lines has the streams' states at the period's start.
-    if (input.is === 'shown' && input.figure === periodFigure) this.history.carryOver(this.period.openingStates);
+    if (input.is === 'shown' && input.figure === periodFigure && this.period.opening) {
+      this.history.carryOver(this.period.openingStates);
+      this.memberSavings.open(this.period.opening);
+    }
     if (input.is !== 'event') return;
+    if (isShown(input.entry)) this.memberSavings.take(input.entry);
     this.takeEvent(input.entry);
     if (!countedInPeriod) return;
     const step = { sequence: input.entry.sequence, event: countedInPeriod.event };
@@ -139,6 +146,28 @@ export class Explained {
     });
   }
 
+  /** The savings that the member's own pages show, in all and by joint action. Undefined if there is no such member. */
+  get results() {
+    const sums = this.memberSavings.sumUp();
+    if (!sums) return undefined;
+    const actions = sums.actions.map(({ actionId, row, events }) => ({
+      actionId,
+      ...pick(row, resultFields),
+      steps: events.map((step) => this.describeStep(step)),
+    }));
+    return { ...pick(sums.total, resultFields), actions };
+  }
+
+  /** The member's results one by one, with every baseline. */
+  get resultLines() {
+    return this.memberSavings.listLines();
+  }
+
+  /** Whether the export has later entries that belong to its period. */
+  get hasLateEntries(): boolean {
+    return Boolean(this.period.opening?.lateEvents?.length);
+  }
+
   /** A figure as the server shows it, with the events that it follows from; undefined if there are none. */
   figure(name: AskedFigure): { readonly value: unknown; readonly steps: readonly Step[] } | undefined {
     const steps = this.eventsByFigure.get(name);
@@ -161,6 +190,9 @@ export class Explained {
 
   private takeEvent(entry: Entry): void {
     if (!entry.event && entry.place.association !== platform) this.hidden++;
+    // An account's opening state has only the items that the period's own events need.
+    const end = this.period.opening?.end;
+    if (end && entry.place.recordedAt >= end && entry.place.stream.startsWith('account-')) return;
     // The state of a stream is unknown after a hidden or missing event.
     if (!this.history.admit(entry)) return;
     const { sequence, event, place } = entry;
@@ -220,37 +252,4 @@ export class Explained {
 function showsParticipation(result: Counted['results'][number]): boolean {
   if (result.fact === 'item') return Boolean(result.isContribution);
   return result.fact === 'tookPart' || result.fact === 'compared';
-}
-
-/** Writes how a member's charge was calculated, with one text for each invoice line. Other events give no texts. */
-function explainCharge({ type, data }: RecordedEvent): string[] {
-  if (type === 'RoundMemberBilled') return billedLines(data as unknown as RoundData<'RoundMemberBilled'>);
-  if (type !== 'MemberCostAllocated') return [];
-  return (data['lines'] as unknown as AllocatedLine[]).map(
-    ({ kind, weight, totalWeight, amount, lineAmount }) =>
-      `${kind}: ${weight} of ${totalWeight}, so ${formatMoney(amount)} of ${formatFigure(lineAmount)}`,
-  );
-}
-
-/** The lines of a member's invoice in a round, and how its saving follows from them. */
-function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'RoundMemberBilled'>): string[] {
-  const amount = (minor: number): string => formatFigure(money(minor, total.currency));
-  // `covered` is the value of the goods whose price of buying alone is known. `alone` is what they would have cost
-  // alone.
-  const { alone, covered, goods, saving } = sums;
-  const freightAndFee = alone - covered - saving;
-  const savingLine = [
-    `SAVING: ${amount(alone)} alone`,
-    `less ${amount(covered)} of goods for ${amount(goods)}`,
-    `less their part of freight and fee, ${amount(freightAndFee)}`,
-    `so ${amount(saving)}`,
-  ].join(', ');
-  const invoiceLines = lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) => {
-    if (code === undefined) return `${name ?? kind}: ${amount(minor)}`;
-    const label = kind === 'GOODS' ? code : `${kind} ${code}`;
-    // The schema lets a line have a code without a quantity or a unit. Such a log is still explained.
-    const billedQuantity = withUnit(String(quantity), String(unit));
-    return `${label}: ${billedQuantity} at ${unitPrice}, so ${amount(minor)}`;
-  });
-  return covered > 0 ? [...invoiceLines, savingLine] : invoiceLines;
 }

@@ -21,9 +21,11 @@ export interface RecomputedPeriod extends Pick<Opening, 'start' | 'end' | 'asOf'
   readonly given: { readonly balances: number; readonly actions: number; readonly commitments: number };
 }
 
+export const isAmount = ({ figure }: ComparedFigure): boolean => ['balance', 'saved', 'membersSaved'].includes(figure);
+
 /** A figure as the command line prints it. */
-export const formatCompared = ({ figure }: ComparedFigure, value: number, currency: Currency): string =>
-  ['balance', 'saved', 'membersSaved'].includes(figure) ? formatFigure(money(value, currency)) : String(value);
+export const formatCompared = (figure: ComparedFigure, value: number, currency: Currency): string =>
+  isAmount(figure) ? formatFigure(money(value, currency)) : String(value);
 
 interface OpenedPeriod extends ShownPeriod {
   readonly association: AssociationId;
@@ -39,6 +41,11 @@ export class PeriodCheck {
   private lastSequence = 0;
   /** The number of the period's events that came after the server had read its figures. */
   private leftOutCount = 0;
+  private lateSequences = new Set<number>();
+
+  get opening(): Opening | undefined {
+    return this.period?.opening;
+  }
 
   /** The states of the joint actions and accounts at the start of the period. */
   get openingStates(): readonly StreamState[] {
@@ -79,6 +86,7 @@ export class PeriodCheck {
       const shown = readPeriod(line);
       if (shown) this.period = { ...shown, association, replay: new PeriodReplay(shown.opening) };
       else add(harmless(`version ${formula} of the formula of a period was used, which this build can’t compare`));
+      this.lateSequences = new Set(shown?.opening.lateEvents?.map((lateEvent) => lateEvent.sequence));
       this.lastSequence = sequence;
     } catch (error) {
       add(unreadableFault(error));
@@ -88,6 +96,10 @@ export class PeriodCheck {
   private takeEntry(entry: Entry, { association, opening, replay }: OpenedPeriod): Counted | undefined {
     const { sequence, place } = entry;
     const addFault = (says: string) => this.remarks.push({ association, sequence, stream: place.stream, says });
+    if (this.lateSequences.has(sequence) && opening.end !== null && place.recordedAt >= opening.end) {
+      if (!isShown(entry)) addFault('it is hidden, but it is a late entry that the permit covers');
+      return undefined;
+    }
     const isOfPeriod = isWithin(ifSet({ start: opening.start, end: opening.end }), place.recordedAt);
     // The export must show exactly the events of the period. Events about people and their rights are exempt from this.
     const isLimitedByPeriod = !isOfParties(place.stream);

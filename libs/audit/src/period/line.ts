@@ -23,7 +23,7 @@ export interface ShownPeriod {
   readonly figures: PeriodFigures;
 }
 
-const hashText = (value: string): string => hash('sha256', value, 'base64url');
+export const hashText = (value: string): string => hash('sha256', value, 'base64url');
 
 /**
  * Builds the line. Its `sequence` is 1, which puts it right after the first event of the export. A reader then has the

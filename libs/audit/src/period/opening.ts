@@ -3,6 +3,7 @@
 import { plainSnapshot, type AccountEvent, type EntryLine } from '@jointly/domain';
 import type { ReliabilityState, ResultLine } from '@jointly/indicators';
 import type { Currency, Instant, JsonValue, RecordedEvent, ResultFact, StreamId, StreamState } from '@jointly/kernel';
+import type { LateEvent } from '../exports/scope';
 
 export interface Opening {
   /** Events that were recorded from `start` until before `end` are the period's. Null for no limit. */
@@ -25,6 +26,8 @@ export interface Opening {
   readonly obligations: Readonly<Record<string, ReliabilityState>>;
   /** Results that count in the period but have no event in it, such as a bill that is due then and was paid earlier. */
   readonly lines: readonly ResultLine[];
+  /** The later events that the export shows, if the permit covers late entries. Only statements count them. */
+  readonly lateEvents?: readonly LateEvent[];
 }
 
 /** Writes the state of any stream as JSON, and reads it back. */

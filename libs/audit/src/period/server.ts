@@ -33,16 +33,23 @@ export interface PeriodSource {
   };
 }
 
-type Period = Pick<VisibleScope, 'start' | 'end'>;
+type Period = Pick<VisibleScope, 'start' | 'end' | 'lateEvents'>;
 
 /** Lets a server answer other requests. */
-type Pause = () => Promise<unknown>;
+export type Pause = () => Promise<unknown>;
 
 /** The number of events that are read between two pauses. */
 const eventsAtOnce = 200;
 
-async function* entriesUpTo(last: number, { association, log }: PeriodSource, pause?: Pause): AsyncGenerator<Entry> {
-  for (const { sequence, body } of log.rows(association, 1, last)) {
+export type LogSource = Pick<PeriodSource, 'association' | 'log'>;
+
+export async function* entriesUpTo(
+  last: number,
+  { association, log }: LogSource,
+  pause?: Pause,
+  first = 1,
+): AsyncGenerator<Entry> {
+  for (const { sequence, body } of log.rows(association, first, last)) {
     yield parseLogEntry(sequence, body);
     if (sequence % eventsAtOnce === 0) await pause?.();
   }
@@ -82,7 +89,8 @@ async function readPeriodLine(source: PeriodSource, period: Period, pause?: Paus
   /** Groups balances as a statement does. The income and expenses from before the period become one sum. */
   const toStatement = (balances: ReadonlyMap<string, number>) =>
     groupBalances(balancesOfYear(balancesBeforePeriod, balances));
-  const opening = { ...times, balances: toStatement(balancesBeforePeriod), ...carryOver.values(times) };
+  const late = period.lateEvents && { lateEvents: [...period.lateEvents.values()] };
+  const opening = { ...times, ...late, balances: toStatement(balancesBeforePeriod), ...carryOver.values(times) };
   const books = await source.accounts.books({ upTo: sequence });
   const closingBalances = new Map(books.balances.map(({ account, balance }) => [account, balance.minor]));
   const allJointActions = {};

@@ -2,7 +2,7 @@
 // what the same things would have cost alone. The `basis` says what kind of price the baseline is, and the `class` says
 // whether the baseline has independent proof (HARD) or not (SOFT).
 import { Type, type Static } from '@sinclair/typebox';
-import { difference, omit, orderBy } from 'es-toolkit';
+import { difference, omit, orderBy, sumBy } from 'es-toolkit';
 import {
   campaignSales,
   Decimal,
@@ -90,7 +90,11 @@ const negated = ({ baselineCost, jointCost, tax, ...line }: SavingLine): SavingL
 const addUp = (lines: readonly SavingChange[], minorOf: (line: SavingChange) => number): number =>
   Number(lines.reduce((sum, line) => sum + BigInt(minorOf(line)), 0n));
 
-export const addUpSavings = (lines: readonly SavingChange[]): number => addUp(lines, savedMinor);
+const addUpSavings = (lines: readonly SavingChange[]): number => addUp(lines, savedMinor);
+
+/** Earlier releases counted the suppliers' tax in a purchase as a cost. */
+export const addUpAfterTax = (changes: readonly SavingChange[]): number =>
+  addUpSavings(changes) - sumBy(changes, ({ tax = 0 }) => tax);
 
 const sumJointCost = (lines: readonly SavingChange[]): number => addUp(lines, ({ jointCost }) => jointCost.minor);
 

@@ -1,13 +1,13 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided. An item is a debt, a payment,
 // a write-off or a transfer. An item that a person enters has no effect until it is posted, and may be rejected
 // instead.
-import { getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
+import { dateOpenAmounts, getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { dataWithSealPlaces } from '../documents';
 import { isWriteOff, type ItemDocument } from './documents';
 import { describeMovement } from './movements';
-import { dateOpenAmounts } from './open-by-date';
+import { createOpenLedger } from './open-ledger';
 import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
 import { classifyItem, describeOwnBusiness } from './item-kind';
@@ -135,7 +135,7 @@ export function updateOpenAmounts(
 ): void {
   const { data, occurredAt } = event;
   // This records the changes by their accounting dates. It needs the old open amounts, so it comes first.
-  dateOpenAmounts(event, tables);
+  dateOpenAmounts(event, createOpenLedger(event, tables));
   const paidAt = 'paidAt' in data ? data.paidAt : undefined;
   const happenedAt = paidAt ?? occurredAt;
   for (const { itemId, open: unmatchedMinor, lost: writtenOffMinor = 0, dueAt } of data.standing) {

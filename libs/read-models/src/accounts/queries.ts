@@ -66,6 +66,10 @@ export class AccountQueries {
     return dueClockAt(now, timeZone);
   }
 
+  yearsOfAllBooks() {
+    return this.reader.find('years');
+  }
+
   closedBalances() {
     return readClosedBalances(this.reader);
   }

@@ -1,6 +1,6 @@
 // The history of a thing or a person, as sentences for people.
 import { Type } from '@sinclair/typebox';
-import { instantSchema, recordedAtSchema } from '@jointly/domain';
+import { type listDecisionSteps, instantSchema, recordedAtSchema } from '@jointly/domain';
 import { nullable, described, type Instant, type StreamId } from '@jointly/kernel';
 import { id, defineDocument, type DocumentOf } from '../document';
 import type { EventTopic } from './topics';
@@ -42,7 +42,7 @@ export interface Mention {
 }
 
 /** What an event does to something that needs a second person. */
-export type DecisionStep = 'OPENS' | 'APPROVES' | 'CHECKS' | 'REJECTS' | 'ENDS';
+export type DecisionStep = ReturnType<typeof listDecisionSteps>[number]['as'];
 
 /** What a history can be filtered by. There is one row for each event. */
 export interface EventRow {

@@ -24,6 +24,8 @@ export interface EventFilter {
   /** The period in which they were recorded. It includes its start and not its end. */
   readonly start?: Instant | undefined;
   readonly end?: Instant | undefined;
+  /** The numbers of events after the period that count too, if they were recorded before this later `end`. */
+  readonly late?: { readonly sequences: readonly number[]; readonly end: Instant | undefined } | undefined;
 }
 
 const decisionSteps: readonly DecisionStep[] = ['OPENS', 'APPROVES', 'CHECKS', 'REJECTS', 'ENDS'];
@@ -75,7 +77,7 @@ export class EventQueries {
   }
 
   private matching(filter: EventFilter) {
-    const { about, owner, forMember, hasPaper, start, end } = filter;
+    const { about, owner, forMember, hasPaper, start, end, late } = filter;
     const mentioned = (id: string) => this.reader.from('mentions', { id, as: 'THING' }).select('sequence');
     const conditions = [
       buildSharedConditions(filter),
@@ -83,7 +85,8 @@ export class EventQueries {
       forMember !== undefined && sql`(enterprise IS NULL OR enterprise = ${forMember})`,
       hasPaper && sql`"hasPaper" = 1`,
       start && sql`at >= ${start}`,
-      end && sql`at < ${end}`,
+      end && (late ? sql`(at < ${end} OR sequence IN ${jsonList(late.sequences)})` : sql`at < ${end}`),
+      late?.end && sql`at < ${late.end}`,
     ];
     return this.reader.from('events', { owner }).where(allOf(conditions));
   }

@@ -1,7 +1,7 @@
 export * from './documents';
 export { history } from './projection';
 export { HistoryQueries } from './queries';
-export { listDecisionSteps, findCitedPapers } from './decisions';
+export { findCitedPapers } from './decisions';
 export type { EventFilter } from './event-queries';
 export { eventTopicSchema, chooseListedTopic, topicOf, type EventTopic } from './topics';
 export { categoryKey } from './texts';

@@ -1,9 +1,9 @@
-import { actingCategories, associationStream, titledStream } from '@jointly/domain';
+import { listDecisionSteps, actingCategories, associationStream, titledStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { defineProjection, documents, rows, type Documents, type Recorded } from '@jointly/projections';
 import { listed } from '../documents';
 import { isBookkeeping } from './bookkeeping';
-import { listDecisionSteps, findCitedPapers } from './decisions';
+import { findCitedPapers } from './decisions';
 import type { EventCount, EventRow, Mention, TitledDocument } from './documents';
 import { listTextVersions, type TextRow } from './texts';
 import { chooseListedTopic, topicOf } from './topics';

@@ -12,6 +12,7 @@ import { partsAddUp } from './parts-add-up';
 import { periodReplay } from './period-replay';
 import { pocket } from './pocket';
 import { recordedAgain } from './recorded-again';
+import { explainedSavings, signedYear } from './signed-year';
 import { storedTotals } from './stored-totals';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
@@ -41,6 +42,8 @@ export const laws: readonly Law[] = [
   storedTotals,
   everyReader,
   periodReplay,
+  signedYear,
+  explainedSavings,
   deedsAndDebts,
   anyWay,
 ];

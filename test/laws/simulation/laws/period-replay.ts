@@ -11,7 +11,7 @@ import { requireThat, type Law } from './law';
 /** The log is cut at up to so many of its times. From each cut, the period until the next cut but one is replayed. */
 const cutCount = 5;
 
-function toAuditLog({ log }: World): PeriodSource['log'] {
+export function toAuditLog({ log }: World): PeriodSource['log'] {
   const rows = log
     .filter(({ association }) => association === testAssociation)
     .map((event, index) =>

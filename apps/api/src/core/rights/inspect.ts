@@ -6,6 +6,7 @@ import { InspectLog, type auditViewSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { Static } from '@sinclair/typebox';
 import { ifSet } from '@jointly/kernel';
+import { withLateEvents } from './late-entries';
 import { forbidden } from '../http/fault';
 import type { Viewer } from './viewer';
 
@@ -66,7 +67,8 @@ async function recordLook(viewer: Viewer, look: Look, idempotencyKey: string, mo
   if (viewer.isCoordinatorOrTreasurer) return {};
   const { refusal } = await sendLook(viewer, look, idempotencyKey, models);
   if (refusal) throw forbidden(refusal.message);
-  return viewer.permit?.scope ?? {};
+  const scope = viewer.permit?.scope ?? {};
+  return look.at === 'HISTORY' ? withLateEvents(scope, models) : scope;
 }
 
 /** Records that an auditor looks at something. It is refused without a permit. */

@@ -11,6 +11,7 @@ export const accessShape = defineDocument('AuditAccess', 'How much of the log th
   isRecorded: described(Type.Boolean(), 'Whether they read under a permit, so that each look is recorded.'),
   start: nullable(instantSchema, 'It covers records from this time on. Null for all since the founding.'),
   end: nullable(instantSchema, 'It covers records before this time. Null for all until now.'),
+  coversLateEntries: described(Type.Boolean(), 'Whether it also covers later entries that belong to its period.'),
   actionCount: nullable(Type.Integer(), 'The number of joint actions that it names. Null if it covers all.'),
   expiresAt: nullable(instantSchema, 'When the permit ends. Null for coordinators and treasurers.'),
 });
@@ -31,6 +32,7 @@ export const access = defineField('Query', 'auditAccess', {
       id: associationBook,
       isFull: isFull(scope),
       isRecorded,
+      coversLateEntries: scope.coversLateEntries === true,
       actionCount: scope.actions?.length,
       expiresAt,
     };

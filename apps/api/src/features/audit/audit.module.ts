@@ -6,6 +6,7 @@ import * as logFields from './log.fields';
 import * as periodFields from './period.fields';
 import * as permitsFields from './permits.fields';
 import * as replayFields from './replay.fields';
+import * as statementFields from './statement.fields';
 import * as traceFields from './trace.fields';
 
 /** Histories, replays and traces of savings, permits for auditors, and proofs. */
@@ -17,6 +18,7 @@ import * as traceFields from './trace.fields';
     periodFields,
     permitsFields,
     replayFields,
+    statementFields,
     traceFields,
   ),
 })

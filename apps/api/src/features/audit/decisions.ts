@@ -1,10 +1,10 @@
 // Finds who proposed, approved or rejected what an event is about. A decision that needs several people has steps: one
 // event OPENS it with a proposal, and later events approve, check, reject or end it. `as` is an event's role in it.
 import { sortBy } from 'es-toolkit';
-import { allProposals, lookUp } from '@jointly/domain';
+import { listDecisionSteps, allProposals, lookUp } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { indexBy, type RecordedEvent } from '@jointly/kernel';
-import { listDecisionSteps, type DecisionStep } from '@jointly/read-models';
+import type { DecisionStep } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
 
 interface FoundStep {

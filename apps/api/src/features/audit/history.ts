@@ -32,7 +32,8 @@ export async function loadHistoryEntries(
     const { eventId: id, type, recordedAt, occurredAt, metadata } = event;
     // Pages are sorted by `since`.
     const position = { id, since: sequence, sequence, recordedAt };
-    if (!isWithin(visibleScope, recordedAt)) return { ...outsidePermit, ...position };
+    if (!isWithin(visibleScope, recordedAt) && !isCovered(event, visibleScope))
+      return { ...outsidePermit, ...position };
     const { actor, command = null, causationId } = metadata;
     // An event that follows from a deadline names itself as its cause.
     const cause = causationId === id ? undefined : causes.get(causationId)?.[0];

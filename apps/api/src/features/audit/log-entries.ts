@@ -4,7 +4,7 @@
 // Some commands only propose a "change", which waits for a second person. The approver's command then records the
 // approval and the events that carry the change out. The entries of those events show the steps of the change.
 import { compact, mapAsync, memoize, uniqBy } from 'es-toolkit';
-import { listPermitIds, isOfNamedActions, type VisibleScope } from '@jointly/audit';
+import { isCoveredLate, listPermitIds, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation, type TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import {
@@ -49,7 +49,7 @@ export const requireEvent = (sequence: number, models: ReadModels): RecordedEven
 
 /** Whether a permit's scope covers the event, both by its period and by the joint actions that it names. */
 export const isCovered = (event: RecordedEvent, scope: VisibleScope): boolean =>
-  isWithin(scope, event.recordedAt) && isOfNamedActions(event, scope);
+  (isWithin(scope, event.recordedAt) && isOfNamedActions(event, scope)) || isCoveredLate(event, scope);
 
 /** Reads the events that one answer needs: many in one query, and each only once. */
 export class LoadedEvents {

@@ -14,6 +14,7 @@ import {
   type EventFilter,
   type EventTopic,
 } from '@jointly/read-models';
+import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
 import { DeprecatedArg, IntArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
@@ -70,6 +71,7 @@ function toEventFilter({ aboutId, personId, topics, type, start, end }: EntriesA
     type: type ? [type] : undefined,
     start: startWithinPermit,
     end: endWithinPermit,
+    late: scope.lateEvents && { sequences: listLateSequences(scope), end: end ?? undefined },
   };
 }
 
@@ -107,7 +109,7 @@ export const logEntry = defineField('Query', 'logEntry', {
   cost: 600,
   waitsFor,
   async answer(viewer, { sequence }, models) {
-    const log = { scope: permittedScope(viewer), models };
+    const log = { scope: await withLateEvents(permittedScope(viewer), models), models };
     const event = findEventByNumber(sequence, models);
     if (!event || !isCovered(event, log.scope)) throw notFound('event');
     const entries = await loadLogEntries([sequence], log);

@@ -15,6 +15,7 @@ const permitShape = defineDocument('AuditPermit', 'What an auditor may read, and
   purpose: nullable(sealedText, 'What the audit is for. Null if it was erased.'),
   start: nullable(instantSchema, 'It covers records from this time on. Null for all since the founding.'),
   end: nullable(instantSchema, 'It covers records before this time. Null for all until now.'),
+  coversLateEntries: described(Type.Boolean(), 'Whether it also covers later entries that belong to its period.'),
   actionIds: described(Type.Array(idSchema), 'The joint actions that it is limited to. Empty if it covers all.'),
   expiresAt: described(instantSchema, 'When the auditor’s access ends or ended.'),
   awaitsConfirmation: described(Type.Boolean(), 'Whether another person still has to confirm it.'),
@@ -45,7 +46,8 @@ export const permits = defineField('Query', 'auditPermits', {
     const grants = state.grants.filter((grant): grant is Permit => grant.scope !== undefined);
     return mapAsync(grants.toReversed(), async (permit) => {
       const { personId, scope, end: expiresAt, awaits } = permit;
-      const limits = { start: scope.start, end: scope.end, actionIds: scope.actions ?? [] };
+      const { start, end, coversLateEntries = false, actions: actionIds = [] } = scope;
+      const limits = { start, end, coversLateEntries, actionIds };
       const purpose = await findSealedPurpose(permit, models);
       return { personId, purpose, ...limits, expiresAt, awaitsConfirmation: awaits !== undefined };
     });

@@ -1,14 +1,20 @@
 // What a consortium earned in a year, and what it did for its members.
-import { bookOf, instantSchema, momentBefore, type FinancialYear } from '@jointly/domain';
+import { buildSections, bookOf, instantSchema, momentBefore, type FinancialYear } from '@jointly/domain';
 import { addUpResults, type ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { described, groupBy, idsOf, money, moneySchema, nullable, type Currency } from '@jointly/kernel';
-import { consortia, consortiumShape, cutsOfYear, defineDocument, facts } from '@jointly/read-models';
+import {
+  loadBalancesBetween,
+  consortia,
+  consortiumShape,
+  cutsOfYear,
+  defineDocument,
+  facts,
+} from '@jointly/read-models';
 import { mapAsync } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { loadConsortium } from '../../core/queries/states';
 import { keepsBook } from '../accounts/book-rights';
-import { loadBalancesBetween, buildSections } from '../financial-years/annual-statement.fields';
 import { isYearWithin, readBook, waitsFor, type Book } from '../financial-years/book-years';
 import { consortiumVisibility } from './consortium.fields';
 import { exposesMember, listBilledIn } from '../../core/rights/small-groups';

@@ -2,54 +2,30 @@
 // "cut" selects the entries whose accounting date is before the cut's `until`. The figures of a year are computed from
 // two cuts, one at its start (`opening`) and one at its end (`closing`). For a closed year, a cut also leaves out the
 // entries that were recorded after the year was closed. Apart from cuts, a "closing" is the record that closed a year.
-import { momentBefore, balancesOfYear, type AccountClass, type Balances } from '@jointly/domain';
+import { momentBefore, buildSections } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { type Instant, money, subtractMoney } from '@jointly/kernel';
+import { type Instant, money } from '@jointly/kernel';
 import {
   annualStatementShape,
-  cutsBefore,
+  choosePreviousCuts,
   cutsOfClosing,
   cutsOfYear,
   facts,
   history,
-  buildSection,
-  withDebtsApart,
+  loadBalancesBetween,
+  readStatementFigures,
+  separateDebtsFromCredits,
   type AnnualStatement,
   type CashCount,
   type Closing,
   type ProposedClosing,
-  type YearCuts,
 } from '@jointly/read-models';
 import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
 import { openBook, isYearWithin, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
-import { readSavedInYear } from './saved-in-year';
 import { readSigners, withNames } from './statement-names';
 import { AnnualStatementArgs } from './year.args';
-
-export const loadBalancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
-  balancesOfYear(await queries.balances(opening), await queries.balances(closing));
-
-/** Splits the parties' balances, since the balance sheet shows their debts and their credits without netting them. */
-const separateDebtsFromCredits = async ({ queries }: Book, balances: Balances, { closing }: YearCuts) =>
-  withDebtsApart(balances, await queries.debtsApart(closing));
-
-export function buildSections({ currency }: Book, balances: Balances, previousBalances: Balances = new Map()) {
-  const buildSectionOfClass = (accountClass: AccountClass) =>
-    buildSection(accountClass, balances, previousBalances, currency);
-  const income = buildSectionOfClass('INCOME');
-  const expenses = buildSectionOfClass('EXPENSE');
-  return {
-    income,
-    expenses,
-    surplus: subtractMoney(income.total, expenses.total),
-    previousSurplus: subtractMoney(income.previousTotal, expenses.previousTotal),
-    assets: buildSectionOfClass('ASSET'),
-    liabilities: buildSectionOfClass('LIABILITY'),
-    funds: buildSectionOfClass('EQUITY'),
-  };
-}
 
 /** The statement of the present year, or of the entries dated before `until` in their last year. */
 export async function readSections(book: Book, until?: Instant) {
@@ -94,36 +70,18 @@ export const annualStatement = defineField('Query', 'annualStatement', {
   async answer(viewer, args, models): Promise<AnnualStatement> {
     const { period, book, closing, year } = await requireYear(viewer, args, models);
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
-    const previousYear = cutsBefore(cuts, book.rule, book.years);
-    // If an auditor's permit does not cover the previous year, only that year's final balances are shown. Both cuts are
-    // then placed at the year's end, which makes its income and expenses zero.
-    const isPreviousYearPermitted = isYearWithin(period, book, { ...year, startsAt: previousYear.opening.until });
-    const previousCuts = {
-      opening: isPreviousYearPermitted ? previousYear.opening : previousYear.closing,
-      closing: previousYear.closing,
-    };
-
-    const balances = await loadBalancesBetween(book, cuts);
-    const previousBalances = await loadBalancesBetween(book, previousCuts);
-    const previousSplitBalances = await separateDebtsFromCredits(book, previousBalances, previousCuts);
-    const splitBalances = await separateDebtsFromCredits(book, balances, cuts);
-    const sections = buildSections(book, splitBalances, previousSplitBalances);
+    const previousCuts = choosePreviousCuts(book, cuts, period.periodStartsAt);
+    const { balances, figures } = await readStatementFigures(book, { cuts, previousCuts, closing }, models);
     // A closing that still waits for approval has a cash count too.
     const proposedClosing = book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null;
     const closingWithCount = closing ?? proposedClosing;
-    const bothYears = { ...year, previousStartsAt: previousCuts.opening.until, closing };
     return {
       year: describeYear(book, year),
       closing,
       cashCount: closingWithCount && (await compareCashCount(book, closingWithCount)),
-      ...sections,
-      ...(await withNames(sections, book.id, closing, models)),
+      ...figures,
+      ...(await withNames(figures, book.id, closing, models)),
       ...(await readSigners(closing, models)),
-      ...(await readSavedInYear(book, bothYears, models)),
-      reducedByMediators: {
-        amount: money(await book.queries.mediated(cuts), book.currency),
-        previous: money(await book.queries.mediated(previousCuts), book.currency),
-      },
       lateEntryCount: await book.queries.countLate(cuts),
       accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),
     };

@@ -3,6 +3,7 @@
 import {
   classInStatement,
   associationBook,
+  coversYear,
   defaultAccountNumbers,
   findFinancialYear,
   groupOfAccount,
@@ -11,7 +12,7 @@ import {
   type FinancialYear,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { daysAfter, daysBefore, earliest, orThrow, type Instant, type Money } from '@jointly/kernel';
+import { daysBefore, earliest, orThrow, type Instant, type Money } from '@jointly/kernel';
 import {
   accounts,
   directory,
@@ -46,15 +47,10 @@ export async function openBook<Args extends BookPeriod>(viewer: Viewer, args: Ar
   return { permitted, book: await readBook(args.book ?? associationBook, models) };
 }
 
-/**
- * Whether the part of a year that has passed is within a period. A day more or less does not matter, because a permit
- * may have the days of another time zone.
- */
+/** Whether the part of a year that has passed is within a period. */
 export function isYearWithin(period: BookPeriod, { now }: Book, year: FinancialYear): boolean {
-  const { periodStartsAt, periodEndsAt } = period;
-  const coversStart = !periodStartsAt || periodStartsAt < daysAfter(year.startsAt, 1);
-  const coversEnd = !periodEndsAt || earliest(year.endsAt, now) < daysAfter(periodEndsAt, 1);
-  return coversStart && coversEnd;
+  const { periodStartsAt: start, periodEndsAt: end } = period;
+  return coversYear({ start, end }, { ...year, endsAt: earliest(year.endsAt, now) });
 }
 
 /** Reads a book for the server's own use, without a check of rights. */

@@ -1,11 +1,11 @@
 // Figures that are shown to the person who approves an entry or the closing of a year. They follow from other streams,
 // so the proposal's own event does not contain them.
-import { getAccountingDate, bookOfCommand, listChanges, type FieldChange } from '@jointly/domain';
+import { getAccountingDate, bookOfCommand, buildSections, listChanges, type FieldChange } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { RecordedEvent } from '@jointly/kernel';
-import { cutsOfYear, standingClosings } from '@jointly/read-models';
+import { cutsOfYear, loadBalancesBetween, standingClosings } from '@jointly/read-models';
 import { toStoredBook } from '../accounts/book.args';
-import { loadBalancesBetween, compareCashCount, buildSections } from './annual-statement.fields';
+import { compareCashCount } from './annual-statement.fields';
 import { readBook } from './book-years';
 
 /**

@@ -9,6 +9,12 @@ import { eventAt } from '../../core/queries/event-at';
 const sectionNames = ['income', 'expenses', 'assets', 'liabilities', 'funds'] as const;
 type Sections = Record<(typeof sectionNames)[number], StatementSection>;
 
+/** Reads titles by id, as they were at the event with this number, or as they are now. */
+export async function readTitles(ids: readonly string[], sequence: number | undefined, { history }: ReadModels) {
+  const texts = await history.texts.of(ids, sequence);
+  return new Map(texts.filter(({ edited }) => edited === 'TITLE').map(({ id, text }) => [id, text]));
+}
+
 /** The same sections with the names of their rows, and the name of the book. */
 export async function withNames(sections: Sections, book: string, closing: Closing | null, models: ReadModels) {
   const ownerId = book === associationBook ? models.association : book;
@@ -17,8 +23,7 @@ export async function withNames(sections: Sections, book: string, closing: Closi
     if (categoryAccount) return categoryKey(book, categoryAccount);
     return actionId ?? [];
   });
-  const texts = await models.history.texts.of([ownerId, ...rowIds], closing?.sequence);
-  const titles = new Map(texts.filter(({ edited }) => edited === 'TITLE').map(({ id, text }) => [id, text]));
+  const titles = await readTitles([ownerId, ...rowIds], closing?.sequence, models);
   const nameRows = ({ rows, ...totals }: StatementSection): StatementSection => ({
     ...totals,
     rows: rows.map((row) => ({

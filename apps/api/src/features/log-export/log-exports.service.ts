@@ -9,21 +9,21 @@ import {
   evidenceInTree,
   exportedTrees,
   exportLine,
-  shownFigures,
-  shownPeriod,
+  readExportFigures,
   type ShownFigure,
   type VisibleScope,
 } from '@jointly/audit';
 import type { LogTree } from '@jointly/event-store';
 import type { AllReadModels } from '@jointly/installation';
-import { accounts, facts } from '@jointly/read-models';
+import { accounts, directory, facts, readSignedStatements } from '@jointly/read-models';
+import { withLateEvents } from '../../core/rights/late-entries';
 import type { RequestContext } from '../../core/graphql/context';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { Fault, forbidden } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
 import { Queries } from '../../core/queries/queries.service';
 import { defineQuery } from '../../core/queries/query';
-import { inspect, isFull } from '../../core/rights/inspect';
+import { inspect } from '../../core/rights/inspect';
 
 /** Other requests are answered after this many characters were written. */
 const stepLength = 200_000;
@@ -46,17 +46,20 @@ interface Contents {
  * @throws Fault FORBIDDEN
  */
 const contentsOfExport = defineQuery({
-  waitsFor: [facts, accounts],
+  waitsFor: [facts, accounts, directory],
   async answer(viewer, _args: object, models) {
     const { association } = viewer;
     if (viewer.isCoordinatorOrTreasurer)
       throw forbidden(
         'An export shows how each member voted, so coordinators and treasurers don’t get it. Invite an auditor.',
       );
-    const scope = await inspect(viewer, { at: 'HISTORY', view: 'EXPORT' }, models);
+    const permitted = await inspect(viewer, { at: 'HISTORY', view: 'EXPORT' }, models);
     // The figures are read before the trees, so that the export has all events that they follow from.
     const readContents = async (): Promise<Contents> => {
-      const figures = await (isFull(scope) ? shownFigures(models) : shownPeriod(models, scope, nextTurn));
+      const statements = await readSignedStatements(permitted, models);
+      // A year may have been closed since the look was recorded.
+      const scope = await withLateEvents(permitted, models);
+      const figures = await readExportFigures(models, { scope, statements, pause: nextTurn });
       return { scope, figures, trees: exportedTrees(models.log.trees(), association) };
     };
     return { events: countTreeEvents(exportedTrees(models.log.trees(), association)), readContents };

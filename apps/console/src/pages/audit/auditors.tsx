@@ -20,6 +20,7 @@ const document = graphql(`
       purpose
       start
       end
+      coversLateEntries
       expiresAt
       awaitsConfirmation
       actions {
@@ -63,11 +64,12 @@ export const auditors: AuditPage = async (visit, subpage) => {
 };
 
 /** Names the joint actions and the period that a permit covers. A permit without such limits covers everything. */
-function describeScope({ t, format }: Visit, { start, end, actions }: Permit): string {
+function describeScope({ t, format }: Visit, { start, end, coversLateEntries, actions }: Permit): string {
   const limits = joinWithDots(
     format.list(actions.map(({ title }) => title)),
     start && t('audit.auditors.from', { day: format.day(start) }),
     end && t('audit.auditors.to', { day: format.lastDay(end) }),
+    end && coversLateEntries && t('audit.auditors.withLateEntries'),
   );
   return limits || t('audit.auditors.everything');
 }

@@ -15,6 +15,7 @@ export const accessDocument = graphql(`
       isRecorded
       start
       end
+      coversLateEntries
       actionCount
       expiresAt
     }

@@ -111,6 +111,9 @@ function ScopeFields({ actions }: { readonly actions: Subjects['actions'] }) {
         <Input name="scope.start" day="start" label={t('audit.permit.from')} />
         <Input name="scope.end" day="end" label={t('audit.permit.to')} />
       </FieldGroup>
+      <Checkbox name="scope.coversLateEntries" checked>
+        {t('audit.invite.lateEntries')}
+      </Checkbox>
       {actions.length > 0 && (
         <details open={refusedSubmission?.form.has('scope.actions')}>
           <summary>{t('audit.invite.actions')}</summary>

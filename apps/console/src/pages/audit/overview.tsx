@@ -19,6 +19,10 @@ export const overview: AuditPage = (visit) => {
     <>
       <Card title={t('audit.permit.title')}>
         <Scope {...access} />
+        {access.end && (
+          <p>{t(access.coversLateEntries ? 'audit.permit.withLateEntries' : 'audit.permit.withoutLateEntries')}</p>
+        )}
+        {!coversBooks && <p>{t('audit.permit.noBooks')}</p>}
       </Card>
       <TaskCard title={t('audit.steps.title')}>
         {coversBooks && (

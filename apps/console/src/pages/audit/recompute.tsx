@@ -1,11 +1,19 @@
-// This page recomputes the books and results of a period from the log, and compares them with the figures that the
+// This page begins with the latest closed statement, if there is one.
+// Otherwise it recomputes the books and results of a period from the log, and compares them with the figures that the
 // server has for the period (`shown`). It also compares those with the results report, which counts later entries too.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Facts, Card, LinkButton, Notice, Row } from '../../components';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
-import { QueryFailed, useMemberVisit } from '../../visit';
+import { useMemberVisit } from '../../visit';
 import { inAuditFrame, isOpenTo, linkWith, type Access, type AuditPage, type AuditVisit } from './frame';
 import { periodDocument, RecomputedTables, type ReplayedPeriod } from './recomputed-tables';
+import {
+  chooseStatement,
+  isArgumentRefused,
+  loadClosedStatements,
+  loadStatementComparison,
+  StatementMenu,
+} from './recomputed-statement';
 import { getUsualDays } from './review';
 
 const reportDocument = graphql(`
@@ -33,19 +41,22 @@ type ReportTotals = ResultField<typeof reportDocument, 'results'>['total'];
 
 export const recompute: AuditPage = async (visit) => {
   if (!isOpenTo(visit.access, 'recompute')) return undefined;
+  const statements = await loadClosedStatements(visit);
+  const statement = chooseStatement(visit, statements);
+  const menu = <StatementMenu statements={statements} />;
+  if (statement)
+    return inAuditFrame(visit, { tab: 'recompute' }, await loadStatementComparison(visit, statement, menu));
   const usualDays = getUsualDays(visit);
   const { start, end } = readPeriod(visit, usualDays);
   const isValidPeriod = start && end && start < end;
   const content = isValidPeriod ? await loadComparison(visit, start, end) : visit.t('report.choosePeriod');
   return inAuditFrame(visit, { tab: 'recompute' }, [
+    <Notice>{visit.t(statements.length > 0 ? 'recompute.notTheStatement' : 'recompute.noStatement')}</Notice>,
+    statements.length > 0 && <Row>{menu}</Row>,
     <PeriodForm usual={usualDays} />,
     typeof content === 'string' ? <Notice tone="wait">{content}</Notice> : content,
   ]);
 };
-
-/** Whether the API refused the query because of this argument. */
-const isArgumentRefused = (error: unknown, argument: string): boolean =>
-  error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === argument;
 
 /** Returns the comparison, or a sentence that says why there is none. */
 async function loadComparison(visit: AuditVisit, start: string, end: string) {

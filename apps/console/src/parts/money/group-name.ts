@@ -14,3 +14,17 @@ const toGroup = (account: string): string => account.replace('revenue', 'income'
 /** The name that the book gave a category, or else its standard name. */
 export const categoryName = (t: Translate, account: string, name?: string | null): string =>
   name ?? groupName(t, toGroup(account));
+
+type StatementRow = { readonly group: string } & Record<
+  'categoryAccount' | 'categoryName' | 'actionTitle',
+  string | null
+>;
+
+/** What a row is called in a section of an annual statement, such as "assets". */
+export function nameStatementRow(t: Translate, section: string, row: StatementRow): string {
+  const { group, categoryAccount, actionTitle } = row;
+  const name = categoryAccount
+    ? categoryName(t, categoryAccount, row.categoryName)
+    : (t.optional(`year.${section}.${group}`) ?? groupName(t, group));
+  return actionTitle ? t('year.ofAction', { name, action: actionTitle }) : name;
+}

@@ -1,6 +1,6 @@
 // Where financial years begin and end. A year includes its start and not its end.
 import { Temporal } from 'temporal-polyfill';
-import { instant, later, type Instant } from '@jointly/kernel';
+import { daysAfter, instant, later, type Instant } from '@jointly/kernel';
 import { localTime } from '../../parts/time-zone';
 
 export interface FinancialYear {
@@ -44,3 +44,13 @@ export function findFinancialYear(at: Instant, rule: YearRule, closedYears: read
 
 /** The last moment before a year's start or end. */
 export const momentBefore = (at: Instant): Instant => later(at, -1);
+
+/** Whether a period has all of a year. Less than a day may lack, since a permit may have the days of another time zone. */
+export function coversYear(
+  { start, end }: Partial<Record<'start' | 'end', Instant | null | undefined>>,
+  { startsAt, endsAt }: FinancialYear,
+): boolean {
+  const coversStart = !start || start < daysAfter(startsAt, 1);
+  const coversEnd = !end || endsAt < daysAfter(end, 1);
+  return coversStart && coversEnd;
+}

@@ -36,6 +36,10 @@ const auditLimits = {
   ),
   start: optional(instantSchema, 'Records from this time on.'),
   end: optional(instantSchema, 'Records before this time.'),
+  coversLateEntries: optional(
+    Type.Boolean(),
+    'True to cover also what is entered after `end` and belongs to the period, and the closing of its years. An auditor needs this to recompute a closed statement.',
+  ),
 };
 
 export const auditScopeSchema = named(

@@ -1,4 +1,4 @@
-import { associationBook, localTime, type Balances } from '@jointly/domain';
+import { associationBook, feeLines, localTime, type Balances } from '@jointly/domain';
 import { groupBy, ifSet, instant, money, type Instant, type Money } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { orderBy, sortBy, sum, sumBy } from 'es-toolkit';
@@ -14,7 +14,6 @@ import type { BookYears } from './documents';
 import type { Cut, YearCuts } from './cuts';
 import { sumMediated } from './mediated';
 import type { UnfinishedWork } from './shapes';
-import { feeLines } from './statement';
 
 /** One double entry. `since` is the number of the event that posted it. */
 export interface Posting extends Pick<EntryRow, 'itemId' | 'at' | 'datedAt' | 'belongsAt'> {

@@ -1,4 +1,5 @@
 import {
+  buildSection,
   localTime,
   balancesOfYear,
   CloseYear,
@@ -18,7 +19,6 @@ import type { AccountQueries } from '../queries';
 import { standingClosings } from './closings';
 import { cutsOfClosing, cutsOfYear } from './cuts';
 import type { Posting } from './queries';
-import { buildSection } from './statement';
 
 const member = memberId(1);
 /** The first moment of a year in Addis Ababa. */

@@ -2,7 +2,7 @@
 import type { NameIn } from '@jointly/languages';
 import { sumValues } from '../../../components/table/columns';
 import { subtract, isZero, negate } from '../../../parts/money/amounts';
-import { categoryName, groupName } from '../../../parts/money/group-name';
+import { nameStatementRow } from '../../../parts/money/group-name';
 import type { Money } from '../../../texts/formatter';
 import type { Visit } from '../../../visit';
 import type { Statement } from './statement.query';
@@ -74,12 +74,7 @@ function listSavings(t: Visit['t'], statement: Statement, medium: Medium): Line[
 type Row = Statement[Section]['rows'][number];
 
 function toLine(t: Visit['t'], section: Section, row: Row): Line {
-  const { group, categoryAccount, actionTitle, amount, previous } = row;
-  const name = categoryAccount
-    ? categoryName(t, categoryAccount, row.categoryName)
-    : (t.optional(`year.${section}.${group}`) ?? groupName(t, group));
-  const label = actionTitle ? t('year.ofAction', { name, action: actionTitle }) : name;
-  return { label, amount, previous };
+  return { label: nameStatementRow(t, section, row), amount: row.amount, previous: row.previous };
 }
 
 /** Adds up the lines for the year and for the one before. Subtotals are not counted again. */

@@ -1,17 +1,9 @@
 // Arranges the balances of a year as an annual statement.
-import {
-  accountGroups,
-  categoryOfAccount,
-  classInStatement,
-  feesAccount,
-  groupOfAccount,
-  type AccountClass,
-  type AccountGroup,
-  type Balances,
-} from '@jointly/domain';
-import { money, addTo, type Currency } from '@jointly/kernel';
+import { money, addTo, subtractMoney, type Currency } from '@jointly/kernel';
 import { sum, sortBy, uniq } from 'es-toolkit';
-import type { StatementSection } from './shapes';
+import { categoryOfAccount, type AccountClass } from '../chart';
+import { classInStatement, type Balances } from './balances';
+import { accountGroups, feesAccount, groupOfAccount, type AccountGroup } from './groups';
 
 /**
  * Returns two lines that show the fees of joint actions as income that was put into the reserve. Statements and the
@@ -67,7 +59,7 @@ export function buildSection(
   yearBalances: Balances,
   previousBalances: Balances,
   currency: Currency,
-): StatementSection {
+) {
   const sums = sumByRow(accountClass, yearBalances);
   const previousSums = sumByRow(accountClass, previousBalances);
   const rows = uniq([...sums.keys(), ...previousSums.keys()]).map((key) => {
@@ -85,5 +77,25 @@ export function buildSection(
     rows: sortBy(filledRows, [({ group }) => accountGroups.indexOf(group)]),
     total: money(sum([...sums.values()]), currency),
     previousTotal: money(sum([...previousSums.values()]), currency),
+  };
+}
+
+export function buildSections(
+  { currency }: { readonly currency: Currency },
+  balances: Balances,
+  previousBalances: Balances = new Map(),
+) {
+  const buildSectionOfClass = (accountClass: AccountClass) =>
+    buildSection(accountClass, balances, previousBalances, currency);
+  const income = buildSectionOfClass('INCOME');
+  const expenses = buildSectionOfClass('EXPENSE');
+  return {
+    income,
+    expenses,
+    surplus: subtractMoney(income.total, expenses.total),
+    previousSurplus: subtractMoney(income.previousTotal, expenses.previousTotal),
+    assets: buildSectionOfClass('ASSET'),
+    liabilities: buildSectionOfClass('LIABILITY'),
+    funds: buildSectionOfClass('EQUITY'),
   };
 }

@@ -1,10 +1,8 @@
 import { associationBook } from '@jointly/domain';
 import { linesOfFacts, type LineOptions } from '@jointly/indicators';
-import type { ReadModels } from '@jointly/installation';
 import { instant, money } from '@jointly/kernel';
-import type { Closing } from '@jointly/read-models';
-import type { Book } from './book-years';
-import { readSavedInYear } from './saved-in-year';
+import type { Closing } from './documents';
+import { readSavedInYear, type Book, type SavingQueries } from './saved-in-year';
 
 const birr = (minor: number) => money(minor, 'ETB');
 const saving = (basis: string, day: string) => ({
@@ -21,7 +19,7 @@ test('An annual statement closed by an earlier release still counts savings agai
     saving('STANDALONE', '2026-05-01'),
     { ...saving('LAST_PAID', '2026-05-01'), jointCost: birr(350), tax: 50 },
   ];
-  const models = { periods: { savingChanges: () => Promise.resolve(changes) } } as unknown as ReadModels;
+  const models = { periods: { savingChanges: () => Promise.resolve(changes) } } as unknown as SavingQueries;
   const years = {
     previousStartsAt: instant('2025-01-01'),
     startsAt: instant('2026-01-01'),
@@ -50,6 +48,6 @@ test.each([
     closing: { showsResults: true, resultsVersion } as Closing,
   };
   const book = { id: associationBook, currency: 'ETB' } as Book;
-  const figures = await readSavedInYear(book, years, { results: { lines } } as unknown as ReadModels);
+  const figures = await readSavedInYear(book, years, { results: { lines } } as unknown as SavingQueries);
   expect(figures.saved?.amount).toEqual(birr(saved));
 });

@@ -1,12 +1,24 @@
 // The savings that an annual statement shows, for its year and for the year before. Hard and soft savings are shown
 // separately.
-import { partition, sumBy } from 'es-toolkit';
+import { partition } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
-import { addUpResults, addUpSavings, type SavingChange } from '@jointly/indicators';
-import type { ReadModels } from '@jointly/installation';
-import { campaignSales, idsOf, later, money, type Instant } from '@jointly/kernel';
-import type { AnnualStatement, Closing } from '@jointly/read-models';
-import type { Book } from './book-years';
+import { addUpResults, addUpAfterTax } from '@jointly/indicators';
+import { campaignSales, idsOf, later, money, type Currency, type Instant } from '@jointly/kernel';
+import type { PeriodQueries, ResultQueries } from '../../facts';
+import type { Closing } from './documents';
+import type { YearQueries } from './queries';
+import type { AnnualStatement } from './shapes';
+
+export interface Book {
+  readonly id: string;
+  readonly currency: Currency;
+  readonly queries: YearQueries;
+}
+
+export interface SavingQueries {
+  readonly results: ResultQueries;
+  readonly periods: PeriodQueries;
+}
 
 type SavedInYear = Pick<AnnualStatement, 'membersSaved' | 'borneByAssociation' | 'uncounted' | 'saved'>;
 
@@ -21,7 +33,7 @@ interface TwoYears {
  * Reads the savings of both years. The statement of a closed year must not change. So a year that an earlier release
  * closed keeps the formula of that release. The closing of such a year has no `showsResults`.
  */
-export async function readSavedInYear(book: Book, years: TwoYears, models: ReadModels): Promise<SavedInYear> {
+export async function readSavedInYear(book: Book, years: TwoYears, models: SavingQueries): Promise<SavedInYear> {
   const wasClosedByEarlierRelease = years.closing && !years.closing.showsResults;
   const read = wasClosedByEarlierRelease ? readRecordedSavings : readResults;
   const figures = await read(book, years, models);
@@ -32,7 +44,7 @@ export async function readSavedInYear(book: Book, years: TwoYears, models: ReadM
 }
 
 /** Adds up the savings of `results`. A closed year keeps the events and the formula that it had at its closing. */
-async function readResults(book: Book, years: TwoYears, { results }: ReadModels): Promise<SavedInYear> {
+async function readResults(book: Book, years: TwoYears, { results }: SavingQueries): Promise<SavedInYear> {
   const listActionsInBook = async () => idsOf(await results.actions()).filter((id) => bookOf(id) === book.id);
   const scope = book.id === associationBook ? {} : { action: await listActionsInBook() };
   const period = { from: years.previousStartsAt, until: years.endsAt };
@@ -59,12 +71,8 @@ async function readResults(book: Book, years: TwoYears, { results }: ReadModels)
   };
 }
 
-/** Earlier releases counted the suppliers' tax in a purchase as a cost. */
-const addUpAfterTax = (changes: readonly SavingChange[]): number =>
-  addUpSavings(changes) - sumBy(changes, ({ tax = 0 }) => tax);
-
 /** Adds up the savings as earlier releases did: against every baseline, and in the year in which they were recorded. */
-async function readRecordedSavings(book: Book, years: TwoYears, { periods }: ReadModels): Promise<SavedInYear> {
+async function readRecordedSavings(book: Book, years: TwoYears, { periods }: SavingQueries): Promise<SavedInYear> {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
   // What was recorded at the very end of a year counts in it, so both limits are moved by one millisecond.
   const period = { from: later(years.previousStartsAt, 1), until: later(years.endsAt, 1) };

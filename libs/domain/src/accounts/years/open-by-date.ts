@@ -1,14 +1,29 @@
 // Records how the open amount of each item changes by accounting date, so that it can be read for any past date. The
 // order of these dates can differ from the order of the log. For example, a payment dated 31 December is entered after
 // a bill dated 2 January, and settles it at once. At the end of the year, the payment is still the member's credit.
-import { getAccountingDate, type AccountEvent } from '@jointly/domain';
 import { earliest, latest, addTo, type Instant } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
-import { isWriteOff, type ItemDocument } from './documents';
-import type { AccountTables } from './tables';
-import { moveToOpenYear } from './years/closings';
+import type { RecordedAccountEvent } from '../events';
+import { getAccountingDate } from '../state/dates';
 
-type MatchingEvent = Recorded<Extract<AccountEvent, { data: { standing: unknown } }>>;
+export interface DatedItem {
+  readonly id: string;
+  readonly actionId: string | null;
+  readonly isWriteOff: boolean;
+  readonly openMinor: number;
+  /** Its own accounting date, even if that is in a closed year. */
+  readonly ownDate: Instant;
+  readonly openedAt: Instant;
+  readonly matchDates?: Readonly<Record<string, Instant>>;
+}
+
+/** Where the items and the changes of their open amounts are kept: in a read model, or in an auditor's replay. */
+export interface OpenLedger {
+  getItem(id: string): DatedItem;
+  updateItem(id: string, dates: Partial<Pick<DatedItem, 'openedAt' | 'matchDates'>>): void;
+  addChange(id: string, minor: number, datedAt: Instant): void;
+}
+
+export type MatchingEvent = RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>;
 type Match = MatchingEvent['data']['matches'][number];
 
 const isOfRecord = (actionId?: string | null): boolean => actionId?.startsWith('recorded_') === true;
@@ -18,35 +33,26 @@ const restatesRecord = ({ type, data }: MatchingEvent): boolean =>
   type === 'ItemPosted' && data.kind === 'OBLIGATION' && !data.byDispute && isOfRecord(data.action?.id);
 
 /**
- * Appends a row to `openChanges` for each change of an open amount, with the accounting date from which it counts.
+ * Tells the ledger each change of an open amount, with the accounting date from which it counts.
  *
  * The event's `standing` lists the affected items with their new open amounts. Its `matches` are the amounts
  * by which a debit and a credit settle each other. A negative match undoes such a settlement.
  *
  * Call this while the stored items still have their open amounts from before the event.
  */
-export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): void {
-  const { book = null, matches, standing } = event.data;
+export function dateOpenAmounts(event: MatchingEvent, ledger: OpenLedger): void {
+  const { matches, standing } = event.data;
   const eventDate = event.type === 'ItemPosted' ? getAccountingDate(event) : event.occurredAt;
-  const dueDates = new Map(standing.map(({ itemId, dueAt }) => [itemId, dueAt]));
   const addToOpen = (id: string, minor: number, datedAt: Instant): void => {
-    const item = tables.items.getOrThrow(id);
+    const item = ledger.getItem(id);
     // Nobody owes a write-off.
-    if (isWriteOff(item)) return;
-    const dueAt = dueDates.get(id) ?? null;
-    tables.openChanges.append({
-      book,
-      item: id,
-      at: event.occurredAt,
-      minor,
-      dueAt,
-      ...moveToOpenYear(datedAt, event, tables),
-    });
+    if (item.isWriteOff) return;
+    ledger.addChange(id, minor, datedAt);
     // `openedAt` is the latest date on which the open amount rose, but never a date after the event. For example, a
     // member pays next year's dues, and the dues are then taken back. The payment is free at once, not only next year.
     const openedAt = earliest(datedAt, event.occurredAt);
     const hasRisen = minor > 0 && !restatesRecord(event);
-    if (hasRisen && openedAt > item.openedAt) tables.items.update(id, { openedAt });
+    if (hasRisen && openedAt > item.openedAt) ledger.updateItem(id, { openedAt });
   };
   const matchedMinorByItem = new Map<string, number>();
   for (const { debit, credit, minor } of matches) {
@@ -56,17 +62,17 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
   // The part of a change that no match explains comes from the posting itself, and has the event's date. For example,
   // a new bill of 100 that is matched with 30 at once has 70 open. It gets a row of +100 here, and one of -30 below.
   for (const { itemId, open } of standing) {
-    const totalChange = open - tables.items.getOrThrow(itemId).open.minor;
+    const totalChange = open - ledger.getItem(itemId).openMinor;
     const matchedMinor = matchedMinorByItem.get(itemId) ?? 0;
     const changeByPosting = totalChange + matchedMinor;
     addToOpen(itemId, changeByPosting, eventDate);
   }
   for (const match of matches) {
     const { debit, credit, minor } = match;
-    const pair = [tables.items.getOrThrow(debit), tables.items.getOrThrow(credit)];
+    const pair = [ledger.getItem(debit), ledger.getItem(credit)];
     const restatedDate = restatesRecord(event) ? findRestatedDate(pair, match) : undefined;
     const date = restatedDate ?? findMatchDate(pair, minor, eventDate);
-    if (minor > 0) noteMatchDate(pair, match, date, tables);
+    if (minor > 0) noteMatchDate(pair, match, date, ledger);
     addToOpen(debit, -minor, date);
     addToOpen(credit, -minor, date);
   }
@@ -74,25 +80,25 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
 
 const toKey = ({ debit, credit, by }: Match): string => `${debit} ${credit} ${by}`;
 
-function noteMatchDate(pair: readonly ItemDocument[], match: Match, date: Instant, { items }: AccountTables): void {
+function noteMatchDate(pair: readonly DatedItem[], match: Match, date: Instant, ledger: OpenLedger): void {
   const item = pair.find(({ actionId }) => isOfRecord(actionId));
-  if (item) items.update(item.id, { matchDates: { ...item.matchDates, [toKey(match)]: date } });
+  if (item) ledger.updateItem(item.id, { matchDates: { ...item.matchDates, [toKey(match)]: date } });
 }
 
 /** A record undoes a match on the date of that match. What it frees settles other items as soon as both were open. */
-function findRestatedDate(pair: readonly ItemDocument[], match: Match): Instant | undefined {
-  if (pair.some(isWriteOff)) return undefined;
+function findRestatedDate(pair: readonly DatedItem[], match: Match): Instant | undefined {
+  if (pair.some(({ isWriteOff }) => isWriteOff)) return undefined;
   if (match.minor > 0) return pair.map(({ openedAt }) => openedAt).reduce(latest);
   return pair.find(({ matchDates }) => matchDates)?.matchDates?.[toKey(match)];
 }
 
 /** Returns the accounting date from which a match of two items counts. */
-function findMatchDate(pair: readonly ItemDocument[], minor: number, eventDate: Instant): Instant {
+function findMatchDate(pair: readonly DatedItem[], minor: number, eventDate: Instant): Instant {
   // A match with a write-off, or the undoing of one, is a line of this posting. So it has the posting's date.
-  if (pair.some(isWriteOff)) return eventDate;
-  // Undoing a match counts from the items' own dates. `belongsAt` has that date if it was moved out of a closed year.
+  if (pair.some(({ isWriteOff }) => isWriteOff)) return eventDate;
+  // Undoing a match counts from the items' own dates.
   const undoesMatch = minor <= 0;
-  if (undoesMatch) return pair.map((item) => item.belongsAt ?? item.datedAt).reduce(latest, eventDate);
+  if (undoesMatch) return pair.map((item) => item.ownDate).reduce(latest, eventDate);
   // Two items settle each other from the date on which both are open.
   return pair.map((item) => item.openedAt).reduce(latest, eventDate);
 }

@@ -1,0 +1,68 @@
+import { balancesOfYear, feeLines, getAccountingDate, isChangeByDispute, localTime } from '@jointly/domain';
+import type { AccountEvent, Balances, EntryLine } from '@jointly/domain';
+import { addTo, ifSet, instant, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { Debts } from './debts';
+import { isBeforeCut, type Column, type Cut, type SignedStatement } from './signed';
+import type { ColumnSums } from './sums';
+
+interface Posting {
+  readonly sequence: number;
+  readonly date: Instant;
+  readonly itemId: string;
+  readonly lines: readonly EntryLine[];
+}
+
+const sumAccount = (name: string, lines: readonly EntryLine[]): number =>
+  sumMinor(lines.filter(({ account }) => account === name));
+
+/** Collects the postings of one book, and adds them up for a statement. */
+export class ReplayedBook {
+  /** The joint actions that have postings in the book. */
+  readonly actionIds = new Set<string>();
+  private readonly postings: Posting[] = [];
+  private readonly debts = new Debts();
+  /** The ids of the transfers by which the book bears what mediators took off a bill. */
+  private readonly mediatedIds = new Set<string>();
+
+  take(event: RecordedEvent<AccountEvent>, sequence: number): void {
+    this.debts.take(event, sequence);
+    if (event.type !== 'ItemPosted') return;
+    const { itemId, lines, action, undoes } = event.data;
+    this.postings.push({ sequence, date: getAccountingDate(event), itemId, lines });
+    if (action) this.actionIds.add(action.id);
+    if (isChangeByDispute({ itemId, ...ifSet({ undoes }) }))
+      this.mediatedIds.add(`${itemId}_loss`).add(`${itemId}_tax`);
+  }
+
+  sumColumn({ opening, closing, isGross }: Column): ColumnSums {
+    return {
+      balances: Object.fromEntries(balancesOfYear(this.sumBalances(opening), this.sumBalances(closing))),
+      debts: isGross ? Object.fromEntries(this.debts.sumAt(closing)) : {},
+      notes: { REDUCED_BY_MEDIATORS: this.sumMediated(closing) - this.sumMediated(opening) },
+    };
+  }
+
+  sumCashAtCount({ countedAt, timeZone, sequence }: SignedStatement): number {
+    const nextDay = localTime(countedAt, timeZone).add({ days: 1 }).startOfDay();
+    return this.sumBalances({ until: instant(nextDay.epochMilliseconds), sequence }).get('cash') ?? 0;
+  }
+
+  private sumBalances(cut: Cut): Balances {
+    const balances = new Map<string, number>();
+    for (const { lines } of this.postings.filter((posting) => isBeforeCut(posting, cut))) {
+      for (const { account, minor } of lines) addTo(balances, account, minor);
+      const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
+      const fee = isOfAction ? sumAccount('reserve', lines) : 0;
+      for (const [account, minor] of feeLines(fee)) addTo(balances, account, minor);
+    }
+    return balances;
+  }
+
+  private sumMediated(cut: Cut): number {
+    const transfers = this.postings.filter(
+      (posting) => this.mediatedIds.has(posting.itemId) && isBeforeCut(posting, cut),
+    );
+    const lines = transfers.flatMap((transfer) => transfer.lines);
+    return sumAccount('loss', lines);
+  }
+}

@@ -1,0 +1,66 @@
+import { dateOpenAmounts, getAccountingDate, paymentOfDifference } from '@jointly/domain';
+import type { AccountEvent, DatedItem, MatchingEvent, RecordedAccountEvent } from '@jointly/domain';
+import { addTo, orThrow, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { isBeforeCut, type Cut } from './signed';
+
+interface Item extends DatedItem {
+  readonly account: string;
+  /** 1 if the party owes it, and -1 if it is in the party's favour. */
+  readonly sign: number;
+}
+
+/** Follows what is open of each item in one book. An account counts until the first of its events is hidden. */
+export class Debts {
+  private readonly items = new Map<string, Item>();
+  private readonly changes: { id: string; minor: number; date: Instant; sequence: number }[] = [];
+  private readonly nextRevisions = new Map<string, number>();
+
+  take(event: RecordedEvent<AccountEvent>, sequence: number): void {
+    if (event.revision !== (this.nextRevisions.get(event.stream) ?? 0)) return;
+    this.nextRevisions.set(event.stream, event.revision + 1);
+    if (event.type === 'ItemEntered' || event.type === 'ItemPosted') this.noteItem(event);
+    if ('standing' in event.data) this.noteOpenAmounts(event as MatchingEvent, sequence);
+  }
+
+  /** Adds up what each party owes at a cut, by the party's account. */
+  sumAt(cut: Cut): Map<string, number> {
+    const openAmounts = new Map<string, number>();
+    for (const change of this.changes) if (isBeforeCut(change, cut)) addTo(openAmounts, change.id, change.minor);
+    const debts = new Map<string, number>();
+    for (const [id, open] of openAmounts) {
+      const { account, sign } = this.getItem(id);
+      if (sign * open > 0) addTo(debts, account, sign * open);
+    }
+    return debts;
+  }
+
+  private getItem(id: string): Item {
+    return orThrow(this.items.get(id), `the item ${id}`);
+  }
+
+  private noteItem(event: RecordedAccountEvent<'ItemEntered' | 'ItemPosted'>): void {
+    const { itemId: id, party, amount, action, kind, undoes } = event.data;
+    const ownDate = getAccountingDate(event);
+    const isSmallDifference = Boolean(paymentOfDifference(id)) && kind !== 'PAYMENT';
+    const item = this.items.get(id) ?? {
+      id,
+      account: `party:${party.id}`,
+      sign: amount.minor > 0 ? 1 : -1,
+      actionId: action?.id ?? null,
+      isWriteOff: undoes === undefined && (kind === 'WRITE_OFF' || isSmallDifference),
+      openMinor: 0,
+      openedAt: ownDate,
+    };
+    this.items.set(id, { ...item, ownDate });
+  }
+
+  private noteOpenAmounts(event: MatchingEvent, sequence: number): void {
+    const updateItem = (id: string, change: Partial<Item>) => this.items.set(id, { ...this.getItem(id), ...change });
+    dateOpenAmounts(event, {
+      getItem: (id) => this.getItem(id),
+      updateItem,
+      addChange: (id, minor, date) => this.changes.push({ id, minor, date, sequence }),
+    });
+    for (const { itemId, open } of event.data.standing) updateItem(itemId, { openMinor: open });
+  }
+}

@@ -1,0 +1,51 @@
+import { isEqual, xor } from 'es-toolkit';
+import { StandingFacts, standingKey } from '@jointly/indicators';
+import { getOrAdd, type Instant, type ResultFact } from '@jointly/kernel';
+
+/** A fact, with the one that it replaced. */
+export interface FactChange {
+  readonly fact: ResultFact;
+  readonly former: ResultFact | undefined;
+}
+
+/** Whether the fact says something new about savings. That a bill was paid does not. */
+export function changesSavings({ fact, former }: FactChange): boolean {
+  if (fact.fact !== 'item') return !isEqual(fact, former);
+  const isBill = fact.heading === 'billed' || fact.heading === 'earned';
+  return isBill && !isEqual({ ...fact, open: 0 }, { ...former, open: 0 });
+}
+
+/** Tells on which days facts count in the results, as the joint actions stand now. */
+export class ResultDates {
+  private readonly factsByAction = new Map<string, Map<string, ResultFact>>();
+  private readonly standing = new Map<string, StandingFacts>();
+  /** The last use of a machine on each monthly invoice. */
+  private readonly invoicedUses = new Map<string | undefined, ResultFact>();
+
+  take(fact: ResultFact): FactChange {
+    const facts = getOrAdd(this.factsByAction, fact.action.id, () => new Map<string, ResultFact>());
+    const former = facts.get(standingKey(fact));
+    facts.set(standingKey(fact), fact);
+    this.standing.delete(fact.action.id);
+    if (fact.fact === 'invoiced') this.invoicedUses.set(fact.invoice, fact);
+    return { fact, former };
+  }
+
+  /** When the goods arrived or the campaign ended. A machine has no such day. */
+  findDayOfAction(actionId: string): Instant | undefined {
+    return this.getStanding(actionId).named('happened')[0]?.at;
+  }
+
+  /** Lists the days whose results the change concerns. A correction of a date concerns the old day and the new one. */
+  listDays({ fact, former }: FactChange, recordedAt: Instant): Instant[] {
+    if (fact.fact === 'tookPart') return xor(fact.times, former?.fact === 'tookPart' ? former.times : []);
+    if (fact.fact === 'happened') return former?.fact === 'happened' ? [fact.at, former.at] : [fact.at];
+    const datingFact = this.invoicedUses.get(fact.action.part) ?? fact;
+    return [this.getStanding(fact.action.id).dateOf({ at: recordedAt, ...datingFact })];
+  }
+
+  private getStanding(actionId: string): StandingFacts {
+    const facts = this.factsByAction.get(actionId)?.values() ?? [];
+    return getOrAdd(this.standing, actionId, () => new StandingFacts([...facts]));
+  }
+}

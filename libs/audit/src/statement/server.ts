@@ -1,0 +1,56 @@
+// What a server does with its whole log: it recomputes a statement for a page, and prepares statements for an export.
+import { limitToScope, type VisibleScope } from '../exports/scope';
+import type { ShownFigure } from '../figures/figures';
+import { readPeriod } from '../period/line';
+import type { Opening } from '../period/opening';
+import { entriesUpTo, shownPeriod, type LogSource, type Pause, type PeriodSource } from '../period/server';
+import { shownFigures, type ServerQueries } from '../stored-log';
+import { statementsLine, type ShownStatement } from './export-line';
+import { compareStatement } from './lines';
+import { StatementReplay } from './replay';
+import type { SignedStatement } from './signed';
+import { subtractSums } from './sums';
+
+/** Recomputes a statement from all events until its closing. Nothing is taken as given. */
+export async function recomputeStatement(source: LogSource, statement: SignedStatement, pause?: Pause) {
+  const replay = new StatementReplay([statement]);
+  for await (const entry of entriesUpTo(statement.sequence, source, pause)) replay.take(entry);
+  return compareStatement(statement, replay.sum(statement));
+}
+
+interface ExportRequest {
+  readonly scope: VisibleScope;
+  /** The statements that the permit reaches, in the order of their closings. */
+  readonly statements: readonly SignedStatement[];
+  readonly pause?: Pause;
+}
+
+/** Adds to each statement what the hidden events contribute. That follows from the log, and not from signed amounts. */
+async function addGivenSums(source: LogSource, { scope, statements, pause }: ExportRequest, opening: Opening) {
+  const ofAllEvents = new StatementReplay(statements);
+  const ofShownEvents = new StatementReplay(statements, opening);
+  const completed: ShownStatement[] = [];
+  for await (const entry of entriesUpTo(statements.at(-1)?.sequence ?? 0, source, pause)) {
+    ofAllEvents.take(entry);
+    ofShownEvents.take(limitToScope(entry, scope));
+    const statement = statements.find(({ sequence }) => sequence === entry.sequence);
+    if (!statement) continue;
+    completed.push({ ...statement, given: subtractSums(ofAllEvents.sum(statement), ofShownEvents.sum(statement)) });
+  }
+  return completed;
+}
+
+/** Returns the lines with the server's figures for an export: of all times or of a period, and of closed statements. */
+export async function readExportFigures(
+  source: PeriodSource & ServerQueries,
+  request: ExportRequest,
+): Promise<ShownFigure[]> {
+  const { scope, statements, pause } = request;
+  const isLimited = Boolean(scope.actions ?? scope.start ?? scope.end);
+  const figures = await (isLimited ? shownPeriod(source, scope, pause) : shownFigures(source));
+  const [firstFigure] = figures;
+  if (!firstFigure || statements.length === 0) return figures;
+  const period = readPeriod(firstFigure);
+  const shownStatements = period ? await addGivenSums(source, request, period.opening) : statements;
+  return [...figures, statementsLine(source.association, shownStatements)];
+}

@@ -1,0 +1,51 @@
+// What a server says about a closed statement.
+import type { buildSections } from '@jointly/domain';
+import type { Currency, Instant, Money } from '@jointly/kernel';
+
+/** Selects the postings that are dated before `until`, and were recorded before the event with the number `sequence`. */
+export interface Cut {
+  readonly until: Instant;
+  readonly sequence: number | null;
+}
+
+/** The year of a statement, or the year before it. */
+export interface Column {
+  readonly opening: Cut;
+  readonly closing: Cut;
+  /** Whether a party's debts stand apart from its credit. */
+  readonly isGross: boolean;
+}
+
+export type Sections = ReturnType<typeof buildSections>;
+export type BothYears = Readonly<Record<'amount' | 'previous', Money>>;
+
+interface SignedFigures extends Sections {
+  readonly membersSaved: readonly (BothYears & { readonly isHard: boolean })[];
+  readonly borneByAssociation: BothYears | null;
+  readonly uncounted: BothYears | null;
+  readonly saved: BothYears | null;
+  readonly reducedByMediators: BothYears;
+}
+
+export interface SignedStatement {
+  readonly book: string;
+  readonly number: number;
+  /** The number of the event that closed the year. */
+  readonly sequence: number;
+  readonly closedAt: Instant;
+  readonly reopenedAt: Instant | null;
+  readonly currency: Currency;
+  readonly timeZone: string;
+  /** These two name the formula of its savings, as the event `YearClosed` does. */
+  readonly showsResults: boolean;
+  readonly resultsVersion: number;
+  readonly year: Column;
+  readonly previousYear: Column;
+  readonly figures: SignedFigures;
+  readonly countedAt: Instant;
+  /** The cash in the books at the end of the day of the count, in minor units. */
+  readonly cashInBooks: number;
+}
+
+export const isBeforeCut = ({ date, sequence }: { date: Instant; sequence: number }, cut: Cut): boolean =>
+  date < cut.until && sequence < (cut.sequence ?? Infinity);
