@@ -342,6 +342,7 @@ const PersonInput: Fields = [
 const Role = ['AUDITOR', 'AWARD_COMMITTEE', 'CDA', 'COMMISSION', 'COORDINATOR', 'INSPECTOR', 'MEDIATOR', 'PROGRAMME', 'TREASURER', 'VERIFIER'];
 const AuditScopeInput: Fields = [
   { name: 'actions', type: 'ID', isList: true },
+  { name: 'coversLateEntries', type: 'Boolean' },
   { name: 'end', type: 'DateTime' },
   { name: 'purpose', type: 'String', isRequired: true },
   { name: 'start', type: 'DateTime' },
