@@ -132,6 +132,13 @@ describe('An auditor whose permit covers a year and its late entries', () => {
     expect(await read(pageWithoutOption, 'history')).not.toContain('12.34');
   });
 
+  it('finds them in the review, also an invoice of January for goods of December', async () => {
+    const review = await read(page, 'review?show=all');
+    for (const amount of ['12.34', '140.00']) expect(review).toContain(amount);
+    expect(review).not.toMatch(/43\.21|555\.55|171\.90/);
+    expect(await read(pageWithoutOption, 'review?show=all')).not.toContain('140.00');
+  });
+
   it('gets a member’s saving explained with the late invoice', async () => {
     const { out } = await audit('explain', exported, village.members[0]!.enterpriseId);
     expect(out).toContain('Saved in all: 30.00 ETB');

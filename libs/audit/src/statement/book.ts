@@ -1,4 +1,11 @@
-import { balancesOfYear, feeLines, getAccountingDate, isChangeByDispute, localTime } from '@jointly/domain';
+import {
+  associationBook,
+  balancesOfYear,
+  feeLines,
+  getAccountingDate,
+  isChangeByDispute,
+  localTime,
+} from '@jointly/domain';
 import type { AccountEvent, Balances, EntryLine } from '@jointly/domain';
 import { addTo, ifSet, instant, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { Debts } from './debts';
@@ -14,6 +21,10 @@ interface Posting {
 
 const sumAccount = (name: string, lines: readonly EntryLine[]): number =>
   sumMinor(lines.filter(({ account }) => account === name));
+
+/** The book of an event about accounts or years. */
+export const readBookId = ({ data }: Pick<RecordedEvent, 'data'>): string =>
+  (data['book'] as string | undefined) ?? associationBook;
 
 /** Collects the postings of one book, and adds them up for a statement. */
 export class ReplayedBook {

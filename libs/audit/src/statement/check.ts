@@ -1,5 +1,4 @@
 // Recomputes the closed statements of an export, and reports each difference.
-import { bookOfCommand } from '@jointly/domain';
 import { oldestResultsFormulaVersion, resultsFormulaVersion } from '@jointly/indicators';
 import type { AssociationId } from '@jointly/kernel';
 import { fault, harmless, type Finding, type Remark } from '../checks/check';
@@ -8,6 +7,7 @@ import type { ShownFigure } from '../figures/figures';
 import type { AuditInput } from '../input';
 import { isUnchanged } from '../period/line';
 import type { Opening } from '../period/opening';
+import { readBookId } from './book';
 import { statementsFigure, statementsFormula, type ShownStatement } from './export-line';
 import { compareStatement, isAgreeing, type RecomputedStatement } from './lines';
 import { StatementReplay } from './replay';
@@ -90,7 +90,7 @@ function isClosingOf({ year, ...statement }: ShownStatement, { event, sequence }
   if (event?.type !== 'YearClosed') return false;
   const { yearStartsAt, yearEndsAt, statementNumber, isGross, showsResults, resultsVersion } = event.data;
   return (
-    statement.book === bookOfCommand(event.data) &&
+    statement.book === readBookId(event) &&
     statement.number === statementNumber &&
     statement.showsResults === Boolean(showsResults) &&
     statement.resultsVersion === (resultsVersion ?? oldestResultsFormulaVersion) &&

@@ -1,14 +1,7 @@
 // Finds the events that were recorded after a permit's period and belong to it. These are the entries that are dated in
 // the period, what changes the savings of its deliveries and uses, and the closings of its years. What is entered after
 // a closing counts in the next year, unless the year is reopened.
-import {
-  associationStream,
-  bookOf,
-  bookOfCommand,
-  coversYear,
-  findFinancialYear,
-  getAccountingDate,
-} from '@jointly/domain';
+import { associationStream, bookOf, coversYear, findFinancialYear, getAccountingDate } from '@jointly/domain';
 import { isWithin, listDecisionSteps, type ActiveAssociation, type YearsState } from '@jointly/domain';
 import { daysAfter, daysBefore, ifSet, latest, parseStreamId, type Instant, type RecordedEvent } from '@jointly/kernel';
 import type { Entry } from '../entry';
@@ -16,6 +9,7 @@ import { isOfParties, type LateEvent } from '../exports/scope';
 import { History } from '../history';
 import { isShown } from '../period/facts';
 import { entriesUpTo, type LogSource, type Pause } from '../period/server';
+import { readBookId } from './book';
 import { selectWithLinked } from './late-links';
 import { changesSavings, ResultDates, type FactChange } from './result-dates';
 import { ResultFactReader } from './result-facts';
@@ -35,7 +29,7 @@ interface LaterEvent {
 
 function findBook({ stream, data }: RecordedEvent): string {
   const { category, id } = parseStreamId(stream);
-  if (['account', 'financialYears', 'batch'].includes(category)) return bookOfCommand(data);
+  if (['account', 'financialYears', 'batch'].includes(category)) return readBookId({ data });
   const { action } = data as { readonly action?: { readonly id: string } };
   return bookOf(action?.id ?? id);
 }

@@ -1,10 +1,10 @@
-import { associationBook, bookOf, bookOfCommand, type AccountEvent } from '@jointly/domain';
+import { associationBook, bookOf, type AccountEvent } from '@jointly/domain';
 import { addUpResults, linesOfFacts, type ResultLine } from '@jointly/indicators';
 import { getOrAdd, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { isShown } from '../period/facts';
 import type { Opening } from '../period/opening';
-import { ReplayedBook } from './book';
+import { readBookId, ReplayedBook } from './book';
 import { FormerSavings } from './former-savings';
 import { nameSavings } from './lines';
 import { ResultFactReader } from './result-facts';
@@ -36,7 +36,7 @@ export class StatementReplay {
     this.facts.push(...results);
     this.formerSavings?.take(eventResults);
     if (event.stream.startsWith('account-'))
-      this.getBook(bookOfCommand(event.data)).take(event as RecordedEvent<AccountEvent>, entry.sequence);
+      this.getBook(readBookId(event)).take(event as RecordedEvent<AccountEvent>, entry.sequence);
   }
 
   /** Call this right after the event that closed the statement. */

@@ -88,7 +88,7 @@ export class AccountQueries {
 
   /** The postings of a period by which money left any book, or a claim was given up. */
   outflows(period: ReviewPeriod, limit = mostOutflows) {
-    const question = ['outflows', period.periodStartsAt, period.periodEndsAt, limit];
+    const question = ['outflows', period.periodStartsAt, period.periodEndsAt, period.lateSequences, limit];
     return this.reader.cached(question, () => readOutflows(this.reader, period, limit));
   }
 

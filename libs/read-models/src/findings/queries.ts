@@ -13,7 +13,10 @@ import { listReview } from './review/list';
 import { allRules, applyRules } from './rules';
 
 /** The joint actions and the period that a reader may see. Empty for all. */
-export type Limits = Pick<Permit['scope'], 'actions' | 'start' | 'end'>;
+export interface Limits extends Pick<Permit['scope'], 'actions' | 'start' | 'end'> {
+  /** The numbers of later events that belong to the period. */
+  readonly lateSequences?: ReadonlySet<number>;
+}
 
 export class FindingQueries {
   constructor(private readonly reader: Reader<typeof findings>) {}
@@ -46,7 +49,7 @@ export class FindingQueries {
 
   /** Lists what people entered in all books, in no order. `completeReview` adds the money that left the books. */
   review(period: ReviewPeriod, unseal: Unseal) {
-    return this.reader.cached(['review', period.periodStartsAt, period.periodEndsAt], async () =>
+    return this.reader.cached(['review', period.periodStartsAt, period.periodEndsAt, period.lateSequences], async () =>
       listReview(this.reader, period, await this.observed(['purchase', 'round']), unseal),
     );
   }
@@ -65,7 +68,7 @@ const allowsAction = ({ actions }: Limits, actionId = ''): boolean => actions?.i
 
 /** Returns the part of an observation that the reader may see, or undefined if there is none. */
 function applyLimits(observation: Observation, limits: Limits): Observation | undefined {
-  const isInPeriod = ({ at }: Step) => isWithin(limits, at);
+  const isInPeriod = ({ at, sequence }: Step) => isWithin(limits, at) || limits.lateSequences?.has(sequence) === true;
   if (observation.kind === 'paper') {
     const uses = observation.uses.filter((use) => allowsAction(limits, use.actionId) && isInPeriod(use));
     return { ...observation, uses };

@@ -1,7 +1,7 @@
 // Law 9, for closed years. An auditor recomputes each signed statement, and is told the savings that members see.
 import { Explained, LateEntries, limitToScope, parseLogEntry, readExportFigures, Verification } from '@jointly/audit';
 import { allChecks, type AuditInput, type Entry, type VisibleScope } from '@jointly/audit';
-import { bookOfCommand, CloseYear, getAccountingDate } from '@jointly/domain';
+import { CloseYear, getAccountingDate } from '@jointly/domain';
 import { etb, testAssociation, type World } from '@jointly/domain/testing';
 import { daysAfter, ifSet, type Instant } from '@jointly/kernel';
 import {
@@ -97,9 +97,7 @@ function requireNextYearHidden({ scope: { end }, inputs }: Export): void {
     requireThat(getAccountingDate(event) < end || isOfAction, `${itemId as string} of the next year is shown.`);
     const lastChange = events.findLastIndex(
       ({ type, data }) =>
-        /^Year(Closed|Reopened)/.test(type) &&
-        data['yearEndsAt'] === end &&
-        bookOfCommand(data) === bookOfCommand(event.data),
+        /^Year(Closed|Reopened)/.test(type) && data['yearEndsAt'] === end && data['book'] === event.data['book'],
     );
     requireThat(
       events[lastChange]?.type !== 'YearClosed' || index < lastChange,

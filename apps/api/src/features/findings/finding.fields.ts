@@ -23,6 +23,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import { inspectOnce } from '../../core/rights/inspect';
+import { listLateSequences } from '../../core/rights/late-entries';
 import { loadLogEntries } from '../audit/log-entries';
 import { logEntryShape } from '../audit/log-entry-shapes';
 import { logEntry, permittedScope } from '../audit/log.fields';
@@ -32,7 +33,8 @@ const maxInGroup = 200;
 /** Loads the findings that the viewer may see. An auditor's access is recorded first. @throws Fault FORBIDDEN */
 async function loadVisibleFindings(viewer: Viewer, models: ReadModels) {
   const scope = await inspectOnce(viewer, { at: 'HISTORY', view: 'FINDINGS' }, models);
-  return { isAcrossActions: !scope.actions, visibleFindings: await models.findings.all(scope) };
+  const limits = { ...scope, lateSequences: new Set(listLateSequences(scope)) };
+  return { isAcrossActions: !scope.actions, visibleFindings: await models.findings.all(limits) };
 }
 
 const whoMayRead =

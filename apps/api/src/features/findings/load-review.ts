@@ -4,6 +4,8 @@ import type { ReadModels } from '@jointly/installation';
 import { indexBy, systemActor, type Instant, type SealedAt } from '@jointly/kernel';
 import { accounts, completeReview, findings, type ReviewLine } from '@jointly/read-models';
 import { mapAsync } from 'es-toolkit';
+import { findVisibleScope } from '../../core/rights/inspect';
+import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
 import type { Viewer } from '../../core/rights/viewer';
 import { withinPermit } from '../accounts/book-rights';
 import { findApprovedChange, type NumberedEvent } from '../audit/decisions';
@@ -19,9 +21,16 @@ const unseal = (text: SealedAt | string | null | undefined, models: ReadModels) 
 
 type RequestedPeriod = Partial<Record<'periodStartsAt' | 'periodEndsAt', Instant | null>>;
 
+/** A review that runs to the end of a permit's period also lists the late entries that the permit covers. */
+async function addLateEntries(period: Required<RequestedPeriod>, viewer: Viewer, models: ReadModels) {
+  const scope = findVisibleScope(viewer);
+  if (!scope?.coversLateEntries || period.periodEndsAt !== scope.end) return period;
+  return { ...period, lateSequences: listLateSequences(await withLateEvents(scope, models)) };
+}
+
 /** @throws Fault FORBIDDEN */
 export async function loadReview(viewer: Viewer, requestedPeriod: RequestedPeriod, models: ReadModels) {
-  const period = await withinPermit(viewer, requestedPeriod);
+  const period = await addLateEntries(await withinPermit(viewer, requestedPeriod), viewer, models);
   const entries = await models.findings.review(period, (text) => unseal(text, models));
   const { outflows, books, isComplete } = await models.accounts.outflows(period);
   const { misdirected, areAllNamesChecked } = await models.accounts.misdirectedPayments(period, (payments) =>

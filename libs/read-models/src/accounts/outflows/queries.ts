@@ -14,7 +14,10 @@ import type { CountedOutflow, Outflow } from './documents';
 type AccountReader = Reader<typeof accounts>;
 
 /** The period of a review. It includes its start and not its end. Null stands for no limit. */
-export type ReviewPeriod = Record<'periodStartsAt' | 'periodEndsAt', Instant | null>;
+export interface ReviewPeriod extends Record<'periodStartsAt' | 'periodEndsAt', Instant | null> {
+  /** The numbers of later events that belong to the period. They are listed whatever their dates are. */
+  readonly lateSequences?: readonly number[];
+}
 
 /** The most postings that one review reads. */
 export const mostOutflows = 20_000;
@@ -24,6 +27,10 @@ export const toReviewBounds = ({ periodStartsAt, periodEndsAt }: ReviewPeriod) =
   start: periodStartsAt ?? '',
   end: periodEndsAt ?? 'z',
 });
+
+/** The SQL condition that this field of a document has the number of a late event. */
+export const isLate = ({ lateSequences = [] }: ReviewPeriod, field: 'since' | 'sequence') =>
+  lateSequences.length > 0 ? sql`document ->> ${field} IN ${jsonList(lateSequences)}` : sql`0`;
 
 export interface Outflows {
   readonly outflows: readonly CountedOutflow[];
@@ -36,7 +43,7 @@ export interface Outflows {
 /** Reads the outflows that are dated or were recorded in the period. Only those dated in it count towards totals. */
 export async function readOutflows(reader: AccountReader, period: ReviewPeriod, limit: number): Promise<Outflows> {
   const { start, end } = toReviewBounds(period);
-  const inPeriod = sql`(at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`;
+  const inPeriod = sql`(at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end} OR ${isLate(period, 'since')})`;
   const storedOutflows = await reader.find('outflows', {}, sql`AND ${inPeriod} ORDER BY minor DESC LIMIT ${limit + 1}`);
   const bookRows = await reader
     .from('monthTotals', { month: allTime })

@@ -1,7 +1,7 @@
 // Lists what people entered about money in a period, for the auditor's review. Marks say why an entry deserves a look.
 import { absoluteAmount } from '@jointly/domain';
 import { sql } from 'kysely';
-import { toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
+import { isLate, toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
 import type { Reader } from '../../reader';
 import type { Observed } from '../observed';
 import type { findings } from '../projection';
@@ -19,10 +19,12 @@ export async function listReview(
   const entries = await reader.find(
     'entries',
     {},
-    sql`AND (at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`,
+    sql`AND (at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end} OR ${isLate(period, 'sequence')})`,
   );
-  // An entry that is reversed only after the period still counts in this period.
-  const isStillInBooks = ({ undoneAt }: Entry) => !undoneAt || end <= undoneAt;
+  const lateSequences = new Set(period.lateSequences);
+  const undoneLate = new Set(entries.filter(({ sequence }) => lateSequences.has(sequence)).map(({ undoes }) => undoes));
+  // An entry that is reversed only after the period still counts in it, unless the reversal belongs to the period.
+  const isStillInBooks = ({ id, undoneAt }: Entry) => !undoneAt || (end <= undoneAt && !undoneLate.has(id));
   const findMarking = await markEntries(reader, entries, { stands: isStillInBooks, observed, unseal });
   return entries.flatMap((entry) => {
     const { kind, amount, sequence: since } = entry;
