@@ -26,9 +26,13 @@ test('A purchase takes a carrier’s bills before the supplier’s invoice and a
       bulkPurchase(id: "${purchaseId}") { phase }
       suppliers(first: 5) { nodes { id name } }
     }`);
-    const { myObligations } = await members[0].by.ask('{ myObligations { open { amount } } }');
-    const carrierId = suppliers.nodes.find(({ name }) => name === 'Quick Carts')?.id;
-    return { phase: bulkPurchase.phase, owed: sumBy(myObligations, (bill) => Number(bill.open.amount)), carrierId };
+    const { myObligations } = await members[0]!.by.ask('{ myObligations { open { amount } } }');
+    const carrierId = suppliers.nodes.find(({ name }: { name: string }) => name === 'Quick Carts')?.id;
+    return {
+      phase: bulkPurchase.phase,
+      owed: sumBy(myObligations, (bill: { open: { amount: string } }) => Number(bill.open.amount)),
+      carrierId,
+    };
   }
   async function addCost(number: string, amount: string) {
     await open(treasurer);
