@@ -83,6 +83,7 @@ describe('A time in a command that must not lie in the future', () => {
       'RecordSaleDelivery.weighedAt',
       'RecordTraining.heldAt',
       'RecordTwinningResult.happenedAt',
+      'ReleaseBooking.askedAt',
       'ReportClusterFigure.countedAt',
       'ReportPayment.paidAt',
       'ReverseItem.datedAt',

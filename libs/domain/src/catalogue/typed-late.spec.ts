@@ -2,8 +2,8 @@
 // duty in time, and an officer enters that days later.
 import { daysAfter, neutral, type NewFact } from '@jointly/kernel';
 import { CloseSaleDeliveries } from '../kinds/joint-sale';
-import { RecordPastUse } from '../kinds/shared-asset';
-import { AssetStory, custodian, memberId, paper, SaleStory, tomorrow, type Story } from '../testing';
+import { RecordPastUse, ReleaseBooking } from '../kinds/shared-asset';
+import { AssetStory, custodian, delegateOf, memberId, paper, SaleStory, tomorrow, type Story } from '../testing';
 
 const enterpriseId = memberId(1);
 const start = tomorrow(10);
@@ -68,4 +68,13 @@ describe.each([1, 20])('After a delay of %i days', (dayCount) => {
     story.does(CloseSaleDeliveries, {});
     expect(listMarks(story)).toHaveLength(markCount);
   });
+});
+
+it('A cancellation on paper counts by its own time, which the member can’t state itself', () => {
+  const story = new AssetStory();
+  const cancellation = { ...story.naming(story.book(1, start, end)), askedAt: story.world.now };
+  story.at(tomorrow(9));
+  expect(story.tries(ReleaseBooking, cancellation, delegateOf(enterpriseId)).refusal?.field).toBe('askedAt');
+  story.does(ReleaseBooking, { ...cancellation, evidence: paper });
+  expect([story.owes(enterpriseId), listMarks(story)]).toEqual([0, []]);
 });

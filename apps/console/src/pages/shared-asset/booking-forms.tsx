@@ -99,13 +99,20 @@ export function OfficerEntries({ asset, booking }: BookingProps) {
   const { t } = visit;
   const values = { bookingId: booking.id };
   if (booking.handOver?.isAsBooked && decidesOn(visit, asset, booking))
-    return <NextSteps also={['recordReturn']} values={values} fieldsOf={() => <ExchangeInputs asset={asset} />} />;
+    return (
+      <NextSteps
+        also={['recordReturn']}
+        values={values}
+        fieldsOf={() => <ExchangeInputs asset={asset} booking={booking} />}
+      />
+    );
   if (booking.handOver || !isCoordinator(visit)) return null;
   return (
     <>
       <MoveBooking asset={asset} booking={booking} isOnPaper />
       <MenuForm title={t('equipment.booking.cancel')} mutation="releaseBooking" values={values} isDangerous>
         <SignedPaperInput />
+        {booking.cutOffAt <= visit.format.now && <Input name="askedAt" label={t('equipment.booking.askedAt')} />}
       </MenuForm>
     </>
   );

@@ -9,7 +9,7 @@ import { shift } from '../../texts/moments';
 import { useVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { useAssetVisit } from './asset-visit';
-import type { Asset, AssetData, AssetProps } from './asset.query';
+import type { AssetData, AssetProps } from './asset.query';
 import type { Slot } from './hours';
 import { canSayWhen, ZoneNote } from './slot-fields';
 import { describeSlot } from './times';

@@ -6,7 +6,7 @@ import { Badge, MenuFormWithReason, MenuLink, Notice, PageHeader, present, Steps
 import { isStaff, isViewer, useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
-import { isPurchaseAwaitingApproval } from './steps';
+import { isPurchaseAwaitingApproval, isSetUpAwaitingApproval } from './steps';
 import { memberRateInWords } from './tariff';
 import { useAssetVisit } from './asset-visit';
 
@@ -155,7 +155,7 @@ export function Header({ asset, page }: HeaderProps) {
       {mayChangeSettings && <MenuLink href={linkTo('equipment', id, 'settings')} label={t('equipment.settings')} />}
       <StepsElsewhere asset={asset} page={page} />
       <CallOff asset={asset} />
-      {isBeingSetUp(asset) && (
+      {isBeingSetUp(asset) && !isSetUpAwaitingApproval(asset) && (
         <Steps
           steps={Object.values(t.labels('equipment.stages', setUpStages))}
           current={setUpStages.indexOf(findSetUpStage(asset))}

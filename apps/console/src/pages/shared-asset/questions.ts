@@ -12,6 +12,7 @@ import type { MemberVisit } from '../../visit';
 const releaseDocument = graphql(`
   query ReleaseQuote($id: ID!, $start: DateTime, $end: DateTime) {
     booking(id: $id) {
+      cutOffAt
       releaseQuote(start: $start, end: $end) {
         isLate
         fee {
@@ -47,7 +48,9 @@ export const askAboutLateRelease: Ask = async (form, { query, format }) => {
   if (!bookingId) return [];
   const { booking } = await query(releaseDocument, { id: bookingId, start, end });
   const quote = booking?.releaseQuote;
-  if (!quote?.isLate) return [];
+  const askedAt = readTime(form, 'askedAt', { format });
+  const wasAskedInTime = booking && askedAt && askedAt < booking.cutOffAt;
+  if (!quote?.isLate || wasAskedInTime) return [];
   const fee = quote.fee ? format.money(quote.fee) : 'none';
   return [question('LATE_CANCELLATION', `${bookingId}:${quote.fee?.amount ?? 0}`, { fee })];
 };

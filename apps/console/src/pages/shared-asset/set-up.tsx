@@ -11,7 +11,13 @@ import { Raised } from '../../parts/funding/raised';
 import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/steps';
 import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
-import { AssetSteps, isToBeBought, isPurchaseAwaitingApproval, listStepsBeforeService } from './steps';
+import {
+  AssetSteps,
+  isToBeBought,
+  isPurchaseAwaitingApproval,
+  isSetUpAwaitingApproval,
+  listStepsBeforeService,
+} from './steps';
 import { setUpAgain } from './set-up-again';
 import { Prices } from './prices';
 import type { Asset } from './asset.query';
@@ -61,9 +67,6 @@ export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers
     </>
   );
 }
-
-const isSetUpAwaitingApproval = ({ proposals, retiredAt }: Asset): boolean =>
-  !retiredAt && proposals.some(({ terms }) => terms.some(({ value }) => value === 'CommissionAsset'));
 
 /**
  * The first tab of an asset that is not in use yet. Members raise the money first, unless the association already has

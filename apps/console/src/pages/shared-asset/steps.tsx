@@ -23,6 +23,9 @@ export const isToBeBought = ({ phase }: Asset): boolean => phase === 'PROPOSED' 
 export const isPurchaseAwaitingApproval = (asset: Asset): boolean =>
   isToBeBought(asset) && asset.proposals.some(({ kind }) => kind === 'INVOICE');
 
+export const isSetUpAwaitingApproval = ({ proposals, retiredAt }: Asset): boolean =>
+  !retiredAt && proposals.some(({ terms }) => terms.some(({ value }) => value === 'CommissionAsset'));
+
 type Step = keyof ReturnType<typeof buildStepFields>;
 
 interface PurchaseProps extends AssetProps {

@@ -102,7 +102,9 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   const pricePaper = proposal.comparisonEvidence?.path;
   const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
-  const shownChanges = changes && difference(changes, unchangedTerms);
+  // The booking rules of a new machine are folded, so that its prices stand out.
+  const firstRules = changes?.filter(({ field }) => field.startsWith('firstRules.')) ?? [];
+  const shownChanges = changes && difference(changes, [...unchangedTerms, ...firstRules]);
   // Before such a proposal is approved, its joint action's prices are checked for unlikely savings.
   const setsPrices = ['BASELINE', 'AWARD', 'BUDGET'].includes(kind);
   return (
@@ -130,6 +132,12 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
       {doubt}
       <Warnings of={{ warnings }} />
       <Changes of={{ changes: shownChanges }} stated={stated} />
+      {firstRules.length > 0 && (
+        <details>
+          <summary>{t('equipment.bookingRules')}</summary>
+          <Changes of={{ changes: firstRules }} />
+        </details>
+      )}
       {unchangedTerms.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
       {effect && !obstacle && <Checks of={[{ text: effect }]} />}

@@ -27,7 +27,6 @@ export const RejectAssetPrice = assetCommand({
   type: 'RejectAssetPrice',
   description: 'Another person rejects an asset’s price that waits for approval, or its proposer withdraws it.',
   allowed: mayKeepBooks,
-  allowedWhenClosed: true,
   ...waitingProposal(({ recorded }: Asset) => recorded?.by),
   decide: recordAs('AssetPriceRejected'),
 });

@@ -145,6 +145,8 @@ export const BookingReleased = defineEvent(
   {
     ...bookingIdFields,
     late: Type.Boolean(),
+    /** When the enterprise cancelled, if an officer recorded that later from its signed paper. */
+    askedAt: optional(instantSchema),
     /** The part of its time that the enterprise keeps, with another booking. Only the rest counts as released. */
     kept: optional(slotSchema),
     /** The series with which it was released. `SeriesReleased` has the reason and the consent. */

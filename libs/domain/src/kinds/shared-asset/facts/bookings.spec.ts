@@ -1,3 +1,4 @@
+import { neutral } from '@jointly/kernel';
 import {
   AssetStory,
   custodian,

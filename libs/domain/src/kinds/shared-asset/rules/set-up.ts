@@ -26,7 +26,9 @@ const hireRateSchema = named(
   'SetUpHireRate',
   'What hiring such an asset costs elsewhere.',
   objectSchema({
-    ...pick(hireBaselineFields, ['per', 'rate', 'quotedAt']),
+    per: hireBaselineFields.per,
+    rate: hireBaselineFields.rate,
+    quotedAt: hireBaselineFields.quotedAt,
     source: optional(reasonSchema, 'Who quoted it, or where it is published.'),
   }),
 );
@@ -58,10 +60,17 @@ export function isHireRateProven({ timeZone }: Asset, setUp: SetUp, now: Instant
 export function describeSetUp(asset: Asset, input: JsonObject, now: Instant) {
   const setUp = input as SetUp;
   const { acquisition, tariff, hireRate } = setUp;
+  const { isBilledAsBooked = false, isInvoicedMonthly = false, ...rules } = asset.rules;
   return {
     tariff: tariff && { ...tariff, ...withoutIdlePrice(asset, tariff) },
     isHard: hireRate && isHireRateProven(asset, setUp, now),
     ...(acquisition && describePostings(asset, acquisition)),
-    ...pick(asset, ['owner', 'meterUnit', 'rules']),
+    ...pick(asset, ['owner', 'meterUnit']),
+    isBilledAsBooked,
+    isInvoicedMonthly,
+    firstRules: {
+      ...rules,
+      openingHours: rules.openingHours.map(({ weekday, start, end }) => ({ weekday, start, end })),
+    },
   };
 }

@@ -1,10 +1,12 @@
 // An enterprise gives back a time that it booked. Each booking has a cut-off, some hours before its start. A release
 // after the cut-off is late: it can cost a fee and lowers the enterprise's reliability.
 import { Type } from '@sinclair/typebox';
-import { accept, ifSet, optional, type Instant } from '@jointly/kernel';
+import { accept, ifSet, inputRefusal, optional, type Instant } from '@jointly/kernel';
+import { listOfficers, type MemberLookups } from '../../../../authority';
+import { everMandated } from '../../../../party-states/enterprise/state';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { Consent } from '../../../../parts/evidence';
-import { reasonSchema } from '../../../../framework/schemas';
+import { instantSchema, reasonSchema } from '../../../../framework/schemas';
 import { withSameFigures } from '../../../../framework/replacing';
 import { bookingFeeEvents } from '../../rules/billing';
 import { currentUse, isUpcoming, bookingIds, partReleased } from '../../state/bookings';
@@ -12,7 +14,7 @@ import { allActForEnterprise } from '../../state/downtimes';
 import type { SharedAssetEvent } from '../../events';
 import { withPromotions } from '../../rules/freeing';
 import { refusal } from '../../refusals';
-import { isOwnBooking, onBooking } from '../../rules/asset';
+import { isOwnBooking, onBooking, type AssetRule } from '../../rules/asset';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { memberAssetCommand } from '../asset-command';
@@ -24,6 +26,19 @@ import { findOtherUse } from '../../rules/excuses';
 const isReleasable = onBooking((booking) =>
   isUpcoming(booking) || booking.status === 'WAITLISTED' ? undefined : refusal('NOT_RELEASABLE'),
 );
+
+/** An earlier time works like an excuse. So nobody states it for their own firm, and one person can't for an officer's. */
+const mayStateEarlierTime: AssetRule<{ readonly askedAt?: Instant }, MemberLookups> = (_asset, command, known) => {
+  const { actor, now, data } = command;
+  if (data.askedAt === undefined) return undefined;
+  if (data.askedAt > now) return refusal('OCCURRED_IN_THE_FUTURE', { field: 'askedAt' });
+  const isInterested = [actor, ...listOfficers(known, now)].some((person) =>
+    everMandated(known.enterprise.state, person),
+  );
+  return isInterested
+    ? inputRefusal('askedAt', 'must be left out for your own or an officer’s firm, whose late release can be excused')
+    : undefined;
+};
 
 /**
  * Releases a booking, the rest of its series, or a place on the waiting list. After the cut-off, a release is free only
@@ -37,17 +52,23 @@ export const ReleaseBooking = memberAssetCommand({
   fields: {
     ...bookingIdField,
     andFollowing: optional(Type.Boolean(), 'Whether the later bookings of its series are released too.'),
+    askedAt: optional(
+      instantSchema,
+      'With a signed paper: when the enterprise cancelled. That time decides whether it was late.',
+    ),
     reason: optional(reasonSchema, 'Why the slot is no longer needed, as plain text. It may be left out.'),
   },
   mandate: 'BOOK',
-  rules: [isOwnBooking, isReleasable],
+  rules: [isOwnBooking, isReleasable, mayStateEarlierTime],
   replacesWaiting: withSameFigures,
-  decide: ({ now, data: { andFollowing, ...data } }, asset) => {
+  decide: ({ now, data: { andFollowing, askedAt, ...data } }, asset) => {
     const booking = getOrThrow(asset.bookings, data.bookingId);
     if (booking.status === 'WAITLISTED') return accept({ type: 'WaitlistLeft', data: { ...data, cause: 'LEFT' } });
     const { seriesId } = booking;
     if (!andFollowing || seriesId === undefined)
-      return accept(...withPromotions(asset, bookingReleaseEvents(asset, booking, data, now), now));
+      return accept(
+        ...withPromotions(asset, bookingReleaseEvents(asset, booking, { ...data, ...ifSet({ askedAt }) }, now), now),
+      );
     const { bookingId: _, ...terms } = data;
     const bookingsToRelease = thisAndLaterBookings(asset, booking);
     const seriesReleasedEvent: SharedAssetEvent = {
@@ -55,7 +76,7 @@ export const ReleaseBooking = memberAssetCommand({
       data: { ...terms, seriesId, released: bookingsToRelease.length },
     };
     const releases = bookingsToRelease.flatMap((laterBooking) =>
-      bookingReleaseEvents(asset, laterBooking, { seriesId }, now),
+      bookingReleaseEvents(asset, laterBooking, { seriesId, ...ifSet({ askedAt }) }, now),
     );
     return accept(...withPromotions(asset, [seriesReleasedEvent, ...releases], now));
   },
@@ -79,11 +100,12 @@ type ReleaseTerms = { readonly reason?: string; readonly consent: Consent } | { 
 export function bookingReleaseEvents(
   asset: Asset,
   booking: Booking,
-  terms: ReleaseTerms,
+  terms: ReleaseTerms & { readonly askedAt?: Instant },
   now: Instant,
   kept?: Slot,
 ): SharedAssetEvent[] {
-  const isLate = booking.cutOffPassed && !isFreeToRelease(asset, booking, now, kept);
+  const wasAskedInTime = terms.askedAt !== undefined && terms.askedAt < booking.cutOffAt;
+  const isLate = booking.cutOffPassed && !wasAskedInTime && !isFreeToRelease(asset, booking, now, kept);
   const data = { ...bookingIds(asset, booking), late: isLate, ...ifSet({ kept }), ...terms };
   const fee = isLate ? bookingFeeEvents(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return [{ type: 'BookingReleased', data }, ...fee];
