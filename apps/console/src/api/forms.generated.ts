@@ -2019,6 +2019,7 @@ export const forms = {
   ] as Fields,
   releaseBooking: [
     { name: 'andFollowing', type: 'Boolean' },
+    { name: 'askedAt', type: 'DateTime' },
     { name: 'bookingId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'reason', type: 'String' },
