@@ -32,7 +32,8 @@ const checkStepPairs = (
       if (fault !== undefined) faults.push(fault);
     }
     for (const [firstType, , idField] of steps) {
-      if (type === firstType) firstActors.set(stepKey(firstType, idField), actor);
+      // A lot from a weighing sheet names its sender, since the event's actor has only confirmed the sheet.
+      if (type === firstType) firstActors.set(stepKey(firstType, idField), (data['sentBy'] as string | undefined) ?? actor);
     }
     return faults;
   };

@@ -31,7 +31,7 @@ export interface Opening {
 }
 
 /** Writes the state of any stream as JSON, and reads it back. */
-export const stateForm = plainSnapshot<unknown>(2);
+export const stateForm = plainSnapshot<unknown>(3);
 
 export const openedStates = ({ streams }: Opening): StreamState[] =>
   streams.map((stream) => ({ ...stream, state: stateForm.fromJson(stream.state) }));

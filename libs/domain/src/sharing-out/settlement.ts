@@ -30,16 +30,20 @@ const releaseAdvances = ({ stream }: RecordedEvent): Reaction[] => {
   return [{ type: 'ReleaseAdvances', data: { action: { kind, id } } }];
 };
 
+/** A sale to a known buyer has no verifier. It ends with its last payment. */
+type SaleSettled = { readonly type: 'SaleSettlementRecorded'; readonly data: { readonly closesSale?: true } };
+
 /**
  * Connects the accounts with the sharing of surplus, by turning events into commands:
  * - When a joint action ends, the advances that were paid for it become free for other uses.
  * - When a distribution is approved, the reserves' parts are transferred, and each member's part is credited.
  * - When an account posts income or costs of a joint action (`takings`), they are counted towards its surplus.
  */
-export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountEvent>(
+export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountEvent | SaleSettled>(
   'sharing-out',
   {
     ...Object.fromEntries(endingEventTypes.map((type) => [type, releaseAdvances])),
+    SaleSettlementRecorded: (event) => (event.data.closesSale ? releaseAdvances(event) : []),
     AdvancesReleased: ({ data: { action, parties } }) =>
       parties.map((party) => ({ type: 'FreeAdvances', data: { party, action } })),
     DistributionApproved: ({ data: { action, distributionId, putAside } }) =>

@@ -19,7 +19,7 @@ export type SavingsState = ByParty<SavingLine>;
  */
 export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = {
   name: 'savings',
-  formulaVersion: 7,
+  formulaVersion: 8,
   initial: {},
 
   evolve(state: SavingsState, fact: Fact): SavingsState {

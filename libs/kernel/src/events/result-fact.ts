@@ -36,6 +36,8 @@ interface MemberFacts {
     subsidy?: number;
     /** In a record: set if the bill is on no account. */
     isSettledOutside?: boolean;
+    /** In a sale: set while no person who sells nothing stands behind the baseline, which then counts as soft. */
+    isUnchecked?: boolean;
   };
   /** A charge that is posted only with a monthly `invoice`. `rent` is the part that the machine's owner gets. */
   accrued: { id: string; minor: number; rent: number; at: Instant; invoice?: string };

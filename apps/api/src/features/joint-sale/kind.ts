@@ -22,8 +22,9 @@ export const saleKind: Kind = {
   targets: [saleCommands],
   list: saleList,
   stages: saleStages,
-  dueAt: ({ phase, contract }: JointSaleDocument) =>
-    saleStages[phase] === 'RUNNING' ? orThrow(contract, 'the contract of a running sale').deliveryDueAt : null,
+  dueAt: ({ phase, contract, promisesDueAt }: JointSaleDocument) => {
+    if (phase === 'OPEN') return promisesDueAt;
+    return saleStages[phase] === 'RUNNING' ? orThrow(contract, 'the contract of a running sale').deliveryDueAt : null;},
   steps: async (id, models) => listSaleSteps(await loadSale(id, models), models.clock.now()),
   tasks: [findSaleTasks],
 };

@@ -4,6 +4,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import {
+  buyerResultField,
   ConfirmFirstContacts,
   ConfirmJoin,
   ConfirmMandate,
@@ -13,7 +14,7 @@ import {
   refusal,
   reasonSchema,
 } from '@jointly/domain';
-import { described, enumSchema, named, optional } from '@jointly/kernel';
+import { described, enumSchema, ifSet, named, optional } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
@@ -48,6 +49,7 @@ const decision = named(
       login,
       'For a role or a mandate: the holder’s login, as they gave it to you in person. This prevents somebody else from signing in in their place.',
     ),
+ ...buyerResultField,
   }),
 );
 
@@ -96,7 +98,7 @@ async function findCommand({ ask }: MutationContext, proposal: ProposalDocument,
  */
 async function decideOnOne(
   context: MutationContext,
-  { proposalId, verdict, reason, login }: Decision,
+  { proposalId, verdict, reason, login, buyerResult }: Decision,
   { proposals, confirmsContacts }: DecisionData,
 ): Promise<Outcome> {
   const proposal = proposals.find(({ id }) => id === proposalId);
@@ -104,7 +106,7 @@ async function decideOnOne(
   const type = await findCommand(context, proposal, verdict);
   const recordedReason = chooseReason(verdict, type, reason);
   const reasonField = recordedReason === undefined ? undefined : { reason: recordedReason };
-  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(context, login), ...reasonField });
+  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(context, login), ...reasonField, ...ifSet({ buyerResult }) });
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);

@@ -22,7 +22,7 @@ export function withCorrectedContract(sale: Sale, { buyerId, prices, exchange }:
 export const asksForNoMoreGoods = (sale: Sale, contract: Contract): boolean =>
   contract.corrects !== undefined &&
   contract.deliveryDueAt === sale.contract?.deliveryDueAt &&
-  findShortMembers({ ...sale, contract }).length === 0;
+  (sale.weighedIds !== undefined || findShortMembers({ ...sale, contract }).length === 0);
 
 /** The traders' prices that a contract is compared with. A correction keeps those of the contract that it corrects. */
 export const findComparedPrices = (sale: Sale, { corrects }: Pick<Contract, 'corrects'>) =>

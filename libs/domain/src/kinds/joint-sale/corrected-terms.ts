@@ -3,7 +3,7 @@ import { isEqual, mapValues, omit, pick } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import { withRescaledStep } from '../../parts/progress';
 import type { PriceList, SaleData } from './events';
-import type { Sale } from './state';
+import { withKnownBuyer, type Sale } from './state';
 
 export type CorrectedTerms = Omit<SaleData<'SaleTermsCorrected'>, 'saleId'>;
 
@@ -11,11 +11,13 @@ export type CorrectedTerms = Omit<SaleData<'SaleTermsCorrected'>, 'saleId'>;
 export const sharingTerms = ['advancesFrom', 'overpaid', 'rejectsBorneBy', 'countedWeight'] as const;
 
 export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale {
-  const { target, unitDecimals, grades, priceAlone, advance } = corrected;
+  const { target, unitDecimals, grades, priceAlone, advance, promisesDueAt } = corrected;
+  const movesPromises = promisesDueAt !== undefined && promisesDueAt !== sale.knownBuyer?.promisesDueAt;
+ const movedSale = movesPromises ? withKnownBuyer(sale, { promisesDueAt, havePromisesEnded: false }) : sale;
   const sharing = pick(corrected, sharingTerms);
   const names = grades.map(({ name }) => name);
   return {
-    ...withRenamedGrades(sale, grades),
+    ...withRenamedGrades(movedSale, grades),
     item: { ...sale.item, unit: target.unit, unitDecimals },
     terms: { ...omit(sale.terms, ['advance']), ...sharing, target, grades: names, priceAlone, ...ifSet({ advance }) },
     progress: withRescaledStep(sale.progress, sale.terms.target, target),
@@ -24,7 +26,7 @@ export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale 
 
 /** Whether any term but the target changes. The target only measures progress, so no member relies on it. */
 export const changesWhatMembersRelyOn = (before: Sale, after: Sale): boolean =>
-  !isEqual(omit(before.terms, ['target']), omit(after.terms, ['target']));
+  !isEqual(omit(before.terms, ['target']), omit(after.terms, ['target'])) || before.knownBuyer?.promisesDueAt !== after.knownBuyer?.promisesDueAt;
 
 /** Renames the grades wherever the sale names them. The prices of a grade that was removed are dropped. */
 function withRenamedGrades(sale: Sale, grades: CorrectedTerms['grades']): Sale {

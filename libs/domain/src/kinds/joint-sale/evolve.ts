@@ -2,7 +2,7 @@
 // with its purpose: a lot's id for the buyer's bill, or `ofBuyer`, `ofMembers` or `ofSuppliers`. The sale's phase
 // follows from which of these items are still open.
 import { Map, Set } from 'immutable';
-import { addMoney, ifSet, type Instant, type Money, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import { addMoney, ifSet, type Instant, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../authority/delegates';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { evolveByType } from '../../framework/fold-table';
@@ -14,14 +14,16 @@ import { lotsAfterCorrectedContract } from './bills';
 import { lotsAfterCorrection } from './corrected-lots';
 import { asksForNoMoreGoods, findComparedPrices } from './corrected-contract';
 import { withCorrectedTerms } from './corrected-terms';
-import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type JointSaleState, type Sale } from './state';
+import { creditedTo, ofBuyer, ofMembers, ofSuppliers, withKnownBuyer, type JointSaleState, type Sale } from './state';
 import { describeGateCorrection, withGatePrices } from './gate-prices';
 import { withPartPayments } from './sharing';
+import { withItemStatus, withOpenItem } from './open-items';
 
 const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   JointSaleOpened: {
-    creates: ({ data, occurredAt, eventId }) => ({
+    creates: ({ data: { promisesDueAt, hasSeveralLots = false, ...data }, occurredAt, eventId, metadata: { actor } }) => ({
       ...data,
+ ...(promisesDueAt && { knownBuyer: { promisesDueAt, havePromisesEnded: false, hasSeveralLots, offerBy: actor, gatePricesBy: actor } }),
       status: 'UNDERWAY',
       openedAt: occurredAt,
       openedIn: eventId,
@@ -60,17 +62,23 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   TextEdited: withEditedText,
   SaleTermsCorrected: (sale, { data }) => withCorrectedTerms(sale, data),
   PoolProgressTold: withToldProgress,
-  SaleOfferRecorded: ({ offers, ...sale }, { data: { evidence: _, ...offer } }) => {
+  SaleOfferRecorded: (sale, { data: { evidence, ...offer }, metadata: { actor: offerBy } }) => {
     const { buyerId, prices } = offer;
-    return { ...sale, offers: prices.length > 0 ? offers.set(buyerId, offer) : offers.delete(buyerId) };
+    if (prices.length === 0) return { ...sale, offers: sale.offers.delete(buyerId) };
+ return withKnownBuyer({ ...sale, offers: sale.offers.set(buyerId, offer) }, { offerBy, offerHash: evidence.sha256 });
   },
   GatePricesNoted: (sale, { data, metadata }) => ({
-    ...withGatePrices(sale, data),
+    ...withGatePrices(sale, data, metadata.actor),
     gateCorrection: describeGateCorrection(sale, data, metadata.actor),
   }),
+  GatePricesStated: (sale, { data, metadata }) => withGatePrices(sale, data, metadata.actor),
+  SalePriceCheckAsked: (sale, { data }) => ({ ...sale, priceCheck: { waitingId: data.checkId } }),
+  SalePricesChecked: (sale, { metadata }) => ({ ...sale, priceCheck: { approvedBy: metadata.actor } }),
+  SalePricesRejected: (sale) => ({ ...sale, priceCheck: { isRejected: true } }),
+  SalePromisesEnded: (sale) => withKnownBuyer(sale, { havePromisesEnded: true }),
   SaleContractProposed: (sale, { data, metadata }) => ({
-    ...sale,
-    proposed: { ...data, proposedBy: metadata.actor },
+    ...withKnownBuyer(sale, { havePromisesEnded: true }),
+    proposed: { proposedBy: metadata.actor, ...data },
     gatePricesThen: { ...sale.gatePricesThen, proposed: findComparedPrices(sale, data) },
   }),
   SaleContracted: (sale, { data, recordedAt }) => withContract(sale, data, recordedAt),
@@ -81,9 +89,11 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     ...sale,
     dateStandings: keepsPromise ? dateStandings.delete(enterpriseId) : dateStandings.set(enterpriseId, 'WITHDRAWN'),
   }),
+  SaleWeighingClosed: (sale, { data }) => ({ ...withoutSharedProceeds(sale), weighedIds: Set(data.enterpriseIds).union(sale.weighedIds ?? []) }),
   SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),
   SalePromiseExcused: (sale, { data }) => withExcuse(sale, data),
-  SaleLotSent: (sale, { data: { lotId, reference, deliveries }, metadata: { actor: sentBy } }) => {
+  SaleLotSent: (sale, { data, metadata }) => {
+ const { lotId, reference, deliveries, sentBy = metadata.actor } = data;
     const [first] = deliveries;
     // An empty lot is dissolved.
     if (!first) return { ...withoutSharedProceeds(sale), lots: sale.lots.delete(lotId) };
@@ -103,7 +113,8 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   },
   SaleCostRecorded: (sale, { data, metadata: { actor: by } }) => {
     const { costId, supplierId, difference, itemId } = data;
-    const costs = data.amount.minor > 0 ? sale.costs.set(costId, { ...data, by }) : sale.costs.delete(costId);
+    const cost = data.isApproved ? data : { ...data, by };
+    const costs = data.amount.minor > 0 ? sale.costs.set(costId, cost) : sale.costs.delete(costId);
     const withNewCosts = { ...withoutSharedProceeds(withReplacedCost(sale, costId, by)), costs };
     return supplierId === undefined ? withNewCosts : withOpenItem(withNewCosts, itemId, ofSuppliers, difference);
   },
@@ -116,7 +127,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const shared = { shareId, by, isFinal, isVerified: false };
     const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
     const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, ...totals, ...seenCorrections };
-    return withOpenItem(sharedSale, shareId, ofBuyer, fromBuyer);
+    return withOpenItem({ ...sharedSale, ...ifSet({ interestedIds: data.interestedIds }) }, shareId, ofBuyer, fromBuyer);
   },
   MemberProceedsShared: (sale, { data: share }) => {
     const { enterpriseId, creditId, amount, due } = share;
@@ -124,8 +135,13 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const credits = sale.credits.set(enterpriseId, { advances, inAll: due, share });
     return withOpenItem({ ...sale, credits }, creditId, ofMembers, amount);
   },
-  SaleGainVerified: (sale) => ({ ...sale, shared: { ...sale.shared, isVerified: true } }),
-  SaleGainRejected: (sale) => (sale.shared ? { ...sale, shared: { ...sale.shared, isRejected: true } } : sale),
+  SaleGainVerified: (sale, { metadata }) => ({ ...sale, shared: { ...sale.shared, isVerified: true }, priceCheck: { approvedBy: metadata.actor } }),
+  SaleGainRejected: (sale, { metadata }) => {
+    if (!sale.shared) return sale;
+    const isWithdrawn = metadata.actor === sale.shared.by;
+    const priceCheck = isWithdrawn ? sale.priceCheck : { isRejected: true as const };
+    return { ...sale, priceCheck, shared: { ...sale.shared, isRejected: true } };
+  },
   SaleSettlementRecorded: (sale, { data: { itemId, settled } }) =>
     withItemStatus(sale, itemId, getOrThrow(sale.items, itemId).of, settled),
   JointSaleCancelled: ({ proposed: _, ...sale }) => ({ ...sale, status: 'CANCELLED' }),
@@ -143,13 +159,14 @@ export const evolveJointSale = withUnconfirmedCommands(
  */
 function withContract({ proposed: _, ...sale }: Sale, data: SaleData<'SaleContracted'>, contractedAt: Instant): Sale {
   // `askedIds` are the members that are asked whether they keep their promise by the new deadline.
-  const { askedIds, ...contract } = data;
+  const { askedIds, interestedIds, ...contract } = data;
   const isDeadlinePast = contract.deliveryDueAt <= contractedAt;
   const staysEnded = sale.ended && (isDeadlinePast || asksForNoMoreGoods(sale, contract));
   return {
     ...sale,
     ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
     ...(contract.corrects && { lots: lotsAfterCorrectedContract(sale, contract) }),
+    ...ifSet({ interestedIds }),
     contract,
     contractedAt,
     ended: staysEnded,
@@ -186,6 +203,7 @@ function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
     contract: { ...contract, deliveryDueAt },
     offers: offers.has(buyerId) ? updateOrThrow(offers, buyerId, { deliveryDueAt }) : offers,
     dateStandings: standingsAfterMove(sale, moved),
+ weighedIds: undefined,
     ended: false,
   };
 }
@@ -241,21 +259,6 @@ function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId 
 
 /** Forgets the last sharing, after a change that requires the members' parts to be calculated again. */
 const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;
-
-/** Notes an item that was posted to an account and is open. Items of zero are not posted. */
-function withOpenItem(sale: Sale, itemId: string, purpose: string, { minor }: Money): Sale {
-  if (minor === 0) return sale;
-  const settled = false;
-  return withItemStatus(sale, itemId, purpose, settled);
-}
-
-function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: boolean): Sale {
-  const wasOpen = sale.items.get(itemId)?.settled === false;
-  let openCount = sale.open.get(purpose, 0);
-  if (wasOpen) openCount -= 1;
-  if (!settled) openCount += 1;
-  return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: sale.open.set(purpose, openCount) };
-}
 
 /** Notes who replaces a cost after a sharing. If the cost was large, that person can't share the proceeds again. */
 function withReplacedCost(sale: Sale, costId: string, by: PersonId): Sale {

@@ -1,7 +1,6 @@
 import { uniq } from 'es-toolkit';
 import {
   gatePrice,
-  money,
   neutral,
   quantityFromDecimal,
   quantityOutcome,
@@ -9,21 +8,18 @@ import {
   type NewFact,
   type RecordedEvent,
   type RecordedEventOfType,
-  type SavingStage,
 } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
-import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
-import type { JointSaleEvent, PriceList, SaleData } from './events';
+import { withoutFacts, type FactTable } from '../../framework/fact-table';
+import type { JointSaleEvent } from './events';
 import { isPaidAsBilled } from './phase';
 import {
-  findBindingPromises,
   isReleased,
   participants,
   noPrices,
   sumGradedQuantities,
-  calculateGradedWorth,
 } from './rules';
-import { expectedCosts } from './sharing';
+import { estimatedGains, expectedGains, gainFact, gainFacts, pricesInForce, promisedGain, reclassifiedGains, saleFact, sharedGains, withdrawnGains, withdrawnOrRestoredGains } from './gain-facts';
 import { latestShares, requireContract, type JointSaleState, type Sale } from './state';
 
 /**
@@ -34,9 +30,9 @@ import { latestShares, requireContract, type JointSaleState, type Sale } from '.
  */
 export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   // The terms say which traders' prices gains are measured against. So this is fixed before any offer arrives. `HARD`
-  // means that these prices do not depend on the offers.
+  // means that these prices do not depend on the offers, which is not so if the buyer is known.
   JointSaleOpened: (_before, { data }) => [
-    saleFact(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: 'HARD' }),
+    saleFact(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: data.promisesDueAt ? 'SOFT' : 'HARD' }),
   ],
   SalePromised: promiseFacts,
   SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
@@ -44,12 +40,14 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     return [
       saleFact(sale, { fact: 'intended', enterprise, quantity: nothing.quantity }),
       // The former member's estimate falls to zero. The other members' estimates change, since they bear its costs.
-      ...(sale.proposed ? [gainFact(nothing, 'ESTIMATED'), ...gainFacts(sale, sale.proposed, 'ESTIMATED')] : []),
+      ...(sale.proposed ? [gainFact(sale, nothing, 'ESTIMATED'), ...gainFacts(sale, sale.proposed, 'ESTIMATED')] : []),
     ];
   },
   SaleContractProposed: estimatedGains,
   SaleContractRejected: estimatedGains,
-  SaleContracted: commitmentFacts,
+  SaleContracted: (...change) => [...commitmentFacts(...change), ...reclassifiedGains(...change)],
+ SalePricesChecked: reclassifiedGains,
+ SaleGainRejected: reclassifiedGains,
   JointSaleCancelled: (before, event, sale) => [
     ...estimatedGains(before, event, sale),
     ...commitmentFacts(before, event, sale),
@@ -57,19 +55,20 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleDelivered: (_before, event, sale) => (sale.ended ? deliveryObligation(sale, event.data.enterpriseId, event) : []),
   SaleHandOverEnded: (_before, event, sale) =>
     [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
+  SaleWeighingClosed: (_before, event, sale) => sale.ended ? [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)) : [],
   SalePromiseExcused: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
   SaleDateMoved: (_before, event, sale) => [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
   SaleDateAnswered: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
   SaleCostRecorded: (_before, _event, sale) => expectedGains(sale),
-  GatePricesNoted: (_before, { data }, sale) => (data.corrects ? expectedGains(sale) : []),
-  SaleProceedsShared: (before, { data }) => (data.isFinal ? tieFacts(requireExisting(before)) : []),
-  MemberProceedsShared: (_before, { data }) => (data.isFinal ? [gainFact(data, 'REALISED')] : []),
-  SaleGainVerified: (_before, _event, sale) =>
+  GatePricesNoted: (before, event, sale) => [...(event.data.corrects ? expectedGains(sale) : []), ...reclassifiedGains(before, event, sale)],
+  SaleProceedsShared: (before, event, sale) => [...(event.data.isFinal ? tieFacts(requireExisting(before)) : []), ...reclassifiedGains(before, event, sale)],
+  MemberProceedsShared: (_before, { data }, sale) => (data.isFinal ? sharedGains(sale, data) : []),
+  SaleGainVerified: (before, event, sale) => [
     // If the buyer's payment was returned, `withdrawnOrRestoredGains` counts the gain once the buyer pays again.
-    isPaidAsBilled(sale) ? latestShares(sale).map((share) => gainFact(share, 'VERIFIED')) : [],
+    ...(isPaidAsBilled(sale) ? latestShares(sale).map((share) => gainFact(sale, share, 'VERIFIED')) : []), ...reclassifiedGains(before, event, sale)],
   SaleSettlementRecorded: withdrawnOrRestoredGains,
   ...withoutFacts(
-    'SaleGainRejected',
+    'GatePricesStated','SalePromisesEnded','SalePriceCheckAsked','SalePricesRejected',
     'SaleTermsCorrected',
     'ClusterCorrected',
     'TitleCorrected',
@@ -83,11 +82,6 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     'SaleAdvanceCorrected',
   ),
 };
-
-const saleFact = ({ saleId: id }: { readonly saleId: string }, fact: FactWithoutAction): NewFact => ({
-  ...fact,
-  action: { kind: 'jointSale', id },
-});
 
 function promiseFacts(
   before: JointSaleState,
@@ -113,7 +107,7 @@ function promiseFacts(
   if (sale.contract && promised.length === 0) facts.push(...withdrawnGains(sale, enterprise));
   // While a contract waits, a promise changes only by a move to the right member.
   if (sale.proposed) {
-    facts.push(gainFact(promisedGain(sale, enterprise, noPrices), 'ESTIMATED'));
+    facts.push(gainFact(sale, promisedGain(sale, enterprise, noPrices), 'ESTIMATED'));
     facts.push(...gainFacts(sale, sale.proposed, 'ESTIMATED'));
   }
   return facts;
@@ -132,86 +126,6 @@ function tieFacts(sale: Sale): NewFact[] {
   if (namedWrongMember) return [saleFact(sale, { fact: 'tie', parties, isCorrection: true })];
   return parties.length > 1 ? [saleFact(sale, { fact: 'tie', parties })] : [];
 }
-
-/** What a member earns in the sale (`due`), beside what traders would have paid it at the gate (`alone`). */
-type Gain = Readonly<Pick<SaleData<'MemberProceedsShared'>, 'saleId' | 'enterpriseId' | 'quantity' | 'alone' | 'due'>>;
-
-/** States a gain as a `saving` fact. In a sale, its fields `baselineCost` and `jointCost` hold income, not costs. */
-const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Gain, stage: SavingStage): NewFact => {
-  const baseline = { baseline: saleId, basis: gatePrice, class: 'HARD' as const };
-  return saleFact(
-    { saleId },
-    { fact: 'saving', stage, enterprise, ...baseline, quantity, baselineCost: alone, jointCost: due },
-  );
-};
-
-/** Sets the gains to zero if the buyer's payment is returned after the sharing, until the buyer pays again. */
-function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
-  const isPaid = isPaidAsBilled(sale);
-  if (!sale.shared?.isFinal) return [];
-  const wasPaid = isPaidAsBilled(requireExisting(before));
-  if (isPaid === wasPaid) return [];
-  const nothing = money(0, sale.currency);
-  const stages = sale.shared.isVerified ? (['REALISED', 'VERIFIED'] as const) : (['REALISED'] as const);
-  return latestShares(sale).flatMap((share) => {
-    const withdrawnShare = { ...share, quantity: { ...share.quantity, value: '0' }, alone: nothing, due: nothing };
-    return stages.map((stage) => gainFact(isPaid ? share : withdrawnShare, stage));
-  });
-}
-
-/**
- * What the promised quantity would bring at these prices. A promise does not bind the member below its least price. If
- * nothing binds the member, the quantity is zero, which withdraws the earlier estimate.
- */
-function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: PriceList): Gain {
-  const { saleId, item } = sale;
-  const bindingPromises = findBindingPromises(sale, prices, enterpriseId);
-  const alone = calculateGradedWorth(sale, bindingPromises, gatePricesFor(sale, prices));
-  return {
-    saleId,
-    enterpriseId,
-    quantity: quantityFromDecimal(sumGradedQuantities(bindingPromises), item.unit),
-    alone,
-    due: calculateGradedWorth(sale, bindingPromises, prices),
-  };
-}
-
-/**
- * What traders paid when these prices were proposed or approved. Later prices of traders don't change the gain. Callers
- * pass the object `sale.proposed` itself for a proposal, so comparing by identity tells the two cases apart.
- */
-const gatePricesFor = ({ proposed, gatePricesThen }: Sale, prices: PriceList): PriceList =>
-  (prices === proposed ? gatePricesThen.proposed : gatePricesThen.contracted) ?? noPrices;
-
-/** What members would gain at these prices, after the costs so far. */
-function gainFacts(sale: Sale, prices: PriceList, stage: SavingStage): NewFact[] {
-  const costs = expectedCosts(sale, prices);
-  return [...sale.promises.keys()].map((id) => {
-    const { due, ...gain } = promisedGain(sale, id, prices);
-    const costsOfMember = costs.get(id)?.toNumber() ?? 0;
-    const dueAfterCosts = money(due.minor - costsOfMember, due.currency);
-    return gainFact({ ...gain, due: dueAfterCosts }, stage);
-  });
-}
-
-/** The gains by the proposed contract. Without one, they are those of the approved contract, or nothing. */
-function estimatedGains(_before: JointSaleState, _event: RecordedEvent, sale: Sale): NewFact[] {
-  return gainFacts(sale, sale.proposed ?? pricesInForce(sale), 'ESTIMATED');
-}
-
-const withdrawnGains = (sale: Sale, enterprise: EnterpriseId): NewFact[] =>
-  (['ESTIMATED', 'CONTRACTED'] as const).map((stage) => gainFact(promisedGain(sale, enterprise, noPrices), stage));
-
-/**
- * States the gains by the proposed contract and by the approved contract again, after costs or gate prices changed.
- */
-const expectedGains = (sale: Sale): NewFact[] => [
-  ...(sale.proposed ? gainFacts(sale, sale.proposed, 'ESTIMATED') : []),
-  ...(sale.contract ? gainFacts(sale, pricesInForce(sale), 'CONTRACTED') : []),
-];
-
-const pricesInForce = ({ status, contract }: Sale): PriceList =>
-  status === 'CANCELLED' ? noPrices : (contract ?? noPrices);
 
 function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sale): NewFact[] {
   return listCommitments([...sale.promises.keys()], event, sale);

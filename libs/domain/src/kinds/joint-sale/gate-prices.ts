@@ -3,13 +3,13 @@ import { mapValues, sortBy } from 'es-toolkit';
 import { ifSet, type PersonId } from '@jointly/kernel';
 import type { SaleData } from './events';
 import { gatePricesAt } from './rules';
-import type { GatePrices, Sale } from './state';
+import { withKnownBuyer, type GatePrices, type Sale } from './state';
 
 type Noted = Omit<SaleData<'GatePricesNoted'>, 'evidence'>;
 
-export function withGatePrices(sale: Sale, data: Noted): Sale {
-  const { prices, notedAt, corrects, isCorrectedAfterOffer } = data;
-  const newPrices = { prices, notedAt, ...ifSet({ isCorrectedAfterOffer }) };
+export function withGatePrices(sale: Sale, data: Noted, notedBy: PersonId): Sale {
+  const { prices, notedAt, corrects, isCorrectedAfterOffer, lacksProof } = data;
+  const newPrices = { prices, notedAt, notedBy, ...ifSet({ isCorrectedAfterOffer, lacksProof }) };
   const otherPrices = sale.gatePrices.filter(
     (earlierEntry) => earlierEntry.notedAt !== notedAt && earlierEntry.notedAt !== corrects,
   );
@@ -17,7 +17,11 @@ export function withGatePrices(sale: Sale, data: Noted): Sale {
   const replaceIfWrong = (earlierPrices: GatePrices | undefined) =>
     earlierPrices?.notedAt === corrects ? newPrices : earlierPrices;
   const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, replaceIfWrong) : sale.gatePricesThen;
-  return { ...sale, gatePricesThen, gatePrices: sortBy([...otherPrices, newPrices], ['notedAt']) };
+  const gatePrices = sortBy([...otherPrices, newPrices], ['notedAt']);
+  // A verifier's verdict on a shared gain stands while that gain stays the same.
+  const keepsCheck = !sale.knownBuyer && sale.shared?.isFinal && !data.changesGain;
+  const priceCheck = keepsCheck ? sale.priceCheck : undefined;
+  return withKnownBuyer({ ...sale, gatePricesThen, gatePrices, priceCheck }, { gatePricesBy: notedBy });
 }
 
 /** Describes new prices for the person who shares the proceeds again. Undefined if they change no shared gain. */

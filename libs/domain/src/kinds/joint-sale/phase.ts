@@ -2,7 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { enumSchema } from '@jointly/kernel';
-import { ofMembers, type Lot, type Sale } from './state';
+import { awaitsWeights, ofMembers, type Lot, type Sale } from './state';
 
 export const salePhases = enumSchema(
   'JointSalePhase',
@@ -24,7 +24,9 @@ export type JointSalePhase = Static<typeof salePhases>;
 export const isOpen = ({ open }: Sale, purpose: string): boolean => open.get(purpose, 0) > 0;
 
 /** Whether members will deliver nothing more, and the buyer has judged everything. */
-function isJudged({ ended, deliveries, lots }: Sale): boolean {
+function isJudged(sale: Sale): boolean {
+ const { ended, deliveries, lots } = sale;
+ if (awaitsWeights(sale)) return false;
   const sentDeliveryCount = sumBy([...lots.values()], (lot) => lot.deliveries.length);
   return ended && sentDeliveryCount === deliveries.size && lots.every(({ result }) => result !== undefined);
 }

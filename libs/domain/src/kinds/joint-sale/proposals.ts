@@ -1,5 +1,5 @@
 import { pick } from 'es-toolkit';
-import { money, sumMoney, subtractMoney, type EnterpriseId } from '@jointly/kernel';
+import { ifSet, money, partId, quantityFromDecimal, sumMoney, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { advanceFor, sumCorrectedAdvances } from './advances';
 import { previewCorrectedContract } from './corrected-contract';
 import { sharingTerms, withCorrectedTerms, type CorrectedTerms } from './corrected-terms';
@@ -8,8 +8,12 @@ import type { MovedBetween } from '../../joint-action/moving';
 import { describeMovedPromise } from './moved-promise';
 import type { PartPayment } from './events/proceeds';
 import { listShares, totalCost, withPartPayments } from './sharing';
-import { latestShares, type Sale } from './state';
+import { latestShares, requireContract, type Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
+import { judgeGainProof } from './proof';
+import { findBindingPromises, sumGradedQuantities } from './rules';
+import { describeSheet } from './sheet/effects';
+import type { Sheet } from './sheet/sheet';
 
 /** What all members earned in the sale, beside what traders would have paid them. */
 function describeGain(sale: Sale) {
@@ -22,6 +26,24 @@ function describeGain(sale: Sale) {
   const atTheGate = total('alone');
   const gain = subtractMoney(earned, atTheGate);
   return { proceeds: total('proceeds'), costs: total('costs'), earned, atTheGate, gain };
+}
+
+const listGatePrices = ({ gatePrices }: Sale) =>
+  gatePrices.flatMap(({ prices, notedAt }) => prices.map(({ grade, unitPrice }) => ({ grade, gatePrice: unitPrice, notedAt })));
+
+/** The approver of a known buyer's contract also judges the traders' prices, and whether enough is promised. */
+function describeKnownBuyer(proposed: SaleData<'SaleContractProposed'>, sale: Sale) {
+  const { target } = sale.terms;
+  const promised = sumGradedQuantities([...sale.promises.keys()].flatMap((id) => findBindingPromises(sale, proposed, id)));
+  return {
+    gatePrices: listGatePrices(sale),
+    promisedQuantity: quantityFromDecimal(promised, target.unit),
+    target,
+    grounds: [
+      ...(promised.lt(target.value) && !sale.contract ? ['BELOW_SALE_TARGET'] : []),
+      ...(judgeGainProof(sale) === 'LACKS_PAPERS' ? ['GAIN_LACKS_PAPERS'] : []),
+    ],
+  };
 }
 
 /** The totals that the correction of a contract calculates again. */
@@ -41,6 +63,9 @@ const describePartPayments = ({ lots, currency }: Sale, partPayments: readonly P
     return { reference, partPayments: money(sharedPart, currency) };
   });
 
+/** A sale has one check of its prices at most. A later one replaces it. */
+const priceCheckOf = ({ saleId }: { readonly saleId: string }): string => partId('check', saleId, 'prices');
+
 type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
 const findCorrectedAdvances = (terms: CorrectedTerms, sale: Sale) =>
@@ -53,7 +78,8 @@ const findCorrectedAdvances = (terms: CorrectedTerms, sale: Sale) =>
  */
 export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   opened: {
-    SaleContractProposed: ({ saleId, contractId: id, estimatedValue: amount }) => ({
+    SaleContractProposed: ({ saleId, contractId: id, estimatedValue: amount, proposedBy }) => ({
+ ...ifSet({ proposedById: proposedBy }),
       id,
       kind: 'AWARD',
       saleId,
@@ -63,8 +89,8 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       reject: 'RejectSaleContract',
     }),
     // There is one proposal for each sale, and a later one replaces it.
-    SaleProceedsShared: ({ saleId, shareId, isFinal }) =>
-      isFinal && {
+    SaleProceedsShared: ({ saleId, shareId, isFinal, needsNoVerifier }) =>
+      !isFinal || needsNoVerifier ? undefined : {
         id: saleId,
         kind: 'GAIN',
         saleId,
@@ -72,11 +98,26 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         reject: 'RejectSaleGain',
         data: { saleId, shareId },
       },
+    SalePriceCheckAsked: ({ saleId, checkId, statedBy }) => ({
+      id: priceCheckOf({ saleId }),
+      kind: 'GAIN',
+      saleId,
+      proposedById: statedBy,
+      approve: 'ApproveSalePrices',
+      reject: 'RejectSalePrices',
+      data: { saleId, checkId },
+    }),
   },
   changes: {
+    SalePriceCheckAsked: {
+      leftOut: ['statedBy'],
+      effects: (_, sale) => ({ ...pick(requireContract(sale), ['buyerId', 'prices', 'exchange']), gatePrices: listGatePrices(sale) }),
+    },
     SaleContractProposed: {
       leftOut: ['corrects'],
-      effects: (proposed, sale) => describeRecalculatedTotals(proposed, sale, 'after'),
+      // A proposal that followed by itself has no reason in a person's words.
+ adds: ({ proposedBy }) => (proposedBy ? { reason: undefined } : {}),
+      effects: (proposed, sale) => ({ ...describeRecalculatedTotals(proposed, sale, 'after'), ...(sale.knownBuyer && describeKnownBuyer(proposed, sale)) }),
       before: (proposed, sale) => ({
         buyerId: sale.contract?.buyerId,
         prices: sale.contract?.prices,
@@ -86,8 +127,8 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     },
     // The sharing itself needs no approval. The verifier checks only the gain, so the sharing's fields are left out.
     SaleProceedsShared: {
-      leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost'],
-      effects: (_, sale) => describeGain(sale),
+      leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost', 'interestedIds'],
+      effects: (_, sale) => ({ ...describeGain(sale), ...(judgeGainProof(sale) !== 'PROVEN' && { gatePrices: listGatePrices(sale) }) }),
     },
   },
   changesOfPapers: {
@@ -98,6 +139,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         return { enterpriseId, grade, quantity, advance };
       },
     },
+    RecordSaleDeliveries: { effects: (sheet, sale) => describeSheet(sheet as Sheet, sale) },
     CorrectSalePromise: {
       before: ({ enterpriseId }, { promises }) => ({ promised: promises.get(enterpriseId as EnterpriseId) }),
     },
@@ -137,11 +179,14 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   approved: {
     SaleContracted: 'contractId',
     SaleGainVerified: 'saleId',
+ SalePricesChecked: priceCheckOf,
   },
   rejected: {
     SaleContractRejected: 'contractId',
     SaleGainRejected: 'saleId',
+ SalePricesRejected: priceCheckOf,
   },
+ lapsed: { GatePricesNoted: priceCheckOf },
   // The end of a sale also ends its open proposals.
   calledOff: {
     JointSaleCancelled: 'saleId',

@@ -14,6 +14,7 @@ import type { ResultTable } from '../../framework/fact-table';
 import type { JointSaleEvent, SaleData } from './events';
 import { isPaidAsBilled } from './phase';
 import { creditedTo, latestShares, type JointSaleState, type Sale } from './state';
+import { isGainProven } from './proof';
 
 export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SaleDelivered: (before, event, sale) => {
@@ -36,6 +37,10 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   JointSaleCancelled: sharedCharges,
 
   MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(sale, data, occurredAt)],
+  GatePricesNoted: changedGains,
+ SalePricesChecked: changedGains,
+ SaleGainVerified: changedGains,
+ SaleGainRejected: changedGains,
   SaleDateMoved: changedGains,
   SaleLotSent: changedGains,
   SaleLotJudged: changedGains,
@@ -53,15 +58,16 @@ function sharedCharges(_before: JointSaleState, { occurredAt: at }: RecordedEven
 }
 
 /**
- * Compares members' shares again. That concerns all members if the sale has become complete or incomplete, and
- * otherwise only the members whose advance has changed.
+ * Compares members' shares again. That concerns all members if the sale has become complete or incomplete, or its
+ * gain proven or unproven, and otherwise only the members whose advance has changed.
  */
 function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
   const before = requireExisting(state);
   const hasCompletenessChanged = isPaidAsBilled(sale) !== isPaidAsBilled(before);
+  const concernsAll = hasCompletenessChanged || isGainProven(sale) !== isGainProven(before);
   const isCreditedAnew = (id: EnterpriseId) => creditedTo(sale, id).inAll.minor !== creditedTo(before, id).inAll.minor;
   return latestShares(sale)
-    .filter(({ enterpriseId }) => hasCompletenessChanged || isCreditedAnew(enterpriseId))
+    .filter(({ enterpriseId }) => concernsAll || isCreditedAnew(enterpriseId))
     .map((share) => compareShare(sale, share, occurredAt));
 }
 
@@ -83,6 +89,7 @@ function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: I
     bill: -due.minor,
     compared: -due.minor,
     baselines,
+ ...(!isGainProven(sale) && { isUnchecked: true }),
     at,
   };
 }

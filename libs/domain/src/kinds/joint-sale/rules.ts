@@ -27,7 +27,7 @@ import { requireContract, type Offer, type Sale } from './state';
 export type SaleRule<Data = unknown, Lookups = unknown> = ActionRule<Sale, Data, Lookups>;
 
 /** The largest number of members in a sale. A sharing has an event for each, and all must fit in one append. */
-const mostMembers = 500;
+export const mostMembers = 500;
 
 /** The members that promised or delivered something. Every member that has delivered has an entry in `credits`. */
 export const participants = ({ promises, credits }: Sale): ReadonlySet<EnterpriseId> =>
@@ -69,21 +69,23 @@ export function listCurrency({ currency }: Pick<Sale, 'currency'>, { prices, exc
   return firstPrice?.unitPrice.currency ?? currency;
 }
 
-/**
- * Makes the rule that checks a price list. Each price must be valid in the list's currency, and once it is converted.
- */
-export function arePrices(options: { readonly needsEveryGrade?: true } = {}): SaleRule<PriceList> {
-  return (sale, { data: list }) =>
-    gradesRefusal(sale.terms.grades, list.prices, { field: 'prices', ...options }) ??
-    findFirstRefusal(list.prices, ({ grade, unitPrice }, index) => {
-      const field = `prices.${index}.unitPrice`;
-      const amount = orThrow(findGradePrice(list, grade), 'the price of a listed grade').toFixed();
-      const converted = { amount, currency: sale.currency };
-      return (
-        moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, converted, field)
-      );
-    });
-}
+/** Checks a price list. Each price must be valid in the list's currency, and once it is converted. */
+export const pricesRefusal = (
+  sale: Pick<Sale, 'terms' | 'currency'>,
+  list: PriceList,
+  options: Parameters<typeof gradesRefusal>[2],
+): Refusal | undefined =>
+  gradesRefusal(sale.terms.grades, list.prices, options) ??
+  findFirstRefusal(list.prices, ({ grade, unitPrice }, index) => {
+    const field = `${options.field}.${index}.unitPrice`;
+    const amount = orThrow(findGradePrice(list, grade), 'the price of a listed grade').toFixed();
+    const converted = { amount, currency: sale.currency };
+    return moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, converted, field);
+  });
+
+export const arePrices =
+  (options: { readonly needsEveryGrade?: true } = {}): SaleRule<PriceList> =>
+  (sale, { data }) => pricesRefusal(sale, data, { field: 'prices', ...options });
 
 /** The price of a grade in the sale's currency. */
 export function findGradePrice({ prices, exchange }: PriceList, grade: string): Decimal | undefined {
@@ -128,9 +130,23 @@ export const findBindingPromises = (
     findGradePrice(prices, grade)?.gte(leastPrice?.amount ?? 0),
   );
 
-/** Whether a shortfall has no consequence: it is excused, or the member has not accepted a moved deadline. */
-export const isReleased = ({ excused, dateStandings }: Sale, id: EnterpriseId): boolean =>
-  excused.has(id) || dateStandings?.get(id) === 'WITHDRAWN' || dateStandings?.get(id) === 'MUST_AGREE';
+/** Whether a member's goods may be missing only because no weighing sheet has its final weight. */
+export function isUnweighed(sale: Sale, id: EnterpriseId): boolean {
+  const { ended, knownBuyer, weighedIds, deliveries } = sale;
+  const usesSheets = knownBuyer !== undefined || weighedIds !== undefined;
+  if (!ended || !usesSheets || weighedIds?.has(id)) return false;
+  const delivered = sumGradedQuantities([...deliveries.values()].filter(({ enterpriseId }) => enterpriseId === id));
+  return delivered.lt(sumGradedQuantities(findBindingPromises(sale, requireContract(sale), id)));
+}
+
+/**
+ * Whether a shortfall has no consequence: it is excused, the member has not accepted a moved deadline, or nobody has
+ * stated the member's weight.
+ */
+export function isReleased(sale: Sale, id: EnterpriseId): boolean {
+  const standing = sale.dateStandings?.get(id);
+  return sale.excused.has(id) || standing === 'WITHDRAWN' || standing === 'MUST_AGREE' || isUnweighed(sale, id);
+}
 
 /** The members that have delivered less than the contract binds them to, and have neither an excuse nor withdrawn. */
 export const findShortMembers = (sale: Sale): EnterpriseId[] => {

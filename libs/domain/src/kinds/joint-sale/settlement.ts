@@ -1,6 +1,6 @@
-import { ifSet, type Instant } from '@jointly/kernel';
+import { ifSet, type Instant, type RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
-import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import { defineProcessManager, type Consequence, type Reaction } from '../../framework/process-manager';
 import {
   postCredit,
   memberParty,
@@ -15,7 +15,7 @@ import type { JointSaleEvent, SaleData } from './events';
  * Turns the events of a joint sale into commands on accounts. The buyer owes what it accepted (`postDebt`), and members
  * are owed their advances and their parts of the proceeds (`postCredit`). A buyer has an account as a supplier.
  */
-export const saleSettlementProcess = defineProcessManager<JointSaleEvent | AccountEvent>(
+const postings = defineProcessManager<JointSaleEvent | AccountEvent>(
   'sale-settlement',
   {
     SaleDelivered: ({ data }) => creditAdvance(data),
@@ -57,6 +57,21 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
       data: { saleId: action.id, itemId, settled: open === 0 },
     })),
 );
+
+/** The events after which all income of a sale may be known, or members' parts may have changed. */
+const eventsBeforeSharing: ReadonlySet<string> = new Set<JointSaleEvent['type']>([
+  'SaleAdvanceCorrected', 'SaleCostRecorded', 'SaleDelivered', 'SaleHandOverEnded', 'SaleLotBilledAgain', 'SaleLotJudged',
+  'SalePricesChecked', 'SalePromised', 'SalePromiseExcused', 'SaleSettlementRecorded', 'SaleWeighingClosed',
+]);
+
+const shareIfPaid = ({ type, association, data: { saleId = '' } }: RecordedEvent): Consequence[] =>
+  eventsBeforeSharing.has(type) ? [{ type: 'SharePaidSale', association, data: { saleId } }] : [];
+
+/** Posts what a sale owes and is owed, and shares the proceeds of a sale to a known buyer. */
+export const saleSettlementProcess = {
+  ...postings,
+  react: (event: RecordedEvent): readonly Consequence[] => [...postings.react(event), ...shareIfPaid(event)],
+};
 
 const kind = 'jointSale';
 const saleAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });

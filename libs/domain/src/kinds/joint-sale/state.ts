@@ -25,7 +25,29 @@ export type Contract = SaleData<'SaleContracted'>;
 
 export interface GatePrices extends PriceList {
   readonly notedAt: Instant;
+  readonly notedBy: PersonId;
   readonly isCorrectedAfterOffer?: true;
+  readonly lacksProof?: true;
+}
+
+/** What only a sale to a known buyer keeps. */
+interface KnownBuyerState {
+  readonly promisesDueAt: Instant;
+  /** Set once that deadline has passed, or a contract was proposed before it. */
+  readonly havePromisesEnded: boolean;
+  readonly hasSeveralLots: boolean;
+  /** Who recorded the latest offer, and the hash of its paper. */
+  readonly offerBy: PersonId;
+  readonly offerHash?: string;
+  /** Who recorded traders' prices last. */
+  readonly gatePricesBy: PersonId;
+}
+
+/** Where the check of the traders' prices stands. At most one field is set. */
+interface PriceCheck {
+  readonly waitingId?: string;
+  readonly approvedBy?: PersonId;
+  readonly isRejected?: true;
 }
 
 /** Gate prices that change a gain that was shared. They count once another person has shared the proceeds again. */
@@ -70,7 +92,8 @@ export interface Lot {
 }
 
 export type Cost = Omit<SaleData<'SaleCostRecorded'>, 'saleId' | 'evidence' | 'difference' | 'itemId'> & {
-  readonly by: PersonId;
+  /** The person who recorded it alone. Absent if a second person approved it. */
+  readonly by?: PersonId;
 };
 
 /** What a member was credited so far, and how its part was calculated the last time. */
@@ -101,7 +124,7 @@ interface VerificationOnly {
 }
 
 /** The state of a joint sale. Its phase is derived by `salePhase`. */
-export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
+export interface Sale extends Readonly<Omit<SaleData<'JointSaleOpened'>, 'promisesDueAt' | 'hasSeveralLots'>> {
   readonly status: 'UNDERWAY' | 'CANCELLED';
   readonly openedAt: Instant;
   /** The id of the opening event. No member knows it, so it can blur the published progress (`calculateProgressStep`). */
@@ -120,6 +143,12 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   /** The traders' prices, the latest last. */
   readonly gatePrices: readonly GatePrices[];
   readonly gateCorrection?: GateCorrection | undefined;
+  readonly knownBuyer?: KnownBuyerState;
+  readonly priceCheck?: PriceCheck | undefined;
+  /** People who noted or checked the traders' prices, and act for a selling member. */
+  readonly interestedIds?: readonly PersonId[];
+  /** The members for which a weight was stated, even one of 0. Absent until the last goods are weighed. */
+  readonly weighedIds?: Set<EnterpriseId> | undefined;
   readonly proposed?: Proposal & { readonly proposedBy: PersonId };
   readonly contract?: Contract;
   readonly contractedAt?: Instant;
@@ -159,6 +188,13 @@ export const ofSuppliers = 'suppliers';
 
 /** Returns the approved contract, where a rule or an earlier event has made sure that there is one. */
 export const requireContract = ({ contract }: Sale): Contract => orThrow(contract, 'the contract of the sale');
+
+/** Changes what a sale to a known buyer keeps. Any other sale stays as it is. */
+export const withKnownBuyer = (sale: Sale, changes: Partial<KnownBuyerState>): Sale =>
+  sale.knownBuyer ? { ...sale, knownBuyer: { ...sale.knownBuyer, ...changes } } : sale;
+
+/** A sale to a known buyer waits for its last weights even after the deadline, since they may be typed late. */
+export const awaitsWeights = ({ knownBuyer, weighedIds }: Sale): boolean => knownBuyer !== undefined && !weighedIds;
 
 export const creditedTo = ({ credits, currency }: Sale, enterprise: EnterpriseId): Credit =>
   credits.get(enterprise) ?? { advances: money(0, currency), inAll: money(0, currency) };

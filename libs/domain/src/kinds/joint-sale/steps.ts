@@ -2,7 +2,7 @@
 import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { findShortMembers, hasAllGatePrices, isSent, poolValue } from './rules';
 import { hasSomethingToShare } from './sharing';
-import type { Sale } from './state';
+import { awaitsWeights, type Sale } from './state';
 
 /**
  * Lists the names of the mutations that are due, the most urgent first. A step that does not apply is `false`.
@@ -15,7 +15,7 @@ export function listSaleSteps(sale: Sale, now: Instant): (string | false)[] {
 }
 
 function stepsBeforeContract(sale: Sale, now: Instant) {
-  const { offers, promises } = sale;
+  const { offers, promises, knownBuyer } = sale;
   const hasUsableOffer = offers.some((offer) => {
     const isStillValid = offer.expiresAt > now && offer.deliveryDueAt > now;
     if (!isStillValid) return false;
@@ -23,6 +23,11 @@ function stepsBeforeContract(sale: Sale, now: Instant) {
     const meetsLeastPriceOfAnyMember = poolValue(sale, offer).minor > 0;
     return meetsLeastPriceOfAnyMember;
   });
+  if (knownBuyer && hasUsableOffer && hasAllGatePrices(sale)) {
+    // The deadline proposes the contract. If nobody has promised anything by then, it can be moved.
+    if (!knownBuyer.havePromisesEnded) return ['promiseToSell'];
+    if (promises.isEmpty()) return ['correctSaleTerms'];
+  }
   // "Gate prices" are what traders pay a member that sells alone.
   return [
     !hasAllGatePrices(sale) && 'noteGatePrices',
@@ -32,7 +37,8 @@ function stepsBeforeContract(sale: Sale, now: Instant) {
 }
 
 function stepsUnderContract(sale: Sale) {
-  const { ended: haveDeliveriesEnded, deliveries, lots, words: unconfirmedCommands } = sale;
+  const { deliveries, lots, words: unconfirmedCommands } = sale;
+ const haveDeliveriesEnded = sale.ended && !awaitsWeights(sale);
   const isAllConfirmed = unconfirmedCommands.isEmpty();
   const awaitsConfirmation = (member: EnterpriseId) =>
     unconfirmedCommands.some(({ enterpriseId }) => enterpriseId === member);
@@ -49,7 +55,8 @@ function stepsUnderContract(sale: Sale) {
     canCloseDeliveries && 'closeSaleDeliveries',
     hasLotToBill && 'recordSaleLotResult',
     hasSomethingToShare(sale) && 'shareSaleProceeds',
-    hasDeliveryToRecord && 'recordSaleDelivery',
+    hasDeliveryToRecord && (sale.knownBuyer ? 'recordSaleDeliveries' : 'recordSaleDelivery'),
+ sale.ended && hasDeliveryToRecord && !deliveries.isEmpty() && 'closeSaleDeliveries',
     hasLotToSend && 'sendSaleLot',
     hasUnpaidItems && 'enterPayments',
   ];

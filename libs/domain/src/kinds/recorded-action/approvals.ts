@@ -3,7 +3,6 @@
 import {
   accept,
   lookUpFurther,
-  optional,
   type AnyCommandDefinition,
   type AssociationId,
   type Command,
@@ -22,7 +21,7 @@ import {
 } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { withAnyInput } from '../../framework/replacing';
-import { objectSchema, reasonSchema } from '../../framework/schemas';
+import { keepingReason } from '../../authority/keeping-reason';
 import { enterpriseStream } from '../../framework/streams';
 import type { EnterpriseState } from '../../party-states/enterprise/state';
 import type { RecordChange } from './billing';
@@ -89,16 +88,6 @@ const countingApprovals = (approve: AnyCommandDefinition): AnyCommandDefinition 
   },
 });
 
-/** Lets a rejection say what is wrong, so that the proposer can correct it. */
-const keepingReason = (reject: AnyCommandDefinition): AnyCommandDefinition => ({
-  ...reject,
-  input: objectSchema({ ...reject.input.properties, reason: optional(reasonSchema, 'What is wrong.') }),
-  decide({ data, ...command }: Command, record: RecordedAction, known: AssociationLookups) {
-    const subject = 'reason' in data && { subjectId: record.recordId };
-    return reject.decide({ ...command, data: { ...data, ...subject } }, record, known);
-  },
-});
-
 /** Makes a command on a record wait for all its approvals. It replaces what its sender had proposed before. */
 export function needsApprovals<Data, Known extends AssociationLookups, E extends DomainEvent>(
   definition: CommandDefinition<Data, RecordedActionState, Known, E>,
@@ -106,7 +95,7 @@ export function needsApprovals<Data, Known extends AssociationLookups, E extends
   const policies = [keepsBooks, ...definition.policies];
   const waiting = needsSecondPerson({ ...definition, policies, replacesWaiting: withAnyInput }, () => true, mayDecide);
   const steps = (waiting.steps ?? []).map((step) =>
-    step.findProposer ? keepingReason(step) : countingApprovals(step),
+    step.findProposer ? keepingReason(step, 'recordId') : countingApprovals(step),
   );
   return { ...waiting, steps };
 }

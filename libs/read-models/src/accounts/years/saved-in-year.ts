@@ -2,7 +2,7 @@
 // separately.
 import { partition } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
-import { addUpResults, addUpAfterTax } from '@jointly/indicators';
+import { addUpResults, addUpAfterTax, type SavingChange } from '@jointly/indicators';
 import { campaignSales, idsOf, later, money, type Currency, type Instant } from '@jointly/kernel';
 import type { PeriodQueries, ResultQueries } from '../../facts';
 import type { Closing } from './documents';
@@ -71,6 +71,9 @@ async function readResults(book: Book, years: TwoYears, { results }: SavingQueri
   };
 }
 
+/** Earlier releases counted the gain of every sale as hard. */
+const findFormerClass = (change: SavingChange) => (change.action.kind === 'jointSale' ? 'HARD' : change.class);
+
 /** Adds up the savings as earlier releases did: against every baseline, and in the year in which they were recorded. */
 async function readRecordedSavings(book: Book, years: TwoYears, { periods }: SavingQueries): Promise<SavedInYear> {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
@@ -80,7 +83,7 @@ async function readRecordedSavings(book: Book, years: TwoYears, { periods }: Sav
     ({ basis, baselineCost }) => basis !== campaignSales && baselineCost.currency === book.currency,
   );
   const membersSaved = ['HARD', 'SOFT'].map((savingClass) => {
-    const changesOfClass = changes.filter((change) => change.class === savingClass);
+    const changesOfClass = changes.filter((change) => findFormerClass(change) === savingClass);
     const [ofThisYear, ofPreviousYear] = partition(changesOfClass, ({ recordedAt }) => recordedAt > years.startsAt);
     return {
       isHard: savingClass === 'HARD',

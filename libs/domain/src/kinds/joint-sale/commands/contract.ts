@@ -13,7 +13,9 @@ import {
   type CommandId,
 } from '@jointly/kernel';
 import {
+  byInterestedOfficer,
   isNotClusterAgent,
+  listOfficers,
   requiresRole,
   getRules,
   coordinatorsOnly,
@@ -39,7 +41,9 @@ import {
   type SaleRule,
 } from '../rules';
 import type { Lot, Offer, Sale } from '../state';
-import { mayRecordResults, saleCommand, saleApproval } from './sale-command';
+import { mayApproveContracts, mayRecordResults, saleCommand, saleApproval } from './sale-command';
+import { actsForSeller, findInterested } from '../sellers';
+import { checkWithContract } from './price-check';
 
 export const contractProposedEvent = (
   sale: Sale,
@@ -117,6 +121,15 @@ function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: Asso
   ];
 }
 
+/** In a sale to a known buyer, a seller approves only if no officer who sells nothing can. */
+const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) => {
+  if (!sale.knownBuyer || !actsForSeller(sale, command.actor, known)) return undefined;
+  const hasImpartialOfficer = listOfficers(known, command.now)
+    .filter((officer) => officer !== sale.proposed?.proposedBy && !actsForSeller(sale, officer, known))
+    .some((actor) => mayApproveContracts({ ...command, actor }, sale, known) === undefined);
+  return hasImpartialOfficer ? refusal('OWN_MATTER') : undefined;
+};
+
 export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
   fields: { contractId: described(idSchema, 'The proposal.') },
   allowed: [requiresRole('COORDINATOR', 'AWARD_COMMITTEE'), isNotClusterAgent],
@@ -126,7 +139,7 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
     type: 'ApproveSaleContract',
     description:
       'Another person approves the contract. Members are then bound to what they promised at its prices. If it moves the deadline of an earlier contract, they answer as after `moveSaleDate`.',
-    rules: [isNotExpired, ownerMayAdvance],
+    rules: [isImpartialIfAnyoneIs, isNotExpired, ownerMayAdvance],
     decide: (command, sale, known) => {
       const { buyerId, prices, exchange, deliveryDueAt, corrects } = requireProposed(sale);
       // The amount from which a payment counts fully in its payer's reliability.
@@ -134,7 +147,10 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
       const contract = { ...command.data, buyerId, prices, ...ifSet({ exchange, corrects }), deliveryDueAt, reference };
       const membersToAsk = movesDeadline(sale, deliveryDueAt) && { askedIds: findShortMembers({ ...sale, contract }) };
       const corrections = redoBillsAndAdvances(sale, command, known);
-      return accept({ type: 'SaleContracted', data: { ...contract, ...membersToAsk } }, ...corrections);
+      const data = { ...contract, ...membersToAsk, ...findInterested(sale, known) };
+      const decision = accept<JointSaleEvent>({ type: 'SaleContracted', data }, ...corrections, ...checkWithContract(sale, command, known));
+      const isBySeller = sale.knownBuyer && actsForSeller(sale, command.actor, known);
+      return { ...decision, ...(isBySeller && byInterestedOfficer) };
     },
   },
   reject: {

@@ -45,7 +45,7 @@ import {
   type SaleRule,
 } from '../rules';
 import { ownerRisksAdvances, saleSpendingRefusal } from '../spending';
-import { requireContract, type Delivery, type Sale } from '../state';
+import { awaitsWeights, requireContract, type Delivery, type Sale } from '../state';
 import { memberSaleCommand, saleCommand } from './sale-command';
 
 interface Weighed {
@@ -223,8 +223,9 @@ export const RecordSaleDelivery = memberSaleCommand({
   },
 });
 
-const allHaveDelivered: SaleRule = (sale) =>
-  findShortMembers(sale).length > 0 ? refusal('DELIVERIES_MISSING') : undefined;
+const allHaveDelivered: SaleRule = (sale) => {
+ const lacksOnlyLastSheet = sale.ended && awaitsWeights(sale);
+ return findShortMembers(sale).length > 0 && !lacksOnlyLastSheet ? refusal('DELIVERIES_MISSING') : undefined;};
 
 export const CloseSaleDeliveries = saleCommand({
   type: 'CloseSaleDeliveries',
@@ -232,5 +233,11 @@ export const CloseSaleDeliveries = saleCommand({
     'A coordinator ends the time for deliveries before its last day, so that the sale can be completed. One person is enough: every member has delivered or is excused, and a later delivery still counts.',
   allowed: [requiresRole('COORDINATOR')],
   rules: [isContracted, allHaveDelivered],
-  decide: ({ data }, { ended }) => (ended ? accept() : accept({ type: 'SaleHandOverEnded', data })),
+  decide: ({ data }, sale) => {
+    const events: JointSaleEvent[] = [];
+    // One person can't state that a member's goods are missing, so nobody is listed.
+    if (awaitsWeights(sale)) events.push({ type: 'SaleWeighingClosed', data: { ...data, enterpriseIds: [] } });
+    if (!sale.ended) events.push({ type: 'SaleHandOverEnded', data });
+    return accept(...events);
+  },
 });

@@ -12,9 +12,10 @@ import {
   roundMoney,
   newId,
   subtractMoney,
+  type Command,
   type Quantity,
 } from '@jointly/kernel';
-import { requiresRole, getRules } from '../../../authority';
+import { requiresRole, getRules, type AssociationLookups } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -23,10 +24,10 @@ import { listSchema, objectSchema, idSchema, nameSchema } from '../../../framewo
 import { withSameFigures } from '../../../framework/replacing';
 import { moneyRefusal, amountRefusal, inMinor } from '../../../joint-action/amounts';
 import { isNoDelegate } from '../../../joint-action/another-person';
-import { evidenceSchema } from '../../../parts/evidence';
+import { evidenceSchema, type Evidence } from '../../../parts/evidence';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { calculateLotBill, takeBackFromWrongBuyer } from '../bills';
-import { lotResultFields, type LotResult } from '../events/delivery';
+import { lotResultFields, type JointSaleEvent, type LotResult } from '../events';
 import { refusal } from '../refusals';
 import { isSent, sumGradedQuantities, type SaleRule } from '../rules';
 import { requireContract, type Sale } from '../state';
@@ -128,7 +129,7 @@ function calculateBill(sale: Sale, lotResult: Judged) {
   return calculateLotBill(sale, grade, correctedContract ?? contract ?? requireContract(sale), lotResult);
 }
 
-const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
+export const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
   const { lotId, accepted, deduction } = data;
   const lot = getOrThrow(sale.lots, lotId);
   const { worth, owed } = calculateBill(sale, data);
@@ -140,6 +141,20 @@ const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
   if ((deduction?.minor ?? 0) > worth.minor) return refusal('ABOVE_WORTH');
   return amountRefusal(inMinor(owed, sale.currency), 'exchange');
 };
+
+/** Records the buyer's result for a lot, and charges the difference to what the buyer was billed for it. */
+export function judgeLot(sale: Sale, { id, now, data }: Command<Judged & { readonly evidence: Evidence }>, chargeId: string, { association }: AssociationLookups): JointSaleEvent[] {
+    const lot = getOrThrow(sale.lots, data.lotId);
+    const { owed, buyerId } = calculateBill(sale, data);
+    const amount = roundMoney(owed, sale.currency);
+    const dueAt = daysAfter(now, getRules(association).paymentDueDays);
+    const reversalEvents = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
+    const isNewBuyer = reversalEvents.length > 0;
+    const billedToThisBuyer = isNewBuyer ? undefined : lot.result?.amount;
+    const difference = billedToThisBuyer ? subtractMoney(amount, billedToThisBuyer) : amount;
+    const charge = { buyerId, amount, chargeId, difference, dueAt };
+    return [...reversalEvents, { type: 'SaleLotJudged', data: { saleId: sale.saleId, ...data, ...charge } }];
+}
 
 export const RecordSaleLotResult = saleCommand({
   type: 'RecordSaleLotResult',
@@ -153,16 +168,5 @@ export const RecordSaleLotResult = saleCommand({
   allowed: [mayRecordResults],
   rules: [isSentByAnother, resultFitsTheLot],
   replacesWaiting: withSameFigures,
-  decide: ({ id, now, data }, sale, { association }) => {
-    const lot = getOrThrow(sale.lots, data.lotId);
-    const { owed, buyerId } = calculateBill(sale, data);
-    const amount = roundMoney(owed, sale.currency);
-    const dueAt = daysAfter(now, getRules(association).paymentDueDays);
-    const reversalEvents = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
-    const isNewBuyer = reversalEvents.length > 0;
-    const billedToThisBuyer = isNewBuyer ? undefined : lot.result?.amount;
-    const difference = billedToThisBuyer ? subtractMoney(amount, billedToThisBuyer) : amount;
-    const charge = { buyerId, amount, chargeId: newId('charge', id), difference, dueAt };
-    return accept(...reversalEvents, { type: 'SaleLotJudged', data: { ...data, ...charge } });
-  },
+  decide: (command, sale, known) => accept(...judgeLot(sale, command, newId('charge', command.id), known)),
 });

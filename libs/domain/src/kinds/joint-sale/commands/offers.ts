@@ -1,30 +1,22 @@
-// Records buyers' offers, and the "gate prices": what traders pay at the farm gate to a member that sells alone. The
-// gain of the sale is measured against those.
+// Records and corrects buyers' offers.
 import { isEqual } from 'es-toolkit';
-import { accept, Decimal, described, firstRefusal, ifSet, optional, type Command, type Instant } from '@jointly/kernel';
+import { accept, Decimal, described, firstRefusal, ifSet, optional, type Command } from '@jointly/kernel';
 import {
   coordinatorsOnly,
   requiresRole,
   supplierIsActive,
-  listOfficers,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
 } from '../../../authority';
-import { isDelegate } from '../../../authority/delegates';
 import { withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
-import { idSchema, instantSchema } from '../../../framework/schemas';
-import { withSameFigures } from '../../../framework/replacing';
+import { idSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../joint-action/amounts';
-import { isNoDelegate } from '../../../joint-action/another-person';
-import { isPast } from '../../../joint-action/baseline';
 import { evidenceSchema } from '../../../parts/evidence';
-import { gatePriceFields, newSaleOfferFields, type JointSaleEvent, type PriceList } from '../events';
-import { withGatePrices } from '../gate-prices';
+import { newSaleOfferFields, type JointSaleEvent, type PriceList } from '../events';
 import { refusal } from '../refusals';
 import { arePrices, changesOnlyPrices, poolValue, type SaleRule } from '../rules';
-import { isGainOutdated } from '../sharing';
 import type { Offer, Sale } from '../state';
 import { contractProposedEvent } from './contract';
 import { saleCommand } from './sale-command';
@@ -131,54 +123,3 @@ export const RecordSaleOffer = saleCommand({
   },
 });
 
-const verifierRoleRefusal = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER');
-
-/**
- * Gate prices must be noted by an officer who acts for no selling member, if there is one. If every officer acts for a
- * selling member, any of them may note the prices, since the sale could otherwise never get a contract. The gain then
- * stays unverified.
- */
-const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) => {
-  const hasImpartialOfficer = listOfficers(known, command.now).some((officer) => {
-    const actsForSeller = isDelegate(sale, officer);
-    if (actsForSeller) return false;
-    const hasRoleToVerify = verifierRoleRefusal({ ...command, actor: officer }, sale, known) === undefined;
-    return hasRoleToVerify;
-  });
-  return hasImpartialOfficer ? isNoDelegate(sale, command, known) : undefined;
-};
-
-const correctsNotedPrices: SaleRule<{ readonly wrongNotedAt?: Instant }> = (
-  { gatePrices },
-  { data: { wrongNotedAt } },
-) =>
-  wrongNotedAt === undefined || gatePrices.some(({ notedAt }) => notedAt === wrongNotedAt)
-    ? undefined
-    : noSuch('price list', 'wrongNotedAt');
-
-export const NoteGatePrices = saleCommand({
-  type: 'NoteGatePrices',
-  description:
-    'A verifier who sells nothing in this sale records what traders pay at the gate, by the rule of the terms: before a contract, and when members hand over their goods. A gain that was shared changes only when somebody else shares the proceeds again. One person is enough: this person is impartial, and no payment depends on it.',
-  fields: {
-    ...gatePriceFields,
-    evidence: described(evidenceSchema, 'The traders whose prices they are.'),
-    wrongNotedAt: optional(
-      instantSchema,
-      'The date of the wrong prices that these replace. After an offer, they are marked as corrected.',
-    ),
-  },
-  allowed: [requiresRole('VERIFIER')],
-  rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ needsEveryGrade: true }), correctsNotedPrices],
-  replacesWaiting: withSameFigures,
-  decide: ({ data: { wrongNotedAt: corrects, ...data } }, sale) => {
-    const { gatePrices, offers, proposed, contract } = sale;
-    const replacedDate = corrects ?? data.notedAt;
-    const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === replacedDate);
-    const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;
-    const correctionMark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
-    const noted = { ...data, ...ifSet({ corrects }), ...correctionMark };
-    const gainMark = isGainOutdated(withGatePrices(sale, noted)) && { changesGain: true as const };
-    return accept({ type: 'GatePricesNoted', data: { ...noted, ...gainMark } });
-  },
-});

@@ -2,7 +2,7 @@
 // how much more the members got than traders would have paid them.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { accept, daysAfter, ifSet, money, newId, partId, described, recordAs } from '@jointly/kernel';
+import { accept, daysAfter, ifSet, money, newId, partId, described, recordAs, type Command } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -23,13 +23,17 @@ import { moneyRefusal } from '../../../joint-action/amounts';
 import { isNoDelegate } from '../../../joint-action/another-person';
 import type { JointSaleEvent } from '../events';
 import { partPaymentsField, type PartPayment } from '../events/proceeds';
-import { awaitsCorrectedBill, isComplete } from '../phase';
+import { awaitsCorrectedBill, isComplete, salePhase } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
 import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
 import { requireContract, type Cost, type Sale } from '../state';
 import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../unsettled-lots';
 import { saleCommand } from './sale-command';
+import { withItemStatus } from '../open-items';
+import { isGainProven } from '../proof';
+import { findInterested } from '../sellers';
+import { askForPriceCheck, sellsNothing } from './price-check';
 
 type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
@@ -87,15 +91,17 @@ function coverKeptAdvances(sale: Sale, { account }: AccountLookups) {
   };
 }
 
+const withOwnAccount = ({ association, data }: Command<{ readonly saleId: string }>) => ({
+  ...withAssociation({ association, data }),
+  account: ownAccountStream(association, bookOf(data.saleId)),
+});
+
 const shareSaleProceeds = saleCommand({
   type: 'ShareSaleProceeds',
   description:
     'A treasurer or coordinator shares what the buyer has paid so far, less costs. A lot that is paid in part counts only as far as `partPayments` says. Each member is credited what it has not received yet. Once everything is judged and paid, the result is final, and a verifier is asked to check the gain. It takes two people above the association’s limit, and with `partPayments`.',
   fields: partPaymentsField,
-  lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
-    account: ownAccountStream(association, bookOf(data.saleId)),
-  }),
+  lookups: withOwnAccount,
   lookupsOf: listBuyerAccounts,
   allowed: mayKeepBooks,
   rules: [isContracted, somethingIsNew, sharesOnlyWhatCame, costsAreSeenByAnother, gatePricesAreSeenByAnother],
@@ -106,12 +112,16 @@ const shareSaleProceeds = saleCommand({
     const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
     const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...coverKeptAdvances(sale, known) };
     const credits = listShares(sale, partPayments).filter(({ amount }) => isFinal || amount.minor !== 0);
+    const interested = findInterested(sale, known);
+ const proof = { ...interested, ...(sale.knownBuyer && { needsNoVerifier: true as const }) };
     return accept<JointSaleEvent>(
-      { type: 'SaleProceedsShared', data: { ...shared, ...ifSet({ partPayments }) } },
+      { type: 'SaleProceedsShared', data: { ...shared, ...proof, ...ifSet({ partPayments }) } },
       ...credits.map((share) => ({
         type: 'MemberProceedsShared' as const,
         data: { ...shareFields, ...share, creditId: partId('credit', shareId, share.enterpriseId) },
       })),
+ // The person who checked the prices may have delivered goods since.
+ ...askForPriceCheck({ ...sale, ...interested }, id),
     );
   },
 });
@@ -120,6 +130,31 @@ const shareSaleProceeds = saleCommand({
 export const decideSharing = shareSaleProceeds.decide;
 
 export const ShareSaleProceeds = needsSecondPerson(shareSaleProceeds, (_sale, { data }) => data.partPayments);
+
+/** A large cost or a price that only one person has seen needs a second person, who then shares the proceeds. */
+function needsPerson(sale: Sale, command: Command<unknown>, known: AssociationLookups): boolean {
+  const recorders = [...sale.costs.values(), ...(sale.replacedCosts ?? [])].flatMap(({ by }) => by ?? []);
+  const hasUnseenCosts = recorders.some((actor) => costsAreSeenByAnother(sale, { ...command, actor }, known));
+  return hasUnseenCosts || (sale.gateCorrection !== undefined && !isGainProven(sale));
+}
+
+/** Repeating it changes nothing. */
+export const SharePaidSale = saleCommand({
+  type: 'SharePaidSale',
+  description: 'The system shares the proceeds of a sale to a known buyer once all is paid, and again after a correction.',
+  lookups: withOwnAccount,
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: (command, sale, known: AssociationLookups & AccountLookups) => {
+    const isShared = sale.shared?.isFinal && !sale.gateCorrection;
+    const isDue = sale.knownBuyer && !isShared && !sale.deliveries.isEmpty() && isComplete(sale);
+    return isDue && !needsPerson(sale, command, known) ? decideSharing(command, sale, known) : accept();
+  },
+});
+
+/** An estimate becomes proven by its verifier, so the mandates of all sellers are searched for that person. */
+const isImpartial: SaleRule<unknown, AssociationLookups> = (sale, command, known) =>
+  sale.interestedIds ? sellsNothing(sale, command, known) : isNoDelegate(sale, command, known);
 
 /**
  * Whether this is the latest sharing, and a final one. `sale.shared` can't tell, because a change of the sale removes
@@ -149,7 +184,7 @@ export const VerifySaleGain = saleCommand({
   isStep: true,
   fields: { shareId: described(idSchema, 'The distribution.') },
   allowed: [requiresRole('VERIFIER')],
-  rules: [isNoDelegate, isUpToDate, isProposedByAnother],
+  rules: [isImpartial, isUpToDate, isProposedByAnother],
   decide: recordAs('SaleGainVerified'),
 });
 
@@ -169,7 +204,7 @@ export const RejectSaleGain = saleCommand({
   allowed: [requiresRole('VERIFIER')],
   // The person who shared the proceeds has proposed the gain, and may withdraw it.
   findProposer: ({ shared }) => shared?.by,
-  rules: [isNoDelegate, gainWaits],
+  rules: [isImpartial, gainWaits],
   decide: recordAs('SaleGainRejected'),
 });
 
@@ -181,10 +216,12 @@ export const RecordSaleSettlement = saleCommand({
   lookups: withCausingAccount,
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: ({ data }, { items }, known: CausingAccountLookups) => {
-    const item = items.get(data.itemId);
+  decide: ({ data }, sale, known: CausingAccountLookups) => {
+    const item = sale.items.get(data.itemId);
     // The account that caused this command may have changed since. Another command then reports its new status.
     const isNew = item && item.settled !== data.settled && isStillTrue(known, data.itemId, data);
-    return isNew ? accept({ type: 'SaleSettlementRecorded', data }) : accept();
+    if (!isNew) return accept();
+ const closesSale = sale.knownBuyer && salePhase(withItemStatus(sale, data.itemId, item.of, data.settled)) === 'CLOSED';
+ return accept({ type: 'SaleSettlementRecorded', data: { ...data, ...(closesSale && { closesSale }) } });
   },
 });

@@ -15,6 +15,8 @@ import { noContractWaits, sumGradedQuantities, type SaleRule } from '../rules';
 import { ownerRisksAdvances } from '../spending';
 import type { Sale } from '../state';
 import { mayApproveContracts, saleCommand } from './sale-command';
+import { promisesDueRefusal } from '../known-buyer';
+import { findWaitingSheet } from '../sheet/sheet';
 
 /**
  * Checks the target and its unit. The unit must stay once the sale has quantities or prices, which includes signed
@@ -62,7 +64,7 @@ const nothingWaits: SaleRule<CorrectedTerms> = (sale, command, known) => {
  */
 const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
   const hasUnconfirmedDelivery = sale.words.some(({ command }) => command === 'RecordSaleDelivery');
-  if (sale.deliveries.isEmpty() && !hasUnconfirmedDelivery) return undefined;
+  if (sale.deliveries.isEmpty() && !hasUnconfirmedDelivery && !findWaitingSheet(sale)) return undefined;
   const correctedSale = withCorrectedTerms(sale, data);
   const addsRiskForOwner = !ownerRisksAdvances(sale) && ownerRisksAdvances(correctedSale);
   const isLossBorneAlready = sale.borne !== 0;
@@ -70,6 +72,12 @@ const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
   const changedTerms = sharingTerms.filter((term) => correctedSale.terms[term] !== sale.terms[term]);
   const refusedTerm = changedTerms.find((term) => term !== 'advancesFrom' || !canChangeAdvanceSource);
   return refusedTerm === undefined ? undefined : refusal('TERM_RELIED_ON', { field: refusedTerm });
+};
+
+const canMovePromises: SaleRule<CorrectedTerms> = ({ knownBuyer, contract, offers }, { data: { promisesDueAt }, now }) => {
+  if (promisesDueAt === undefined || promisesDueAt === knownBuyer?.promisesDueAt) return undefined;
+  if (!knownBuyer) return inputRefusal('promisesDueAt', 'must be absent, since the sale has no deadline for promises');
+  return contract ? refusal('PROMISES_CLOSED') : promisesDueRefusal(promisesDueAt, offers.first()?.deliveryDueAt, now);
 };
 
 /** If a consortium owns the sale, corrected advances must stay within its limit on spending. */
@@ -94,11 +102,12 @@ const correctSaleTerms = saleCommand({
     'A coordinator or the commission corrects the target, the grades, the advance, the source of the price alone or, until goods are handed over, how losses are shared. Members that have promised goods are told, unless only the target changes. A new advance applies to deliveries from then on, unless `correctsAdvances` is set. It takes two people under a contract, unless only the target changes.',
   fields: correctedTermsFields,
   allowed: [requiresRole('COORDINATOR', 'COMMISSION')],
-  rules: [hasValidMeasure, hasValidGrades, nothingWaits, keepsWhatWasReliedOn, ownerMayAdvance],
+  rules: [hasValidMeasure, hasValidGrades, canMovePromises, nothingWaits, keepsWhatWasReliedOn, ownerMayAdvance],
   replacesWaiting: withAnyInput,
   decide: ({ id, data }, sale) => {
     const correctedSale = withCorrectedTerms(sale, data);
-    if (isEqual([correctedSale.terms, correctedSale.item], [sale.terms, sale.item])) return accept();
+    const pickTerms = ({ terms, item, knownBuyer }: Sale) => [terms, item, knownBuyer];
+ if (isEqual(pickTerms(correctedSale), pickTerms(sale))) return accept();
     const advances = data.correctsAdvances ? correctAdvances(sale, correctedSale, id) : [];
     return accept<JointSaleEvent>(
       { type: 'SaleTermsCorrected', data },

@@ -12,10 +12,11 @@ import {
   instantSchema,
   listSchema,
   optionalFlag,
+  personIdSchema,
   reasonSchema,
   objectSchema,
 } from '../../../framework/schemas';
-import { exchange, gradeSchema, saleMemberFields, saleIdField, pricesSchema, saleTermsSchema } from './terms';
+import { exchange, gradeSchema, interestedIds, promisesDueAt, saleMemberFields, saleIdField, pricesSchema, saleTermsSchema } from './terms';
 
 export const saleFields = {
   ...actionFields,
@@ -26,7 +27,7 @@ export const saleFields = {
 export const JointSaleOpened = defineEvent(
   'JointSaleOpened',
   'A coordinator opened a joint sale of one item, under these terms.',
-  { ...saleIdField, ...saleFields, currency: currencySchema },
+  { ...saleIdField, ...saleFields, currency: currencySchema, promisesDueAt: optional(promisesDueAt, 'The deadline for promises. Only a sale to a known buyer has one.'), hasSeveralLots: optionalFlag() },
 );
 
 const promisedSchema = named(
@@ -87,6 +88,8 @@ export const gatePriceFields = {
   notedAt: described(instantSchema, 'The date of the prices.'),
 };
 
+export const lacksProof = optionalFlag('In a sale to a known buyer: set if they have no recent paper of their own.');
+
 export const GatePricesNoted = defineEvent(
   'GatePricesNoted',
   'A verifier who sells nothing in this sale recorded what traders pay at the gate, by the rule of the terms.',
@@ -99,6 +102,7 @@ export const GatePricesNoted = defineEvent(
     /** Set if they replace other prices although a buyer has made an offer. */
     isCorrectedAfterOffer: optionalFlag(),
     changesGain: optionalFlag('Set if they change a gain that was shared. Another person has to share it again.'),
+ lacksProof,
   },
 );
 
@@ -119,6 +123,7 @@ export const SaleContractProposed = defineEvent(
     reason: personal(reasonSchema, 'buyerId'),
     /** The value of what members have promised. */
     estimatedValue: moneySchema,
+ proposedBy: optional(personIdSchema, 'The person who stated the offer, if the proposal followed by itself.'),
   },
 );
 
@@ -132,6 +137,7 @@ export const SaleContracted = defineEvent(
     reference: moneySchema,
     /** If it replaces a contract with another deadline: the members that are asked, as after `SaleDateMoved`. */
     askedIds: optional(listSchema(enterpriseIdSchema, 500)),
+ interestedIds,
   },
 );
 

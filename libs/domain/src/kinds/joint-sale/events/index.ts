@@ -7,6 +7,7 @@ import * as priceEvents from './corrected-prices';
 import * as termsEvents from './corrected-terms';
 import * as dateEvents from './dates';
 import * as deliveryEvents from './delivery';
+import * as knownBuyerEvents from './known-buyer';
 import * as proceedsEvents from './proceeds';
 
 export * from './contract';
@@ -14,6 +15,7 @@ export * from './corrected-prices';
 export * from './corrected-terms';
 export * from './dates';
 export * from './delivery';
+export * from './known-buyer';
 export * from './proceeds';
 export * from './terms';
 
@@ -24,6 +26,7 @@ export const jointSaleEvents = collectEvents(
   proceedsEvents,
   termsEvents,
   priceEvents,
+  knownBuyerEvents,
 );
 
 /** Other kinds of joint action also have the events of the pool's progress and of a corrected title. */

@@ -21,7 +21,7 @@ import {
   optionalFlag,
   reasonSchema,
 } from '../../../framework/schemas';
-import { saleMemberFields, saleIdField } from './terms';
+import { interestedIds, saleMemberFields, saleIdField } from './terms';
 
 export const saleCostFields = {
   what: described(nameSchema, 'The purpose, such as transport, sacks, interest or a fee.'),
@@ -47,6 +47,7 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   itemId: idSchema,
   dueAt: optional(instantSchema),
   evidence: optional(evidenceAbout('saleId')),
+ isApproved: optionalFlag('Set if a second person approved it with a weighing sheet.'),
 });
 
 const partPaymentSchema = named(
@@ -88,6 +89,8 @@ export const SaleProceedsShared = defineEvent(
     dueAt: instantSchema,
     isFinal,
     ...partPaymentsField,
+ interestedIds,
+ needsNoVerifier: optionalFlag('Set in a sale to a known buyer, whose prices are checked in place of its gain.'),
   },
 );
 
@@ -130,7 +133,7 @@ export const SaleGainVerified = defineEvent(
 export const SaleSettlementRecorded = defineEvent(
   'SaleSettlementRecorded',
   'A debt of the sale, in either direction, was paid in full or is open again.',
-  { ...saleIdField, itemId: idSchema, settled: Type.Boolean() },
+  { ...saleIdField, itemId: idSchema, settled: Type.Boolean(), closesSale: optionalFlag('Set if it was the last debt of a sale to a known buyer.') },
 );
 
 export const JointSaleCancelled = defineEvent(

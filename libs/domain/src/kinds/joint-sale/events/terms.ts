@@ -6,7 +6,9 @@ import { unitPriceSchema } from '../../../framework/price';
 import {
   enterpriseIdSchema,
   idSchema,
+  instantSchema,
   listSchema,
+  personIdSchema,
   objectSchema,
   shareSchema,
   textSchema,
@@ -14,6 +16,14 @@ import {
 
 export const saleIdField = { saleId: idSchema };
 export const saleMemberFields = { ...saleIdField, enterpriseId: enterpriseIdSchema };
+
+export const promisesDueAt = described(instantSchema, 'The deadline for promises, which proposes the contract.');
+
+export const mostInterested = 50;
+export const interestedIds = optional(
+  listSchema(personIdSchema, mostInterested),
+  'The people who noted or checked the traders’ prices, and act for a selling member.',
+);
 
 /**
  * A record that waits for confirmation leaves out free text, which has the format `visible`. Such a record needs its

@@ -1,0 +1,33 @@
+// Finds the people who have an interest in a sale. A member's promise may come from a paper, a call or another of its
+// delegates, so only the members' own streams name all of them.
+import { compact, uniq } from 'es-toolkit';
+import { lookUpFurther, parseStreamId, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
+import { enterpriseStream } from '../../framework/streams';
+import { everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
+import { mostInterested } from './events';
+import { isKnownSeller } from './proof';
+import type { Sale } from './state';
+
+/** Returns the states of these enterprises, in the same order. @throws LookupsMissing */
+export function lookUpEnterprises(ids: readonly EnterpriseId[], known: AssociationLookups): EnterpriseState[] {
+  const { association } = parseStreamId(known.association.stream);
+  const streams = Object.fromEntries(ids.map((id) => [id, enterpriseStream(association, id)]));
+  const enterprises = lookUpFurther<EnterpriseState>(known, streams);
+  return ids.map((id) => enterprises[id]?.state ?? { status: 'ABSENT' });
+}
+
+/** Whether the person ever acted for a member that has promised or delivered goods. */
+export function actsForSeller(sale: Sale, person: PersonId, known: AssociationLookups): boolean {
+  if (isKnownSeller(sale, person)) return true;
+  const deliverers = [...sale.deliveries.values()].map(({ enterpriseId }) => enterpriseId);
+  const sellers = lookUpEnterprises(uniq([...sale.promises.keys(), ...deliverers]), known);
+  return sellers.some((seller) => everMandated(seller, person));
+}
+
+/** The field of an event that lists who noted or checked the traders' prices although they act for a seller. */
+export function findInterested(sale: Sale, known: AssociationLookups) {
+  const people = uniq(compact([sale.priceCheck?.approvedBy, ...sale.gatePrices.map(({ notedBy }) => notedBy)]));
+  const interestedIds = people.filter((person) => actsForSeller(sale, person, known)).slice(0, mostInterested);
+  return interestedIds.length > 0 ? { interestedIds } : {};
+}

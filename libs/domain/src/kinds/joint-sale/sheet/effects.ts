@@ -1,0 +1,96 @@
+// What a confirmed weighing sheet records, and what its approver is shown.
+import { uniq } from 'es-toolkit';
+import { daysAfter, defineIdKind, groupBy, newId, quantityFromDecimal, type Command } from '@jointly/kernel';
+import { getRules, type AssociationLookups } from '../../../authority';
+import { advanceFor } from '../advances';
+import { deliveredEvent } from '../commands/delivery';
+import type { JointSaleEvent } from '../events';
+import { calculateGradedWorth, findBindingPromises, findShortMembers, sumGradedQuantities } from '../rules';
+import { requireContract, type Sale } from '../state';
+import { isLastSheet, listBrought, type Sheet } from './sheet';
+
+type Recording = Pick<Command<Sheet>, 'id' | 'actor' | 'data'>;
+
+/** The lots of a sheet, one for each grade. */
+export function formLots(sale: Sale, { id, actor: sentBy, data }: Recording) {
+  const rows = listBrought(data).map((row, index) => ({ ...row, deliveryId: newId('delivery', id, `${index}`) }));
+  return [...groupBy(rows, ({ grade }) => grade)].map(([grade, rowsOfGrade], index) => ({
+    lotId: newId('lot', id, `${index}`),
+    grade,
+    sentBy,
+    reference: data.reference ?? `${sale.lots.size + index + 1}`,
+    deliveries: rowsOfGrade.map(({ deliveryId, quantity }) => ({ deliveryId, quantity })),
+  }));
+}
+
+function recordCosts({ saleId }: Sale, { id, now, data }: Command<Sheet>, known: AssociationLookups): JointSaleEvent[] {
+  const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+  return (data.costs ?? []).map((cost, index) => {
+    const costId = newId('cost', id, `${index}`);
+    const posting = { costId, itemId: costId, difference: cost.amount, dueAt };
+    return { type: 'SaleCostRecorded', data: { saleId, ...cost, ...posting, borneBy: 'ALL', isApproved: true } };
+  });
+}
+
+function closeDeliveries({ saleId, deliveries, ended }: Sale, sheet: Sheet): JointSaleEvent[] {
+  const enterpriseIds = uniq([...deliveries.values(), ...sheet.deliveries].map(({ enterpriseId }) => enterpriseId));
+  const closed: JointSaleEvent = { type: 'SaleWeighingClosed', data: { saleId, enterpriseIds } };
+  return ended ? [closed] : [closed, { type: 'SaleHandOverEnded', data: { saleId } }];
+}
+
+/** @param command has the id and the sender of the sheet, and the time of its approval */
+export function recordSheet(sale: Sale, command: Command<Sheet>, known: AssociationLookups): JointSaleEvent[] {
+  const { saleId } = sale;
+  const { id, actor: recordedBy, data: sheet } = command;
+  const consent = { how: 'CONFIRMED_ON_BEHALF', wordId: defineIdKind('change')(id), recordedBy } as const;
+  return [
+    ...listBrought(sheet).map((row, index) => deliveredEvent(sale, command, { saleId, ...row, consent }, `${index}`)),
+    ...formLots(sale, command).map(({ grade: _, ...lot }): JointSaleEvent => ({ type: 'SaleLotSent', data: { saleId, ...lot } })),
+    ...recordCosts(sale, command, known),
+    ...(isLastSheet(sale, sheet) ? closeDeliveries(sale, sheet) : []),
+  ];
+}
+
+const sumWeights = ({ item }: Sale, entries: Parameters<typeof sumGradedQuantities>[0]) =>
+  quantityFromDecimal(sumGradedQuantities(entries), item.unit);
+
+function describeRow(sale: Sale, row: Sheet['deliveries'][number]) {
+  const { enterpriseId, grade, quantity, weighedAt, plots } = row;
+  const isOfGrade = (entry: { readonly grade: string }) => entry.grade === grade;
+  const earlier = [...sale.deliveries.values()].filter((delivery) => delivery.enterpriseId === enterpriseId);
+  return {
+    enterpriseId,
+    grade: sale.terms.grades.length > 1 ? grade : undefined,
+    quantity,
+    promisedQuantity: sumWeights(sale, findBindingPromises(sale, requireContract(sale), enterpriseId).filter(isOfGrade)),
+    deliveredBefore: earlier.some(isOfGrade) ? sumWeights(sale, earlier.filter(isOfGrade)) : undefined,
+    advance: sale.terms.advance && advanceFor(sale, row),
+    weighedAt,
+    plots,
+  };
+}
+
+/** Shows each row beside its promise, the lots with their value, and the members that the last sheet leaves out. */
+export function describeSheet(sheet: Sheet, sale: Sale) {
+  const contract = requireContract(sale);
+  const brought = listBrought(sheet);
+  const isLast = isLastSheet(sale, sheet);
+  const listedIds = new Set(sheet.deliveries.map(({ enterpriseId }) => enterpriseId));
+  const leftOut = isLast ? findShortMembers(sale).filter((id) => !listedIds.has(id)) : [];
+  const isLate = brought.some(({ weighedAt }) => weighedAt > contract.deliveryDueAt);
+  return {
+    isLast,
+    grounds: [...(isLate ? ['WEIGHED_LATE'] : []), ...(leftOut.length > 0 ? ['MEMBERS_LEFT_OUT'] : [])],
+    deliveries: sheet.deliveries.map((row) => describeRow(sale, row)),
+    notOnSheet: leftOut.map((id) => ({
+      notOnSheetId: id,
+      promisedQuantity: sumWeights(sale, findBindingPromises(sale, contract, id)),
+    })),
+    lots: [...groupBy(brought, ({ grade }) => grade)].map(([grade, rows]) => ({
+      grade,
+      lotWeight: sumWeights(sale, rows),
+      unitPrice: contract.prices.find((price) => price.grade === grade)?.unitPrice,
+      lotValue: calculateGradedWorth(sale, rows, contract),
+    })),
+  };
+}
