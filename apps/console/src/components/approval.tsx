@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
 import { Button } from './button';
 import { Input } from './input';
-import { MutationForm } from './form';
+import { Form, MutationForm } from './form';
 import { isRefused } from './form-identity';
 import { Hidden } from './hidden';
 import { Icon } from './icon';
@@ -114,9 +114,21 @@ interface ApprovalProps extends WithChildren {
   readonly then?: string;
   /** It can't be approved any more, so it can only be rejected. */
   readonly isImpossible?: boolean;
+  /** What the approver usually adds to the approval. The plain approval is then the second choice. */
+  readonly withFields?: { readonly fields: ComponentChildren; readonly submit: string };
 }
 
-export function Approval({ proposal, title, badge, paper, aside, below, children, ...decision }: ApprovalProps) {
+export function Approval({
+  proposal,
+  title,
+  badge,
+  paper,
+  aside,
+  below,
+  children,
+  withFields,
+  ...decision
+}: ApprovalProps) {
   const { t, format } = useVisit();
   const { id, proposedBy, proposedAt, evidence } = proposal;
   const name = format.name(proposedBy);
@@ -139,6 +151,17 @@ export function Approval({ proposal, title, badge, paper, aside, below, children
           {aside}
         </Stack>
         {below && <Stack isTight>{below}</Stack>}
+        {withFields && !decision.isImpossible && (
+          <Form
+            mutation="decide"
+            values={{ 'decisions.0.proposalId': id, 'decisions.0.verdict': 'FOR', form: 'withFields' }}
+            then={decision.then}
+            done={t('decision.approved')}
+            submit={withFields.submit}
+          >
+            {withFields.fields}
+          </Form>
+        )}
       </div>
       <Decision id={id} {...decision} />
     </article>

@@ -17,7 +17,7 @@ import { placeKey, StandingFacts } from './standing-facts';
  * Must be raised with every change of how lines are made or added up. A closed statement names its version, so the
  * savings of each version from 3 on must stay computable.
  */
-export const resultsFormulaVersion = 4;
+export const resultsFormulaVersion = 5;
 
 /** The oldest version that can be computed. A statement that names no version has this one. */
 export const oldestResultsFormulaVersion = 3;
@@ -44,16 +44,22 @@ export const resultLines = (
 /** The lines that don't change as time passes. */
 export function linesOfFacts(
   recorded: readonly ResultFact[],
-  { version, stockUse = followStock(recorded) }: LineOptions = {},
+  { version = resultsFormulaVersion, stockUse = followStock(recorded) }: LineOptions = {},
 ): ResultLine[] {
   const lines = [...groupBy(recorded, ({ action }) => action.id)].flatMap(([actionId, factsOfAction]) => {
     // `StandingFacts` keeps only the facts that no later fact has replaced.
-    const facts = new StandingFacts(factsOfAction);
+    const facts = new StandingFacts(version < 5 ? factsOfAction : factsOfAction.map(softenUnchecked));
     const savings = version === 3 ? buildSavingsOfVersion3(facts) : buildSavings(facts, stockUse.get(actionId));
     const bills = [...buildAccountLines(facts), ...buildOutsideLines(facts)];
     return [...buildDeedLines(facts), ...buildContributionLines(facts), ...savings, ...bills];
   });
   return lines.filter(hasAnyAmount);
+}
+
+/** Up to version 4, the gain of a sale was hard even if only sellers had seen the traders' prices. */
+function softenUnchecked(fact: ResultFact): ResultFact {
+  if (fact.fact !== 'compared' || !fact.isUnchecked) return fact;
+  return { ...fact, baselines: fact.baselines.map((baseline) => ({ ...baseline, class: 'SOFT' })) };
 }
 
 const hasAnyAmount = ({ amounts }: ResultLine): boolean => Object.values(amounts).some((amount) => amount !== 0);

@@ -125,7 +125,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 32,
+  foldVersion: 33,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -4,7 +4,10 @@ import { Type } from '@sinclair/typebox';
 import {
   dateStandings,
   enterpriseIdSchema,
+  gainProofSchema,
   gatePriceFields,
+  instantSchema,
+  sheetFields,
   idSchema,
   lotResultFields,
   memberIdSchema,
@@ -37,9 +40,11 @@ import {
   defineDocument,
   currency,
   openedAt,
+  sealedText,
   type DocumentOf,
   type ListedDocumentOf,
 } from '../document';
+import { proposalStatusSchema } from '../proposals/documents';
 
 const { grade, plots } = saleDeliveryFields;
 
@@ -51,6 +56,9 @@ export const jointSaleShape = defineDocument('JointSale', 'A joint sale: members
   currency,
   openedAt,
   progress: progressSchema,
+  promisesDueAt: nullable(instantSchema, 'The deadline for promises. Null unless it was opened with a known buyer.'),
+  hasSeveralLots: described(Type.Boolean(), 'Whether it was opened for several shipments to a known buyer.'),
+  gainProof: described(gainProofSchema, 'Whether its gain is hard, or why it is soft.'),
   promised: memberTotal(quantitySchema, 'What members have promised.'),
   handedOver: memberTotal(quantitySchema, 'What members have handed over.'),
   contract: nullable(
@@ -143,6 +151,10 @@ export const salePartShape = defineDocument('SalePart', 'One member’s part in 
   enterpriseId: memberIdSchema,
   ...promiseFields,
   isExcused: described(Type.Boolean(), 'Whether the missing quantity is excused, because its harvest was lost.'),
+  isUnweighed: described(
+    Type.Boolean(),
+    'Whether missing goods don’t count against it, because no weighing sheet has its final weight.',
+  ),
   dateStanding: nullable(dateStandings, 'How a moved deadline affects it. Null if it has agreed, or was not asked.'),
   deliveries: described(
     Type.Array(
@@ -167,3 +179,11 @@ export interface SalePartDocument extends ListedDocumentOf<typeof salePartShape>
   /** The latest correction of one of the member's deliveries. A delivery moved to another member counts as removed. */
   readonly correctedDelivery?: { readonly at: Instant; readonly weighedAt: Instant; readonly isRemoved: boolean };
 }
+
+export const saleSheetShape = defineDocument('SaleSheet', 'A weighing sheet, as `recordSaleDeliveries` entered it.', {
+  ...sheetFields,
+  evidence: described(evidence, 'The paper with the weights.'),
+  status: described(proposalStatusSchema, 'Whether it waits, or was rejected or withdrawn.'),
+  reason: optional(sealedText, 'Why it was rejected.'),
+});
+export type SaleSheet = DocumentOf<typeof saleSheetShape> & { readonly changeId: string };

@@ -6,7 +6,10 @@ import {
   getOrThrow,
   isAboutChange,
   isAboutConfirmation,
+  isUnweighed,
   jointSale,
+  judgeGainProof,
+  type ChangeEvent,
   poolValue,
   salePhase,
   sumGradedQuantities,
@@ -18,7 +21,8 @@ import { ifSet, orThrow, quantityFromDecimal, type EnterpriseId, type Instant, t
 import { defineProjection, documents, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { listed, withSealPlaces } from '../documents';
-import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
+import type { JointSaleDocument, SaleDetails, SalePartDocument, SaleSheet } from './documents';
+import { noteSheet } from './sheets';
 
 /** What lists and pages need and the sale's own state does not contain. */
 interface Extras {
@@ -37,6 +41,7 @@ const tables = {
   /** The `Extras` of each sale. Only the fold reads them. */
   beside: documents<Extras>(),
   sales: listed<JointSaleDocument>(),
+  sheets: documents<SaleSheet>(),
   details: documents<SaleDetails>(),
   parts: listed<SalePartDocument, 'sale'>({ sale: 'saleId' }, [['sale']]),
 };
@@ -45,14 +50,15 @@ type Tables = Writers<typeof tables>;
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 8,
+  foldVersion: 9,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
   fold(event: Recorded<JointSaleEvent>, tables, { before, after }: StreamStates<JointSaleState>) {
     // These events are about commands and changes that wait for a second person. They change no sale.
-    if (isAboutConfirmation(event) || isAboutChange(event)) return;
+    if (isAboutConfirmation(event)) return;
     const sale = after as Sale;
+    if (isAboutChange(event)) return noteSheet(event as Recorded as Recorded<ChangeEvent>, sale.saleId, tables.sheets);
     const extras = updateExtras(event, tables, before as Sale, sale);
     tables.sales.putLazily(sale.saleId, () => toDocument(sale, extras));
     tables.details.putLazily(sale.saleId, () => toDetails(sale, extras));
@@ -89,6 +95,7 @@ function findTimeOfChange({ type, data, occurredAt }: Recorded<JointSaleEvent>, 
   if (type === 'SaleDelivered' && data.corrects !== undefined) return { deliveryCorrectedAt: occurredAt };
   // The other changes matter only once a member has promised goods.
   if (sale.promises.isEmpty()) return {};
+  if (type === 'SaleOfferRecorded' && sale.knownBuyer && !sale.contract) return { termsCorrectedAt: occurredAt };
   if (type === 'TextEdited' && data.edited === 'SPECIFICATION') return { qualityEditedAt: occurredAt };
   if (type === 'SaleTermsCorrected' && changesWhatMembersRelyOn(before, sale)) return { termsCorrectedAt: occurredAt };
   return {};
@@ -99,10 +106,17 @@ function findCorrectedDelivery({ type, data, occurredAt: at }: Recorded<JointSal
   return { at, weighedAt: data.weighedAt, isRemoved: data.quantity.value === '0' };
 }
 
+const eventsAboutAll: readonly JointSaleEvent['type'][] = [
+  'SaleTermsCorrected',
+  'SaleContracted',
+  'SaleDateMoved',
+  'SaleHandOverEnded',
+  'SaleWeighingClosed',
+];
+
 /** The members whose part an event changes. */
 function listAffectedMembers(event: Recorded<JointSaleEvent>, { promises, credits }: Sale): Iterable<EnterpriseId> {
-  if (event.type === 'SaleTermsCorrected') return new Set([...promises.keys(), ...credits.keys()]);
-  if ('askedIds' in event.data) return event.data.askedIds ?? [];
+  if (eventsAboutAll.includes(event.type)) return new Set([...promises.keys(), ...credits.keys()]);
   return 'enterpriseId' in event.data ? [event.data.enterpriseId] : [];
 }
 
@@ -110,7 +124,9 @@ function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras[
   switch (event.type) {
     case 'SaleOfferRecorded':
       return { ...papers, [event.data.buyerId]: withSealPlaces(event.data.evidence, event) };
+    case 'GatePricesStated':
     case 'GatePricesNoted':
+      if (!event.data.evidence) return papers;
       return { ...papers, [event.data.notedAt]: withSealPlaces(event.data.evidence, event) };
     case 'SaleLotJudged':
       return { ...papers, [event.data.lotId]: withSealPlaces(event.data.evidence, event) };
@@ -135,6 +151,9 @@ function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocum
     openedAt,
     ...times,
     phase: salePhase(sale),
+    promisesDueAt: sale.knownBuyer?.promisesDueAt ?? null,
+    hasSeveralLots: sale.knownBuyer?.hasSeveralLots ?? false,
+    gainProof: judgeGainProof(sale),
     // `told` is the coarse step of progress that was published to members. An exact figure could reveal a quantity.
     progress: progress.told,
     promised: totalQuantity(sale, [...promises.values()].flat()),
@@ -191,6 +210,7 @@ function toPart(sale: Sale, enterpriseId: EnterpriseId): Omit<SalePartDocument, 
     enterpriseId,
     promised: promises.get(enterpriseId) ?? [],
     isExcused: excused.has(enterpriseId),
+    isUnweighed: isUnweighed(sale, enterpriseId),
     dateStanding: sale.dateStandings?.get(enterpriseId) ?? null,
     credited: creditedAmount,
     share,

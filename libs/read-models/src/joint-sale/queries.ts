@@ -1,6 +1,6 @@
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
+import type { JointSaleDocument, SaleDetails, SalePartDocument, SaleSheet } from './documents';
 import type { jointSales } from './projection';
 
 export class JointSaleQueries {
@@ -18,6 +18,10 @@ export class JointSaleQueries {
   /** What lists of sales do not show: gate prices, offers, lots and costs. */
   details(id: string): Promise<SaleDetails | undefined> {
     return this.reader.get('details', id);
+  }
+
+  latestSheet(sale: string): Promise<SaleSheet | undefined> {
+    return this.reader.get('sheets', sale);
   }
 
   /** The parts of these members, without members who have none. */

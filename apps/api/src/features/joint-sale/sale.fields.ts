@@ -9,6 +9,7 @@ import {
   jointSaleShape,
   saleDetailsShape,
   salePartShape,
+  saleSheetShape,
   type JointSaleDocument,
   type SaleDetails,
   type SalePartDocument,
@@ -85,6 +86,18 @@ export const salePart = defineField(jointSaleShape, 'part', {
     if (enterpriseId && !(await viewer.sees(enterpriseId))) return null;
     const enterpriseIds = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises();
     return (await models.jointSales.memberParts(id, enterpriseIds))[0] ?? null;
+  },
+});
+
+export const unconfirmedSheet = defineField(jointSaleShape, 'unconfirmedSheet', {
+  description:
+    'The latest weighing sheet, to correct it and send it again. Null once it is confirmed, and for people who may not see all members’ figures.',
+  type: saleSheetShape,
+  nullable: true,
+  waitsFor,
+  async answer({ seesMembers }, { id }, models) {
+    const sheet = seesMembers ? await models.jointSales.latestSheet(id) : undefined;
+    return sheet && sheet.status !== 'ACCEPTED' ? sheet : null;
   },
 });
 

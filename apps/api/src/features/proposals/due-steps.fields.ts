@@ -38,7 +38,8 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
       personId: officer.person,
       ownSteps: await keepOwnSteps(steps, id, officer, models),
     }));
-    const [proposal] = await actionProposals.answer(viewer, { id }, models);
+    const proposals = await actionProposals.answer(viewer, { id }, models);
+    const proposal = proposals.find(({ kind }) => kind !== 'GAIN') ?? proposals[0];
     const deciders = proposal ? idsOf(await whoMayDecide.answer(viewer, proposal, models)) : [];
     const findPeople = (command: string) => {
       if (command === 'decide' && proposal) return deciders;

@@ -39,6 +39,10 @@ export function listDeliverers(visit: MemberVisit, { sale, members }: Pick<Staff
 export const listGrades = ({ contract }: StaffSale) =>
   contract?.prices.map(({ grade }) => ({ id: grade, name: grade })) ?? [];
 
+/** After the last day, today's date would make a delivery late that was only typed late. The day is then asked for. */
+export const presetDay = ({ contract }: StaffSale, now: string): string | undefined =>
+  contract && contract.deliveryDueAt <= now ? undefined : now;
+
 export function Deliveries(data: StaffData) {
   const visit = useMemberVisit();
   const { t, format } = visit;

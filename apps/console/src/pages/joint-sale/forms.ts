@@ -4,11 +4,12 @@ import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
-import { askAboutGatePrices, askAboutSaleOffer } from '../../parts/prices-alone/questions';
+import { askAboutGatePrices, askAboutKnownBuyer, askAboutSaleOffer } from '../../parts/prices-alone/questions';
 import { showCorrectedTotals } from './corrected-totals';
 import { askAboutDelivery, askAboutPromise } from './questions';
 import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
 import { dropEmptiedGrades } from './terms';
+import { nameAfterGoods } from './open/known-buyer';
 
 export const jointSaleForms = [
   defineForm('answerSaleDate', { unguarded: 'statesChoice' }),
@@ -23,10 +24,15 @@ export const jointSaleForms = [
   defineForm('moveSaleDate'),
   defineForm('moveSalePromise', { unguarded: 'takesStep' }),
   defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices, showCorrection] }),
-  defineForm('openJointSale', { unguarded: 'addsEntry', questions: [askAboutSecondAction('JointSale')] }),
+  defineForm('openJointSale', {
+    unguarded: 'addsEntry',
+    checks: [nameAfterGoods],
+    questions: [askAboutSecondAction('JointSale'), askAboutKnownBuyer],
+  }),
   defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
   defineForm('proposeSaleContract', { unguarded: 'confirmsShown' }),
   defineForm('recordSaleCost', { questions: [askAboutWaitingCorrection, askAboutSecondCost, showCorrection] }),
+  defineForm('recordSaleDeliveries', { unguarded: 'addsEntry', checks: [citeEarlierPaper] }),
   defineForm('recordSaleDelivery', {
     unguarded: 'addsEntry',
     questions: [askAboutWaitingCorrection, askAboutDelivery, askAboutSecondDelivery, showCorrection],

@@ -1,7 +1,7 @@
 import { isStaff } from '../../visit';
 import { memberSale } from './member';
 import { movePromisePage } from './move';
-import { openSale } from './open';
+import { openSale } from './open/page';
 import { staffSale } from './staff';
 import { saleList } from './list';
 import { forOfficersOfBook, route } from '../../page';

@@ -15,6 +15,8 @@ import { TermFacts } from './terms';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { findForGrade } from './grades';
+import { EstimateCard } from '../../parts/results/calculation';
+import { WhyEstimated } from './gain-proof';
 
 /**
  * The page of a joint sale for a member. It shows the prices, the progress towards the target, and the member's own
@@ -28,7 +30,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   // Until the member has a share of the proceeds, the page shows the gain that is expected from its promise and the
   // contract. After that, the page shows the realised gain, which is known once the proceeds are shared in full.
   const actualGain = realisedGain(sale.results);
-  const expectedGain = savings?.find((saving) => saving.class === 'HARD')?.contracted;
+  const expectedGain = savings?.find(({ contracted }) => contracted)?.contracted;
   const hasShare = Boolean(sale.part?.share);
   const gainNote = hasShare && noteOpenSale(t, sale);
   return withHeader(
@@ -50,6 +52,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
         title={t(actualGain ? 'sale.gain' : 'sale.expectedGain')}
         comparison="sale.comparison"
       />
+      {sale.results && <EstimateCard of={sale.results} />}
+      {sale.part && <WhyEstimated sale={sale} />}
       {gainNote && <small>{gainNote}</small>}
       {firm && maySend(sale, 'promiseToSell') && <MyPromise firm={firm} sale={sale} />}
       {phase === 'OPEN' && (

@@ -26,6 +26,7 @@ const tones = {
   short: undefined,
   complete: 'good',
   excused: undefined,
+  unweighed: undefined,
   withdrawn: undefined,
   notBound: undefined,
   noPromise: undefined,
@@ -49,10 +50,11 @@ function isBinding({ grade, leastPrice }: Part['promised'][number], contract: St
 }
 
 /** The status of a member that has delivered less than it owes. It is `missing` as long as it can still deliver. */
-function getShortfallStatus({ isExcused, dateStanding }: Part, canStillDeliver: boolean): Status {
+function getShortfallStatus({ isExcused, isUnweighed, dateStanding }: Part, canStillDeliver: boolean): Status {
   if (isExcused) return 'excused';
   // The member withdrew the rest of its promise after the deadline for deliveries was moved.
   if (dateStanding === 'WITHDRAWN') return 'withdrawn';
+  if (isUnweighed) return 'unweighed';
   return canStillDeliver ? 'missing' : 'short';
 }
 

@@ -18,6 +18,7 @@ export const partsDocument = graphql(`
             name
           }
           isExcused
+          isUnweighed
           dateStanding
           promised {
             grade

@@ -73,21 +73,25 @@ export function GatePriceFields({ sale, wrong }: OfSale & { readonly wrong?: Gat
 
 type OfferProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly wrong?: Offer };
 
+interface BuyerProps extends Pick<StaffData, 'suppliers'> {
+  readonly name: string;
+  readonly chosen: Offer['buyer'] | undefined;
+  readonly isRequired?: boolean;
+}
+
 /** The choice of the buyer. Suppliers can buy too, and are listed last. A sole buyer is preselected. */
-function Buyer({ suppliers, wrong }: OfferProps) {
+export function Buyer({ name, suppliers, chosen, isRequired = false }: BuyerProps) {
   const { t } = useVisit();
   const activeSuppliers = onlyActive(suppliers?.nodes);
   const [buyers, otherSuppliers] = partition(activeSuppliers, ({ isBuyer }) => Boolean(isBuyer));
   const onlyBuyer = buyers.length === 1 ? buyers[0] : undefined;
-  const preselectedBuyer = wrong?.buyer ?? onlyBuyer;
+  const preselectedBuyer = chosen ?? onlyBuyer;
   const options = uniqBy(present([preselectedBuyer, ...buyers, ...otherSuppliers]), ({ id }) => id);
   const blank = preselectedBuyer ? undefined : t('sale.fields.chooseBuyer');
   // A required list preselects its only option. If that option is a supplier and not a buyer, it should not be
   // preselected, so the list is optional then.
-  const required = preselectedBuyer !== undefined || options.length > 1;
-  return (
-    <Input name="buyerId" options={options} value={preselectedBuyer?.id ?? ''} blank={blank} required={required} />
-  );
+  const required = isRequired || preselectedBuyer !== undefined || options.length > 1;
+  return <Input name={name} options={options} value={preselectedBuyer?.id ?? ''} blank={blank} required={required} />;
 }
 
 /** A new offer replaces that of the same buyer. The form asks first if that offer came after it was opened. */
@@ -113,7 +117,7 @@ export function OfferFields(props: OfferProps) {
   return (
     <>
       <Exchange of={sale.currency} named={currency} stated={wrong?.exchange} />
-      <Buyer {...props} />
+      <Buyer name="buyerId" suppliers={props.suppliers} chosen={wrong?.buyer} />
       {!wrong && <KnownOffers sale={sale} />}
       <Prices sale={sale} currency={currency} recorded={wrong?.prices} expected={expected} />
       <Input name="deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} value={wrong?.deliveryDueAt} />

@@ -6,6 +6,7 @@ import type { GivenFigure } from '../../components/expected';
 import { useVisit, type Firm } from '../../visit';
 import type { Sale } from './query';
 import { findForGrade } from './grades';
+import { describePrices } from './price-fields';
 
 interface PromiseFieldsProps {
   readonly sale: Pick<Sale, 'item' | 'currency'> & {
@@ -51,6 +52,22 @@ interface PromiseProps {
   readonly sale: Sale;
 }
 
+/** Members of a sale to a known buyer see its offer before they promise. */
+function KnownOffer({ sale: { promisesDueAt, offers, item } }: Pick<PromiseProps, 'sale'>) {
+  const { t, format } = useVisit();
+  if (!promisesDueAt) return null;
+  return offers.map(({ buyer, prices, deliveryDueAt }) => (
+    <p>
+      {t('sale.promise.offer', {
+        buyer: format.name(buyer),
+        prices: describePrices({ format }, prices),
+        unit: item.unit,
+        day: format.lastDay(deliveryDueAt),
+      })}
+    </p>
+  ));
+}
+
 /** The form for the member's promise. A new promise replaces the earlier one, and an empty promise withdraws it. */
 export function MyPromise({ firm, sale }: PromiseProps) {
   const { t } = useVisit();
@@ -63,6 +80,7 @@ export function MyPromise({ firm, sale }: PromiseProps) {
         values={values}
         submit={t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
       >
+        <KnownOffer sale={sale} />
         <PromiseFields sale={sale} promised={sale.part?.promised} />
       </Form>
       {hasPromised && (

@@ -19,6 +19,21 @@ export const saleDocument = graphql(
         dueAt
         currency
         progress
+        gainProof
+        promisesDueAt
+        offers {
+          deliveryDueAt
+          buyer {
+            name
+          }
+          prices {
+            grade
+            unitPrice {
+              amount
+              currency
+            }
+          }
+        }
         item {
           name
           unit
@@ -111,7 +126,6 @@ export const saleDocument = graphql(
         }
       }
       savings(actionId: $id, enterpriseId: $firm) {
-        class
         contracted {
           ...StageFields
         }

@@ -10,6 +10,7 @@ import { membersByName } from '../../parts/pickers/members-by-name';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 import { partsDocument } from './parts.query';
+import { sheetFields } from './sheet.query';
 
 const priceFields = graphql(`
   fragment PriceFields on GradePrice {
@@ -238,6 +239,7 @@ const staffDocument = graphql(
             currency
           }
         }
+        ...SheetFields
         ...RejectedPapers
         ...DueFields
         viewerActions {
@@ -263,7 +265,7 @@ const staffDocument = graphql(
       }
     }
   `,
-  [actionSavingFields, dueFields, earlierPaperFields, priceFields, proposalFields, rejectedPaperFields],
+  [actionSavingFields, dueFields, earlierPaperFields, priceFields, proposalFields, rejectedPaperFields, sheetFields],
 );
 
 /** Loads what officers see of a sale, and the list of all members. Returns undefined if the sale does not exist. */

@@ -1,8 +1,8 @@
-import { Columns, Meter, Stack, Stat, Stats } from '../../components';
+import { Columns, MenuLink, Meter, Stack, Stat, Stats } from '../../components';
 import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
-import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { ActionSavings } from '../../parts/results/action-savings';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
@@ -20,6 +20,9 @@ import { SaleStages } from './stage';
 import { listDueSteps, Steps } from './steps';
 import { CorrectTerms, TermFacts } from './terms';
 import { withHeader } from '../../parts/page-content';
+import { WhyEstimated } from './gain-proof';
+import { PromiseDeadline } from './promise-deadline';
+import { withQuery } from '../../address/with-query';
 
 /** A sale for officers: where it stands, the next step, the buyers' offers, and who still has to deliver. */
 export async function staffSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -28,6 +31,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   if (!data) return undefined;
   const { sale } = data;
   const mainTable = chooseMainTable(sale);
+  const newSale = visit.book ? linkTo('sales', visit.book.id, 'new') : linkTo('sales', 'new');
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],
@@ -37,6 +41,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
     <>
       <SaleStages of={sale} />
       <Figures sale={sale} />
+      <WhyEstimated sale={sale} />
       {!sale.contract && <Offers {...data} />}
       <PresentStage {...data} />
       {mainTable !== 'shares' && <Shares sale={sale} isFolded />}
@@ -47,6 +52,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       {sale.contract && <Offers {...data} />}
       <TermFacts terms={sale.terms} />
       <CorrectTerms sale={sale} />
+      {isCoordinator(visit) && <MenuLink href={withQuery(newSale, { like: id })} label={t('sale.again')} />}
     </>,
   );
 }
@@ -67,6 +73,7 @@ function PresentStage(data: StaffData) {
         <PartPayments sale={sale} />
         <WaitingGatePrices sale={sale} />
         <Waiting of={sale} />
+        <PromiseDeadline sale={sale} />
         <Steps {...data} approvesFirst={proposals.length > 0} />
       </Stack>
       {mainTable === 'members' && <Members sale={sale} />}

@@ -5,13 +5,22 @@ import Decimal from 'decimal.js';
 import { Checkbox, Facts, Input, ReasonField, RestsOn } from '../../components';
 import { isViewer, useMemberVisit, useVisit } from '../../visit';
 import { CostFields } from './costs';
-import { actsFor, describeDelivery, listDeliverers, listDeliveries, listGrades, type Delivery } from './deliveries';
+import {
+  actsFor,
+  describeDelivery,
+  listDeliverers,
+  listDeliveries,
+  listGrades,
+  presetDay,
+  type Delivery,
+} from './deliveries';
 import { NewBillFields, ResultFields } from './lots';
 import { listMembers, sumQuantities } from './members';
 import { WaitingGatePrices } from './offer-mending';
 import { rankOffers } from './offers';
 import { GatePriceFields, OfferFields } from './price-fields';
 import type { OfSale, StaffData, StaffSale } from './staff.query';
+import { SheetFields } from './sheet';
 
 /** The unsent deliveries that have the same grade as the first one, since a lot contains only one grade. */
 export function listNextLot(sale: StaffSale): Delivery[] {
@@ -60,7 +69,7 @@ function DeliveryFields(data: StaffData) {
         value={nextMember && expectedByMember[nextMember.id]}
         expected={{ by: 'enterpriseId', of: expectedByMember }}
       />
-      <Input name="weighedAt" day="start" value={format.now} />
+      <Input name="weighedAt" day="start" value={presetDay(sale, format.now)} />
       <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
     </>
   );
@@ -125,6 +134,7 @@ export const fields = {
   recordSaleOffer: OfferFields,
   proposeSaleContract: ContractFields,
   recordSaleDelivery: DeliveryFields,
+  recordSaleDeliveries: SheetFields,
   sendSaleLot: LotFields,
   recordSaleLotResult: LotResultFields,
   recordSaleCost: CostFields,

@@ -11,7 +11,12 @@ import { PromiseOnPaper } from './member-mending';
 import type { StaffData, StaffSale } from './staff.query';
 import { fields, listNextLot, StepFigures, type Step } from './step-fields';
 
-const stepsAfterDelivery: readonly Step[] = ['sendSaleLot', 'recordSaleLotResult', 'recordSaleCost'];
+const stepsAfterDelivery: readonly Step[] = [
+  'recordSaleDeliveries',
+  'sendSaleLot',
+  'recordSaleLotResult',
+  'recordSaleCost',
+];
 const stepsWhileSelling: readonly Step[] = [
   'recordSaleDelivery',
   'noteGatePrices',
@@ -27,6 +32,7 @@ function mayTakeStep(visit: MemberVisit, sale: StaffSale, step: Step): boolean {
   if (!maySend(sale, step)) return false;
   // An inspector does not see members' deliveries, and so can't choose those of a lot.
   if (step === 'sendSaleLot') return listNextLot(sale).length > 0;
+  if (step === 'recordSaleDeliveries') return keepsBooks(visit);
   // A recorded result is corrected on the row of its lot.
   if (step === 'recordSaleLotResult') return sale.lots.some((lot) => !lot.result || lot.awaitsNewBill);
   return true;
@@ -41,15 +47,29 @@ export function listDueSteps(visit: MemberVisit, sale: StaffSale): Step[] {
 }
 
 /** Whether officers repeat this step often in the present stage, even when it is not due. */
-const isFrequent = ({ contract }: StaffSale, step: Step): boolean =>
-  (contract ? ['recordSaleDelivery', 'sendSaleLot'] : ['recordSaleOffer', 'registerSupplier']).includes(step);
+function isFrequent({ contract, promisesDueAt, unconfirmedSheet }: StaffSale, step: Step): boolean {
+  if (step === 'recordSaleDeliveries') return unconfirmedSheet !== null;
+  const hasKnownBuyer = promisesDueAt !== null;
+  if (hasKnownBuyer) return !contract && step === 'proposeSaleContract';
+  return (contract ? ['recordSaleDelivery', 'sendSaleLot'] : ['recordSaleOffer', 'registerSupplier']).includes(step);
+}
+
+/** Names the texts of a step that has a special meaning now. */
+function findSpecialTexts({ contract, promisesDueAt, unconfirmedSheet }: StaffSale, step: Step): string | undefined {
+  if (step === 'recordSaleDeliveries' && unconfirmedSheet) return 'correctSheet';
+  if (promisesDueAt === null) return undefined;
+  if (step === 'closeSaleDeliveries') return 'closeWeighing';
+  return step === 'proposeSaleContract' && !contract ? 'endPromises' : undefined;
+}
 
 /** Builds the texts and the form of a step. A step that is not due can have other texts. */
 function describeStep(visit: MemberVisit, data: StaffData, step: Step, isDue: boolean) {
   const { t } = visit;
   // Buyers are registered as suppliers with `isBuyer`.
   const addsBuyer = step === 'registerSupplier';
+  const specialTexts = findSpecialTexts(data.sale, step);
   const text = (name: string) =>
+    (specialTexts && t.optional(`sale.step.${specialTexts}.${name}`)) ??
     t.optional(isDue || addsBuyer ? `sale.step.${step}.${name}` : `stepAgain.${step}.${name}`) ??
     t.optional(`step.${step}.${name}`);
   const values = addsBuyer ? { isBuyer: 'true', ...bookValue(visit) } : { saleId: data.sale.id };
@@ -87,7 +107,7 @@ export function Steps({ approvesFirst, ...data }: StaffData & { readonly approve
     );
   };
   return (
-    <WithSupplierSearch of={data.suppliers} forms={['recordSaleOffer', 'recordSaleCost']}>
+    <WithSupplierSearch of={data.suppliers} forms={['recordSaleOffer', 'recordSaleCost', 'recordSaleDeliveries']}>
       {next && (
         <NextStepCard {...next.heading}>
           <Form {...next.form} />

@@ -45,7 +45,7 @@ export function TermFacts({ terms, isOpen = false }: { readonly terms: Terms; re
 
 export function CorrectTerms({ sale }: OfSale) {
   const { t } = useVisit();
-  const { id: saleId, terms, contract } = sale;
+  const { id: saleId, terms, contract, promisesDueAt } = sale;
   if (!maySend(sale, 'correctSaleTerms')) return null;
   return (
     <MenuForm
@@ -55,6 +55,7 @@ export function CorrectTerms({ sale }: OfSale) {
       submit={t('mend.saveCorrection')}
     >
       <small>{t(contract ? 'sale.terms.helpUnderContract' : 'sale.terms.help')}</small>
+      {promisesDueAt && !contract && <Input name="promisesDueAt" day="end" value={promisesDueAt} required />}
       <MeasureFields sale={sale} />
       <GradeFields grades={terms.grades} mayAdd={!contract} />
       <Input

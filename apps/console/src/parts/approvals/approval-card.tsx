@@ -2,13 +2,14 @@
 import { difference, isEqual } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { Approval, Checks, Notice, PaperLink } from '../../components';
-import { useVisit, type Visit } from '../../visit';
+import { isStaff, takesPart, useVisit, type Visit } from '../../visit';
 import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
 import { Changes } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
 import type { ApprovalRequest } from './queue';
+import { BuyerResultFields, listSheetLots } from './buyer-result';
 
 /**
  * The possible titles for each kind of question. A title is the text `approval.ask.<name>`, and is listed with the
@@ -38,7 +39,7 @@ const titlesByQuestion: Partial<Record<ReturnType<typeof getQuestion>, Readonly<
     purchase: ['total'],
     run: ['cost'],
   },
-  GAIN: { sales: ['enterpriseId', 'amount'], gain: ['gain'] },
+  GAIN: { sales: ['enterpriseId', 'amount'], gain: ['gain'], salePrices: ['buyerId'] },
   INVOICE: { dearer: ['supplierId', 'difference'], invoice: ['supplierId', 'number'], cost: ['amount'] },
   LOGIN: { login: ['personId'] },
   MANDATE: { mandate: ['personId', 'enterpriseId'] },
@@ -107,6 +108,8 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   const shownChanges = changes && difference(changes, [...unchangedTerms, ...firstRules]);
   // Before such a proposal is approved, its joint action's prices are checked for unlikely savings.
   const setsPrices = ['BASELINE', 'AWARD', 'BUDGET'].includes(kind);
+  // A delegate who stands in for an officer confirms only the weights.
+  const lots = takesPart(visit) && isStaff(visit) ? listSheetLots(changes ?? []) : [];
   return (
     <Approval
       proposal={proposal}
@@ -119,6 +122,11 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
         </>
       }
       pricesOf={setsPrices ? getAction(proposal)?.id : undefined}
+      {...(lots.length > 0 && {
+        withFields: { fields: <BuyerResultFields lots={lots} />, submit: t('sale.sheet.approve') },
+        approve: t('sale.sheet.approveWeights'),
+        paper: t('sale.sheet.paper'),
+      })}
       isImpossible={Boolean(obstacle)}
       isDoubtful={warnings.length > 0 || Boolean(doubt) || isDearer(changes ?? [])}
       {...(invoiceNumber && { paper: t('approval.invoicePaper', { number: invoiceNumber }) })}

@@ -74,7 +74,7 @@ const partyFieldPattern = /(person|enterprise|supplier|buyer|predecessor|holder|
 
 /** Matches the fields that hold a deadline, such as "end", "scope.end" or "closesAt". */
 const deadlineFieldPattern =
-  /(^|[._])(end|(ends|yearEnds|closes|commitmentsClose|expires|decidable|due|periodEnds|deliveryDue)At|decideBy)$/;
+  /(^|[._])(end|(ends|yearEnds|closes|commitmentsClose|expires|decidable|due|periodEnds|deliveryDue|promisesDue)At|decideBy)$/;
 
 /** Matches the fields that are shown as they were typed: the invoice 008812 is not 8,812, and grade A is not "a". */
 const nameFieldPattern = /(number|reference|article|code|title|name|grades?|plot|currency)$/i;

@@ -75,6 +75,16 @@ function askAboutRows(fieldsAlone: RegExp, fieldTogether: string): Ask {
 export const askAboutArticlePrices = askAboutRows(/^article\.priceAlone$/, 'tiers.0.unitPrice');
 export const askAboutBudgetLines = askAboutRows(/^lines\.\d+\.alone$/, 'amount');
 
+/** A new sale to a known buyer has both prices of each grade. */
+export const askAboutKnownBuyer: Ask = (form, visit) => {
+  const readGrade = (field: string): Prices => ({
+    name: readText(form, 'item.name'),
+    alone: [readPrice(form, visit, field)],
+    together: [readPrice(form, visit, field.replace('gatePrices', 'prices'))],
+  });
+  return askAboutGaps(visit, findFields(form, /^knownBuyer\.gatePrices\./).map(readGrade));
+};
+
 /**
  * Compares each budget line's price alone with the line's cost for one member. A line's amount is for all members
  * together, and only this form at the end of a campaign says how many members share it.

@@ -1,0 +1,116 @@
+// The form of a sale whose buyer and price are known.
+import { Checkbox, FieldGroup, Hidden, Input } from '../../../components';
+import type { Check } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+import { useVisit } from '../../../visit';
+import { findForGrade } from '../grades';
+import { Buyer } from '../price-fields';
+import type { Opening } from './query';
+import { FurtherTerms, GoodsFields, GradeName, listGradeIndexes } from './term-fields';
+
+const findEarlierOffer = ({ earlier }: Opening) => earlier?.contract ?? earlier?.offers[0];
+
+/** The buyer's and the traders' price of one grade. A copied price in another currency is left out. */
+function GradePrices({ index, ...opening }: Opening & { readonly index: number }) {
+  const { t } = useVisit();
+  const { earlier, currency } = opening;
+  const earlierPrices = { prices: findEarlierOffer(opening)?.prices, gatePrices: earlier?.gatePrices.at(-1)?.prices };
+  return (
+    <div class="pair">
+      {(['prices', 'gatePrices'] as const).map((list) => {
+        const price = findForGrade(earlierPrices[list], earlier?.terms.grades[index] ?? '')?.unitPrice;
+        return (
+          <>
+            <Hidden values={{ [`same.knownBuyer.${list}.${index}.grade`]: `terms.grades.${index}` }} />
+            <Input
+              name={`knownBuyer.${list}.${index}.unitPrice`}
+              label={t(`sale.open.${list}`, { currency })}
+              currency={currency}
+              value={price?.currency === currency ? price : undefined}
+              required={index === 0}
+            />
+          </>
+        );
+      })}
+    </div>
+  );
+}
+
+function FurtherChoices(opening: Opening) {
+  const { t, refused } = useVisit();
+  const { earlier } = opening;
+  const hasGrades = Boolean(earlier?.terms.grades[1] ?? refused?.form.get('terms.grades.1'));
+  return (
+    <>
+      <details open={hasGrades || refused?.reasons.some(({ path }) => /grade|\.[1-9]/.test(`${path}`))}>
+        <summary>{t('sale.open.severalGrades')}</summary>
+        <div class="form">
+          <small>{t('sale.open.firstGradeHelp')}</small>
+          <GradeName {...opening} index={0} />
+          {listGradeIndexes(opening)
+            .slice(1)
+            .map((index) => (
+              <FieldGroup label={t('sale.open.furtherGrade')}>
+                <GradeName {...opening} index={index} />
+                <GradePrices {...opening} index={index} />
+              </FieldGroup>
+            ))}
+        </div>
+      </details>
+      <details open={Boolean(refused ?? earlier?.terms.advance ?? earlier?.hasSeveralLots)}>
+        <summary>{t('sale.open.more')}</summary>
+        <div class="form">
+          <Checkbox name="knownBuyer.hasSeveralLots" checked={earlier?.hasSeveralLots ?? false}>
+            {t('sale.open.severalLots')}
+          </Checkbox>
+          <Input name="title" label={t('common.name')} hint={t('sale.open.titleHint')} required={false} />
+          <FurtherTerms {...opening} usual={{ unitDecimals: 3, priceAlone: t('sale.open.statedPriceAlone') }} />
+        </div>
+      </details>
+    </>
+  );
+}
+
+export function KnownBuyerFields(opening: Opening) {
+  const { t, format } = useVisit();
+  const buyer = findEarlierOffer(opening)?.buyer;
+  return (
+    <>
+      <Buyer
+        name="knownBuyer.buyerId"
+        suppliers={opening.suppliers}
+        chosen={buyer?.status === 'ACTIVE' ? buyer : null}
+        isRequired
+      />
+      <GoodsFields {...opening} />
+      <GradePrices {...opening} index={0} />
+      <small>{t('common.enterWithoutTax')}</small>
+      <Input name="knownBuyer.evidence" label={t('sale.open.offerPaper')} required />
+      <Input
+        name="knownBuyer.comparisonEvidence"
+        label={t('sale.open.gatePaper')}
+        hint={t('sale.open.gatePaperHint')}
+      />
+      {/* A copied price is not today's, so its date has to be typed. */}
+      <Input
+        name="knownBuyer.comparedAt"
+        day="start"
+        label={t('sale.open.comparedAt')}
+        value={opening.earlier ? undefined : format.now}
+        required
+      />
+      <div class="pair">
+        <Input name="knownBuyer.promisesDueAt" day="end" label={t('change.field.promisesDueAt')} required />
+        <Input name="knownBuyer.deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} required />
+      </div>
+      <FurtherChoices {...opening} />
+    </>
+  );
+}
+
+/** A sale without a title is named after its goods and today's date. */
+export const nameAfterGoods: Check = (form, { format }) => {
+  const goods = readText(form, 'item.name').trim();
+  if (goods && !readText(form, 'title').trim()) form.set('title', `${goods}, ${format.day(format.now)}`);
+  return form;
+};

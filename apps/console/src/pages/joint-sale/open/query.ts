@@ -1,0 +1,103 @@
+import { graphql } from '../../../api/graphql';
+import { loadClusters } from '../../../parts/pickers/clusters';
+import { searchedSupplier } from '../../../parts/pickers/find-supplier';
+import type { MemberVisit } from '../../../visit';
+
+const buyersDocument = graphql(`
+  query BuyersOfNewSale($supplier: String) {
+    association {
+      currency
+    }
+    suppliers(first: 100, search: $supplier) {
+      pageInfo {
+        hasNextPage
+      }
+      nodes {
+        id
+        name
+        status
+        isBuyer
+      }
+    }
+  }
+`);
+
+/** What "Do this again" copies. Dates and papers are never copied. */
+const earlierDocument = graphql(`
+  query SaleToRepeat($id: ID!) {
+    jointSale(id: $id) {
+      title
+      hasSeveralLots
+      cluster {
+        id
+      }
+      item {
+        name
+        unit
+        unitDecimals
+        specification
+      }
+      terms {
+        grades
+        advance
+        priceAlone
+        advancesFrom
+        overpaid
+        rejectsBorneBy
+        countedWeight
+        target {
+          value
+          unit
+        }
+      }
+      gatePrices {
+        prices {
+          grade
+          unitPrice {
+            amount
+            currency
+          }
+        }
+      }
+      contract {
+        buyer {
+          id
+          name
+          status
+        }
+        prices {
+          grade
+          unitPrice {
+            amount
+            currency
+          }
+        }
+      }
+      offers {
+        buyer {
+          id
+          name
+          status
+        }
+        prices {
+          grade
+          unitPrice {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  }
+`);
+
+/** Returns undefined if the address names an earlier sale that does not exist. */
+export async function loadOpening(visit: MemberVisit) {
+  const id = visit.address.searchParams.get('like');
+  const earlier = id ? (await visit.query(earlierDocument, { id })).jointSale : undefined;
+  const { association, suppliers } = await visit.query(buyersDocument, { supplier: searchedSupplier(visit) });
+  if (earlier === null || !association) return undefined;
+  return { earlier, suppliers, currency: association.currency, clusters: await loadClusters(visit) };
+}
+
+export type Opening = NonNullable<Awaited<ReturnType<typeof loadOpening>>>;

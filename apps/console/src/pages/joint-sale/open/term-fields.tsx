@@ -1,0 +1,102 @@
+// The fields of a new sale's goods and terms. Terms without a field have the API's defaults, or those of a copied sale.
+import { range } from 'es-toolkit';
+import { FieldGroup, Hidden, Input } from '../../../components';
+import { quantitySteps } from '../../../parts/joint-actions/item-fields';
+import { useVisit } from '../../../visit';
+import type { Opening } from './query';
+
+/** The form has room for three grades, or for all those of a copied sale. */
+export const listGradeIndexes = ({ earlier }: Opening): number[] =>
+  range(Math.max(3, earlier?.terms.grades.length ?? 0));
+
+export function GoodsFields({ earlier, clusters }: Opening) {
+  const { t } = useVisit();
+  return (
+    <>
+      {clusters.length > 1 && (
+        <Input name="clusterId" label={t('purchase.open.cluster')} options={clusters} value={earlier?.cluster?.id} />
+      )}
+      <Input name="item.name" label={t('purchase.open.item')} value={earlier?.item.name} />
+      <div class="pair">
+        <Input
+          name="terms.target"
+          unitFrom="item.unit"
+          label={t('sale.open.target')}
+          value={earlier?.terms.target}
+          expected={null}
+        />
+        <Input name="item.unit" label={t('purchase.open.unit')} value={earlier?.item.unit} />
+      </div>
+    </>
+  );
+}
+
+export function GradeName({ earlier, index }: Opening & { readonly index: number }) {
+  const { t } = useVisit();
+  return (
+    <Input
+      name={`terms.grades.${index}`}
+      label={`${t('sale.fields.grade')} ${index + 1}`}
+      required={index === 0}
+      value={earlier?.terms.grades[index] ?? (index === 0 ? t('sale.open.usualGrade') : '')}
+    />
+  );
+}
+
+interface Defaults {
+  readonly unitDecimals: number;
+  readonly priceAlone: string;
+}
+
+export function FurtherTerms({ earlier, usual }: Opening & { readonly usual: Defaults }) {
+  const { t, format } = useVisit();
+  const { item, terms } = earlier ?? {};
+  const decimals = item?.unitDecimals ?? usual.unitDecimals;
+  const steps = {
+    ...quantitySteps(format),
+    [decimals]: format.number(`${10 ** -decimals}`, { maximumFractionDigits: 6 }),
+  };
+  return (
+    <>
+      <Input name="item.unitDecimals" label={t('purchase.open.quantityStep')} options={steps} value={`${decimals}`} />
+      {item?.specification && <Input name="item.specification" type="textarea" value={item.specification} />}
+      <Input
+        name="terms.advance"
+        label={t('sale.open.advance')}
+        hint={t('sale.open.advanceHint')}
+        value={terms?.advance}
+      />
+      <Input
+        name="terms.priceAlone"
+        label={t('sale.open.priceAlone')}
+        hint={t('sale.open.priceAloneHint')}
+        value={terms?.priceAlone ?? usual.priceAlone}
+      />
+      <Hidden
+        values={{
+          'terms.advancesFrom': terms?.advancesFrom,
+          'terms.overpaid': terms?.overpaid,
+          'terms.rejectsBorneBy': terms?.rejectsBorneBy,
+          'terms.countedWeight': terms?.countedWeight,
+        }}
+      />
+    </>
+  );
+}
+
+/** The form of a sale whose buyer is chosen later. */
+export function FieldsBeforeOffers(opening: Opening) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Input name="title" label={t('common.name')} value={opening.earlier?.item.name} />
+      <GoodsFields {...opening} />
+      <FieldGroup label={t('sale.open.grades')}>
+        {listGradeIndexes(opening).map((index) => (
+          <GradeName {...opening} index={index} />
+        ))}
+      </FieldGroup>
+      <FurtherTerms {...opening} usual={{ unitDecimals: 0, priceAlone: t('sale.open.usualPriceAlone') }} />
+    </>
+  );
+}
