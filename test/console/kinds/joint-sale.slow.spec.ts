@@ -25,7 +25,7 @@ test('A joint sale goes from its opening to the members’ payout, using only th
 
   await step('is opened, and every member is asked to promise', async () => {
     const { coordinator } = staff;
-    await coordinator.goto(`${server.url}/village/sales/new`);
+    await coordinator.goto(`${server.url}/village/sales/new?way=offers`);
     await send(coordinator, 'Create sale', {
       Name: 'Cocoa',
       'Unit, such as': 'kg',

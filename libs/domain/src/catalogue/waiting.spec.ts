@@ -156,6 +156,7 @@ describe('A second proposal', () => {
       RecordJointAction: [],
       RecordOffer: ['corrects'],
       RecordPastUse: ['corrects'],
+      RecordSaleDeliveries: [],
       RetireAsset: [],
       RevokeRole: ['personId', 'role'],
       SetTariff: ['corrects'],

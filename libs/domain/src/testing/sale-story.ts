@@ -13,10 +13,28 @@ import { coordinator, idIn, testAssociation, type Answer, type World } from './w
 export interface SaleSetting extends AssociationSetting {
   readonly terms?: Partial<SaleTerms>;
   readonly book?: string;
+  /** Opens it with the exporter as its known buyer. These fields differ from the usual ones. */
+  readonly knownBuyer?: object;
 }
 
 /** The buyer in most tests. */
 export const exporter = supplierId;
+
+const pricedAt = (ordinary: string, fermented: string) => [
+  { grade: 'ordinary', unitPrice: price(ordinary) },
+  { grade: 'fermented', unitPrice: price(fermented) },
+];
+
+const usualBuyer = (now: Instant) => ({
+  buyerId: exporter,
+  prices: pricedAt('2.6', '3.2'),
+  evidence: { uri: 'file:offer.pdf', sha256: 'f'.repeat(64) },
+  gatePrices: pricedAt('1.6', '2'),
+  comparedAt: now,
+  comparisonEvidence: paper,
+  promisesDueAt: later(now, days(5)),
+  deliveryDueAt: later(now, days(30)),
+});
 
 /**
  * Members sell cocoa together. A kilogram of ordinary beans brings 2.60, for which traders at the gate pay 1.60. `does`
@@ -25,7 +43,7 @@ export const exporter = supplierId;
 export class SaleStory extends Story<'saleId'> {
   readonly id: string;
 
-  constructor({ terms, book, ...setting }: SaleSetting = {}, world?: World) {
+  constructor({ terms, book, knownBuyer, ...setting }: SaleSetting = {}, world?: World) {
     super(setting, world);
     const usual: SaleTerms = {
       target: kg(20_000),
@@ -38,7 +56,14 @@ export class SaleStory extends Story<'saleId'> {
     };
     const item = { name: 'Cocoa beans', unit: 'kg', unitDecimals: 3 };
     const opening = { clusterId: oilCluster, title: 'Cocoa of the harvest', item, terms: { ...usual, ...terms } };
-    this.id = idIn(this.does(sales.OpenJointSale, { ...opening, ...(book !== undefined && { book }) }), 'saleId');
+    this.id = idIn(
+      this.does(sales.OpenJointSale, {
+        ...opening,
+        ...(knownBuyer && { knownBuyer: { ...usualBuyer(this.world.now), ...knownBuyer } }),
+        ...(book !== undefined && { book }),
+      }),
+      'saleId',
+    );
   }
 
   /** This id is added to every command of the story. */
@@ -78,10 +103,7 @@ export class SaleStory extends Story<'saleId'> {
 
   /** Notes the price that traders pay for each grade, now or on another day. */
   gate(ordinary = '1.6', fermented = '2', notedAt = this.world.now): this {
-    const prices = [
-      { grade: 'ordinary', unitPrice: price(ordinary) },
-      { grade: 'fermented', unitPrice: price(fermented) },
-    ];
+    const prices = pricedAt(ordinary, fermented);
     this.does(sales.NoteGatePrices, { prices, notedAt, evidence: paper }, verifier);
     return this;
   }
@@ -90,10 +112,7 @@ export class SaleStory extends Story<'saleId'> {
   offers(ordinary = '2.6', fermented = '3.2', more: object = {}): Answer {
     const offer = {
       buyerId: exporter,
-      prices: [
-        { grade: 'ordinary', unitPrice: price(ordinary) },
-        { grade: 'fermented', unitPrice: price(fermented) },
-      ],
+      prices: pricedAt(ordinary, fermented),
       deliveryDueAt: later(this.world.now, days(30)),
       expiresAt: later(this.world.now, days(10)),
       evidence: paper,

@@ -13,6 +13,12 @@ export const selling: Area = {
   NoteGatePrices: by('NoteGatePrices.wrongNotedAt'),
   ProposeSaleContract: sentAgain('CancelJointSale'),
   RecordSaleDelivery: by('RecordSaleDelivery.corrects'),
+  RecordSaleDeliveries: by(
+    'RecordSaleDelivery.corrects',
+    'RecordSaleCost.corrects',
+    'SendSaleLot.lotId',
+    'MoveSaleDate',
+  ),
   ExcuseSalePromise: by('ExcuseSalePromise.isExcused'),
   CloseSaleDeliveries: by('MoveSaleDate'),
   SendSaleLot: by('SendSaleLot.lotId'),

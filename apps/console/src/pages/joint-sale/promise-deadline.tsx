@@ -1,7 +1,7 @@
-import { addressWithForm, LinkButton, Notice, Row } from '../../components';
+import { LinkButton, Notice, Row } from '../../components';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextStepCard } from '../../parts/tasks/next-steps';
-import { useMemberVisit } from '../../visit';
+import { useMemberVisit, withParameter } from '../../visit';
 import type { OfSale } from './staff.query';
 
 /** Tells officers what follows the deadline for promises, or what to do if it has passed without any. */
@@ -16,7 +16,7 @@ export function PromiseDeadline({ sale }: OfSale) {
   return (
     <NextStepCard title={t('step.correctSaleTerms.title')} note={t('step.correctSaleTerms.help')}>
       <Row>
-        <LinkButton href={addressWithForm(visit, { form: 'correctSaleTerms' })} look="primary">
+        <LinkButton href={withParameter(visit, 'form', 'correctSaleTerms')} look="primary">
           {t('mend.moveDate')}
         </LinkButton>
       </Row>

@@ -79,6 +79,7 @@ export const askAboutBudgetLines = askAboutRows(/^lines\.\d+\.alone$/, 'amount')
 export const askAboutKnownBuyer: Ask = (form, visit) => {
   const readGrade = (field: string): Prices => ({
     name: readText(form, 'item.name'),
+    isSale: true,
     alone: [readPrice(form, visit, field)],
     together: [readPrice(form, visit, field.replace('gatePrices', 'prices'))],
   });
