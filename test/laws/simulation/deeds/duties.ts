@@ -116,7 +116,10 @@ function judgePromises(sale: Sale, now: Instant): Commitment[] {
     const isReleased = excused.has(member) || ['WITHDRAWN', 'MUST_AGREE'].includes(dateStandings?.get(member) ?? '');
     const promised = sumBindingPromises(sale, member);
     const delivered = sumQuantities(timelyDeliveries.filter(({ enterpriseId }) => enterpriseId === member));
-    return isReleased || promised === 0 ? [] : { actionId, member, at, isKept: delivered >= promised };
+    // With weighing sheets, goods are missing only if the last sheet says so.
+    const brought = sumQuantities([...deliveries.values()].filter(({ enterpriseId }) => enterpriseId === member));
+    const isUntyped = (sale.knownBuyer ?? sale.weighedIds) && !sale.weighedIds?.has(member) && brought < promised;
+    return isReleased || isUntyped || promised === 0 ? [] : { actionId, member, at, isKept: delivered >= promised };
   });
 }
 

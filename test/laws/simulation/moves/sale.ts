@@ -5,18 +5,20 @@ import type { EnterpriseId } from '@jointly/kernel';
 import { buyerId, members } from '../founding';
 import { created, type Play } from '../play';
 import { leave } from './association';
-import { anyBook, ending, reason, type Course, type Detours } from './course';
+import { advance, anyBook, ending, reason, type Course, type Detours, type Moves } from './course';
 import { settleAction } from './payments';
 import { movePromise } from './sale-moving';
 import { correctGatePrice } from './prices-alone';
 import { payShort } from './sale-paid-short';
 import { saleOf } from './sale-state';
+import { approveAtDeadline, knownBuyerAt, weighOnSheet } from './sale-known-buyer';
+import { receipt } from './record-statements';
 
 const grade = 'ordinary';
 const sellers = members.slice(0, 3);
 const pricedAt = (amount: string) => ({ prices: [{ grade, unitPrice: price(amount) }], evidence: paper });
 
-function open(play: Play): string {
+export function openSale(play: Play, knownBuyer?: ReturnType<typeof knownBuyerAt>): string {
   const terms: domain.SaleTerms = {
     target: kg(200),
     grades: [grade],
@@ -29,7 +31,7 @@ function open(play: Play): string {
   };
   const item = { name: 'Cocoa', unit: 'kg', unitDecimals: 3 };
   return created(
-    play.officer(domain.OpenJointSale, { clusterId: oilCluster, title: 'Cocoa', item, terms, ...anyBook(play) }),
+    play.officer(domain.OpenJointSale, { clusterId: oilCluster, title: 'Cocoa', item, terms, ...(knownBuyer && { knownBuyer }), ...anyBook(play) }),
     'saleId',
   );
 }
@@ -43,6 +45,7 @@ const noteGatePrice = (play: Play, saleId: string) =>
   play.officer(domain.NoteGatePrices, { saleId, ...pricedAt(play.dice.pick(['1.6', '2.9'])), notedAt: play.now });
 
 function contract(play: Play, saleId: string): void {
+  if (saleOf(play, saleId).knownBuyer) return approveAtDeadline(play, saleId);
   noteGatePrice(play, saleId);
   const times = { deliveryDueAt: play.inDays(60), expiresAt: play.inDays(30) };
   play.officer(domain.RecordSaleOffer, { saleId, buyerId, ...pricedAt('2.6'), ...times });
@@ -55,6 +58,7 @@ function weigh(play: Play, saleId: string, enterpriseId: EnterpriseId, correctio
 }
 
 function deliver(play: Play, saleId: string): void {
+ if (saleOf(play, saleId).knownBuyer) return weighOnSheet(play, saleId);
   for (const enterpriseId of play.dice.most(sellers)) {
     weigh(play, saleId, enterpriseId);
     play.wait(play.dice.pick([0, 2]));
@@ -161,8 +165,7 @@ const afterDelivery: Detours = {
   'the share of all advances is corrected': (play, saleId) => {
     const { target, priceAlone } = saleOf(play, saleId).terms;
     const kept = { target, priceAlone, unitDecimals: 3, grades: [{ name: grade, formerName: grade }] };
-    const advance = play.dice.pick(['0.5', '0.8']);
-    play.officer(domain.CorrectSaleTerms, { saleId, ...kept, advance, correctsAdvances: true });
+    play.officer(domain.CorrectSaleTerms, { saleId, ...kept, advance: play.dice.pick(['0.5', '0.8']), correctsAdvances: true });
   },
 };
 
@@ -191,7 +194,7 @@ const afterSharing: Detours = {
 
 export const sale: Course = {
   kind: 'jointSale',
-  open,
+  open: openSale,
   stages: [
     [promise, { 'a member leaves the association': leave }],
     [contract, afterContract],
@@ -199,4 +202,22 @@ export const sale: Course = {
     [send, { 'the buyer pays too little': payShort, 'the contract’s price is corrected': correctPrice }],
     [share, afterSharing],
   ],
+};
+
+const startWithKnownBuyer = (play: Play, stages?: number) => advance(play, sale, openSale(play, knownBuyerAt(play)), stages);
+
+/** The other moves go on with a sale that these leave unfinished. */
+export const knownBuyerMoves: Moves = {
+  'the buyer is known': (play) => startWithKnownBuyer(play, play.dice.pick([2, 1, 3])),
+  'a known buyer gets a second sheet': (play) => weighOnSheet(play, startWithKnownBuyer(play)),
+  'a sale to a known buyer is corrected': (play) => {
+    const saleId = startWithKnownBuyer(play);
+    play.dice.pick([noteGatePrice, ...Object.values(afterSharing)])(play, saleId);
+  },
+  'the prices of a sale to a known buyer are rejected': (play) => {
+    const saleId = startWithKnownBuyer(play, 2);
+    play.send(domain.NoteGatePrices, { saleId, ...pricedAt('0.5'), notedAt: play.now, evidence: receipt }, [verifier]);
+    play.officer(domain.RejectSalePrices, { saleId, checkId: play.anyId(saleId, 'checkId'), reason });
+    if (!play.dice.oneIn(2)) play.officer(domain.NoteGatePrices, { saleId, ...pricedAt('1.5'), notedAt: play.now, evidence: receipt });
+  },
 };

@@ -18,12 +18,14 @@ import { anyCase, carrierId, type Case, type Way } from './cases';
 import { longWay } from './long-way';
 import { shortMachine } from './short-machine';
 import { shortPurchase } from './short-purchase';
+import { shortSale } from './short-sale';
 
 /** Each of these is compared with the long way, for the kinds that it has. */
 const otherWays: Readonly<Record<string, Partial<Way>>> = {
   'with a machine that is set up at once': shortMachine,
   'as a billed record': asRecord,
   'at a known price': shortPurchase,
+  'as a sale to a known buyer': shortSale,
 };
 
 export const anyWay: Law = {

@@ -111,6 +111,12 @@ function checkSale(pocket: MemberPocket, whole: Pocket): void {
   if (!share?.isFinal || isLotUnpaid) return requireSame(`The gain of ${name}`, shown, { alone: 0, received: 0 });
   const isClosed =
     /^(PAID|CLOSED)/.test(domain.salePhase(sale)) && domain.creditedTo(sale, member).inAll.minor === share.due.minor;
+  if (domain.judgeGainProof(sale) !== 'PROVEN') {
+    requireSame(`The hard gain of ${name}`, shown, { alone: 0, received: 0 });
+    const gain = -sumPayable(debts) - readChanges(pocket).lost - share.alone.minor;
+    if (isClosed && share.alone.minor > 0) requireNear(`The soft gain of ${name}`, sumAmount(lines, 'softSaved'), gain);
+    return;
+  }
   if (shown.alone === 0 && (!isClosed || share.alone.minor === 0)) return;
   // An overpayment that is written off is lost, as goods are whose bill is written off.
   const { lost } = readChanges(pocket);
