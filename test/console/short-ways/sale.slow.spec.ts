@@ -26,30 +26,27 @@ describeInBrowser('Six members sell cocoa to a known buyer', () => {
     const pages = await signIn(server, village, [by.coordinator, by.treasurer, members[5]!.by, members[6]!.by]);
     effort = new Effort();
     fileCount = 0;
-    const watch = async (name: string, index: number) => effort.watch(name, await openPhoneLike(pages[index] as HttpPage));
+    const watch = async (name: string, index: number) =>
+      effort.watch(name, await openPhoneLike(pages[index] as HttpPage));
     phones = {
       coordinator: await watch('coordinator', 0),
       treasurer: await watch('treasurer', 1),
       members: await watch('members', 2),
       delegate: await watch('delegate', 3),
     };
-    for (const p of Object.values(phones)) p.setDefaultTimeout(15000); // SHOT
   });
   afterEach(() => server.discard());
 
   const newFile = () => ({ ...paper, buffer: Buffer.from(`%PDF-1.7 paper ${++fileCount}`) });
   const readSaleId = () => /sale_\w+/.exec(address)![0];
-  let shot = 0; // SHOT
 
   async function visit(person: keyof typeof phones): Promise<Phone> {
     await caughtUp(server);
     await phones[person].goto(address);
-    require('fs').appendFileSync('/tmp/sale_shots/text', `\n#### ${person}\n${await phones[person].locator('main').innerText()}`); // SHOT
     return phones[person];
   }
 
   async function submit(phone: Phone, button: string): Promise<void> {
-    shot++; for (const width of [1280, 360]) { await phone.setViewportSize({ width, height: 700 }); await phone.screenshot({ path: `/tmp/sale_shots/${shot}-${width}.png`, fullPage: true }); } // SHOT
     await phone.getByRole('button', { name: button, exact: true }).click();
     await phone.locator('#done, #why').waitFor();
     expect(await phone.locator('#why').allInnerTexts()).toEqual([]);
@@ -58,7 +55,8 @@ describeInBrowser('Six members sell cocoa to a known buyer', () => {
   async function loadOutcome() {
     await caughtUp(server);
     const fields = 'phase results { membersSaved { amount } softSaved { amount } }';
-    const { phase, results } = (await village.by.treasurer.ask(`{ jointSale(id: "${readSaleId()}") { ${fields} } }`)).jointSale;
+    const { phase, results } = (await village.by.treasurer.ask(`{ jointSale(id: "${readSaleId()}") { ${fields} } }`))
+      .jointSale;
     return { phase, hard: results.membersSaved.amount, soft: results.softSaved.amount };
   }
 
@@ -71,7 +69,6 @@ describeInBrowser('Six members sell cocoa to a known buyer', () => {
     await coordinator.getByLabel('Paper with the traders’').setInputFiles(newFile());
     await submit(coordinator, 'Create sale');
     address = coordinator.url().replace(/[?#].*/, '');
-    await visit('coordinator'); // SHOT
   }
 
   async function promise(): Promise<void> {
@@ -115,11 +112,11 @@ describeInBrowser('Six members sell cocoa to a known buyer', () => {
 
   it('in two more forms if both officers sell, and the gain is soft until a delegate checks the prices', async () => {
     for (const [index, officer] of (['coordinator', 'treasurer'] as const).entries()) {
-      const { enterpriseId, by } = village.members[index]!;
+      const { enterpriseId } = village.members[index]!;
       const personId = (await village.by[officer].ask('{ me { person { id } } }')).me.person.id;
       const mandate = { enterpriseId, personId, scopes: ['COMMIT'], evidence };
       const appointed = await village.by.coordinator.does('appointDelegate', mandate, proposals);
-      await by.does('decide', verdict(appointed, 'FOR', undefined, { subject: `${officer}@village` }));
+      await village.by.treasurer.does('decide', verdict(appointed));
     }
     await sell();
     await approvePayments(await visit('delegate'));

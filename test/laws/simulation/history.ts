@@ -17,10 +17,13 @@ import { afterInvoice } from './moves/purchase-settling';
 import { record } from './moves/record';
 import { round } from './moves/round';
 import { afterBilling } from './moves/round-settling';
-import { sale } from './moves/sale';
+import { knownBuyerMoves, sale } from './moves/sale';
 import { Play, type Manner } from './play';
 
-const movesByKind = mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf);
+const movesByKind = {
+  ...mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf),
+  sale: { ...movesOf(sale), ...knownBuyerMoves },
+};
 const nameBusinessSubject = (kind: string): string => `${kind} of a consortium`;
 /** The "business" of a consortium is the joint actions that it runs in its own book. */
 const businessMoves = mapKeys(mapValues(omit(movesByKind, ['consortium']), inConsortium), (_moves, kind) =>

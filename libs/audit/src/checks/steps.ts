@@ -33,7 +33,8 @@ const checkStepPairs = (
     }
     for (const [firstType, , idField] of steps) {
       // A lot from a weighing sheet names its sender, since the event's actor has only confirmed the sheet.
-      if (type === firstType) firstActors.set(stepKey(firstType, idField), (data['sentBy'] as string | undefined) ?? actor);
+      if (type === firstType)
+        firstActors.set(stepKey(firstType, idField), (data['sentBy'] as string | undefined) ?? actor);
     }
     return faults;
   };

@@ -38,7 +38,9 @@ export function confirmWithResult(play: Play, saleId: string, sheet: object, acc
   play.interception = { type: 'RecordSaleDeliveries', instead: (data, send) => send(data, 'without approval') };
   const input = { saleId, deliveries: [], weighedAt: play.now, evidence: paper, ...sheet };
   if (play.officer(domain.RecordSaleDeliveries, input).refusal) return;
-  approveLatest(play, saleId, 'CHANGE', { buyerResult: { lots: [{ grade, accepted: kg(accepted) }], evidence: receipt } });
+  approveLatest(play, saleId, 'CHANGE', {
+    buyerResult: { lots: [{ grade, accepted: kg(accepted) }], evidence: receipt },
+  });
 }
 
 /** Some members bring nothing, some have no row, and some have made no promise. The sheet may be typed late. */
@@ -51,6 +53,7 @@ export function weighOnSheet(play: Play, saleId: string): void {
   const sheet = { weighedAt, deliveries, costs, isLast: !play.dice.oneIn(4) };
   const weight = sumBy(deliveries, ({ quantity }) => Number(quantity.value));
   if (play.dice.oneIn(4) && saleOf(play, saleId).knownBuyer) play.wait(61);
-  if (weight === 0 || play.dice.oneIn(3)) play.officer(domain.RecordSaleDeliveries, { saleId, ...sheet, evidence: paper });
+  if (weight === 0 || play.dice.oneIn(3))
+    play.officer(domain.RecordSaleDeliveries, { saleId, ...sheet, evidence: paper });
   else confirmWithResult(play, saleId, sheet, weight * play.dice.pick([1, 0.75]));
 }

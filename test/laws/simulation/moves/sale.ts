@@ -31,7 +31,14 @@ export function openSale(play: Play, knownBuyer?: ReturnType<typeof knownBuyerAt
   };
   const item = { name: 'Cocoa', unit: 'kg', unitDecimals: 3 };
   return created(
-    play.officer(domain.OpenJointSale, { clusterId: oilCluster, title: 'Cocoa', item, terms, ...(knownBuyer && { knownBuyer }), ...anyBook(play) }),
+    play.officer(domain.OpenJointSale, {
+      clusterId: oilCluster,
+      title: 'Cocoa',
+      item,
+      terms,
+      ...(knownBuyer && { knownBuyer }),
+      ...anyBook(play),
+    }),
     'saleId',
   );
 }
@@ -58,7 +65,7 @@ function weigh(play: Play, saleId: string, enterpriseId: EnterpriseId, correctio
 }
 
 function deliver(play: Play, saleId: string): void {
- if (saleOf(play, saleId).knownBuyer) return weighOnSheet(play, saleId);
+  if (saleOf(play, saleId).knownBuyer) return weighOnSheet(play, saleId);
   for (const enterpriseId of play.dice.most(sellers)) {
     weigh(play, saleId, enterpriseId);
     play.wait(play.dice.pick([0, 2]));
@@ -165,7 +172,12 @@ const afterDelivery: Detours = {
   'the share of all advances is corrected': (play, saleId) => {
     const { target, priceAlone } = saleOf(play, saleId).terms;
     const kept = { target, priceAlone, unitDecimals: 3, grades: [{ name: grade, formerName: grade }] };
-    play.officer(domain.CorrectSaleTerms, { saleId, ...kept, advance: play.dice.pick(['0.5', '0.8']), correctsAdvances: true });
+    play.officer(domain.CorrectSaleTerms, {
+      saleId,
+      ...kept,
+      advance: play.dice.pick(['0.5', '0.8']),
+      correctsAdvances: true,
+    });
   },
 };
 
@@ -204,7 +216,8 @@ export const sale: Course = {
   ],
 };
 
-const startWithKnownBuyer = (play: Play, stages?: number) => advance(play, sale, openSale(play, knownBuyerAt(play)), stages);
+const startWithKnownBuyer = (play: Play, stages?: number) =>
+  advance(play, sale, openSale(play, knownBuyerAt(play)), stages);
 
 /** The other moves go on with a sale that these leave unfinished. */
 export const knownBuyerMoves: Moves = {
@@ -218,6 +231,7 @@ export const knownBuyerMoves: Moves = {
     const saleId = startWithKnownBuyer(play, 2);
     play.send(domain.NoteGatePrices, { saleId, ...pricedAt('0.5'), notedAt: play.now, evidence: receipt }, [verifier]);
     play.officer(domain.RejectSalePrices, { saleId, checkId: play.anyId(saleId, 'checkId'), reason });
-    if (!play.dice.oneIn(2)) play.officer(domain.NoteGatePrices, { saleId, ...pricedAt('1.5'), notedAt: play.now, evidence: receipt });
+    if (!play.dice.oneIn(2))
+      play.officer(domain.NoteGatePrices, { saleId, ...pricedAt('1.5'), notedAt: play.now, evidence: receipt });
   },
 };

@@ -26,7 +26,9 @@ export async function listDueSteps(action: Listed, models: ReadModels): Promise<
 export async function keepOwnSteps(steps: readonly string[], id: string, viewer: Viewer, models: ReadModels) {
   const viewerInAction = await withOfficeIn(viewer, id);
   // An inspector may dispatch a sale's lot, but can't see the members' deliveries for it, and so gets no such task.
-  const relevantSteps = steps.filter((step) => !['sendSaleLot', 'recordSaleDeliveries'].includes(step) || viewerInAction.seesMembers);
+  const relevantSteps = steps.filter(
+    (step) => !['sendSaleLot', 'recordSaleDeliveries'].includes(step) || viewerInAction.seesMembers,
+  );
   // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
   const actions = await flatMapAsync(kindOf(id).targets, (target) =>
     actionsOn(target, { [target.id]: id }, viewerInAction, models, steps),

@@ -24,7 +24,8 @@ export const saleKind: Kind = {
   stages: saleStages,
   dueAt: ({ phase, contract, promisesDueAt }: JointSaleDocument) => {
     if (phase === 'OPEN') return promisesDueAt;
-    return saleStages[phase] === 'RUNNING' ? orThrow(contract, 'the contract of a running sale').deliveryDueAt : null;},
+    return saleStages[phase] === 'RUNNING' ? orThrow(contract, 'the contract of a running sale').deliveryDueAt : null;
+  },
   steps: async (id, models) => listSaleSteps(await loadSale(id, models), models.clock.now()),
   tasks: [findSaleTasks],
 };

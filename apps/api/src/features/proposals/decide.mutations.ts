@@ -49,7 +49,7 @@ const decision = named(
       login,
       'For a role or a mandate: the holder’s login, as they gave it to you in person. This prevents somebody else from signing in in their place.',
     ),
- ...buyerResultField,
+    ...buyerResultField,
   }),
 );
 
@@ -106,7 +106,12 @@ async function decideOnOne(
   const type = await findCommand(context, proposal, verdict);
   const recordedReason = chooseReason(verdict, type, reason);
   const reasonField = recordedReason === undefined ? undefined : { reason: recordedReason };
-  const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(context, login), ...reasonField, ...ifSet({ buyerResult }) });
+  const input = fieldsAcceptedBy(type, {
+    ...proposal.data,
+    identity: hashLogin(context, login),
+    ...reasonField,
+    ...ifSet({ buyerResult }),
+  });
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;
   const confirmsPerson = personId && (type === ConfirmRole.type || type === ConfirmMandate.type);

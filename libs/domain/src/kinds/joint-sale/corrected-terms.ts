@@ -13,7 +13,7 @@ export const sharingTerms = ['advancesFrom', 'overpaid', 'rejectsBorneBy', 'coun
 export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale {
   const { target, unitDecimals, grades, priceAlone, advance, promisesDueAt } = corrected;
   const movesPromises = promisesDueAt !== undefined && promisesDueAt !== sale.knownBuyer?.promisesDueAt;
- const movedSale = movesPromises ? withKnownBuyer(sale, { promisesDueAt, havePromisesEnded: false }) : sale;
+  const movedSale = movesPromises ? withKnownBuyer(sale, { promisesDueAt, havePromisesEnded: false }) : sale;
   const sharing = pick(corrected, sharingTerms);
   const names = grades.map(({ name }) => name);
   return {
@@ -26,7 +26,8 @@ export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale 
 
 /** Whether any term but the target changes. The target only measures progress, so no member relies on it. */
 export const changesWhatMembersRelyOn = (before: Sale, after: Sale): boolean =>
-  !isEqual(omit(before.terms, ['target']), omit(after.terms, ['target'])) || before.knownBuyer?.promisesDueAt !== after.knownBuyer?.promisesDueAt;
+  !isEqual(omit(before.terms, ['target']), omit(after.terms, ['target'])) ||
+  before.knownBuyer?.promisesDueAt !== after.knownBuyer?.promisesDueAt;
 
 /** Renames the grades wherever the sale names them. The prices of a grade that was removed are dropped. */
 function withRenamedGrades(sale: Sale, grades: CorrectedTerms['grades']): Sale {

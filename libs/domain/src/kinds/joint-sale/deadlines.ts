@@ -21,7 +21,9 @@ const promisesDeadline = 'promises';
 
 /** A proposed contract would shut out the promises that wait for confirmation, so the deadline waits for them. */
 const promiseDeadlines = ({ knownBuyer, words }: Sale): Deadline[] =>
-  knownBuyer && !knownBuyer.havePromisesEnded && words.isEmpty() ? [{ name: promisesDeadline, due: knownBuyer.promisesDueAt }] : [];
+  knownBuyer && !knownBuyer.havePromisesEnded && words.isEmpty()
+    ? [{ name: promisesDeadline, due: knownBuyer.promisesDueAt }]
+    : [];
 
 /** Proposes the known buyer's offer. Without promises, or with several offers, a coordinator has to decide. */
 function proposeContract(sale: Sale): JointSaleEvent[] {
@@ -37,8 +39,8 @@ function proposeContract(sale: Sale): JointSaleEvent[] {
 
 export function passSaleDeadline(state: JointSaleState, { name }: Deadline): readonly JointSaleEvent[] {
   const sale = requireExisting(state);
- const { saleId, promises, terms, openedIn } = sale;
- if (name === promisesDeadline) return [{ type: 'SalePromisesEnded', data: { saleId } }, ...proposeContract(sale)];
+  const { saleId, promises, terms, openedIn } = sale;
+  if (name === promisesDeadline) return [{ type: 'SalePromisesEnded', data: { saleId } }, ...proposeContract(sale)];
   // No member knows the event id `openedIn`. It shifts the steps a little, so that they reveal no exact quantity.
   return name === progressDeadline
     ? [progressPublished(sumGradedQuantities([...promises.values()].flat()), terms.target, openedIn)]

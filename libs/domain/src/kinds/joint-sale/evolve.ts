@@ -21,9 +21,16 @@ import { withItemStatus, withOpenItem } from './open-items';
 
 const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   JointSaleOpened: {
-    creates: ({ data: { promisesDueAt, hasSeveralLots = false, ...data }, occurredAt, eventId, metadata: { actor } }) => ({
+    creates: ({
+      data: { promisesDueAt, hasSeveralLots = false, ...data },
+      occurredAt,
+      eventId,
+      metadata: { actor },
+    }) => ({
       ...data,
- ...(promisesDueAt && { knownBuyer: { promisesDueAt, havePromisesEnded: false, hasSeveralLots, offerBy: actor, gatePricesBy: actor } }),
+      ...(promisesDueAt && {
+        knownBuyer: { promisesDueAt, havePromisesEnded: false, hasSeveralLots, offerBy: actor, gatePricesBy: actor },
+      }),
       status: 'UNDERWAY',
       openedAt: occurredAt,
       openedIn: eventId,
@@ -65,7 +72,10 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SaleOfferRecorded: (sale, { data: { evidence, ...offer }, metadata: { actor: offerBy } }) => {
     const { buyerId, prices } = offer;
     if (prices.length === 0) return { ...sale, offers: sale.offers.delete(buyerId) };
- return withKnownBuyer({ ...sale, offers: sale.offers.set(buyerId, offer) }, { offerBy, offerHash: evidence.sha256 });
+    return withKnownBuyer(
+      { ...sale, offers: sale.offers.set(buyerId, offer) },
+      { offerBy, offerHash: evidence.sha256 },
+    );
   },
   GatePricesNoted: (sale, { data, metadata }) => ({
     ...withGatePrices(sale, data, metadata.actor),
@@ -89,11 +99,14 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     ...sale,
     dateStandings: keepsPromise ? dateStandings.delete(enterpriseId) : dateStandings.set(enterpriseId, 'WITHDRAWN'),
   }),
-  SaleWeighingClosed: (sale, { data }) => ({ ...withoutSharedProceeds(sale), weighedIds: Set(data.enterpriseIds).union(sale.weighedIds ?? []) }),
+  SaleWeighingClosed: (sale, { data }) => ({
+    ...withoutSharedProceeds(sale),
+    weighedIds: Set(data.enterpriseIds).union(sale.weighedIds ?? []),
+  }),
   SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),
   SalePromiseExcused: (sale, { data }) => withExcuse(sale, data),
   SaleLotSent: (sale, { data, metadata }) => {
- const { lotId, reference, deliveries, sentBy = metadata.actor } = data;
+    const { lotId, reference, deliveries, sentBy = metadata.actor } = data;
     const [first] = deliveries;
     // An empty lot is dissolved.
     if (!first) return { ...withoutSharedProceeds(sale), lots: sale.lots.delete(lotId) };
@@ -127,7 +140,12 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const shared = { shareId, by, isFinal, isVerified: false };
     const seenCorrections = { replacedCosts: undefined, ...(isFinal && { gateCorrection: undefined }) };
     const sharedSale = { ...withPartPayments(sale, data.partPayments), shared, ...totals, ...seenCorrections };
-    return withOpenItem({ ...sharedSale, ...ifSet({ interestedIds: data.interestedIds }) }, shareId, ofBuyer, fromBuyer);
+    return withOpenItem(
+      { ...sharedSale, ...ifSet({ interestedIds: data.interestedIds }) },
+      shareId,
+      ofBuyer,
+      fromBuyer,
+    );
   },
   MemberProceedsShared: (sale, { data: share }) => {
     const { enterpriseId, creditId, amount, due } = share;
@@ -135,7 +153,11 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const credits = sale.credits.set(enterpriseId, { advances, inAll: due, share });
     return withOpenItem({ ...sale, credits }, creditId, ofMembers, amount);
   },
-  SaleGainVerified: (sale, { metadata }) => ({ ...sale, shared: { ...sale.shared, isVerified: true }, priceCheck: { approvedBy: metadata.actor } }),
+  SaleGainVerified: (sale, { metadata }) => ({
+    ...sale,
+    shared: { ...sale.shared, isVerified: true },
+    priceCheck: { approvedBy: metadata.actor },
+  }),
   SaleGainRejected: (sale, { metadata }) => {
     if (!sale.shared) return sale;
     const isWithdrawn = metadata.actor === sale.shared.by;
@@ -203,7 +225,7 @@ function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
     contract: { ...contract, deliveryDueAt },
     offers: offers.has(buyerId) ? updateOrThrow(offers, buyerId, { deliveryDueAt }) : offers,
     dateStandings: standingsAfterMove(sale, moved),
- weighedIds: undefined,
+    weighedIds: undefined,
     ended: false,
   };
 }

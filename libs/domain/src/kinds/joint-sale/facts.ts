@@ -13,13 +13,20 @@ import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable } from '../../framework/fact-table';
 import type { JointSaleEvent } from './events';
 import { isPaidAsBilled } from './phase';
+import { isReleased, participants, noPrices, sumGradedQuantities } from './rules';
 import {
-  isReleased,
-  participants,
-  noPrices,
-  sumGradedQuantities,
-} from './rules';
-import { estimatedGains, expectedGains, gainFact, gainFacts, pricesInForce, promisedGain, reclassifiedGains, saleFact, sharedGains, withdrawnGains, withdrawnOrRestoredGains } from './gain-facts';
+  estimatedGains,
+  expectedGains,
+  gainFact,
+  gainFacts,
+  pricesInForce,
+  promisedGain,
+  reclassifiedGains,
+  saleFact,
+  sharedGains,
+  withdrawnGains,
+  withdrawnOrRestoredGains,
+} from './gain-facts';
 import { latestShares, requireContract, type JointSaleState, type Sale } from './state';
 
 /**
@@ -32,7 +39,12 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   // The terms say which traders' prices gains are measured against. So this is fixed before any offer arrives. `HARD`
   // means that these prices do not depend on the offers, which is not so if the buyer is known.
   JointSaleOpened: (_before, { data }) => [
-    saleFact(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: data.promisesDueAt ? 'SOFT' : 'HARD' }),
+    saleFact(data, {
+      fact: 'baselineLocked',
+      baseline: data.saleId,
+      basis: gatePrice,
+      class: data.promisesDueAt ? 'SOFT' : 'HARD',
+    }),
   ],
   SalePromised: promiseFacts,
   SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
@@ -46,8 +58,8 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleContractProposed: estimatedGains,
   SaleContractRejected: estimatedGains,
   SaleContracted: (...change) => [...commitmentFacts(...change), ...reclassifiedGains(...change)],
- SalePricesChecked: reclassifiedGains,
- SaleGainRejected: reclassifiedGains,
+  SalePricesChecked: reclassifiedGains,
+  SaleGainRejected: reclassifiedGains,
   JointSaleCancelled: (before, event, sale) => [
     ...estimatedGains(before, event, sale),
     ...commitmentFacts(before, event, sale),
@@ -55,20 +67,32 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleDelivered: (_before, event, sale) => (sale.ended ? deliveryObligation(sale, event.data.enterpriseId, event) : []),
   SaleHandOverEnded: (_before, event, sale) =>
     [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
-  SaleWeighingClosed: (_before, event, sale) => sale.ended ? [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)) : [],
+  SaleWeighingClosed: (_before, event, sale) =>
+    sale.ended ? [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)) : [],
   SalePromiseExcused: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
   SaleDateMoved: (_before, event, sale) => [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
   SaleDateAnswered: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
   SaleCostRecorded: (_before, _event, sale) => expectedGains(sale),
-  GatePricesNoted: (before, event, sale) => [...(event.data.corrects ? expectedGains(sale) : []), ...reclassifiedGains(before, event, sale)],
-  SaleProceedsShared: (before, event, sale) => [...(event.data.isFinal ? tieFacts(requireExisting(before)) : []), ...reclassifiedGains(before, event, sale)],
+  GatePricesNoted: (before, event, sale) => [
+    ...(event.data.corrects ? expectedGains(sale) : []),
+    ...reclassifiedGains(before, event, sale),
+  ],
+  SaleProceedsShared: (before, event, sale) => [
+    ...(event.data.isFinal ? tieFacts(requireExisting(before)) : []),
+    ...reclassifiedGains(before, event, sale),
+  ],
   MemberProceedsShared: (_before, { data }, sale) => (data.isFinal ? sharedGains(sale, data) : []),
   SaleGainVerified: (before, event, sale) => [
     // If the buyer's payment was returned, `withdrawnOrRestoredGains` counts the gain once the buyer pays again.
-    ...(isPaidAsBilled(sale) ? latestShares(sale).map((share) => gainFact(sale, share, 'VERIFIED')) : []), ...reclassifiedGains(before, event, sale)],
+    ...(isPaidAsBilled(sale) ? latestShares(sale).map((share) => gainFact(sale, share, 'VERIFIED')) : []),
+    ...reclassifiedGains(before, event, sale),
+  ],
   SaleSettlementRecorded: withdrawnOrRestoredGains,
   ...withoutFacts(
-    'GatePricesStated','SalePromisesEnded','SalePriceCheckAsked','SalePricesRejected',
+    'GatePricesStated',
+    'SalePromisesEnded',
+    'SalePriceCheckAsked',
+    'SalePricesRejected',
     'SaleTermsCorrected',
     'ClusterCorrected',
     'TitleCorrected',

@@ -1,5 +1,13 @@
 // States what members gain over selling alone, at each stage of a sale.
-import { gatePrice, money, quantityFromDecimal, type EnterpriseId, type NewFact, type RecordedEvent, type SavingStage } from '@jointly/kernel';
+import {
+  gatePrice,
+  money,
+  quantityFromDecimal,
+  type EnterpriseId,
+  type NewFact,
+  type RecordedEvent,
+  type SavingStage,
+} from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { FactWithoutAction } from '../../framework/fact-table';
 import type { PriceList, SaleData } from './events';
@@ -18,7 +26,11 @@ export const saleFact = ({ saleId: id }: { readonly saleId: string }, fact: Fact
 type Gain = Readonly<Pick<SaleData<'MemberProceedsShared'>, 'saleId' | 'enterpriseId' | 'quantity' | 'alone' | 'due'>>;
 
 /** States a gain as a `saving` fact. In a sale, its fields `baselineCost` and `jointCost` hold income, not costs. */
-export const gainFact = (sale: Sale, { saleId, enterpriseId: enterprise, quantity, alone, due }: Gain, stage: SavingStage): NewFact => {
+export const gainFact = (
+  sale: Sale,
+  { saleId, enterpriseId: enterprise, quantity, alone, due }: Gain,
+  stage: SavingStage,
+): NewFact => {
   const baseline = { baseline: saleId, basis: gatePrice, class: isGainProven(sale) ? 'HARD' : 'SOFT' } as const;
   return saleFact(
     { saleId },
@@ -39,7 +51,9 @@ export function withdrawnOrRestoredGains(before: JointSaleState, _event: Recorde
 export function sharedGains(sale: Sale, share: Gain): NewFact[] {
   const nothing = money(0, sale.currency);
   const isReturned = sale.shared?.isFinal && !isPaidAsBilled(sale);
-  const gain = isReturned ? { ...share, quantity: { ...share.quantity, value: '0' }, alone: nothing, due: nothing } : share;
+  const gain = isReturned
+    ? { ...share, quantity: { ...share.quantity, value: '0' }, alone: nothing, due: nothing }
+    : share;
   const stages = isGainVerified(sale) ? (['REALISED', 'VERIFIED'] as const) : (['REALISED'] as const);
   return stages.map((stage) => gainFact(sale, gain, stage));
 }
@@ -85,7 +99,9 @@ export function estimatedGains(_before: JointSaleState, _event: RecordedEvent, s
 }
 
 export const withdrawnGains = (sale: Sale, enterprise: EnterpriseId): NewFact[] =>
-  (['ESTIMATED', 'CONTRACTED'] as const).map((stage) => gainFact(sale, promisedGain(sale, enterprise, noPrices), stage));
+  (['ESTIMATED', 'CONTRACTED'] as const).map((stage) =>
+    gainFact(sale, promisedGain(sale, enterprise, noPrices), stage),
+  );
 
 /**
  * States the gains by the proposed contract and by the approved contract again, after costs or gate prices changed.

@@ -72,11 +72,20 @@ export function isValidKnownBuyer(command: Opening, state: unknown, known: Assoc
 }
 
 /** The events that follow the opening: the traders' prices, and the offer, which holds until the goods are due. */
-export function statePrices(saleId: string, buyer: KnownBuyer, now: Instant, known: AssociationLookups): JointSaleEvent[] {
+export function statePrices(
+  saleId: string,
+  buyer: KnownBuyer,
+  now: Instant,
+  known: AssociationLookups,
+): JointSaleEvent[] {
   const { currency, timeZone } = requireExisting(known.association.state);
   const { buyerId, prices, exchange, deliveryDueAt, evidence } = buyer;
   const proofMark = !hasProofOfSaving({ ...buyer, happenedAt: now }, timeZone) && { lacksProof: true as const };
-  const stated = { prices: buyer.gatePrices, notedAt: buyer.comparedAt, ...ifSet({ evidence: buyer.comparisonEvidence }) };
+  const stated = {
+    prices: buyer.gatePrices,
+    notedAt: buyer.comparedAt,
+    ...ifSet({ evidence: buyer.comparisonEvidence }),
+  };
   const rate = exchange && prices[0]?.unitPrice.currency !== currency && { exchange };
   const offer = { buyerId, prices, ...rate, deliveryDueAt, expiresAt: deliveryDueAt, evidence };
   return [

@@ -16,4 +16,3 @@ export function withItemStatus(sale: Sale, itemId: string, purpose: string, sett
   if (!settled) openCount += 1;
   return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: sale.open.set(purpose, openCount) };
 }
-

@@ -25,8 +25,8 @@ export const isOpen = ({ open }: Sale, purpose: string): boolean => open.get(pur
 
 /** Whether members will deliver nothing more, and the buyer has judged everything. */
 function isJudged(sale: Sale): boolean {
- const { ended, deliveries, lots } = sale;
- if (awaitsWeights(sale)) return false;
+  const { ended, deliveries, lots } = sale;
+  if (awaitsWeights(sale)) return false;
   const sentDeliveryCount = sumBy([...lots.values()], (lot) => lot.deliveries.length);
   return ended && sentDeliveryCount === deliveries.size && lots.every(({ result }) => result !== undefined);
 }

@@ -29,12 +29,16 @@ function describeGain(sale: Sale) {
 }
 
 const listGatePrices = ({ gatePrices }: Sale) =>
-  gatePrices.flatMap(({ prices, notedAt }) => prices.map(({ grade, unitPrice }) => ({ grade, gatePrice: unitPrice, notedAt })));
+  gatePrices.flatMap(({ prices, notedAt }) =>
+    prices.map(({ grade, unitPrice }) => ({ grade, gatePrice: unitPrice, notedAt })),
+  );
 
 /** The approver of a known buyer's contract also judges the traders' prices, and whether enough is promised. */
 function describeKnownBuyer(proposed: SaleData<'SaleContractProposed'>, sale: Sale) {
   const { target } = sale.terms;
-  const promised = sumGradedQuantities([...sale.promises.keys()].flatMap((id) => findBindingPromises(sale, proposed, id)));
+  const promised = sumGradedQuantities(
+    [...sale.promises.keys()].flatMap((id) => findBindingPromises(sale, proposed, id)),
+  );
   return {
     gatePrices: listGatePrices(sale),
     promisedQuantity: quantityFromDecimal(promised, target.unit),
@@ -79,7 +83,7 @@ const findCorrectedAdvances = (terms: CorrectedTerms, sale: Sale) =>
 export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   opened: {
     SaleContractProposed: ({ saleId, contractId: id, estimatedValue: amount, proposedBy }) => ({
- ...ifSet({ proposedById: proposedBy }),
+      ...ifSet({ proposedById: proposedBy }),
       id,
       kind: 'AWARD',
       saleId,
@@ -90,14 +94,16 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     }),
     // There is one proposal for each sale, and a later one replaces it.
     SaleProceedsShared: ({ saleId, shareId, isFinal, needsNoVerifier }) =>
-      !isFinal || needsNoVerifier ? undefined : {
-        id: saleId,
-        kind: 'GAIN',
-        saleId,
-        approve: 'VerifySaleGain',
-        reject: 'RejectSaleGain',
-        data: { saleId, shareId },
-      },
+      !isFinal || needsNoVerifier
+        ? undefined
+        : {
+            id: saleId,
+            kind: 'GAIN',
+            saleId,
+            approve: 'VerifySaleGain',
+            reject: 'RejectSaleGain',
+            data: { saleId, shareId },
+          },
     SalePriceCheckAsked: ({ saleId, checkId, statedBy }) => ({
       id: priceCheckOf({ saleId }),
       kind: 'GAIN',
@@ -111,13 +117,19 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   changes: {
     SalePriceCheckAsked: {
       leftOut: ['statedBy'],
-      effects: (_, sale) => ({ ...pick(requireContract(sale), ['buyerId', 'prices', 'exchange']), gatePrices: listGatePrices(sale) }),
+      effects: (_, sale) => ({
+        ...pick(requireContract(sale), ['buyerId', 'prices', 'exchange']),
+        gatePrices: listGatePrices(sale),
+      }),
     },
     SaleContractProposed: {
       leftOut: ['corrects'],
       // A proposal that followed by itself has no reason in a person's words.
- adds: ({ proposedBy }) => (proposedBy ? { reason: undefined } : {}),
-      effects: (proposed, sale) => ({ ...describeRecalculatedTotals(proposed, sale, 'after'), ...(sale.knownBuyer && describeKnownBuyer(proposed, sale)) }),
+      adds: ({ proposedBy }) => (proposedBy ? { reason: undefined } : {}),
+      effects: (proposed, sale) => ({
+        ...describeRecalculatedTotals(proposed, sale, 'after'),
+        ...(sale.knownBuyer && describeKnownBuyer(proposed, sale)),
+      }),
       before: (proposed, sale) => ({
         buyerId: sale.contract?.buyerId,
         prices: sale.contract?.prices,
@@ -128,7 +140,10 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     // The sharing itself needs no approval. The verifier checks only the gain, so the sharing's fields are left out.
     SaleProceedsShared: {
       leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost', 'interestedIds'],
-      effects: (_, sale) => ({ ...describeGain(sale), ...(judgeGainProof(sale) !== 'PROVEN' && { gatePrices: listGatePrices(sale) }) }),
+      effects: (_, sale) => ({
+        ...describeGain(sale),
+        ...(judgeGainProof(sale) !== 'PROVEN' && { gatePrices: listGatePrices(sale) }),
+      }),
     },
   },
   changesOfPapers: {
@@ -179,14 +194,14 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   approved: {
     SaleContracted: 'contractId',
     SaleGainVerified: 'saleId',
- SalePricesChecked: priceCheckOf,
+    SalePricesChecked: priceCheckOf,
   },
   rejected: {
     SaleContractRejected: 'contractId',
     SaleGainRejected: 'saleId',
- SalePricesRejected: priceCheckOf,
+    SalePricesRejected: priceCheckOf,
   },
- lapsed: { GatePricesNoted: priceCheckOf },
+  lapsed: { GatePricesNoted: priceCheckOf },
   // The end of a sale also ends its open proposals.
   calledOff: {
     JointSaleCancelled: 'saleId',

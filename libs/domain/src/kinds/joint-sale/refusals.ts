@@ -26,8 +26,14 @@ export const saleRefusals = {
     'Some members have not delivered all that they promised. Wait for them or for the last day, or excuse them.',
     'WAIT',
   ],
-  PROMISES_END_TOO_LATE: ['Promises have to end before the last day for deliveries. Choose an earlier day.', 'promisesDueAt'],
-  SHEET_WAITS: ['Another person’s weighing sheet waits for confirmation. Approve or reject that sheet first.', 'ASK_SOMEBODY'],
+  PROMISES_END_TOO_LATE: [
+    'Promises have to end before the last day for deliveries. Choose an earlier day.',
+    'promisesDueAt',
+  ],
+  SHEET_WAITS: [
+    'Another person’s weighing sheet waits for confirmation. Approve or reject that sheet first.',
+    'ASK_SOMEBODY',
+  ],
   TWICE_ON_SHEET: ['This member has two rows for the same grade and day. Enter their sum in one row.', 'deliveries'],
   IN_A_LOT: ['A delivery is in another lot already. Remove it from that lot first.', 'deliveries', 'REFRESH'],
   LOT_JUDGED: ['The buyer’s result for this lot is recorded already. Withdraw the result first.', 'lotId', 'REFRESH'],

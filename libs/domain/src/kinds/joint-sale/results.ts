@@ -38,9 +38,9 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 
   MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(sale, data, occurredAt)],
   GatePricesNoted: changedGains,
- SalePricesChecked: changedGains,
- SaleGainVerified: changedGains,
- SaleGainRejected: changedGains,
+  SalePricesChecked: changedGains,
+  SaleGainVerified: changedGains,
+  SaleGainRejected: changedGains,
   SaleDateMoved: changedGains,
   SaleLotSent: changedGains,
   SaleLotJudged: changedGains,
@@ -89,7 +89,7 @@ function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: I
     bill: -due.minor,
     compared: -due.minor,
     baselines,
- ...(!isGainProven(sale) && { isUnchecked: true }),
+    ...(!isGainProven(sale) && { isUnchecked: true }),
     at,
   };
 }

@@ -80,12 +80,15 @@ export const pricesRefusal = (
     const field = `${options.field}.${index}.unitPrice`;
     const amount = orThrow(findGradePrice(list, grade), 'the price of a listed grade').toFixed();
     const converted = { amount, currency: sale.currency };
-    return moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, converted, field);
+    return (
+      moneyRefusal({ currency: listCurrency(sale, list) }, unitPrice, field) ?? moneyRefusal(sale, converted, field)
+    );
   });
 
 export const arePrices =
   (options: { readonly needsEveryGrade?: true } = {}): SaleRule<PriceList> =>
-  (sale, { data }) => pricesRefusal(sale, data, { field: 'prices', ...options });
+  (sale, { data }) =>
+    pricesRefusal(sale, data, { field: 'prices', ...options });
 
 /** The price of a grade in the sale's currency. */
 export function findGradePrice({ prices, exchange }: PriceList, grade: string): Decimal | undefined {

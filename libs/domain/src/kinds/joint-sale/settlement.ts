@@ -60,8 +60,17 @@ const postings = defineProcessManager<JointSaleEvent | AccountEvent>(
 
 /** The events after which all income of a sale may be known, or members' parts may have changed. */
 const eventsBeforeSharing: ReadonlySet<string> = new Set<JointSaleEvent['type']>([
-  'SaleAdvanceCorrected', 'SaleCostRecorded', 'SaleDelivered', 'SaleHandOverEnded', 'SaleLotBilledAgain', 'SaleLotJudged',
-  'SalePricesChecked', 'SalePromised', 'SalePromiseExcused', 'SaleSettlementRecorded', 'SaleWeighingClosed',
+  'SaleAdvanceCorrected',
+  'SaleCostRecorded',
+  'SaleDelivered',
+  'SaleHandOverEnded',
+  'SaleLotBilledAgain',
+  'SaleLotJudged',
+  'SalePricesChecked',
+  'SalePromised',
+  'SalePromiseExcused',
+  'SaleSettlementRecorded',
+  'SaleWeighingClosed',
 ]);
 
 const shareIfPaid = ({ type, association, data: { saleId = '' } }: RecordedEvent): Consequence[] =>

@@ -38,7 +38,7 @@ function stepsBeforeContract(sale: Sale, now: Instant) {
 
 function stepsUnderContract(sale: Sale) {
   const { deliveries, lots, words: unconfirmedCommands } = sale;
- const haveDeliveriesEnded = sale.ended && !awaitsWeights(sale);
+  const haveDeliveriesEnded = sale.ended && !awaitsWeights(sale);
   const isAllConfirmed = unconfirmedCommands.isEmpty();
   const awaitsConfirmation = (member: EnterpriseId) =>
     unconfirmedCommands.some(({ enterpriseId }) => enterpriseId === member);
@@ -56,7 +56,7 @@ function stepsUnderContract(sale: Sale) {
     hasLotToBill && 'recordSaleLotResult',
     hasSomethingToShare(sale) && 'shareSaleProceeds',
     hasDeliveryToRecord && (sale.knownBuyer ? 'recordSaleDeliveries' : 'recordSaleDelivery'),
- sale.ended && hasDeliveryToRecord && !deliveries.isEmpty() && 'closeSaleDeliveries',
+    sale.ended && hasDeliveryToRecord && !deliveries.isEmpty() && 'closeSaleDeliveries',
     hasLotToSend && 'sendSaleLot',
     hasUnpaidItems && 'enterPayments',
   ];

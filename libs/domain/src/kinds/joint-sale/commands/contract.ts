@@ -148,7 +148,11 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
       const membersToAsk = movesDeadline(sale, deliveryDueAt) && { askedIds: findShortMembers({ ...sale, contract }) };
       const corrections = redoBillsAndAdvances(sale, command, known);
       const data = { ...contract, ...membersToAsk, ...findInterested(sale, known) };
-      const decision = accept<JointSaleEvent>({ type: 'SaleContracted', data }, ...corrections, ...checkWithContract(sale, command, known));
+      const decision = accept<JointSaleEvent>(
+        { type: 'SaleContracted', data },
+        ...corrections,
+        ...checkWithContract(sale, command, known),
+      );
       const isBySeller = sale.knownBuyer && actsForSeller(sale, command.actor, known);
       return { ...decision, ...(isBySeller && byInterestedOfficer) };
     },

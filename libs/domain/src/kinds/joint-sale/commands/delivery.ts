@@ -224,8 +224,9 @@ export const RecordSaleDelivery = memberSaleCommand({
 });
 
 const allHaveDelivered: SaleRule = (sale) => {
- const lacksOnlyLastSheet = sale.ended && awaitsWeights(sale);
- return findShortMembers(sale).length > 0 && !lacksOnlyLastSheet ? refusal('DELIVERIES_MISSING') : undefined;};
+  const lacksOnlyLastSheet = sale.ended && awaitsWeights(sale);
+  return findShortMembers(sale).length > 0 && !lacksOnlyLastSheet ? refusal('DELIVERIES_MISSING') : undefined;
+};
 
 export const CloseSaleDeliveries = saleCommand({
   type: 'CloseSaleDeliveries',

@@ -47,11 +47,17 @@ const correctsNotedPrices: SaleRule<{ readonly wrongNotedAt?: Instant }> = (
 
 /** A coordinator may correct the prices in a sale to a known buyer, since another person checks them there. */
 const mayNotePrices: PolicyOn<AssociationLookups> = (command, state, known) => {
-  const policy = (state as Partial<Sale>).knownBuyer ? requiresRole('VERIFIER', 'COORDINATOR') : requiresRole('VERIFIER');
+  const policy = (state as Partial<Sale>).knownBuyer
+    ? requiresRole('VERIFIER', 'COORDINATOR')
+    : requiresRole('VERIFIER');
   return policy(command, state, known);
 };
 
-function markLackOfProof({ knownBuyer, openedAt }: Sale, noted: SaleData<'GatePricesNoted'>, known: AssociationLookups) {
+function markLackOfProof(
+  { knownBuyer, openedAt }: Sale,
+  noted: SaleData<'GatePricesNoted'>,
+  known: AssociationLookups,
+) {
   if (!knownBuyer) return {};
   const papers = { evidence: { sha256: knownBuyer.offerHash ?? '' }, comparisonEvidence: noted.evidence };
   const dates = { comparedAt: noted.notedAt, happenedAt: latest(openedAt, noted.notedAt) };
@@ -94,8 +100,11 @@ export const NoteGatePrices = saleCommand({
     const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;
     const correctionMark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
     const noted = { ...data, ...ifSet({ corrects }), ...correctionMark, ...markLackOfProof(sale, data, known) };
- const saleWithPrices = withGatePrices(sale, noted, actor);
+    const saleWithPrices = withGatePrices(sale, noted, actor);
     const gainMark = isGainOutdated(saleWithPrices) && { changesGain: true as const };
-    return accept<JointSaleEvent>({ type: 'GatePricesNoted', data: { ...noted, ...gainMark } }, ...askAgain(saleWithPrices, id));
+    return accept<JointSaleEvent>(
+      { type: 'GatePricesNoted', data: { ...noted, ...gainMark } },
+      ...askAgain(saleWithPrices, id),
+    );
   },
 });

@@ -143,17 +143,22 @@ export const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
 };
 
 /** Records the buyer's result for a lot, and charges the difference to what the buyer was billed for it. */
-export function judgeLot(sale: Sale, { id, now, data }: Command<Judged & { readonly evidence: Evidence }>, chargeId: string, { association }: AssociationLookups): JointSaleEvent[] {
-    const lot = getOrThrow(sale.lots, data.lotId);
-    const { owed, buyerId } = calculateBill(sale, data);
-    const amount = roundMoney(owed, sale.currency);
-    const dueAt = daysAfter(now, getRules(association).paymentDueDays);
-    const reversalEvents = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
-    const isNewBuyer = reversalEvents.length > 0;
-    const billedToThisBuyer = isNewBuyer ? undefined : lot.result?.amount;
-    const difference = billedToThisBuyer ? subtractMoney(amount, billedToThisBuyer) : amount;
-    const charge = { buyerId, amount, chargeId, difference, dueAt };
-    return [...reversalEvents, { type: 'SaleLotJudged', data: { saleId: sale.saleId, ...data, ...charge } }];
+export function judgeLot(
+  sale: Sale,
+  { id, now, data }: Command<Judged & { readonly evidence: Evidence }>,
+  chargeId: string,
+  { association }: AssociationLookups,
+): JointSaleEvent[] {
+  const lot = getOrThrow(sale.lots, data.lotId);
+  const { owed, buyerId } = calculateBill(sale, data);
+  const amount = roundMoney(owed, sale.currency);
+  const dueAt = daysAfter(now, getRules(association).paymentDueDays);
+  const reversalEvents = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
+  const isNewBuyer = reversalEvents.length > 0;
+  const billedToThisBuyer = isNewBuyer ? undefined : lot.result?.amount;
+  const difference = billedToThisBuyer ? subtractMoney(amount, billedToThisBuyer) : amount;
+  const charge = { buyerId, amount, chargeId, difference, dueAt };
+  return [...reversalEvents, { type: 'SaleLotJudged', data: { saleId: sale.saleId, ...data, ...charge } }];
 }
 
 export const RecordSaleLotResult = saleCommand({

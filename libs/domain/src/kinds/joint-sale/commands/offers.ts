@@ -122,4 +122,3 @@ export const RecordSaleOffer = saleCommand({
     return accept(...events, ...proposeAgain(sale, offer, command));
   },
 });
-

@@ -113,15 +113,15 @@ const shareSaleProceeds = saleCommand({
     const shared = { ...shareFields, buyerId: requireContract(sale).buyerId, ...coverKeptAdvances(sale, known) };
     const credits = listShares(sale, partPayments).filter(({ amount }) => isFinal || amount.minor !== 0);
     const interested = findInterested(sale, known);
- const proof = { ...interested, ...(sale.knownBuyer && { needsNoVerifier: true as const }) };
+    const proof = { ...interested, ...(sale.knownBuyer && { needsNoVerifier: true as const }) };
     return accept<JointSaleEvent>(
       { type: 'SaleProceedsShared', data: { ...shared, ...proof, ...ifSet({ partPayments }) } },
       ...credits.map((share) => ({
         type: 'MemberProceedsShared' as const,
         data: { ...shareFields, ...share, creditId: partId('credit', shareId, share.enterpriseId) },
       })),
- // The person who checked the prices may have delivered goods since.
- ...askForPriceCheck({ ...sale, ...interested }, id),
+      // The person who checked the prices may have delivered goods since.
+      ...askForPriceCheck({ ...sale, ...interested }, id),
     );
   },
 });
@@ -141,7 +141,8 @@ function needsPerson(sale: Sale, command: Command<unknown>, known: AssociationLo
 /** Repeating it changes nothing. */
 export const SharePaidSale = saleCommand({
   type: 'SharePaidSale',
-  description: 'The system shares the proceeds of a sale to a known buyer once all is paid, and again after a correction.',
+  description:
+    'The system shares the proceeds of a sale to a known buyer once all is paid, and again after a correction.',
   lookups: withOwnAccount,
   allowed: [systemOnly],
   allowedWhenClosed: true,
@@ -221,7 +222,8 @@ export const RecordSaleSettlement = saleCommand({
     // The account that caused this command may have changed since. Another command then reports its new status.
     const isNew = item && item.settled !== data.settled && isStillTrue(known, data.itemId, data);
     if (!isNew) return accept();
- const closesSale = sale.knownBuyer && salePhase(withItemStatus(sale, data.itemId, item.of, data.settled)) === 'CLOSED';
- return accept({ type: 'SaleSettlementRecorded', data: { ...data, ...(closesSale && { closesSale }) } });
+    const closesSale =
+      sale.knownBuyer && salePhase(withItemStatus(sale, data.itemId, item.of, data.settled)) === 'CLOSED';
+    return accept({ type: 'SaleSettlementRecorded', data: { ...data, ...(closesSale && { closesSale }) } });
   },
 });

@@ -1,6 +1,15 @@
 // Opens a sale, and records what members promise to sell.
 import type { Static } from '@sinclair/typebox';
-import { accept, Decimal, defineCommand, money, described, optional, recordAs, type EnterpriseId } from '@jointly/kernel';
+import {
+  accept,
+  Decimal,
+  defineCommand,
+  money,
+  described,
+  optional,
+  recordAs,
+  type EnterpriseId,
+} from '@jointly/kernel';
 import { bookField, withCluster } from '../../../framework/lookups';
 import {
   bookOwnerCanAct,
@@ -35,7 +44,14 @@ import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-comman
 import { totalCost } from '../sharing';
 import { isValidKnownBuyer, knownBuyerSchema, statePrices } from '../known-buyer';
 
-const opening = objectSchema({ ...saleFields, ...bookField, knownBuyer: optional(knownBuyerSchema, 'Set if the buyer is known. The deadline then proposes the contract, and the proceeds are shared once the buyer has paid.') });
+const opening = objectSchema({
+  ...saleFields,
+  ...bookField,
+  knownBuyer: optional(
+    knownBuyerSchema,
+    'Set if the buyer is known. The deadline then proposes the contract, and the proceeds are shared once the buyer has paid.',
+  ),
+});
 
 /** The id of the sale that this command opens. */
 const newSaleId = newOwnedIdOf('sale');
@@ -57,12 +73,16 @@ export const OpenJointSale = defineCommand<
     bookOwnerCanAct,
     clusterExists,
     ({ data }) => quantityRefusal(data, data.terms.target, 'terms.target'),
- isValidKnownBuyer,
+    isValidKnownBuyer,
   ],
   // The id is derived from the command, so an existing sale with this id was opened by this very command.
   decide: ({ id, now, data: { book, knownBuyer, ...data } }, { status }, known) => {
     if (status !== 'ABSENT') return accept();
-    const opened = { saleId: newSaleId(id, book), currency: requireExisting(known.association.state).currency, ...data };
+    const opened = {
+      saleId: newSaleId(id, book),
+      currency: requireExisting(known.association.state).currency,
+      ...data,
+    };
     if (!knownBuyer) return accept({ type: 'JointSaleOpened', data: opened });
     const { promisesDueAt, hasSeveralLots } = knownBuyer;
     return accept(

@@ -56,7 +56,9 @@ const mayConfirm: Policy<Sheet, JointSaleState, AssociationLookups> = (command, 
   const roleRefusal = firstRefusal(mayKeepBooks, command, state, known);
   const sender = state.status === 'ABSENT' ? undefined : findWaitingSheet(state)?.by;
   if (roleRefusal || !sender || sender === command.actor) return roleRefusal;
-  const actsForSameFirm = listFirmsOnSheet(sender, command.data, known).some((firm) => everMandated(firm, command.actor));
+  const actsForSameFirm = listFirmsOnSheet(sender, command.data, known).some((firm) =>
+    everMandated(firm, command.actor),
+  );
   return actsForSameFirm ? refusal('SAME_ENTERPRISE') : undefined;
 };
 

@@ -74,7 +74,10 @@ const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
   return refusedTerm === undefined ? undefined : refusal('TERM_RELIED_ON', { field: refusedTerm });
 };
 
-const canMovePromises: SaleRule<CorrectedTerms> = ({ knownBuyer, contract, offers }, { data: { promisesDueAt }, now }) => {
+const canMovePromises: SaleRule<CorrectedTerms> = (
+  { knownBuyer, contract, offers },
+  { data: { promisesDueAt }, now },
+) => {
   if (promisesDueAt === undefined || promisesDueAt === knownBuyer?.promisesDueAt) return undefined;
   if (!knownBuyer) return inputRefusal('promisesDueAt', 'must be absent, since the sale has no deadline for promises');
   return contract ? refusal('PROMISES_CLOSED') : promisesDueRefusal(promisesDueAt, offers.first()?.deliveryDueAt, now);
@@ -107,7 +110,7 @@ const correctSaleTerms = saleCommand({
   decide: ({ id, data }, sale) => {
     const correctedSale = withCorrectedTerms(sale, data);
     const pickTerms = ({ terms, item, knownBuyer }: Sale) => [terms, item, knownBuyer];
- if (isEqual(pickTerms(correctedSale), pickTerms(sale))) return accept();
+    if (isEqual(pickTerms(correctedSale), pickTerms(sale))) return accept();
     const advances = data.correctsAdvances ? correctAdvances(sale, correctedSale, id) : [];
     return accept<JointSaleEvent>(
       { type: 'SaleTermsCorrected', data },

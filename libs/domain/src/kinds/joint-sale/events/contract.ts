@@ -16,7 +16,16 @@ import {
   reasonSchema,
   objectSchema,
 } from '../../../framework/schemas';
-import { exchange, gradeSchema, interestedIds, promisesDueAt, saleMemberFields, saleIdField, pricesSchema, saleTermsSchema } from './terms';
+import {
+  exchange,
+  gradeSchema,
+  interestedIds,
+  promisesDueAt,
+  saleMemberFields,
+  saleIdField,
+  pricesSchema,
+  saleTermsSchema,
+} from './terms';
 
 export const saleFields = {
   ...actionFields,
@@ -27,7 +36,13 @@ export const saleFields = {
 export const JointSaleOpened = defineEvent(
   'JointSaleOpened',
   'A coordinator opened a joint sale of one item, under these terms.',
-  { ...saleIdField, ...saleFields, currency: currencySchema, promisesDueAt: optional(promisesDueAt, 'The deadline for promises. Only a sale to a known buyer has one.'), hasSeveralLots: optionalFlag() },
+  {
+    ...saleIdField,
+    ...saleFields,
+    currency: currencySchema,
+    promisesDueAt: optional(promisesDueAt, 'The deadline for promises. Only a sale to a known buyer has one.'),
+    hasSeveralLots: optionalFlag(),
+  },
 );
 
 const promisedSchema = named(
@@ -102,7 +117,7 @@ export const GatePricesNoted = defineEvent(
     /** Set if they replace other prices although a buyer has made an offer. */
     isCorrectedAfterOffer: optionalFlag(),
     changesGain: optionalFlag('Set if they change a gain that was shared. Another person has to share it again.'),
- lacksProof,
+    lacksProof,
   },
 );
 
@@ -123,7 +138,7 @@ export const SaleContractProposed = defineEvent(
     reason: personal(reasonSchema, 'buyerId'),
     /** The value of what members have promised. */
     estimatedValue: moneySchema,
- proposedBy: optional(personIdSchema, 'The person who stated the offer, if the proposal followed by itself.'),
+    proposedBy: optional(personIdSchema, 'The person who stated the offer, if the proposal followed by itself.'),
   },
 );
 
@@ -137,7 +152,7 @@ export const SaleContracted = defineEvent(
     reference: moneySchema,
     /** If it replaces a contract with another deadline: the members that are asked, as after `SaleDateMoved`. */
     askedIds: optional(listSchema(enterpriseIdSchema, 500)),
- interestedIds,
+    interestedIds,
   },
 );
 

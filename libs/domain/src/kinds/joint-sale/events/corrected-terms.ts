@@ -39,7 +39,7 @@ export const correctedTermsFields = {
   overpaid: optional(overpaidAdvance, 'What happens to an advance above the final amount. Absent to keep it.'),
   rejectsBorneBy: optional(rejectBearer, 'Who bears what the buyer does not accept. Absent to keep it.'),
   countedWeight: optional(countedWeight, 'Which of two weighings applies. Absent to keep it.'),
- promisesDueAt: optional(promisesDueAt, 'A new deadline for promises, in a sale to a known buyer. Absent to keep it.'),
+  promisesDueAt: optional(promisesDueAt, 'A new deadline for promises, in a sale to a known buyer. Absent to keep it.'),
 };
 
 export const SaleTermsCorrected = defineEvent(

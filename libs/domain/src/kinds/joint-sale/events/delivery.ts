@@ -77,7 +77,7 @@ export const SaleLotSent = defineEvent(
     reference: nameSchema,
     /** The latest weight of each delivery. */
     deliveries: listSchema(lotDelivery, 500),
- sentBy: optional(personIdSchema, 'The person who entered its weighing sheet. The actor has confirmed that sheet.'),
+    sentBy: optional(personIdSchema, 'The person who entered its weighing sheet. The actor has confirmed that sheet.'),
   },
 );
 

@@ -47,7 +47,7 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   itemId: idSchema,
   dueAt: optional(instantSchema),
   evidence: optional(evidenceAbout('saleId')),
- isApproved: optionalFlag('Set if a second person approved it with a weighing sheet.'),
+  isApproved: optionalFlag('Set if a second person approved it with a weighing sheet.'),
 });
 
 const partPaymentSchema = named(
@@ -89,8 +89,8 @@ export const SaleProceedsShared = defineEvent(
     dueAt: instantSchema,
     isFinal,
     ...partPaymentsField,
- interestedIds,
- needsNoVerifier: optionalFlag('Set in a sale to a known buyer, whose prices are checked in place of its gain.'),
+    interestedIds,
+    needsNoVerifier: optionalFlag('Set in a sale to a known buyer, whose prices are checked in place of its gain.'),
   },
 );
 
@@ -133,7 +133,12 @@ export const SaleGainVerified = defineEvent(
 export const SaleSettlementRecorded = defineEvent(
   'SaleSettlementRecorded',
   'A debt of the sale, in either direction, was paid in full or is open again.',
-  { ...saleIdField, itemId: idSchema, settled: Type.Boolean(), closesSale: optionalFlag('Set if it was the last debt of a sale to a known buyer.') },
+  {
+    ...saleIdField,
+    itemId: idSchema,
+    settled: Type.Boolean(),
+    closesSale: optionalFlag('Set if it was the last debt of a sale to a known buyer.'),
+  },
 );
 
 export const JointSaleCancelled = defineEvent(

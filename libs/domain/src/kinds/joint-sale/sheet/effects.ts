@@ -45,7 +45,10 @@ export function recordSheet(sale: Sale, command: Command<Sheet>, known: Associat
   const consent = { how: 'CONFIRMED_ON_BEHALF', wordId: defineIdKind('change')(id), recordedBy } as const;
   return [
     ...listBrought(sheet).map((row, index) => deliveredEvent(sale, command, { saleId, ...row, consent }, `${index}`)),
-    ...formLots(sale, command).map(({ grade: _, ...lot }): JointSaleEvent => ({ type: 'SaleLotSent', data: { saleId, ...lot } })),
+    ...formLots(sale, command).map(({ grade: _, ...lot }): JointSaleEvent => ({
+      type: 'SaleLotSent',
+      data: { saleId, ...lot },
+    })),
     ...recordCosts(sale, command, known),
     ...(isLastSheet(sale, sheet) ? closeDeliveries(sale, sheet) : []),
   ];
@@ -62,7 +65,10 @@ function describeRow(sale: Sale, row: Sheet['deliveries'][number]) {
     enterpriseId,
     grade: sale.terms.grades.length > 1 ? grade : undefined,
     quantity,
-    promisedQuantity: sumWeights(sale, findBindingPromises(sale, requireContract(sale), enterpriseId).filter(isOfGrade)),
+    promisedQuantity: sumWeights(
+      sale,
+      findBindingPromises(sale, requireContract(sale), enterpriseId).filter(isOfGrade),
+    ),
     deliveredBefore: earlier.some(isOfGrade) ? sumWeights(sale, earlier.filter(isOfGrade)) : undefined,
     advance: sale.terms.advance && advanceFor(sale, row),
     weighedAt,

@@ -44,14 +44,21 @@ export const sheetFields = {
   deliveries: described(nonEmptyListSchema(rowSchema, mostSheetRows), 'One row for each member and grade.'),
   costs: optional(listSchema(costSchema, 10), 'The costs that are not recorded yet.'),
   reference: optional(nameSchema, 'The number of the waybill. Absent to number the lots.'),
-  isLast: optional(Type.Boolean(), 'Whether it closes deliveries. By default it does, unless the sale has several lots.'),
+  isLast: optional(
+    Type.Boolean(),
+    'Whether it closes deliveries. By default it does, unless the sale has several lots.',
+  ),
 };
 export type Sheet = FieldValues<typeof sheetFields>;
 
 const gradeResultSchema = named(
   'GradeResult',
   'The buyer’s result for the lot of one grade.',
-  objectSchema({ grade: gradeSchema, ...lotResultFields, accepted: described(quantitySchema, 'The accepted quantity.') }),
+  objectSchema({
+    grade: gradeSchema,
+    ...lotResultFields,
+    accepted: described(quantitySchema, 'The accepted quantity.'),
+  }),
 );
 
 export const buyerResultField = {
