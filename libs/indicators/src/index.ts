@@ -15,7 +15,14 @@ export * from './reliability/obligations-over-time';
 export * from './participation/participation';
 export * from './participation/participation-rate';
 export * from './period-results';
-export { addUpAfterTax, hardShare, periodSavings, savingChanges, type SavingChange } from './savings/period-savings';
+export {
+  addUpAfterTax,
+  findFormerClass,
+  hardShare,
+  periodSavings,
+  savingChanges,
+  type SavingChange,
+} from './savings/period-savings';
 export * from './reliability/record';
 export * from './reliability/reliability';
 export { monthNumber, monthsLookedBack, secondLargest } from './reliability/reliability-months';

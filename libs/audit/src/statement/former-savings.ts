@@ -1,6 +1,14 @@
 import { partition } from 'es-toolkit';
 import { translateToStoredFacts } from '@jointly/domain';
-import { addUpAfterTax, FoldInParts, folds, idOfPart, savingChanges, type SavingChange } from '@jointly/indicators';
+import {
+  addUpAfterTax,
+  findFormerClass,
+  FoldInParts,
+  folds,
+  idOfPart,
+  savingChanges,
+  type SavingChange,
+} from '@jointly/indicators';
 import { campaignSales, type Currency } from '@jointly/kernel';
 import type { EventResults } from './result-facts';
 import type { Column } from './signed';
@@ -28,7 +36,7 @@ export class FormerSavings {
       .filter(({ recordedAt }) => opening.until < recordedAt && recordedAt <= closing.until)
       .filter(({ basis, baselineCost }) => basis !== campaignSales && baselineCost.currency === currency)
       .filter(({ action }) => actionIds?.has(action.id) ?? true);
-    const [hard, soft] = partition(changes, (change) => change.class === 'HARD');
+    const [hard, soft] = partition(changes, (change) => findFormerClass(change) === 'HARD');
     return { MEMBERS_SAVED: addUpAfterTax(hard), SOFT_SAVED: addUpAfterTax(soft) };
   }
 }

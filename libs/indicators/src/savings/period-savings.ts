@@ -96,6 +96,9 @@ const addUpSavings = (lines: readonly SavingChange[]): number => addUp(lines, sa
 export const addUpAfterTax = (changes: readonly SavingChange[]): number =>
   addUpSavings(changes) - sumBy(changes, ({ tax = 0 }) => tax);
 
+/** Earlier releases counted the gain of every sale as hard. */
+export const findFormerClass = (change: SavingChange) => (change.action.kind === 'jointSale' ? 'HARD' : change.class);
+
 const sumJointCost = (lines: readonly SavingChange[]): number => addUp(lines, ({ jointCost }) => jointCost.minor);
 
 /** @param lines at least one, all in the same currency */

@@ -10,6 +10,7 @@ import { askAboutDelivery, askAboutPromise } from './questions';
 import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
 import { dropEmptiedGrades } from './terms';
 import { nameAfterGoods } from './open/known-buyer';
+import { requireWholeRows } from './sheet-checks';
 
 export const jointSaleForms = [
   defineForm('answerSaleDate', { unguarded: 'statesChoice' }),
@@ -32,7 +33,7 @@ export const jointSaleForms = [
   defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),
   defineForm('proposeSaleContract', { unguarded: 'confirmsShown' }),
   defineForm('recordSaleCost', { questions: [askAboutWaitingCorrection, askAboutSecondCost, showCorrection] }),
-  defineForm('recordSaleDeliveries', { unguarded: 'addsEntry', checks: [citeEarlierPaper] }),
+  defineForm('recordSaleDeliveries', { unguarded: 'addsEntry', checks: [citeEarlierPaper, requireWholeRows] }),
   defineForm('recordSaleDelivery', {
     unguarded: 'addsEntry',
     questions: [askAboutWaitingCorrection, askAboutDelivery, askAboutSecondDelivery, showCorrection],

@@ -99,7 +99,7 @@ export function Members({ sale, isFolded }: TableProps) {
       id="members"
       title={t('common.members')}
       note={missingNote}
-      outcome={isFolded && outcome}
+      outcome={isFolded && (hasContract ? outcome : format.number(`${sellers.length}`))}
       rows={rows}
       hasSearch={rows.length > 8}
       download={hasContract ? 'sellers.contracted' : 'sellers'}

@@ -8,6 +8,7 @@ import { listGrades, presetDay } from './deliveries';
 import { findForGrade } from './grades';
 import { sumQuantities } from './members';
 import type { OfSale, StaffData, StaffSale } from './staff.query';
+import { ownCommission } from './sheet-checks';
 
 type SheetRow = NonNullable<StaffSale['unconfirmedSheet']>['deliveries'][number];
 
@@ -99,7 +100,7 @@ function Weights(data: StaffData) {
   const furtherRows = sale.unconfirmedSheet?.deliveries.filter((row) => !rows.some(({ typed }) => typed === row)) ?? [];
   return (
     <>
-      <fieldset>
+      <fieldset class="stack tight">
         <legend>{t('sale.fields.weight', { unit: sale.item.unit })}</legend>
         <small>{t('sale.sheet.emptyHelp')}</small>
         <div class="pair">
@@ -139,9 +140,12 @@ function CostRow({ sale: { unconfirmedSheet, currency }, suppliers, index }: Sta
         name={`${name}.supplierId`}
         label={t('sale.fields.creditor')}
         hint={t('sale.fields.commissionHint', { name: owner })}
-        options={uniqBy(present([typed?.supplier, ...onlyActive(suppliers?.nodes)]), ({ id }) => id)}
-        blank={owner}
-        value={typed?.supplier?.id ?? ''}
+        options={uniqBy(
+          present([typed?.supplier, ...onlyActive(suppliers?.nodes), { id: ownCommission, name: owner }]),
+          ({ id }) => id,
+        )}
+        blank="–"
+        value={typed ? (typed.supplier?.id ?? ownCommission) : ''}
       />
     </FieldGroup>
   );

@@ -31,6 +31,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   if (!data) return undefined;
   const { sale } = data;
   const mainTable = chooseMainTable(sale);
+  const comparesOffers = !sale.contract && !sale.promisesDueAt;
   const newSale = visit.book ? linkTo('sales', visit.book.id, 'new') : linkTo('sales', 'new');
   return withHeader(
     {
@@ -42,17 +43,17 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <SaleStages of={sale} />
       <Figures sale={sale} />
       <WhyEstimated sale={sale} />
-      {!sale.contract && <Offers {...data} />}
+      {comparesOffers && <Offers {...data} />}
       <PresentStage {...data} />
       {mainTable !== 'shares' && <Shares sale={sale} isFolded />}
       {mainTable !== 'lots' && <Lots sale={sale} isFolded />}
       <Costs {...data} />
       <Deliveries {...data} />
       {mainTable !== 'members' && <Members sale={sale} isFolded />}
-      {sale.contract && <Offers {...data} />}
+      {!comparesOffers && <Offers {...data} />}
       <TermFacts terms={sale.terms} />
       <CorrectTerms sale={sale} />
-      {isCoordinator(visit) && <MenuLink href={withQuery(newSale, { like: id })} label={t('sale.again')} />}
+      {isCoordinator(visit) && <MenuLink href={withQuery(newSale, { from: id })} label={t('purchase.known.again')} />}
     </>,
   );
 }
@@ -64,7 +65,9 @@ function PresentStage(data: StaffData) {
   const mainTable = chooseMainTable(sale);
   const proposals = proposalsAbout(sale.id, data.proposals);
   const hasWork = proposals.length > 0 || listDueSteps(visit, sale).length > 0;
-  const isSideBySide = hasWork && mainTable === 'members' && sale.parts.length > 0;
+  // The card of a contract or a weighing sheet has tables and papers, and needs the whole width.
+  const hasWideCard = proposals.some(({ kind, evidence }) => kind !== 'WORD' && evidence);
+  const isSideBySide = hasWork && !hasWideCard && mainTable === 'members' && sale.parts.length > 0;
   const content = (
     <>
       <Stack>
@@ -76,7 +79,7 @@ function PresentStage(data: StaffData) {
         <PromiseDeadline sale={sale} />
         <Steps {...data} approvesFirst={proposals.length > 0} />
       </Stack>
-      {mainTable === 'members' && <Members sale={sale} />}
+      {mainTable === 'members' && <Members sale={sale} isFolded={hasWideCard} />}
       {mainTable === 'lots' && <Lots sale={sale} />}
       {mainTable === 'shares' && <Shares sale={sale} />}
     </>

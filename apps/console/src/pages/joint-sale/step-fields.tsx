@@ -2,7 +2,7 @@
 // contract, record members' deliveries, send these to the buyer in shipments (lots), and share out the proceeds.
 import { orThrow } from '@jointly/kernel';
 import Decimal from 'decimal.js';
-import { Checkbox, Facts, Input, ReasonField, RestsOn } from '../../components';
+import { Checkbox, Facts, Hidden, Input, ReasonField, RestsOn } from '../../components';
 import { isViewer, useMemberVisit, useVisit } from '../../visit';
 import { CostFields } from './costs';
 import {
@@ -28,12 +28,14 @@ export function listNextLot(sale: StaffSale): Delivery[] {
   return unsentDeliveries.filter(({ grade }) => grade === unsentDeliveries[0]?.grade);
 }
 
-function ContractFields({ sale: { offers } }: StaffData) {
+function ContractFields({ sale: { offers, promisesDueAt, contract } }: StaffData) {
+  const { t } = useVisit();
+  const hasNoChoice = promisesDueAt !== null && !contract && offers.length === 1;
   return (
     <>
       <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
       <RestsOn facts={offers.map(({ prices }) => prices)} />
-      <ReasonField />
+      {hasNoChoice ? <Hidden values={{ reason: t('sale.onlyBuyer') }} /> : <ReasonField />}
     </>
   );
 }

@@ -103,9 +103,9 @@ async function forOfficers(visit: MemberVisit, record: ShownRecord) {
         menu={takesObjections && ((part) => <ObjectionFromPaper record={record} part={part} />)}
         empty={false}
       />
-      {record.kind === 'PURCHASE' && isCoordinator(visit) && (
+      {['PURCHASE', 'SALE'].includes(record.kind) && isCoordinator(visit) && (
         <MenuLink
-          href={withQuery(visit.linkTo('purchases', 'new'), { from: record.id })}
+          href={withQuery(visit.linkTo(record.kind === 'SALE' ? 'sales' : 'purchases', 'new'), { from: record.id })}
           label={visit.t('purchase.known.again')}
         />
       )}

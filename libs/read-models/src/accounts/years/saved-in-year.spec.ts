@@ -1,11 +1,12 @@
 import { associationBook } from '@jointly/domain';
 import { linesOfFacts, type LineOptions } from '@jointly/indicators';
-import { instant, money } from '@jointly/kernel';
+import { instant, money, type EnterpriseId } from '@jointly/kernel';
 import type { Closing } from './documents';
 import { readSavedInYear, type Book, type SavingQueries } from './saved-in-year';
 
 const birr = (minor: number) => money(minor, 'ETB');
 const saving = (basis: string, day: string) => ({
+  action: { kind: 'bulkPurchase' },
   basis,
   class: 'HARD',
   recordedAt: instant(day),
@@ -16,7 +17,7 @@ const saving = (basis: string, day: string) => ({
 test('An annual statement closed by an earlier release still counts savings against any kind of comparison price', async () => {
   const changes = [
     saving('STANDALONE', '2026-01-01'),
-    saving('STANDALONE', '2026-05-01'),
+    { ...saving('GATE_PRICE', '2026-05-01'), action: { kind: 'jointSale' }, class: 'SOFT', jointCost: birr(800) },
     { ...saving('LAST_PAID', '2026-05-01'), jointCost: birr(350), tax: 50 },
   ];
   const models = { periods: { savingChanges: () => Promise.resolve(changes) } } as unknown as SavingQueries;
@@ -50,4 +51,21 @@ test.each([
   const book = { id: associationBook, currency: 'ETB' } as Book;
   const figures = await readSavedInYear(book, years, { results: { lines } } as unknown as SavingQueries);
   expect(figures.saved?.amount).toEqual(birr(saved));
+});
+
+test.each([
+  [4, true],
+  [5, false],
+])('Under version %d of the formula, a gain that only sellers have seen is hard: %s', (version, isHard) => {
+  const place = {
+    action: { kind: 'jointSale', id: 'sale_1' },
+    enterprise: 'enterprise_1' as EnterpriseId,
+    at: instant('2026-05-01'),
+  };
+  const baselines = [{ basis: 'GATE_PRICE', class: 'HARD', minor: 600 }] as const;
+  const [line] = linesOfFacts(
+    [{ fact: 'compared', ...place, bill: -800, compared: -800, baselines, isUnchecked: true }],
+    { version },
+  );
+  expect(line?.amounts).toMatchObject(isHard ? { incomeAlone: 600, incomeTogether: 800 } : { softSaved: 200 });
 });

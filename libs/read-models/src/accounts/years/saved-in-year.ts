@@ -2,7 +2,7 @@
 // separately.
 import { partition } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
-import { addUpResults, addUpAfterTax, type SavingChange } from '@jointly/indicators';
+import { addUpResults, addUpAfterTax, findFormerClass } from '@jointly/indicators';
 import { campaignSales, idsOf, later, money, type Currency, type Instant } from '@jointly/kernel';
 import type { PeriodQueries, ResultQueries } from '../../facts';
 import type { Closing } from './documents';
@@ -70,9 +70,6 @@ async function readResults(book: Book, years: TwoYears, { results }: SavingQueri
     saved: compareYears('saved'),
   };
 }
-
-/** Earlier releases counted the gain of every sale as hard. */
-const findFormerClass = (change: SavingChange) => (change.action.kind === 'jointSale' ? 'HARD' : change.class);
 
 /** Adds up the savings as earlier releases did: against every baseline, and in the year in which they were recorded. */
 async function readRecordedSavings(book: Book, years: TwoYears, { periods }: SavingQueries): Promise<SavedInYear> {

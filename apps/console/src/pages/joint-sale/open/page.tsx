@@ -8,7 +8,7 @@ import { KnownBuyerFields } from './known-buyer';
 import { loadOpening, type Opening } from './query';
 import { FieldsBeforeOffers } from './term-fields';
 
-/** Opens a sale to a known buyer or, with `?way=offers`, one that collects offers. `?like=<sale>` fills the form in. */
+/** Opens a sale to a known buyer or, with `?way=offers`, one that collects offers. `?from=<sale>` fills the form in. */
 export async function openSale(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
   const opening = await loadOpening(visit);

@@ -2,6 +2,7 @@ import { graphql } from '../../../api/graphql';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { searchedSupplier } from '../../../parts/pickers/find-supplier';
 import type { MemberVisit } from '../../../visit';
+import { loadPastSale } from './past-sale';
 
 const buyersDocument = graphql(`
   query BuyersOfNewSale($supplier: String) {
@@ -91,10 +92,13 @@ const earlierDocument = graphql(`
   }
 `);
 
+const loadEarlier = async (visit: MemberVisit, id: string) =>
+  id.startsWith('recorded_') ? loadPastSale(visit, id) : (await visit.query(earlierDocument, { id })).jointSale;
+
 /** Returns undefined if the address names an earlier sale that does not exist. */
 export async function loadOpening(visit: MemberVisit) {
-  const id = visit.address.searchParams.get('like');
-  const earlier = id ? (await visit.query(earlierDocument, { id })).jointSale : undefined;
+  const id = visit.address.searchParams.get('from');
+  const earlier = id ? await loadEarlier(visit, id) : undefined;
   const { association, suppliers } = await visit.query(buyersDocument, { supplier: searchedSupplier(visit) });
   if (earlier === null || !association) return undefined;
   return { earlier, suppliers, currency: association.currency, clusters: await loadClusters(visit) };

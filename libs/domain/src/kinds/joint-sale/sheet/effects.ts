@@ -88,6 +88,12 @@ export function describeSheet(sheet: Sheet, sale: Sale) {
     isLast,
     grounds: [...(isLate ? ['WEIGHED_LATE'] : []), ...(leftOut.length > 0 ? ['MEMBERS_LEFT_OUT'] : [])],
     deliveries: sheet.deliveries.map((row) => describeRow(sale, row)),
+    costs: sheet.costs?.map(({ what, amount, supplierId }) => ({
+      what,
+      amount,
+      supplierId,
+      isCommission: supplierId ? undefined : true,
+    })),
     notOnSheet: leftOut.map((id) => ({
       notOnSheetId: id,
       promisedQuantity: sumWeights(sale, findBindingPromises(sale, contract, id)),
