@@ -242,8 +242,24 @@ const TrainingGuestInput: Fields = [
   { name: 'yearOfBirth', type: 'String' },
 ];
 const KeyScope = ['GOVERNANCE', 'JOINT_ACTIONS', 'MEMBERS', 'MONEY', 'NAMES'];
+const ExchangeRateInput: Fields = [
+  { name: 'publishedAt', type: 'DateTime' },
+  { name: 'rate', type: 'Decimal', isRequired: true },
+  { name: 'source', type: 'String', isRequired: true },
+];
+const GradeResultInput: Fields = [
+  { name: 'accepted', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+  { name: 'deduction', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'exchange', type: 'ExchangeRateInput', fields: ExchangeRateInput },
+  { name: 'grade', type: 'String', isRequired: true },
+];
+const BuyerResultInput: Fields = [
+  { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+  { name: 'lots', type: 'GradeResultInput', isRequired: true, isList: true, fields: GradeResultInput },
+];
 const Verdict = ['AGAINST', 'FOR', 'WITHDRAW'];
 const DecisionInput: Fields = [
+  { name: 'buyerResult', type: 'BuyerResultInput', fields: BuyerResultInput },
   { name: 'login', type: 'LoginInput', fields: LoginInput },
   { name: 'proposalId', type: 'ID', isRequired: true },
   { name: 'reason', type: 'String' },
@@ -375,6 +391,18 @@ const GradePriceInput: Fields = [
 ];
 const DisputeReason = ['NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER', 'WRONG_FIGURE'];
 const DisputeSide = ['ASSOCIATION', 'MEMBER'];
+const KnownBuyerInput: Fields = [
+  { name: 'buyerId', type: 'ID', isRequired: true },
+  { name: 'comparedAt', type: 'DateTime', isRequired: true },
+  { name: 'comparisonEvidence', type: 'EvidenceInput', fields: EvidenceInput },
+  { name: 'deliveryDueAt', type: 'DateTime', isRequired: true },
+  { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+  { name: 'exchange', type: 'ExchangeRateInput', fields: ExchangeRateInput },
+  { name: 'gatePrices', type: 'GradePriceInput', isRequired: true, isList: true, fields: GradePriceInput },
+  { name: 'hasSeveralLots', type: 'Boolean' },
+  { name: 'prices', type: 'GradePriceInput', isRequired: true, isList: true, fields: GradePriceInput },
+  { name: 'promisesDueAt', type: 'DateTime', isRequired: true },
+];
 const SaleTermsInput: Fields = [
   { name: 'advance', type: 'Decimal', isShare: true },
   { name: 'advancesFrom', type: 'AdvanceSource', defaultValue: 'BUYER', codes: AdvanceSource },
@@ -481,11 +509,6 @@ const RecordedRowInput: Fields = [
 ];
 const RecordSettlement = ['BILLED', 'OUTSIDE'];
 const MarkSubject = ['APPLICATION', 'LICENCE'];
-const ExchangeRateInput: Fields = [
-  { name: 'publishedAt', type: 'DateTime' },
-  { name: 'rate', type: 'Decimal', isRequired: true },
-  { name: 'source', type: 'String', isRequired: true },
-];
 const PastUseInput: Fields = [
   { name: 'endsAt', type: 'DateTime', isRequired: true },
   { name: 'enterpriseId', type: 'ID', isRequired: true },
@@ -517,6 +540,18 @@ const RestatedLineInput: Fields = [
   { name: 'unitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
 ];
 const SaleCostBearer = ['ALL', 'SHORT'];
+const SheetCostInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'supplierId', type: 'ID' },
+  { name: 'what', type: 'String', isRequired: true },
+];
+const SheetDeliveryInput: Fields = [
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'grade', type: 'String', isRequired: true },
+  { name: 'plots', type: 'String', isList: true },
+  { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+  { name: 'weighedAt', type: 'DateTime' },
+];
 const TwinningResultKind = ['CLUB', 'JOINT_VENTURE', 'PARTNERSHIP', 'VISIT'];
 const ListedMemberInput: Fields = [
   { name: 'email', type: 'String' },
@@ -1069,6 +1104,7 @@ export const forms = {
     { name: 'grades', type: 'CorrectedGradeInput', isRequired: true, isList: true, fields: CorrectedGradeInput },
     { name: 'overpaid', type: 'OverpaidAdvance', codes: OverpaidAdvance },
     { name: 'priceAlone', type: 'String', isRequired: true },
+    { name: 'promisesDueAt', type: 'DateTime' },
     { name: 'rejectsBorneBy', type: 'RejectBearer', codes: RejectBearer },
     { name: 'saleId', type: 'ID', isRequired: true },
     { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
@@ -1531,6 +1567,7 @@ export const forms = {
     { name: 'book', type: 'ID' },
     { name: 'clusterId', type: 'ID' },
     { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
+    { name: 'knownBuyer', type: 'KnownBuyerInput', fields: KnownBuyerInput },
     { name: 'terms', type: 'SaleTermsInput', isRequired: true, fields: SaleTermsInput },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
@@ -1920,6 +1957,15 @@ export const forms = {
     { name: 'saleId', type: 'ID', isRequired: true },
     { name: 'supplierId', type: 'ID' },
     { name: 'what', type: 'String', isRequired: true },
+  ] as Fields,
+  recordSaleDeliveries: [
+    { name: 'costs', type: 'SheetCostInput', isList: true, fields: SheetCostInput },
+    { name: 'deliveries', type: 'SheetDeliveryInput', isRequired: true, isList: true, fields: SheetDeliveryInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'isLast', type: 'Boolean' },
+    { name: 'reference', type: 'String' },
+    { name: 'saleId', type: 'ID', isRequired: true },
+    { name: 'weighedAt', type: 'DateTime', isRequired: true },
   ] as Fields,
   recordSaleDelivery: [
     { name: 'corrects', type: 'ID' },
