@@ -77,6 +77,9 @@ test('A purchase at a known price, with two officers who are members', async () 
     await send(coordinator, 'Record delivery', { 'Quantity delivered': '200' });
     await read(treasurer, address);
     await treasurer.getByLabel('No, share what').check();
+    await treasurer.getByLabel('Invoice number').fill('S-1');
+    await treasurer.getByRole('button', { name: 'Accept delivery' }).click();
+    console.log(await treasurer.getByRole('alert').innerText()); //SHOT
     await treasurer.getByLabel('PDF of the invoice').setInputFiles(paper);
     await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1', 'Tax (%)': '10' });
     expect(await read(treasurer, address)).toMatch(/4,169\.00/);

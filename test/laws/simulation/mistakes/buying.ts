@@ -55,6 +55,16 @@ export const purchaseMistakes: Mistakes = {
       play.officer(domain.MovePurchaseDates, { purchaseId: recorded('purchaseId'), demandClosesAt }),
     isReliedOn: true,
   }),
+  'a known price is wrong': mistakeIn(domain.BuyAtKnownPrice, {
+    episode: inPurchase('goods at a known price come with their invoice'),
+    spoil: (_right, factor) => ({
+      tiers: [{ from: '0', unitPrice: price(String(8 * factor)) }],
+      priceAlone: price('20'),
+    }),
+    correct: ({ play, recorded }, right) =>
+      play.officer(domain.BuyAtKnownPrice, { ...right, purchaseId: recorded('purchaseId') }),
+    isReliedOn: true,
+  }),
   'a demand has a wrong quantity': mistakeIn(domain.RegisterDemand, {
     episode: inPurchase(),
     spoil: wrongQuantity,

@@ -10,8 +10,9 @@ import { toStatedOffer, type Figures, type Statement } from './statement';
 
 /** Fields that are set to undefined are shown in another form, or beside the changes. */
 function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: boolean): Values {
-  const { item, tiers, priceAlone, minimumMembers = 1, maximumQuantity } = figures;
+  const { item, tiers, charges = [], priceAlone, minimumMembers = 1, maximumQuantity } = figures;
   const hasOnePrice = tiers.length === 1 && Number(tiers[0]?.from) === 0;
+  const hasOnlyFreight = charges.length === 1 && charges[0]?.kind === 'FREIGHT';
   const value = calculateOfferValue(toStatedOffer(figures), purchase, maximumQuantity);
   return {
     ...pick(figures, ['supplierId', 'supplierMemberId']),
@@ -19,8 +20,10 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
     item: pick(item, ['name', 'specification']),
     unitPrice: hasOnePrice ? tiers[0]?.unitPrice : undefined,
     tiers: hasOnePrice ? undefined : tiers,
+    freight: hasOnlyFreight ? charges[0]?.amount : undefined,
+    charges: hasOnlyFreight ? undefined : charges,
     ...(priceAlone && { unitPriceAlone: priceAlone, comparedAt: figures.comparedAt, isSavingProven }),
-    ...pick(figures, ['minimumQuantity', 'maximumQuantity', 'charges', 'payment', 'packSize', 'prepayment']),
+    ...pick(figures, ['minimumQuantity', 'maximumQuantity', 'payment', 'packSize', 'prepayment']),
     minimumMembers: minimumMembers > 1 ? minimumMembers : undefined,
     ...pick(figures, ['maximumUnitPrice', 'commitmentsCloseAt']),
     largestValue: toMoney(value, purchase),

@@ -1,5 +1,14 @@
 import { Type, type Static } from '@sinclair/typebox';
-import { Decimal, moneySchema, named, optional, quantityFromDecimal, quantitySchema, described } from '@jointly/kernel';
+import {
+  Decimal,
+  moneySchema,
+  named,
+  optional,
+  quantityFromDecimal,
+  quantitySchema,
+  described,
+  type Quantity,
+} from '@jointly/kernel';
 import { amountAt, pricePerUnit, unitPriceSchema, type UnitPrice } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { knownPriceAlone } from '../state/baseline';
@@ -87,7 +96,7 @@ function cheapestFirst(first: ComparedOffer, second: ComparedOffer): number {
 
 /** What the members would pay alone. Left out if the price is not known for one of them. */
 function costAlone(purchase: Purchase, totalQuantity: Decimal): Pick<OfferComparison, 'alone' | 'aloneUnitPrice'> {
-  if (purchase.knownPrice) return {};
+  if (purchase.knownPrice) return costAloneOf(purchase.knownPrice.maximumQuantity, purchase);
   let sum = new Decimal(0);
   for (const [enterprise, { quantity }] of currentDemands(purchase)) {
     const price = knownPriceAlone(purchase, enterprise, quantity);
@@ -95,4 +104,11 @@ function costAlone(purchase: Purchase, totalQuantity: Decimal): Pick<OfferCompar
     sum = sum.plus(amountAt(price, quantity).minor);
   }
   return { alone: toMoney(sum, purchase), aloneUnitPrice: pricePerUnit(sum, totalQuantity, purchase.currency) };
+}
+
+/** At a known price, the comparison that waits with the offer counts already, so that its approver sees it. */
+function costAloneOf(quantity: Quantity, { baselines }: Purchase) {
+  const baseline = baselines.find(({ status }) => status === 'DECLARED') ?? baselines.first();
+  const aloneUnitPrice = baseline?.schedule[0]?.unitPrice;
+  return aloneUnitPrice ? { alone: amountAt(aloneUnitPrice, quantity), aloneUnitPrice } : {};
 }
