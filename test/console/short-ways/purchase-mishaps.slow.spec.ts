@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { proposals, verdict } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
@@ -113,6 +114,12 @@ test('A purchase at a known price, with two officers who are members', async () 
     await read(coordinator, `${home}/recorded/${recordId}`);
     await choose(coordinator, 'Do this again');
     expect(Number(await valueOf('Price per unit'))).toBe(0.8);
+  });
+
+  await step('is opened by the example in the manual', async () => {
+    const [, example = ''] = /```graphql([^`]*)/.exec(readFileSync('docs/domain/bulk-purchase.md', 'utf8'))!;
+    const { buyAtKnownPrice } = await by.coordinator.ask(example, { supplierId: village.supplierId, offer: evidence });
+    expect(buyAtKnownPrice.proposals).toHaveLength(1);
   });
 
   await step('leaves a log that verifies', async () => {

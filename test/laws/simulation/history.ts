@@ -13,6 +13,7 @@ import { disputeMoves } from './moves/disputes';
 import { machine } from './moves/machine';
 import { paymentMoves } from './moves/payments';
 import { purchase } from './moves/purchase';
+import { knownPriceMoves } from './moves/purchase-known-price';
 import { afterInvoice } from './moves/purchase-settling';
 import { record } from './moves/record';
 import { round } from './moves/round';
@@ -22,6 +23,7 @@ import { Play, type Manner } from './play';
 
 const movesByKind = {
   ...mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf),
+  purchase: { ...movesOf(purchase), ...knownPriceMoves },
   sale: { ...movesOf(sale), ...knownBuyerMoves },
 };
 const nameBusinessSubject = (kind: string): string => `${kind} of a consortium`;

@@ -133,6 +133,7 @@ describe('A second proposal', () => {
     const fields = declaring.map((definition) => [definition.type, listDistinguishingFields(definition)]);
     expect(Object.fromEntries(fields)).toEqual({
       AddLateGrant: ['grantorId'],
+      BuyAtKnownPrice: [],
       ChangeAccessRules: [],
       CommissionAsset: [],
       CorrectAssetDetails: [],

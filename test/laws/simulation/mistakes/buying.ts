@@ -7,6 +7,7 @@ import { members } from '../founding';
 import { advance } from '../moves/course';
 import { billMembers } from '../moves/entering-again';
 import { purchase } from '../moves/purchase';
+import { buyAtKnownPrice } from '../moves/purchase-known-price';
 import { round } from '../moves/round';
 import { roundOf } from '../moves/round-billing';
 import { copyIn, corrects, courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
@@ -56,7 +57,7 @@ export const purchaseMistakes: Mistakes = {
     isReliedOn: true,
   }),
   'a known price is wrong': mistakeIn(domain.BuyAtKnownPrice, {
-    episode: inPurchase('goods at a known price come with their invoice'),
+    episode: { act: buyAtKnownPrice, catchUp: billMembers },
     spoil: (_right, factor) => ({
       tiers: [{ from: '0', unitPrice: price(String(8 * factor)) }],
       priceAlone: price('20'),

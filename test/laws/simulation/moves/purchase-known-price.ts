@@ -3,7 +3,7 @@ import * as domain from '@jointly/domain';
 import { etb, kg, oilCluster, paper, price, supplierId } from '@jointly/domain/testing';
 import { members } from '../founding';
 import { created, type Play } from '../play';
-import { anyBook, type Detours } from './course';
+import { anyBook, type Moves } from './course';
 import { purchaseOf } from './purchase-settling';
 import { receipt } from './record-statements';
 
@@ -48,17 +48,20 @@ function collectOrders(play: Play, mistake?: object): string {
   return purchaseId;
 }
 
-export const atKnownPrice: Detours = {
+export function buyAtKnownPrice(play: Play): string {
+  const purchaseId = collectOrders(play);
+  if (play.officer(domain.ConfirmPurchase, { purchaseId }).refusal) return purchaseId;
+  play.progress.set(purchaseId, { kind: 'bulkPurchase', stages: stagesUpTo.invoice });
+  const kilograms = Number(purchaseOf(play, purchaseId).committedQuantity.value) - play.dice.pick([0, 0, 15]);
+  acceptWithInvoice(play, purchaseId, kilograms, [{ kind: 'GOODS', amount: etb(play.dice.typed(8 * kilograms)) }]);
+  return purchaseId;
+}
+
+export const knownPriceMoves: Moves = {
   'a known price is corrected after members have ordered': (play) => {
     const mistakes = [{ tiers: [{ from: '0', unitPrice: price('7') }] }, { maximumQuantity: kg(60) }];
     const purchaseId = collectOrders(play, play.dice.pick<object>(mistakes));
     play.officer(domain.BuyAtKnownPrice, { ...anyStatement(play), purchaseId });
   },
-  'goods at a known price come with their invoice': (play) => {
-    const purchaseId = collectOrders(play);
-    if (play.officer(domain.ConfirmPurchase, { purchaseId }).refusal) return;
-    play.progress.set(purchaseId, { kind: 'bulkPurchase', stages: stagesUpTo.invoice });
-    const kilograms = Number(purchaseOf(play, purchaseId).committedQuantity.value) - play.dice.pick([0, 0, 15]);
-    acceptWithInvoice(play, purchaseId, kilograms, [{ kind: 'GOODS', amount: etb(play.dice.typed(8 * kilograms)) }]);
-  },
+  'goods at a known price come with their invoice': buyAtKnownPrice,
 };

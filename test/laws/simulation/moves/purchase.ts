@@ -9,7 +9,6 @@ import { leave } from './association';
 import { advance, anyBook, reason, type Course, type Detours } from './course';
 import { pay, settleAction } from './payments';
 import { afterDelivery, afterInvoice, afterOrder, deliver, invoiceGoods, purchaseOf } from './purchase-settling';
-import { atKnownPrice } from './purchase-known-price';
 
 const termsOf = (play: Play): domain.Terms => ({
   ...new PurchaseStory({}, play.world).terms,
@@ -144,7 +143,7 @@ export const purchase: Course = {
   kind: 'bulkPurchase',
   open,
   stages: [
-    [invite, { ...afterInvitation, ...atKnownPrice }],
+    [invite, afterInvitation],
     [demand, afterDemand],
     [(play, purchaseId) => play.officer(domain.CloseDemand, { purchaseId })],
     [declareBaselines],

@@ -40,9 +40,7 @@ const purchaseDocument = graphql(
           maximumUnitPrice {
             amount
           }
-          supplierMember {
-            id
-          }
+          supplierMemberId
         }
         confirmation {
           quantity {
@@ -116,7 +114,7 @@ function readFigures(purchase: Purchase) {
     clusterId: purchase.cluster?.id,
     item,
     supplier: offer?.supplier,
-    supplierMemberId: knownPrice?.supplierMember?.id,
+    supplierMemberId: knownPrice?.supplierMemberId ?? undefined,
     tiers: prices?.tiers,
     charges: prices?.charges,
     payment: offer?.payment,

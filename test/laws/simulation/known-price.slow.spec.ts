@@ -1,0 +1,18 @@
+import type { History } from './history';
+import { laws, quickLaws } from './laws';
+import { findBreach } from './search';
+
+it.each([
+  ['purchase', 'after a rejection', 1],
+  ['purchase', 'without approval', 2],
+  ['purchase', 'twice', 3],
+  ['purchase of a consortium', 'plainly', 4],
+] as const)('The laws hold for a %s at a known price, %s', async (subject, manner, seed) => {
+  const steps: History['steps'] = [
+    [subject, 'a known price is corrected after members have ordered', seed, manner],
+    [subject, 'runs its course', seed, 'plainly'],
+    [subject, 'goods at a known price come with their invoice', seed, manner],
+    [subject, 'the baseline is corrected after the bills', seed, 'plainly'],
+  ];
+  expect((await findBreach({ seed, steps }, seed === 1 ? laws : quickLaws))?.report).toBeUndefined();
+});
