@@ -4,7 +4,7 @@ import { findConsortiumId } from '../../../parts/joint-actions/book';
 import { isAboveZero } from '../../../parts/money/amounts';
 import { loadOpenDebts, nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
 import { withHeader } from '../../../parts/page-content';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, withBookOwnerShown, type Book } from '../book';
 import { withCostNotes } from '../items/unnamed-costs';
 import { sides, type Side } from '../open-items/ageing';
@@ -14,10 +14,12 @@ import { describeDebt, TickForm } from './form';
 export async function paymentsOfAction(visit: MemberVisit, actionId: string) {
   const back = await findActionPage(visit, actionId);
   if (!back) return undefined;
-  const debts = await loadOpenDebts(visit, { actionId });
+  const consortiumId = findConsortiumId(actionId);
+  // A consortium's officers may read only its own book.
+  const debts = await loadOpenDebts(visit, { actionId, book: keepsBooks(visit) ? null : (consortiumId ?? null) });
   // The founders of a consortium pay into the association's book, so the debts say which book it is.
   const nextDebt = debts.find(isLeftToEnter) ?? debts[0];
-  const book = await loadBook(visit, nextDebt ? nextDebt.book?.id : findConsortiumId(actionId));
+  const book = await loadBook(visit, nextDebt ? nextDebt.book?.id : consortiumId);
   const debtsInBook = debts.filter((debt) => debt.book?.id === book.consortium);
   const page = await tickPage(visit, { book, debts: debtsInBook, back, actionId });
   return page && withBookOwnerShown(book, page);
