@@ -12,6 +12,7 @@ import { SessionsModule } from './features/sessions/sessions.module';
 import { NetworkModule } from './features/network/network.module';
 import { ProgrammeModule } from './features/programme/programme.module';
 import { JointActionsModule } from './features/joint-actions/joint-actions.module';
+import { PhoneOrdersModule } from './features/phone-orders/phone-orders.module';
 import { ProposalsModule } from './features/proposals/proposals.module';
 import { AccountsModule } from './features/accounts/accounts.module';
 import { InvoicesModule } from './features/invoices/invoices.module';
@@ -72,6 +73,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     // What all kinds of joint action share
     JointActionsModule,
     ProposalsModule,
+    PhoneOrdersModule,
     AccountsModule,
     DuesAndOpeningListsModule,
     FinancialYearsModule,

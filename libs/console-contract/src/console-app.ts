@@ -76,6 +76,7 @@ export interface News {
     | ('STATUTES_EDITED' | 'SIGN_AGAIN' | 'SHARES_CORRECTED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED' | 'MARK_WITHDRAWN')
     | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'DEADLINE_MOVED' | 'BOOKING_LOST' | 'BOOKING_MISSED' | 'USE_ENTERED')
+    | ('PHONE_ANSWER' | 'PHONE_ORDER_CONFIRMED' | 'PHONE_ORDER_REJECTED' | 'PHONE_ORDER_LAPSED')
     | ('FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED' | 'QUALITY_EDITED' | 'SALES_RULE_EDITED')
     | ('RECORD_ENTERED' | 'RECORDS_ENTERED' | 'RECORD_CORRECTED' | 'RECORD_UPHELD' | 'RECORD_REMOVED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
@@ -101,7 +102,11 @@ export interface News {
   }[];
   readonly count?: number;
   /** The lines of an order by phone. */
-  readonly goods?: readonly { readonly name: string; readonly quantity: Quantity }[];
+  readonly goods?: readonly {
+    readonly name: string;
+    readonly quantity: Quantity;
+    readonly price?: Readonly<Record<'amount' | 'currency', string>> | null;
+  }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
   /** What an edited text says now, or why a notice of payment was dismissed. */
   readonly wording?: string | null | undefined;

@@ -120,3 +120,5 @@ export {
   type PersonalValue,
 } from './framework/proposed-changes';
 export { joinInput } from './framework/personal-input';
+export { listOwnAnswers, type AnsweredAction } from './catalogue/phone-orders/answers';
+export * from './catalogue/phone-orders/commands';

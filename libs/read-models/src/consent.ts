@@ -7,7 +7,8 @@ export const consentFields = {
     enumSchema('WordGiven', 'How an enterprise gave its consent.', {
       DELEGATE: 'By its delegate.',
       RECORDED_ON_BEHALF: 'A coordinator recorded it from a signed paper. Nobody else has confirmed it.',
-      CONFIRMED_ON_BEHALF: 'A coordinator recorded it from a signed paper, and another person confirmed it.',
+      CONFIRMED_ON_BEHALF:
+        'An officer recorded it from a signed paper or a phone call, and another person confirmed it.',
       ELECTED: 'By an election, in its network or in its own meeting.',
     }),
     'How the enterprise gave its consent.',

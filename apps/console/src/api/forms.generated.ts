@@ -516,6 +516,18 @@ const PastUseInput: Fields = [
   { name: 'lastReading', type: 'Decimal' },
   { name: 'startsAt', type: 'DateTime', isRequired: true },
 ];
+const PhoneOrderRowInput: Fields = [
+  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'corrects', type: 'ID' },
+  { name: 'end', type: 'DateTime' },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'isWithdrawal', type: 'Boolean' },
+  { name: 'lines', type: 'BasketLineInput', isList: true, fields: BasketLineInput },
+  { name: 'maximumLandedUnitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'promised', type: 'PromisedGradeInput', isList: true, fields: PromisedGradeInput },
+  { name: 'quantity', type: 'QuantityInput', fields: QuantityInput },
+  { name: 'start', type: 'DateTime' },
+];
 const Outsiders = ['BUYERS', 'INVESTORS', 'PUBLIC_BODIES', 'SUPPLIERS'];
 const ArticleQuantityInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
@@ -1877,6 +1889,12 @@ export const forms = {
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
     { name: 'roundId', type: 'ID', isRequired: true },
+    { name: 'skipIfSame', type: 'Boolean' },
+    { name: 'version', type: 'Int' },
+  ] as Fields,
+  recordPhoneOrders: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'rows', type: 'PhoneOrderRowInput', isRequired: true, isList: true, fields: PhoneOrderRowInput },
     { name: 'version', type: 'Int' },
   ] as Fields,
   recordRelation: [

@@ -70,6 +70,16 @@ form:has([name$=isAlreadyOwned][value=plan]:checked) .unless-planned, form:not(:
 .shares[aria-busy] output { opacity: .5 }
 @media (scripting: enabled) { .without-script { display: none } }
 
+/* What one member said by phone. */
+.call, .call-lines { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem }
+.call { padding-block-end: 1rem; border-block-end: 1px solid var(--line); overflow-wrap: anywhere }
+.call label { color: var(--soft); font-size: var(--small); font-weight: 400 }
+.call .inline .field { flex-basis: 14rem }
+.call-lines > .pair { grid-template-columns: minmax(0, 1fr) 5.5rem }
+/* The next line appears once this one is begun. */
+.call-lines > .pair:not(:has(input:not([type=hidden], :placeholder-shown))) + :not(:has(input:not([type=hidden], :placeholder-shown))) { display: none }
+.call-lines > button { justify-self: start }
+
 /* A part that is folded until somebody needs it. */
 :where(details:not([class])) { min-inline-size: 0; border: 1px solid var(--line); border-radius: .625rem; padding-inline: .875rem; background: var(--card) }
 :where(details:not([class])) > summary { display: flex; align-items: center; justify-content: space-between; gap: 1rem; min-block-size: 2.75rem; padding-block: .25rem; font-weight: 600 }

@@ -4,6 +4,7 @@ import type { MessageInput, News } from '@jointly/console-contract';
 import { padToCurrencyDigits } from '../parts/money/amounts';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
+import { describePhoneOrder } from '../parts/phone-orders/words';
 
 /** Maps the prefix of an id to the page that shows it. For example, "round_7f3a" is shown at `/rounds/round_7f3a`. */
 const pagesByIdPrefix: Readonly<Record<string, string>> = {
@@ -96,13 +97,10 @@ const describePriceChanges = ({ t, format }: MemberVisit, { repriced }: News): s
     }),
   );
 
-function describePhoneOrder({ t, format }: MemberVisit, { goods, amount }: News): Partial<Paragraph> {
-  const lines = (goods ?? []).map(({ name, quantity }) => `${name}: ${format.quantity(quantity)}`);
-  return {
-    sentences: [amount && t('message.payAtMost', { amount: format.money(amount) })],
-    details: [withFullStop(lines.join('; ') || t('round.answer.EMPTY'))],
-  };
-}
+const describeWaitingBasket = (visit: MemberVisit, { goods = [], amount }: News): Partial<Paragraph> => ({
+  sentences: [amount && visit.t('message.payAtMost', { amount: visit.format.money(amount) })],
+  details: [withFullStop(describePhoneOrder(visit, { lines: goods }))],
+});
 
 /** States the member's own figures. Those of several records are details, which a text message leaves out. */
 function describeRecordedParts({ t, format }: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
@@ -155,7 +153,12 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
       return { sentences: [lines[0], others], details: [t('message.payForLess')] };
     }
     case 'PHONE_ORDER':
-      return withAmounts ? describePhoneOrder(visit, news) : {};
+      return withAmounts ? describeWaitingBasket(visit, news) : {};
+    case 'PHONE_ANSWER':
+    case 'PHONE_ORDER_CONFIRMED': {
+      const row = describePhoneOrder(visit, { lines: news.goods ?? [], amount, start: news.at, end: dueAt });
+      return { details: [(withAmounts || news.at) && withFullStop(row)] };
+    }
     case 'RECORD_ENTERED':
     case 'RECORDS_ENTERED':
     case 'RECORD_CORRECTED':

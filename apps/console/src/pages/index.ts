@@ -59,6 +59,8 @@ import { roundSummary } from './order-round/summary';
 import { markSummary } from './quality-mark/summary';
 import { recordSummary } from './records/summary';
 import { assetSummary } from './shared-asset/summary';
+import { withPhoneOrders } from './phone-orders';
+import { phoneOrderForms } from './phone-orders/forms';
 
 /** The audit pages show a past joint action by its summary. Each key is the prefix of the ids of one kind. */
 const audit = auditPages({
@@ -85,19 +87,19 @@ export const pages: Readonly<Record<string, Page>> = {
   actions, // redirects old links to the pages of joint actions
   tasks,
   edit: needsId(edit), // corrects the title and the other texts of anything
-  rounds: withEdit(rounds),
+  rounds: withPhoneOrders('rounds', withEdit(rounds)),
   invoices,
-  purchases: withEdit(purchase),
-  sales: withEdit(sale),
+  purchases: withPhoneOrders('purchases', withEdit(purchase)),
+  sales: withPhoneOrders('sales', withEdit(sale)),
   meetings: withEdit(meeting), // of consortia
-  consortia,
-  campaigns: withEdit(campaign),
+  consortia: withPhoneOrders('consortia', consortia),
+  campaigns: withPhoneOrders('campaigns', withEdit(campaign)),
   recorded: recordedActions,
   clusters,
   marks: withEdit(marks),
   money,
   disputes: dispute,
-  equipment: withEdit(equipment),
+  equipment: withPhoneOrders('equipment', withEdit(equipment)),
   why, // how a saving was calculated
   // Saved links to suppliers and networks begin with `people`.
   people: route({ networks, suppliers: (visit) => suppliers(visit, 'suppliers') }, people),
@@ -127,6 +129,7 @@ export const declaredForms = collectForms([
   ...memberForms,
   ...moneyForms,
   ...orderRoundForms,
+  ...phoneOrderForms,
   ...programmeForms,
   ...qualityMarkForms,
   ...recordForms,

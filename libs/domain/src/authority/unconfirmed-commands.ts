@@ -1,11 +1,12 @@
-// Commands of members that were recorded from signed papers. Names of events and stored fields call such a command a
-// "word". It waits in the stream of its joint action until another person has confirmed it, and is decided only then.
-// Until then it is not binding and has no effect on anything else.
+// Commands of members that were recorded from signed papers or phone calls. Names of events and stored fields call such
+// a command a "word". It waits in the stream of its joint action until another person has confirmed it, and is decided
+// only then. Until then it is not binding and has no effect on anything else.
 import { Type, type TProperties } from '@sinclair/typebox';
 import type { Map } from 'immutable';
 import {
   defineEvent,
   defineIdKind,
+  ifSet,
   personal,
   type Command,
   type CommandId,
@@ -23,18 +24,28 @@ import { refusal } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
 import { erasePersonalTexts } from '../framework/personal-input';
 
+const wordFields = {
+  wordId: idSchema,
+  enterpriseId: enterpriseIdSchema,
+  /** The name of the command that was recorded, such as MakeCommitment. */
+  command: Type.String({ pattern: '^[A-Z][A-Za-z]{1,79}$' }),
+  /** The input of that command without free text, which may name a person. */
+  said: Type.Unsafe<JsonObject>(Type.Object({}, { additionalProperties: true })),
+};
+
 export const WordRecorded = defineEvent(
   'WordRecorded',
   'A coordinator recorded from a signed paper that a member commits itself, or that it withdraws a commitment. It takes effect once another person has confirmed it.',
   {
-    wordId: idSchema,
-    enterpriseId: enterpriseIdSchema,
-    /** The name of the command that was recorded, such as MakeCommitment. */
-    command: Type.String({ pattern: '^[A-Z][A-Za-z]{1,79}$' }),
-    /** The input of that command without free text, which may name a person. */
-    said: Type.Unsafe<JsonObject>(Type.Object({}, { additionalProperties: true })),
+    ...wordFields,
     evidence: evidenceAbout('enterpriseId'),
   },
+);
+
+const PhoneAnswerRecorded = defineEvent(
+  'PhoneAnswerRecorded',
+  'An officer entered a commitment, a promise, a pledge, a booking or a withdrawal that a member gave by phone. It takes effect once the member or another officer has confirmed it.',
+  wordFields,
 );
 
 export const WordTurnedDown = defineEvent(
@@ -44,10 +55,12 @@ export const WordTurnedDown = defineEvent(
     wordId: idSchema,
     enterpriseId: enterpriseIdSchema,
     reason: personal(reasonSchema, 'enterpriseId'),
+    /** Set for an order by phone that nobody confirmed in time. */
+    isLapsed: Type.Optional(Type.Literal(true)),
   },
 );
 
-export const paperEvents = [WordRecorded, WordTurnedDown];
+export const paperEvents = [WordRecorded, PhoneAnswerRecorded, WordTurnedDown];
 export type PaperEvent = EventOf<typeof paperEvents>;
 
 /** The id of the record that this command creates. */
@@ -82,7 +95,11 @@ export interface UnconfirmedCommand {
   /** Its input without free text, which may name a person. */
   readonly said: JsonObject;
   readonly recordedBy: PersonId;
+  /** Set if the member said it by phone. A basket has this mark in `said`. */
+  readonly byPhone?: true;
 }
+
+export const isByPhone = ({ byPhone, said }: UnconfirmedCommand): boolean => byPhone ?? said['byPhone'] === true;
 
 /** The unconfirmed commands, by id. */
 export type UnconfirmedCommands = Map<string, UnconfirmedCommand>;
@@ -121,7 +138,7 @@ export const rejectPapersOfLeaver = (
 
 const rejectWith =
   (reason: string) =>
-  ({ enterpriseId, wordId }: UnconfirmedCommand): PaperEvent => ({
+  ({ enterpriseId, wordId }: UnconfirmedCommand): EventOf<typeof WordTurnedDown> => ({
     type: 'WordTurnedDown',
     data: { wordId, enterpriseId, reason },
   });
@@ -143,7 +160,10 @@ export function withEndedPapers<E extends DomainEvent>(
 
 /** Rejects all that is not confirmed yet, when it is too late to confirm it. */
 export const rejectLapsedPapers = ({ words: papers }: HasUnconfirmedCommands): PaperEvent[] =>
-  [...papers.values()].map(rejectWith('Nobody confirmed it in time.'));
+  [...papers.values()].map((paper) => {
+    const { type, data } = rejectWith('Nobody confirmed it in time.')(paper);
+    return { type, data: { ...data, ...ifSet({ isLapsed: paper.byPhone }) } };
+  });
 
 /** Rejects the records that were signed for something that has changed since. */
 export const rejectOutdatedPapers = (
@@ -151,18 +171,25 @@ export const rejectOutdatedPapers = (
   isOutdated: (paper: UnconfirmedCommand) => boolean,
 ): PaperEvent[] => [...papers.values()].filter(isOutdated).map(rejectWith('What it was signed for has changed since.'));
 
-/** Whether the recorded command withdraws a commitment. */
-export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');
+/** Whether the recorded command withdraws a commitment on a signed paper. */
+export const isWithdrawal = ({ command, byPhone }: UnconfirmedCommand): boolean =>
+  !byPhone && command.startsWith('Withdraw');
 
 /** How a member agreed to a command that was recorded from its signed paper. */
 export const toConfirmedConsent = ({
   wordId,
   recordedBy,
-}: Pick<UnconfirmedCommand, 'wordId' | 'recordedBy'>): Consent => ({
+  byPhone,
+}: Pick<UnconfirmedCommand, 'wordId' | 'recordedBy' | 'byPhone'>): Consent => ({
   how: 'CONFIRMED_ON_BEHALF',
   wordId,
   recordedBy,
+  ...ifSet({ byPhone }),
 });
+
+/** Refuses a command that would leave out the members whose orders by phone still wait. */
+export const noPhoneOrderWaits = ({ words }: HasUnconfirmedCommands) =>
+  words.some(isByPhone) ? refusal('PHONE_ORDERS_WAIT') : undefined;
 
 /** Refuses a command while a withdrawal waits for confirmation. A member that withdrew in time must not stay bound. */
 export const noWithdrawalWaits = ({ words: papers }: HasUnconfirmedCommands) =>
@@ -178,7 +205,7 @@ export function isOnlyUnconfirmed(state: unknown, command: CommandId): boolean {
 
 /** Whether an event is only about confirmation, and changes nothing that people look at. */
 export const isAboutConfirmation = ({ type }: DomainEvent): boolean =>
-  type === 'WordRecorded' || type === 'WordTurnedDown';
+  type === 'WordRecorded' || type === 'PhoneAnswerRecorded' || type === 'WordTurnedDown';
 
 /** Extends the fold of a joint action by the commands that wait for confirmation. */
 export const withUnconfirmedCommands =
@@ -195,6 +222,8 @@ function evolveUnconfirmed(papers: UnconfirmedCommands, { type, data, metadata }
   const { wordId, enterpriseId, command, said } = data as EventOf<typeof WordRecorded>['data'];
   if (type === 'WordRecorded')
     return papers.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
+  if (type === 'PhoneAnswerRecorded')
+    return papers.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor, byPhone: true });
   if (type === 'WordTurnedDown') return papers.delete(wordId);
   // A command that was confirmed has taken effect with this event.
   const consent = data['consent'] as Consent | undefined;

@@ -56,6 +56,7 @@ import { withOwnFirmRule } from './own-firm/rule';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './own-firm/waiting';
 import { withRefundsShown } from './refunds';
 import { withWithdrawal } from '../authority/withdrawing';
+import { withPhoneOrders } from './phone-orders/aggregate';
 
 /** All event types. Each `EventRegistry` is made from them. */
 export const allEvents: readonly EventDefinition[] = collectEvents(
@@ -101,18 +102,20 @@ export const allAggregates: readonly AnyAggregate[] = [
   finding,
   rememberedLists,
   ...kinds.flatMap(({ aggregates }) => aggregates),
-].map(({ commands, ...aggregate }: AnyAggregate) => ({
-  ...aggregate,
-  // Every command passes through four wrappers, which leave it unchanged where they don't apply. In their order, they
-  // keep officers from favouring their own firm, show refunds to the approver, let a proposer withdraw a proposal, and
-  // let somebody stand in as the second person. `steps` are the commands that approve and reject a command.
-  commands: commands
-    .flatMap((command) => [command, ...(command.steps ?? [])])
-    .map(withOwnFirmRule)
-    .map(withRefundsShown)
-    .map(withWithdrawal)
-    .map(withStandIn),
-}));
+]
+  .map(({ commands, ...aggregate }: AnyAggregate) => ({
+    ...aggregate,
+    // Every command passes through four wrappers, which leave it unchanged where they don't apply. In their order, they
+    // keep officers from favouring their own firm, show refunds to the approver, let a proposer withdraw a proposal, and
+    // let somebody stand in as the second person. `steps` are the commands that approve and reject a command.
+    commands: commands
+      .flatMap((command) => [command, ...(command.steps ?? [])])
+      .map(withOwnFirmRule)
+      .map(withRefundsShown)
+      .map(withWithdrawal)
+      .map(withStandIn),
+  }))
+  .map(withPhoneOrders);
 
 /** All rules by which an event of one stream leads to commands on others. */
 export const allProcesses = [

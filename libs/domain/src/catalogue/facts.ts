@@ -124,7 +124,11 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
  * A "word" is a member's commitment that was recorded from a signed paper. These two events have no facts. Once a
  * second person confirms the paper, the commitment gets its usual event, and the facts follow from that event.
  */
-const paperFacts: FactTable<unknown, PaperEvent> = { WordRecorded: noFacts, WordTurnedDown: noFacts };
+const paperFacts: FactTable<unknown, PaperEvent> = {
+  WordRecorded: noFacts,
+  PhoneAnswerRecorded: noFacts,
+  WordTurnedDown: noFacts,
+};
 
 /** All event types with their translation into facts. */
 export const factTable: Kind['facts'] = {

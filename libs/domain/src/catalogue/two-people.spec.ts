@@ -73,7 +73,16 @@ const otherwiseByTwo = {
     'RecordRoundHandOut',
     'RecordSaleCost',
   ],
-  'It opens a proposal that no story here has': ['ChangeBooking', 'ChangeOwnContacts', 'CorrectRunCost'],
+  'It opens a proposal that no story here has': [
+    'ChangeBooking',
+    'ChangeOwnContacts',
+    'CorrectRunCost',
+    'PledgeByPhone',
+    'PromiseToSellByPhone',
+    'RequestBookingByPhone',
+    'WithdrawFromPurchaseByPhone',
+    'WithdrawPledgeByPhone',
+  ],
 };
 
 it('A command whose description says that it takes two people needs a second person’s step', () => {

@@ -53,7 +53,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
   PAYMENT_ACCOUNT: 'The account that members pay to.',
   PAYMENT_EVIDENCE: 'Evidence that was added to a confirmed payment.',
   PROGRAM_KEY: 'A key with which a program reads the event feed.',
-  PHONE_ORDER: 'A basket that an officer entered without a paper.',
+  PHONE_ORDER: 'A basket, a commitment, a promise, a pledge or a booking that an officer entered without a paper.',
   ROLE: 'A role that a coordinator gave.',
   RULES: 'Other rules of the association, unless they are stricter or harmless.',
   SIGN_IN: 'A sheet of one-time codes for people to sign in with.',

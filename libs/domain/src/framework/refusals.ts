@@ -19,6 +19,14 @@ export const commonRefusals = {
     'You and the person who entered this act for the same enterprise. Somebody from another enterprise has to decide on it.',
     'ASK_SOMEBODY',
   ],
+  MEMBER_HAS_ANSWERED: [
+    'This member has answered itself, and an order by phone can’t replace that. Ask the member to change its answer, or attach a signed paper.',
+    'ASK_SOMEBODY',
+  ],
+  PHONE_ORDERS_WAIT: [
+    'Some orders by phone are not decided yet. Ask their members or another officer to confirm or reject them first.',
+    'ASK_SOMEBODY',
+  ],
   WITHDRAWAL_WAITS: [
     'A member withdrew on a signed paper, and nobody has decided on that yet. Another person has to confirm or reject it first.',
     'ASK_SOMEBODY',

@@ -13,6 +13,7 @@ import {
 } from '@jointly/kernel';
 import {
   isNotClusterAgent,
+  noPhoneOrderWaits,
   noWithdrawalWaits,
   requiresRole,
   getRules,
@@ -109,7 +110,7 @@ export const CloseFunding = fundingCommand({
   description:
     'A coordinator closes a funding that has reached its target. Members then owe what is needed of their pledges. One person is enough: it carries out what members agreed to.',
   allowed: coordinatorsOnly,
-  rules: [noWithdrawalWaits, targetIsReached, membersHadTimeToWithdraw],
+  rules: [noWithdrawalWaits, noPhoneOrderWaits, targetIsReached, membersHadTimeToWithdraw],
   decide: ({ now }, fund) => accept(...closingEvents(fund, 'COORDINATOR', now)),
 });
 

@@ -136,6 +136,7 @@ const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | 
       id: undefined,
     }),
   },
+  PhoneAnswerRecorded: { leftOut: ['said'], adds: ({ said }) => ({ ...said, termsVersion: undefined }) },
   WordRecorded: {
     leftOut: ['said'],
     // The version of the terms only makes sure that they have not changed since the paper was signed.

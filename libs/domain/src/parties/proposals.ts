@@ -148,6 +148,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     },
     ChangeProposed: describeProposedChange,
     WordRecorded: describeRecordedPaper,
+    PhoneAnswerRecorded: (data, event) => ({ ...describeRecordedPaper(data, event), kind: 'PHONE_ORDER' }),
   },
   changes: partyChanges,
   changesOfPapers: {
@@ -179,6 +180,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
   },
   // Any other change of the rules or the stage ends the proposal.
   lapsed: {
+    WordTurnedDown: ({ wordId, isLapsed }) => isLapsed && wordId,
     RulesChanged: rulesProposalId,
     ClusterStageChanged: stageProposalId,
     NetworkLeft: ({ networkId, nothingToConfirm }) => (nothingToConfirm ? networkId : undefined),
@@ -191,7 +193,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     NetworkListsRejected: ({ networkId, othersWait }) => (othersWait ? undefined : networkId),
     LoginRejected: ({ personId }) => loginProposalId(personId),
     MandateEnded: 'mandateId',
-    WordTurnedDown: 'wordId',
+    WordTurnedDown: ({ wordId, isLapsed }) => (isLapsed ? undefined : wordId),
     ChangeRejected: 'changeId',
     CorrectionRejected: correctionProposalId,
     ContactRejected: contactProposalId,

@@ -16,7 +16,7 @@ import { asNamedId } from '../party-states/entry/corrections';
 import { actionOfEdit } from './entry/binding-texts';
 
 type ProposedChange = Extract<ChangeEvent, { type: 'ChangeProposed' }>['data'];
-type RecordedPaper = EventOf<typeof WordRecorded>['data'];
+type RecordedPaper = Omit<EventOf<typeof WordRecorded>['data'], 'evidence'>;
 
 /** The fields that are copied from the command's input to the proposal, to say what the proposal is about. */
 const subjectFields = [

@@ -14,8 +14,13 @@ export const consentAbout = (subject: string) =>
   Type.Union([
     objectSchema({ how: Type.Literal('DELEGATE'), mandateId: idSchema }),
     objectSchema({ how: Type.Literal('RECORDED_ON_BEHALF'), evidence: evidenceAbout(subject) }),
-    // `wordId` is the id of the record from the signed paper.
-    objectSchema({ how: Type.Literal('CONFIRMED_ON_BEHALF'), wordId: idSchema, recordedBy: personIdSchema }),
+    // `wordId` is the id of the record from the signed paper, or from the phone call.
+    objectSchema({
+      how: Type.Literal('CONFIRMED_ON_BEHALF'),
+      wordId: idSchema,
+      recordedBy: personIdSchema,
+      byPhone: Type.Optional(Type.Literal(true)),
+    }),
   ]);
 
 /** The consent of an enterprise, which the event names as `enterpriseId`. */

@@ -86,6 +86,8 @@ export interface ProposalDocument extends ListedDocumentOf<typeof proposalShape>
   readonly commandId: CommandId | null;
   /** The person whose decision ended it. */
   readonly decidedBy?: string;
+  /** For an order by phone: when it was decided, or lapsed. */
+  readonly endedAt?: string;
   /** The commands that approve, reject and withdraw it, and the data that they need besides a reason. */
   readonly approve: string;
   readonly reject: string;

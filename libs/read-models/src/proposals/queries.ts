@@ -57,6 +57,14 @@ export class ProposalQueries {
     return this.reader.find('proposals', { about, status: 'REJECTED' }, latestWithReason);
   }
 
+  /** Returns the orders by phone that wait, or that ended on this day or later, the latest first. */
+  recentPhoneOrders(day: string): Promise<ProposalDocument[]> {
+    const recent = sql`AND (status = 'OPEN' OR document ->> 'endedAt' >= ${day}) ORDER BY since DESC`;
+    return this.reader.cached(['recentPhoneOrders', day], () =>
+      this.reader.find('proposals', { kind: 'PHONE_ORDER' }, recent),
+    );
+  }
+
   /** Returns the proposals that these commands made, the oldest first. */
   madeBy(commandId: readonly CommandId[]): Promise<ProposalDocument[]> {
     return this.reader.find('proposals', { commandId }, sql`ORDER BY since`);

@@ -43,6 +43,11 @@ export const whileRaising: Detours = {
   'a member leaves the association': leave,
   'a pledge is withdrawn': (play, actionId) =>
     play.member(domain.WithdrawPledge, { actionId, enterpriseId: play.anyId(actionId, 'enterpriseId') }),
+  'a member pledges by phone, and may take it back': (play, actionId) => {
+    const caller = { actionId, enterpriseId: play.dice.pick(members.toReversed()) };
+    play.officer(domain.PledgeByPhone, { ...caller, amount: etb(400) });
+    if (play.dice.pick([true, false])) play.officer(domain.WithdrawPledgeByPhone, caller);
+  },
   'the town gives a grant': (play, actionId) => grant(play, actionId),
   'the deadline moves': (play, actionId) =>
     play.officer(domain.MoveFundingDeadline, { actionId, closesAt: play.inDays(70) }),

@@ -60,6 +60,8 @@ function stayAway(play: Play, assetId: string, enterpriseId = play.dice.pick(mem
 
 export const bookingDetours: Detours = {
   'a member uses it': use,
+  'a member books by phone': (play, assetId) =>
+    play.officer(domain.RequestBookingByPhone, { assetId, enterpriseId: play.dice.pick(members), ...nextSlot(play) }),
   'a reading is corrected': (play, assetId) => {
     use(play, assetId);
     const [readingId = ''] = play.ids(assetId, 'readingId');

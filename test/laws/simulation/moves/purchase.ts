@@ -113,6 +113,12 @@ function moveDeadline(play: Play, purchaseId: string): void {
 
 const afterAward: Detours = {
   'the deadline for commitments moves': moveDeadline,
+  'a member orders by phone, and may take it back': (play, purchaseId) => {
+    const enterpriseId = play.dice.pick(members);
+    const order = { enterpriseId, quantity: kg(40), maximumLandedUnitPrice: price('20') };
+    play.officer(domain.MakeCommitmentByPhone, { ...current(play, purchaseId), ...order });
+    if (play.dice.pick([true, false])) play.officer(domain.WithdrawFromPurchaseByPhone, { purchaseId, enterpriseId });
+  },
   'the award is withdrawn and made again': (play, purchaseId) => {
     play.officer(domain.WithdrawAward, { purchaseId, reason });
     award(play, purchaseId);

@@ -48,6 +48,11 @@ function promise(play: Play, saleId: string): void {
     play.member(domain.PromiseToSell, { saleId, enterpriseId, promised: [{ grade, quantity: kg(100) }] });
 }
 
+function promiseByPhone(play: Play, saleId: string): void {
+  const enterpriseId = play.dice.pick(members.toReversed());
+  play.officer(domain.PromiseToSellByPhone, { saleId, enterpriseId, promised: [{ grade, quantity: kg(40) }] });
+}
+
 const noteGatePrice = (play: Play, saleId: string) =>
   play.officer(domain.NoteGatePrices, { saleId, ...pricedAt(play.dice.pick(['1.6', '2.9'])), notedAt: play.now });
 
@@ -208,7 +213,7 @@ export const sale: Course = {
   kind: 'jointSale',
   open: openSale,
   stages: [
-    [promise, { 'a member leaves the association': leave }],
+    [promise, { 'a member leaves the association': leave, 'a member promises by phone': promiseByPhone }],
     [contract, afterContract],
     [deliver, afterDelivery],
     [send, { 'the buyer pays too little': payShort, 'the contract’s price is corrected': correctPrice }],

@@ -43,7 +43,7 @@ const titlesByQuestion: Partial<Record<ReturnType<typeof getQuestion>, Readonly<
   INVOICE: { dearer: ['supplierId', 'difference'], invoice: ['supplierId', 'number'], cost: ['amount'] },
   LOGIN: { login: ['personId'] },
   MANDATE: { mandate: ['personId', 'enterpriseId'] },
-  PHONE_ORDER: { phoneOrder: ['enterpriseId'] },
+  PHONE_ORDER: { phoneAnswer: ['enterpriseId', 'command'], phoneOrder: ['enterpriseId'] },
   ROLE: { role: ['personId', 'role'] },
   SURPLUS: { surplus: ['surplus'] },
   WORD: { memberPaper: ['enterpriseId'], supplierPaper: ['supplierId'] },
@@ -101,7 +101,9 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   const { title, stated } = buildTitle(visit, proposal);
   const invoiceNumber = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
   const pricePaper = proposal.comparisonEvidence?.path;
-  const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
+  // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
+  const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
+  const effect = t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
   // The booking rules of a new machine are folded, so that its prices stand out.
   const firstRules = changes?.filter(({ field }) => field.startsWith('firstRules.')) ?? [];

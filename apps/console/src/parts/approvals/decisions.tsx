@@ -11,6 +11,7 @@ import { OwnEntriesHere } from './own-entries';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, givesCredit, type Proposal } from './proposal';
 import { ApprovalQueue, type ApprovalRequest } from './queue';
+import { PhoneOrdersHere } from '../phone-orders/links';
 
 export * from './proposal';
 export { termsInWords } from './terms-in-words';
@@ -127,13 +128,19 @@ function Progress({ of: { total, open }, shownCount }: ProgressProps) {
 /** Groups the proposals of one kind that one person entered from one paper about one joint action. */
 export function groupEnteredTogether<Item extends Proposal>(proposals: readonly Item[]) {
   const buildKey = (proposal: Item) =>
-    [proposal.kind, proposal.proposedBy?.name, proposal.evidence?.path, getAction(proposal)?.id].join();
+    [
+      proposal.kind,
+      proposal.proposedBy?.name,
+      proposal.evidence?.path,
+      getAction(proposal)?.id,
+      proposal.kind === 'PHONE_ORDER' && proposal.subject?.id,
+    ].join();
   return [...groupBy(proposals, buildKey).values()];
 }
 
 /**
  * A proposal of the kind WORD is a member's answer or a supplier's bid that was recorded from a signed paper. Several
- * such proposals from one paper share a table. Every other proposal gets a card of its own.
+ * such proposals from one paper share a table, and so do orders by phone. Every other proposal gets a card of its own.
  * @param asideOf gives what stands beside a proposal, such as a link to its joint action
  */
 export function listRequests<Item extends Proposal>(
@@ -141,13 +148,14 @@ export function listRequests<Item extends Proposal>(
   proposals: readonly Item[],
   asideOf?: (proposal: Item) => ComponentChildren,
 ): ApprovalRequest[] {
-  const proposalsFromPapers = proposals.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle);
-  const lists = groupEnteredTogether(proposalsFromPapers).filter((list) => list.length > 1);
-  const title = visit.t('approval.question.WORD');
+  const enteredAnswers = proposals.filter(({ kind, obstacle }) => ['WORD', 'PHONE_ORDER'].includes(kind) && !obstacle);
+  const lists = groupEnteredTogether(enteredAnswers).filter((list) => list.length > 1);
+  const titleOf = ([first]: readonly Item[]) =>
+    visit.t(first?.kind === 'WORD' ? 'approval.question.WORD' : 'phone.confirmAll');
   const renderList = (list: readonly Item[]) => (
     <ApproveTogether
       all={list}
-      title={title}
+      title={titleOf(list)}
       nameOf={(proposal) => (proposal.enterprise ?? proposal.supplier)?.name}
       noteOf={(proposal) => givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
     >
@@ -155,7 +163,7 @@ export function listRequests<Item extends Proposal>(
     </ApproveTogether>
   );
   return [
-    ...lists.map((list) => ({ proposals: list, title, card: renderList(list) })),
+    ...lists.map((list) => ({ proposals: list, title: titleOf(list), card: renderList(list) })),
     ...difference(proposals, lists.flat()).map((proposal) => toSingleRequest(visit, proposal, asideOf?.(proposal))),
   ];
 }
@@ -169,6 +177,7 @@ export function ProposalsToDecide({ all: proposals }: { readonly all: readonly P
     <>
       <ApprovalQueue requests={requests} mostCards={mostCards} mostLines={3} />
       <OwnEntriesHere />
+      <PhoneOrdersHere />
     </>
   );
 }

@@ -103,8 +103,8 @@ export function getQuestion(proposal: QuestionFields) {
 /** Whether its approval lets a member have goods or equipment that it pays for later. */
 export function givesCredit({ kind, purchase, round }: Pick<Proposal, 'kind' | 'purchase' | 'round'>): boolean {
   // A proposal of the kind WORD is an answer that was recorded from a signed paper.
-  const isOrderFromPaper = kind === 'WORD' && Boolean(purchase ?? round);
-  return kind === 'BOOKING' || kind === 'PHONE_ORDER' || isOrderFromPaper;
+  const isEnteredOrder = (kind === 'WORD' || kind === 'PHONE_ORDER') && Boolean(purchase ?? round);
+  return kind === 'BOOKING' || isEnteredOrder;
 }
 
 /** The proposals about this joint action or dispute. */

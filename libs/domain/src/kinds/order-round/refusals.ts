@@ -128,10 +128,6 @@ export const roundRefusals = {
   ],
   BASKETS_STILL_OPEN: ['Members can still change their baskets. Wait for the deadline, or close ordering now.', 'WAIT'],
   ROUND_FULL: 'A round can have {most} baskets at most. Open another round for the other members.',
-  MEMBER_HAS_ANSWERED: [
-    'This member has answered itself, and an order by phone can’t replace that. Ask the member to change its basket, or attach a signed paper.',
-    'ASK_SOMEBODY',
-  ],
   BASKET_HAS_GOODS:
     'The goods of this basket have arrived. Record first that the member took none of them, and then take the basket out.',
   BASKET_BELOW_GOODS:

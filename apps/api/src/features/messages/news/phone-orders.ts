@@ -1,28 +1,52 @@
-// Tells a member of an order that an officer entered for it.
+// Tells a member of an order that an officer entered for it, and of what became of that order.
 import { flatMapAsync } from 'es-toolkit';
-import { getOrThrow, isByPhone, limitWithTax, NotePhoneOrderTold, type BasketLine } from '@jointly/domain';
-import { formatMoney } from '@jointly/kernel';
+import { limitWithTax, NotePhoneOrderTold } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { formatMoney, systemActor, type Money } from '@jointly/kernel';
+import type { ProposalDocument } from '@jointly/read-models';
+import { loadActionTitle, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 import { loadRound } from '../../order-round/reading';
-import type { FindNews, FoundNews } from '../../joint-actions/news';
-import { wholeList } from '@jointly/read-models';
+import { readPhoneOrder, readSaid } from '../../phone-orders/entered';
 
-export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
-  const { entries } = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED'] });
-  return flatMapAsync(entries, async ({ id: roundId, title }): Promise<FoundNews[]> => {
-    const { round, articles } = await loadRound(roundId, models);
-    // `round.words` are the commands that officers entered on behalf of members. `said` is the input of such a command.
-    const order = round.words.find((word) => word.enterpriseId === enterpriseId && isByPhone(word));
-    if (!order) return [];
-    const { wordId } = order;
-    const lines = order.said['lines'] as BasketLine[];
-    const goods = lines.map(({ article, quantity: value }) => {
-      const { name, unit } = getOrThrow(articles, article);
-      return { name, quantity: { value, unit } };
-    });
+/** People are not told of their own decisions, or of a basket that became binding as its message announced. */
+function chooseNews({ status, roundId, decidedBy, reason }: ProposalDocument, reader: string) {
+  if (status === 'OPEN') return roundId ? 'PHONE_ORDER' : 'PHONE_ANSWER';
+  if (status === 'LAPSED') return 'PHONE_ORDER_LAPSED';
+  if (decidedBy === reader || decidedBy === systemActor) return undefined;
+  if (status === 'ACCEPTED') return 'PHONE_ORDER_CONFIRMED';
+  // An order that a later answer replaced has no reason.
+  return reason ? 'PHONE_ORDER_REJECTED' : undefined;
+}
+
+const writeAmount = (amount: Money) => ({ amount: formatMoney(amount), currency: amount.currency });
+
+async function describeWaitingBasket(proposal: ProposalDocument, models: ReadModels): Promise<Partial<FoundNews>> {
+  const { round, articles } = await loadRound(proposal.subjectId, models);
+  return {
     // The amount is the most that the order can cost the member, with tax.
-    const amount = { amount: formatMoney(limitWithTax(round, articles, lines)), currency: round.currency };
+    amount: writeAmount(limitWithTax(round, articles, readSaid(proposal, models).lines ?? [])),
     // After the message was sent, this command records in the round that the member was told.
-    const whenSent = { type: NotePhoneOrderTold.type, data: { roundId, enterpriseId, wordId } };
-    return [{ subjectId: roundId, title, became: 'PHONE_ORDER', version: wordId, goods, amount, whenSent }];
+    whenSent: { type: NotePhoneOrderTold.type, data: proposal.data },
+  };
+}
+
+export const newsOfPhoneOrders: FindNews = async (member, models, viewer) => {
+  const firstDay = startOfNews(models).slice(0, 10);
+  const orders = (await models.proposals.recentPhoneOrders(firstDay)).filter(
+    ({ enterpriseId }) => enterpriseId === member,
+  );
+  return flatMapAsync(orders, async (proposal): Promise<FoundNews[]> => {
+    const became = chooseNews(proposal, viewer.person);
+    if (!became) return [];
+    const { subjectId, data } = proposal;
+    const { lines: goods, amount, start, end } = await readPhoneOrder(proposal, models);
+    const figures = {
+      goods,
+      ...(amount && { amount: writeAmount(amount) }),
+      ...(start && end && { at: start, dueAt: end }),
+      ...(became === 'PHONE_ORDER' && (await describeWaitingBasket(proposal, models))),
+    };
+    const title = await loadActionTitle(subjectId, viewer, models);
+    return [{ ...figures, subjectId, title, became, version: data['wordId'] as string }];
   });
 };

@@ -70,6 +70,9 @@ export function RoundMenu({ round }: StaffProps) {
       {priceList?.hasPricesAlone && actsAsCoordinator(visit) && (
         <MenuLink href={linkTo('rounds', priceList.id)} label={t('code.CorrectPriceAlone')} />
       )}
+      {round.agreement && actsAsCoordinator(visit) && (
+        <MenuLink href={linkTo('rounds', round.agreement.id, 'open')} label={t('round.again')} />
+      )}
       {maySend(round, 'cancelOrderRound') && <CallOff round={round} />}
     </>
   );

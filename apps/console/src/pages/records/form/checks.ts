@@ -5,8 +5,8 @@ import { readText } from '../../../forms/form-text';
 import { listAttached } from '../../../forms/kept-values';
 import { citeEarlierPaper, citingEarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { unclear } from '../../../texts/typed';
-import { loadMemberNames, loadSupplierNames } from './choices';
-import type { Names } from './names';
+import { loadSupplierNames } from './choices';
+import type { Names } from '../../../parts/pickers/names';
 import {
   hasFigures,
   mostRows,
@@ -20,6 +20,7 @@ import {
   type Kind,
   type TypedRow,
 } from './typed';
+import { loadMemberNames } from '../../../parts/pickers/member-names';
 
 const refuse = (code: Parameters<typeof unclear>[0], path: string | null, values = {}): Refusal => ({
   ...unclear(code, values),

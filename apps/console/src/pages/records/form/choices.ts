@@ -4,25 +4,8 @@ import { graphql } from '../../../api/graphql';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { loadSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
-import { Names } from './names';
-
-const membersDocument = graphql(`
-  query RecordMemberChoices($after: String) {
-    enterprises(first: 100, orderBy: NAME, after: $after) {
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-      nodes {
-        id
-        name
-        membership
-        memberNumber
-        village
-      }
-    }
-  }
-`);
+import { Names } from '../../../parts/pickers/names';
+import { loadMemberNames } from '../../../parts/pickers/member-names';
 
 const machinesDocument = graphql(`
   query RecordMachineChoices($after: String) {
@@ -38,16 +21,6 @@ const machinesDocument = graphql(`
     }
   }
 `);
-
-/** Former members can be named too, since they may have taken part before they left. */
-export async function loadMemberNames({ query, format }: MemberVisit) {
-  const enterprises = await loadAll(async (after) => (await query(membersDocument, { after })).enterprises);
-  const entries = enterprises
-    .filter(({ membership }) => membership !== 'NONE')
-    .map(({ id, name, memberNumber, village }) => ({ id, name: format.name(name), detail: memberNumber ?? village }));
-  const presentIds = enterprises.filter(({ membership, name }) => membership === 'MEMBER' && name).map(({ id }) => id);
-  return { members: new Names(entries), presentIds };
-}
 
 export async function loadSupplierNames(visit: MemberVisit): Promise<Names> {
   const suppliers = await loadSuppliers(visit);

@@ -10,7 +10,7 @@ import { keepsBooks, useMemberVisit, useVisit, VisitContext, type MemberVisit } 
 import { loadChoices, type Choices } from './choices';
 import { loadCorrected, toTypedForm, type Corrected } from './correction';
 import { MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
-import type { Names } from './names';
+import type { Names } from '../../../parts/pickers/names';
 import { askButton, MemberRows } from './rows';
 import { loadOutputs, type Outputs } from './shares';
 import { prepareForm, withFirstRows } from './shown-form';

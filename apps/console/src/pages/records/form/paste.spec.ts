@@ -1,6 +1,6 @@
 import { translatorFor } from '@jointly/languages';
 import { Formatter } from '../../../texts/formatter';
-import { Names } from './names';
+import { Names } from '../../../parts/pickers/names';
 import { readPastedRows } from './paste';
 
 const members = new Names([

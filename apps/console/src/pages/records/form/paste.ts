@@ -19,7 +19,7 @@ import {
 } from '@jointly/tables';
 import { unclear } from '../../../texts/typed';
 import type { Visit } from '../../../visit';
-import type { Names } from './names';
+import type { Names } from '../../../parts/pickers/names';
 import { blankRow, mostRows, mostRowsInForm, type TypedRow } from './typed';
 
 interface Known extends Pick<Visit, 't' | 'format'> {

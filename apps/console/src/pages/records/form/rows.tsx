@@ -2,7 +2,7 @@
 import { Checkbox, Field, Hidden, Row, Stack, showsNextRow } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import { useVisit } from '../../../visit';
-import type { Names } from './names';
+import type { Names } from '../../../parts/pickers/names';
 import type { Outputs } from './shares';
 import { readKind, readRows, readUnit, type Kind, type TypedRow } from './typed';
 

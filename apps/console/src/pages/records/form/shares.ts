@@ -8,7 +8,6 @@ import { askAboutGaps } from '../../../parts/prices-alone/gaps';
 import { countDecimals } from '../../../texts/decimals';
 import type { Money } from '../../../texts/formatter';
 import { QueryFailed, type MemberVisit } from '../../../visit';
-import { loadMemberNames } from './choices';
 import {
   hasFigures,
   readKind,
@@ -19,6 +18,7 @@ import {
   withMemberIds,
   type TypedRow,
 } from './typed';
+import { loadMemberNames } from '../../../parts/pickers/member-names';
 
 const document = graphql(`
   query RecordShares($figures: RecordFiguresInput!) {

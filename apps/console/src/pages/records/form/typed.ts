@@ -2,7 +2,7 @@
 import { mapValues, range } from 'es-toolkit';
 import { readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
-import type { Names } from './names';
+import type { Names } from '../../../parts/pickers/names';
 
 export const kinds = ['PURCHASE', 'SALE', 'CAMPAIGN', 'MACHINE'] as const;
 export type Kind = (typeof kinds)[number];

@@ -5,6 +5,7 @@ import { accept, optional, orThrow, quantityFromDecimal } from '@jointly/kernel'
 import {
   bookOwnerCanAct,
   isNotClusterAgent,
+  noPhoneOrderWaits,
   noWithdrawalWaits,
   requiresRole,
   type AssociationLookups,
@@ -99,6 +100,7 @@ export const ConfirmPurchase = purchaseCommand({
   rules: [
     isUndecided,
     noWithdrawalWaits,
+    noPhoneOrderWaits,
     everybodyHasPrepaid,
     everybodyKnowsThePrice,
     isWithinLargestQuantity,

@@ -16,6 +16,7 @@ import {
   byInterestedOfficer,
   isNotClusterAgent,
   listOfficers,
+  noPhoneOrderWaits,
   requiresRole,
   getRules,
   coordinatorsOnly,
@@ -75,7 +76,7 @@ export const ProposeSaleContract = saleCommand({
     reason: described(reasonSchema, 'Why this offer is chosen.'),
   },
   allowed: coordinatorsOnly,
-  rules: [noContractWaits, hasGatePrice, hasValue],
+  rules: [noContractWaits, noPhoneOrderWaits, hasGatePrice, hasValue],
   decide: ({ id, data }, sale) =>
     accept(contractProposedEvent(sale, getOrThrow(sale.offers, data.buyerId), id, data.reason)),
 });

@@ -97,7 +97,7 @@ interface Promising {
   readonly promised: readonly Promised[];
 }
 
-const promisesAreOpen: SaleRule = ({ proposed, contract }) =>
+export const promisesAreOpen: SaleRule = ({ proposed, contract }) =>
   proposed || contract ? refusal('PROMISES_CLOSED') : undefined;
 
 const isValidPromise: SaleRule<Promising> = (sale, { data: { promised } }) =>

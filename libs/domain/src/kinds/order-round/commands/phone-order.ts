@@ -2,15 +2,17 @@
 // or a second person confirms it, or a day after the member was sent a message about it. Until then it waits in
 // `round.words`, which holds the unconfirmed commands by their `wordId`. The field `said` of such a command is its
 // input.
-import { accept, described, type Deadline } from '@jointly/kernel';
+import { Type } from '@sinclair/typebox';
+import { isEqual } from 'es-toolkit';
+import { accept, described, optional, type EnterpriseId, type Deadline } from '@jointly/kernel';
 import {
   toConfirmedConsent,
+  isByPhone,
   newWordId,
   rejectReplacedPapers,
   coordinatorsAndTreasurers,
   type MemberLookups,
   type PaperEvent,
-  type UnconfirmedCommand,
 } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { enterpriseIdSchema, idSchema, personIdSchema } from '../../../framework/schemas';
@@ -22,8 +24,6 @@ import { refusal } from '../refusals';
 import type { Round } from '../state';
 import { basketInput, basketRules, pricedBasket, shownVersionField, type BasketRule } from './basket';
 import { roundCommand, withRoundMember, type RoundLookups } from './round-command';
-
-export const isByPhone = ({ said: input }: UnconfirmedCommand): boolean => input['byPhone'] === true;
 
 /** An order by phone never replaces a basket that the member entered or signed, even an empty or unconfirmed one. */
 const leavesOwnBasket: BasketRule = ({ baskets, words }, { data: { enterpriseId } }) => {
@@ -39,7 +39,15 @@ const phoneOrderFields = {
   enterpriseId: described(enterpriseIdSchema, 'The member that ordered.'),
   ...basketInput,
   ...shownVersionField,
+  skipIfSame: optional(
+    Type.Boolean(),
+    'True to record nothing if the member’s last order by phone has the same lines.',
+  ),
 };
+
+/** The lines of the member's waiting order, or else of its basket. */
+const findLatestLines = ({ words, baskets }: Round, member: EnterpriseId) =>
+  words.find(({ enterpriseId }) => enterpriseId === member)?.said['lines'] ?? baskets.get(member)?.lines;
 
 export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeof phoneOrderFields>({
   type: 'RecordPhoneOrder',
@@ -49,11 +57,14 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
   lookups: withRoundMember,
   allowed: coordinatorsAndTreasurers,
   rules: [...basketRules, leavesOwnBasket],
-  decide: ({ id, data: { version: _shownVersion, ...data } }, round, known) =>
-    accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId), {
+  decide: ({ id, data: { version: _shownVersion, skipIfSame, ...data } }, round, known) => {
+    const basket = pricedBasket(round, articlesOf(known), data.lines);
+    if (skipIfSame && isEqual(basket.lines, findLatestLines(round, data.enterpriseId))) return accept();
+    return accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId), {
       type: 'PhoneOrderRecorded',
-      data: { wordId: newWordId(id), ...data, ...pricedBasket(round, articlesOf(known), data.lines) },
-    }),
+      data: { wordId: newWordId(id), ...data, ...basket },
+    });
+  },
 });
 
 const notificationFields = { wordId: idSchema, enterpriseId: enterpriseIdSchema, personId: personIdSchema };

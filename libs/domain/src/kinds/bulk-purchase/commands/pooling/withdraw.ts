@@ -47,7 +47,8 @@ export const WithdrawFromPurchase = memberPurchaseCommand({
   decide: ({ id, data: { declines, ...data } }, purchase) => {
     const { purchaseId, enterpriseId, consent } = data;
     // The reason is not kept with a withdrawal that waits for another person, since free text may name a person.
-    const withdrawal = { ...data, reason: data.reason ?? 'The member withdrew on a signed paper.' };
+    const way = 'byPhone' in consent ? 'by phone' : 'on a signed paper';
+    const withdrawal = { ...data, reason: data.reason ?? `The member withdrew ${way}.` };
     const events: BulkPurchaseEvent[] = [
       { type: purchase.demandClosed ? 'CommitmentWithdrawn' : 'DemandWithdrawn', data: withdrawal },
     ];

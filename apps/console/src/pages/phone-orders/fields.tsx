@@ -1,0 +1,135 @@
+// The fields of one row, for each kind of answer.
+import { range } from 'es-toolkit';
+import { Hidden, Input, showsNextRow } from '../../components';
+import { useVisit } from '../../visit';
+import { NameField } from './name-field';
+import type { Sheet } from './query';
+import type { GridRow } from './rows';
+import { listPaths } from './typed';
+
+type Props = GridRow & { readonly sheet: Sheet };
+
+/** A correction is meant to differ from what it corrects, so no figure is asked about. */
+const figure = { required: false, expected: null } as const;
+
+/** With more articles, a basket has lines in which one names them. */
+const mostListedArticles = 6;
+const linesAtOnce = 6;
+
+const ListedArticles = ({ sheet, path, order }: Props) => (
+  <div class="weights">
+    {sheet.articles.choices.map(({ id, name }, index) => (
+      <>
+        <Hidden values={{ [`${path}.lines.${index}.article`]: id }} />
+        <Input
+          name={`${path}.lines.${index}.quantity`}
+          label={name}
+          value={order?.lines.find(({ code }) => code === id)?.quantity.value}
+          {...figure}
+        />
+      </>
+    ))}
+  </div>
+);
+
+function NamedArticles({ sheet: { articles }, path, order }: Props) {
+  const { t, refused } = useVisit();
+  const asksForMore = refused?.form.get('ask') === path;
+  const typedCount = refused ? listPaths(refused.form, `${path}.lines`).length : 0;
+  const count = (typedCount || (order?.lines.length ?? 0) + linesAtOnce) + (asksForMore ? linesAtOnce : 0);
+  return (
+    <div class="call-lines">
+      {range(count).map((index) => (
+        <div class="pair">
+          <div>
+            <NameField
+              path={`${path}.lines.${index}`}
+              field="article"
+              names={articles}
+              value={articles.findName(order?.lines[index]?.code)}
+            />
+          </div>
+          <Input
+            name={`${path}.lines.${index}.quantity`}
+            label={t('common.quantity')}
+            placeholder={showsNextRow}
+            value={order?.lines[index]?.quantity.value}
+            {...figure}
+          />
+        </div>
+      ))}
+      <button name="ask" value={path} formNoValidate formAction={`#${path}`} class="quiet">
+        {t('phone.moreArticles')}
+      </button>
+    </div>
+  );
+}
+
+const Basket = (props: Props) =>
+  props.sheet.articles.choices.length > mostListedArticles ? (
+    <NamedArticles {...props} />
+  ) : (
+    <ListedArticles {...props} />
+  );
+
+function Commitment({ sheet: { unit, currency, maximumPrice }, path, order }: Props) {
+  const { t } = useVisit();
+  const { quantity, price } = order?.lines[0] ?? {};
+  return (
+    <div class="pair">
+      <Input
+        name={`${path}.quantity`}
+        label={t('purchase.fields.quantity', { unit })}
+        unit={unit}
+        value={quantity}
+        {...figure}
+      />
+      <Input
+        name={`${path}.maximumLandedUnitPrice`}
+        label={t('phone.maximum', { currency, unit })}
+        currency={currency}
+        value={price ?? maximumPrice}
+        {...figure}
+      />
+    </div>
+  );
+}
+
+function Promised({ sheet: { unit, currency, grades }, path, order }: Props) {
+  const { t } = useVisit();
+  return grades.map((grade, index) => {
+    const { quantity, price } = order?.lines.find(({ code }) => code === grade) ?? {};
+    const line = `${path}.promised.${index}`;
+    const label = grades.length > 1 ? `${grade} (${unit})` : t('purchase.fields.quantity', { unit });
+    return (
+      <div class="pair">
+        <Hidden values={{ [`${line}.grade`]: grade }} />
+        <Input name={`${line}.quantity`} label={label} unit={unit} value={quantity} {...figure} />
+        <Input name={`${line}.leastPrice`} label={t('phone.least')} currency={currency} value={price} {...figure} />
+      </div>
+    );
+  });
+}
+
+const Pledge = ({ sheet, path, order }: Props) => (
+  <Input name={`${path}.amount`} currency={sheet.currency} value={order?.amount} {...figure} />
+);
+
+function Booking({ path, order }: Props) {
+  const { t } = useVisit();
+  return (
+    <div class="inline">
+      <Hidden values={{ [`${path}.corrects`]: order?.proposal?.status === 'OPEN' ? order.proposal.id : undefined }} />
+      <Input name={`${path}.start`} label={t('phone.start')} value={order?.start} />
+      <Input name={`${path}.end`} label={t('phone.end')} value={order?.end} />
+    </div>
+  );
+}
+
+export const fieldsByKind = {
+  BASKET: Basket,
+  COMMITMENT: Commitment,
+  PROMISE: Promised,
+  PLEDGE: Pledge,
+  BOOKING: Booking,
+};
