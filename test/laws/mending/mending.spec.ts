@@ -27,7 +27,8 @@ function findObstacle(way: string): string | undefined {
   const command = peoplesCommands.find((candidate) => candidate.type === type);
   if (!command) return `${type} is no command that people send`;
   if (field !== undefined && !(field in command.input.properties)) return `${type} has no field ${field}`;
-  return hasForm(mutationsByCommand[type] ?? lowerFirst(type)) ? undefined : `${type} has no form in the pages`;
+  const mutation = type.endsWith('ByPhone') ? 'recordPhoneOrders' : mutationsByCommand[type];
+  return hasForm(mutation ?? lowerFirst(type)) ? undefined : `${type} has no form in the pages`;
 }
 
 function listObstacles(area: Area): string[] {

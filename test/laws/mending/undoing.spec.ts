@@ -24,7 +24,7 @@ const aloneBecause: Readonly<Record<string, string>> = {
     'ProposeSupplyTerms>EndSupplyAgreement',
   'The member does both by itself. Two people are needed only to bind it from a paper.': `
     JoinNetwork>LeaveNetwork WithdrawFromPurchase>RegisterDemand JoinRun>LeaveRun ConfirmBooking>ReleaseBooking
-    RequestBooking>ReleaseBooking ExtendBooking>RecordReturn
+    RequestBooking>ReleaseBooking RequestBookingByPhone>ReleaseBooking ExtendBooking>RecordReturn
     RequestRecurringBooking>ReleaseBooking`,
   'It moves no money: nobody has read a bid, and nothing is awarded.':
     'InviteSuppliers>WithdrawInvitation MoveBidDeadline>WithdrawInvitation',

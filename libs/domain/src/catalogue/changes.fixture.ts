@@ -63,6 +63,7 @@ import {
 import { EndMembership } from '../parties/enterprise/commands';
 import { storiesOfRecords } from './changed-records.fixture';
 import { storiesOfUses } from './changed-uses.fixture';
+import { MakeCommitmentByPhone } from './phone-orders/commands';
 
 const enterpriseId = memberId(1);
 const inAYear = later(morning, days(365));
@@ -105,6 +106,12 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
   'an order by phone'() {
     const story = new RoundStory().agreed([article('FLOUR', '100')]).opened();
     story.does(RecordPhoneOrder, { enterpriseId, lines: [{ article: 'FLOUR', quantity: '2' }] });
+    return story;
+  },
+  'a commitment by phone'() {
+    const story = new PurchaseStory().award();
+    const commitment = { quantity: kg(150), maximumLandedUnitPrice: price('99'), termsVersion: 1 };
+    story.does(MakeCommitmentByPhone, { enterpriseId, ...commitment });
     return story;
   },
   'a commitment on paper'() {

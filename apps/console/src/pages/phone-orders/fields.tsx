@@ -1,5 +1,6 @@
 // The fields of one row, for each kind of answer.
-import { range } from 'es-toolkit';
+import { maxBy, range } from 'es-toolkit';
+import { Decimal } from '@jointly/kernel';
 import { Hidden, Input, showsNextRow } from '../../components';
 import { useVisit } from '../../visit';
 import { NameField } from './name-field';
@@ -72,7 +73,15 @@ const Basket = (props: Props) =>
     <ListedArticles {...props} />
   );
 
-function Commitment({ sheet: { unit, currency, maximumPrice }, path, order }: Props) {
+/** The price that the member has to agree to. A row without a member yet gets one that is enough for anybody. */
+function suggestMaximum(prices: Sheet['prices'], memberId: string | undefined): string | undefined {
+  const price =
+    prices.find(({ enterprise }) => enterprise?.id === memberId) ??
+    maxBy(prices, ({ unitPrice }) => Number(unitPrice.amount));
+  return price && new Decimal(price.unitPrice.amount).toFixed(2, Decimal.ROUND_UP);
+}
+
+function Commitment({ sheet: { unit, currency, prices }, path, memberId, order }: Props) {
   const { t } = useVisit();
   const { quantity, price } = order?.lines[0] ?? {};
   return (
@@ -88,7 +97,7 @@ function Commitment({ sheet: { unit, currency, maximumPrice }, path, order }: Pr
         name={`${path}.maximumLandedUnitPrice`}
         label={t('phone.maximum', { currency, unit })}
         currency={currency}
-        value={price ?? maximumPrice}
+        value={price ?? suggestMaximum(prices, memberId)}
         {...figure}
       />
     </div>

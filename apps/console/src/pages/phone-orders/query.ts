@@ -1,6 +1,4 @@
 // Loads what the grid of orders by phone needs of any kind of joint action.
-import { maxBy } from 'es-toolkit';
-import { Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { loadMemberNames } from '../../parts/pickers/member-names';
@@ -59,6 +57,9 @@ const document = graphql(`
           unit
         }
         orderPrices {
+          enterprise {
+            id
+          }
           unitPrice {
             amount
           }
@@ -117,8 +118,6 @@ export async function loadSheet(visit: MemberVisit, id: string, kindInAddress: s
   if (!node || !('phoneOrders' in node)) return undefined;
   const sheet = node.phoneOrders.find(({ kind }) => !kindInAddress || kind.toLowerCase() === kindInAddress);
   if (!sheet) return undefined;
-  const prices = 'orderPrices' in node ? node.orderPrices : null;
-  const highestPrice = maxBy(prices ?? [], ({ unitPrice }) => Number(unitPrice.amount))?.unitPrice.amount;
   return {
     ...sheet,
     ...(await loadChoices(visit, id)),
@@ -128,7 +127,7 @@ export async function loadSheet(visit: MemberVisit, id: string, kindInAddress: s
     unit: 'item' in node ? node.item.unit : '',
     currency: 'currency' in node ? node.currency : (visit.who.association?.currency ?? ''),
     grades: node.__typename === 'JointSale' ? node.terms.grades : [],
-    maximumPrice: highestPrice && new Decimal(highestPrice).toFixed(2, Decimal.ROUND_UP),
+    prices: ('orderPrices' in node && node.orderPrices) || [],
   };
 }
 export type Sheet = NonNullable<Awaited<ReturnType<typeof loadSheet>>>;
