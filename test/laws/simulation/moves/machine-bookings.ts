@@ -1,5 +1,5 @@
 import * as domain from '@jointly/domain';
-import { delegateOf, memberId, testAssociation } from '@jointly/domain/testing';
+import { delegateOf, memberId, paper, testAssociation } from '@jointly/domain/testing';
 import { later } from '@jointly/kernel';
 import { foundedAt, members } from '../founding';
 import { created, type Play } from '../play';
@@ -71,6 +71,13 @@ export const bookingDetours: Detours = {
       reading: String(Number(readMeter(play)) - 1),
       reason,
     });
+  },
+  'a timely cancellation on paper is entered late': (play, assetId) => {
+    const askedAt = play.now;
+    const { start, end } = nextSlot(play);
+    const booking = book(play, assetId, { start: later(start, 24 * hour), end: later(end, 24 * hour) });
+    play.wait(1);
+    play.officer(domain.ReleaseBooking, { ...booking, askedAt, evidence: paper });
   },
   'a member stays away': stayAway,
   'an officer’s firm stays away and is excused': (play, assetId) =>

@@ -56,13 +56,21 @@ export async function requireSameByEachWay(papers: Case, isPaid: boolean): Promi
   for (const [name, way] of Object.entries(otherWays)) {
     if (!way[papers.kind]) continue;
     const play = finish(enter(way, papers), isPaid);
-    requireSame(`The figures ${name}, against the long way`, await readFigures(play), expected, play);
+    // Exception: if nobody saw a use and its member has not paid for it, the same saving counts as soft.
+    const expectedByWay = way === shortMachine && !isPaid ? await readFigures(long, withSoftSaving) : expected;
+    requireSame(`The figures ${name}, against the long way`, await readFigures(play), expectedByWay, play);
   }
 }
 
-async function readFigures(play: Play): Promise<object> {
+function withSoftSaving(line: ResultLine): ResultLine {
+  const { costAlone, costTogether = 0, ...amounts } = line.amounts;
+  if (costAlone === undefined) return line;
+  return { ...line, amounts: { ...amounts, softSaved: costAlone - costTogether, uncompared: costTogether } };
+}
+
+async function readFigures(play: Play, adjust = (line: ResultLine) => line): Promise<object> {
   const lines = await withFigures(play.world, ({ results }) => results.lines());
-  return pickBy(Object.fromEntries([...sumBalances(play), ...sumResults(lines)]), (figure) => figure !== 0);
+  return pickBy(Object.fromEntries([...sumBalances(play), ...sumResults(lines.map(adjust))]), (figure) => figure !== 0);
 }
 
 /** The ledger accounts of the joint action itself differ by kind. A record does not name a sale's carrier. */

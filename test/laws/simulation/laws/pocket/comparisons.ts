@@ -87,7 +87,7 @@ function checkPaper(pocket: MemberPocket, { part, billPart, alone, net, rounding
   const cost = bill === 0 ? net : net * (1 - reduced / bill) * goodsShare;
   const subject = `For ${pocket.name} ${part ?? ''}`;
   const isPaid = sumPayable(debts) > 0 && lost === 0 && debts.every(({ minor, open }) => minor < 0 || open === 0);
-  if (isUnconfirmed(pocket, part) && !isPaid) {
+  if (paper.isEstimate || (isUnconfirmed(pocket, part) && !isPaid)) {
     requireNear(`${subject}, the soft saving`, sumAmount(lines, 'softSaved'), alone * goodsShare - cost);
     return;
   }

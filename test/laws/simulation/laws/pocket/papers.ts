@@ -9,6 +9,8 @@ import type { MemberPocket } from './pocket';
 
 /** Something with a hard baseline, before disputes and write-offs. Amounts are in minor units. */
 export interface Paper {
+  /** Set if no recent quote proves a machine's hire rate. */
+  readonly isEstimate?: boolean;
   /** The booking, and the part of the joint action that has its bill. */
   readonly part?: string;
   readonly billPart?: string;
@@ -69,12 +71,14 @@ function readUses({ play, action, member, events }: MemberPocket): Paper[] {
       ? event.data
       : [],
   );
+  const estimatedIds = events.filter(({ data }) => data['isEstimate']).map(({ data }) => data['baselineId']);
   return uniqBy(bills.toReversed(), ({ bookingId }) => bookingId).flatMap(({ bookingId: part, amount, baselines }) => {
     const rates = baselines.filter(({ basis }) => basis === 'HIRE_RATE').map(({ cost }) => cost.minor);
+    const isEstimate = baselines.some(({ baselineId }) => estimatedIds.includes(baselineId));
     const billPart = asset.bookings.get(part)?.billingId ?? part;
     return rates.length === 0
       ? []
-      : { part, billPart, bill: amount.minor, alone: Math.min(...rates), net: amount.minor };
+      : { part, billPart, isEstimate, bill: amount.minor, alone: Math.min(...rates), net: amount.minor };
   });
 }
 
