@@ -211,9 +211,12 @@ it('Waiting rows hold up an officer’s closing, and lapse openly at the deadlin
   const { coordinator: officer } = village.by;
   expect(await officer.isRefused('confirmPurchase', { purchaseId: ids.purchases })).toBe('PHONE_ORDERS_WAIT');
   expect(await officer.isRefused('closeFunding', { actionId: ids.campaigns })).toBe('PHONE_ORDERS_WAIT');
+  const promise = await enter('sales', { enterpriseId: idOf(0), ...kinds[2].answer });
   await moveClock(server, '2026-02-10T08:00:00.000Z');
   for (const entered of waiting) expect(await statusOf(entered)).toBe('LAPSED');
   await receivers.told(email, 'Nobody confirmed your answer by phone');
+  // A sale's deadline waits for the decision.
+  await village.by.treasurer.does('decide', verdict(promise));
   coordinator = await signIn(officer);
   expect(await textOf(await open(coordinator, 'purchases'))).toContain('1 answer by phone was not confirmed in time');
   await officer.does('confirmPurchase', { purchaseId: ids.purchases });

@@ -42,7 +42,7 @@ const byField: Readonly<Record<string, unknown>> = {
 };
 
 /** Optional fields that a sample needs, since the input must have either them or an alternative. */
-const alsoNeeded: ReadonlySet<string> = new Set(['GrantRoleInput.personId']);
+const alsoNeeded: ReadonlySet<string> = new Set(['GrantRoleInput.personId', 'PhoneOrderRowInput.amount']);
 
 /** Inputs whose required fields are not enough. */
 const wholeInputs: Readonly<Record<string, object>> = {
