@@ -61,7 +61,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     await reject('Ask the mill first.');
     await read(coordinator, `${address}/price`);
     await coordinator.getByRole('link', { name: 'Fill in the correction' }).click();
-    await send(coordinator, 'Send for approval');
+    await send(coordinator, 'Send for approval', { 'At least': '120' });
     console.log(await read(treasurer, address)); //SHOT
     expect(await read(treasurer, address)).toMatch(/Largest quantity\s*500[^]*600[^]*Paper with the price alone/);
     await send(treasurer, 'Approve');

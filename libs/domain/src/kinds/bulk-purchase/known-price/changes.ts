@@ -13,9 +13,12 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
   const { item, tiers, charges = [], priceAlone, minimumMembers = 1, maximumQuantity } = figures;
   const hasOnePrice = tiers.length === 1 && Number(tiers[0]?.from) === 0;
   const hasOnlyFreight = charges.length === 1 && charges[0]?.kind === 'FREIGHT';
+  const parties = pick(figures, ['supplierId', 'supplierMemberId']);
+  const bounds = pick(figures, ['minimumQuantity', 'maximumQuantity', 'maximumUnitPrice', 'commitmentsCloseAt']);
+  const terms = pick(figures, ['payment', 'packSize', 'prepayment']);
   const value = calculateOfferValue(toStatedOffer(figures), purchase, maximumQuantity);
   return {
-    ...pick(figures, ['supplierId', 'supplierMemberId']),
+    ...parties,
     title: figures.title === item.name ? undefined : figures.title,
     item: pick(item, ['name', 'specification']),
     unitPrice: hasOnePrice ? tiers[0]?.unitPrice : undefined,
@@ -23,9 +26,9 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
     freight: hasOnlyFreight ? charges[0]?.amount : undefined,
     charges: hasOnlyFreight ? undefined : charges,
     ...(priceAlone && { unitPriceAlone: priceAlone, comparedAt: figures.comparedAt, isSavingProven }),
-    ...pick(figures, ['minimumQuantity', 'maximumQuantity', 'payment', 'packSize', 'prepayment']),
+    ...bounds,
+...terms,
     minimumMembers: minimumMembers > 1 ? minimumMembers : undefined,
-    ...pick(figures, ['maximumUnitPrice', 'commitmentsCloseAt']),
     largestValue: toMoney(value, purchase),
     ...Object.fromEntries(replacedFields.map((field) => [field, undefined])),
   };

@@ -11,10 +11,12 @@ import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseInvoiceFields, RecordInvoice } from './invoice';
 
+const enclosedFields = pick(purchaseInvoiceFields, ['number', 'lines', 'total', 'invoicedAt', 'dueAt', 'evidence']);
+
 export const enclosedInvoiceSchema = named(
   'EnclosedInvoice',
   'The invoice of the awarded supplier, which came with the goods.',
-  objectSchema(pick(purchaseInvoiceFields, ['number', 'lines', 'total', 'invoicedAt', 'dueAt', 'evidence'])),
+  objectSchema(enclosedFields),
 );
 
 interface Enclosing {
