@@ -62,7 +62,6 @@ test('A purchase at a known price, with two officers who are members', async () 
     await read(coordinator, `${address}/price`);
     await coordinator.getByRole('link', { name: 'Fill in the correction' }).click();
     await send(coordinator, 'Send for approval', { 'At least': '120' });
-    console.log(await read(treasurer, address)); //SHOT
     expect(await read(treasurer, address)).toMatch(/Largest quantity\s*500[^]*600[^]*Paper with the price alone/);
     await send(treasurer, 'Approve');
     await read(coordinator, address);
@@ -80,7 +79,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     await treasurer.getByLabel('No, share what').check();
     await treasurer.getByLabel('Invoice number').fill('S-1');
     await treasurer.getByRole('button', { name: 'Accept delivery' }).click();
-    console.log(await treasurer.getByRole('alert').innerText()); //SHOT
+    expect(await treasurer.getByRole('main').innerText()).toContain('both its number and its paper');
     await treasurer.getByLabel('PDF of the invoice').setInputFiles(paper);
     await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1', 'Tax (%)': '10' });
     expect(await read(treasurer, address)).toMatch(/4,169\.00/);
@@ -100,7 +99,6 @@ test('A purchase at a known price, with two officers who are members', async () 
     await coordinator.getByLabel(/^Supplier/).selectOption({ label: 'Presser 1 Ltd' });
     await send(coordinator, 'Send for approval', { Product: 'Oil' });
     expect(await read(treasurer, coordinator.url())).not.toContain('Let members order');
-    console.log(await read(delegate, coordinator.url()), await read(coordinator, coordinator.url())); //SHOT
     expect(await read(delegate, coordinator.url())).toMatch(/Member that sells these goods\s*Presser 1/);
     expect(await delegate.locator('a.paper').count()).toBe(1);
     await send(delegate, 'Approve');

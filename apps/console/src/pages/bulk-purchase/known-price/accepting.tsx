@@ -68,12 +68,14 @@ export function EnclosedInvoice({ purchase }: OfPurchase) {
 
 const prefix = 'invoice.';
 
-const hasInvoice = (form: FormData): boolean =>
-  readText(form, 'invoice.number').trim() !== '' || listAttached(form, 'invoice.evidence').length > 0;
+const hasNumber = (form: FormData): boolean => readText(form, 'invoice.number').trim() !== '';
 
 /** Drops the preset amounts if no invoice came. Otherwise, the one rate of tax applies to every filled line. */
 export const completeInvoice: Check = (form) => {
-  const isSent = hasInvoice(form);
+  const isSent = hasNumber(form);
+  const hasPaper = listAttached(form, 'invoice.evidence').length > 0;
+  if (isSent !== hasPaper)
+    return { code: 'HALF_AN_INVOICE', message: '', path: isSent ? 'invoice.evidence' : 'invoice.number' };
   const request = toForm([...form].filter(([name]) => isSent || !name.startsWith(prefix)));
   const rate = readText(form, 'invoice.lines.0.taxRate.percent');
   for (const [name, amount] of isSent ? form : []) {
@@ -84,7 +86,7 @@ export const completeInvoice: Check = (form) => {
 };
 
 export const askAboutEnclosedTotal: Ask = async (form, visit) => {
-  if (!hasInvoice(form)) return [];
+  if (!hasNumber(form)) return [];
   const questions = await askAboutTotal(
     toForm([...form].map(([name, value]) => [name.replace(prefix, ''), value])),
     visit,

@@ -27,7 +27,7 @@ function describeFigures(figures: Figures, purchase: Purchase, isSavingProven: b
     charges: hasOnlyFreight ? undefined : charges,
     ...(priceAlone && { unitPriceAlone: priceAlone, comparedAt: figures.comparedAt, isSavingProven }),
     ...bounds,
-...terms,
+    ...terms,
     minimumMembers: minimumMembers > 1 ? minimumMembers : undefined,
     largestValue: toMoney(value, purchase),
     ...Object.fromEntries(replacedFields.map((field) => [field, undefined])),
