@@ -5,12 +5,13 @@ import { exportLine, hideEntry, readExport } from '@jointly/audit';
 import { translatorFor } from '@jointly/languages';
 import { check } from '../../../apps/verifier/src/check';
 import { caughtUp } from '../../support/harness/caught-up';
-import { proposals, verdict, type Client } from '../../support/harness/client';
+import { moveClock, proposals, verdict, type Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { hashOfPaper, middleYear, villageOfThreeYears } from '../../support/scenes/three-years';
 import { birr, giveRole, type Village } from '../../support/scenes/village';
 import { personOf } from '../../support/scenes/workshop';
+import { flawsOf } from '../browser/browser';
 import { signIn, type Page } from '../driver';
 
 let server: SpawnedServer;
@@ -99,6 +100,7 @@ describe('An auditor whose permit covers a year and its late entries', () => {
     expect(shown).toMatch(/Statement for 2027, no. 1.*Every line of the signed statement follows/);
     expect(shown).toMatch(/12\.34 12\.34.*537\.52 \S*537\.52 \S*685\.18 \S*685\.18.*60\.00 60\.00/);
     expect(shown).not.toMatch(/Statement for 2026|777\.77/);
+    expect(await flawsOf(page)).toEqual([]);
   });
 
   it('gets the same from `verify`, for a download and for the operator’s export', async () => {
@@ -130,13 +132,6 @@ describe('An auditor whose permit covers a year and its late entries', () => {
     expect(history).toContain('12.34');
     expect(history).not.toMatch(/43\.21|7\.89|555\.55|Late tea/);
     expect(await read(pageWithoutOption, 'history')).not.toContain('12.34');
-  });
-
-  it('finds them in the review, also an invoice of January for goods of December', async () => {
-    const review = await read(page, 'review?show=all');
-    for (const amount of ['12.34', '140.00']) expect(review).toContain(amount);
-    expect(review).not.toMatch(/43\.21|555\.55|171\.90/);
-    expect(await read(pageWithoutOption, 'review?show=all')).not.toContain('140.00');
   });
 
   it('gets a member’s saving explained with the late invoice', async () => {
@@ -204,5 +199,48 @@ describe('An auditor with another permit', () => {
       code: 0,
       out: expect.stringContaining('expense:rent 40.00 40.00 888.88 888.88 agrees'),
     });
+  });
+});
+
+describe('A write-off in January of a bill for December’s goods', () => {
+  beforeAll(async () => {
+    await enter('reopenYear', { yearEndsAt: middleYear.end, reason: 'A bill is lost.' });
+    const { myObligations } = await village.members[0]!.by.ask('{ myObligations { id } }');
+    for (const { id: itemId } of myObligations)
+      await enter('writeOff', { itemId, reason: 'It has closed.', beforeDue: true });
+    await close(middleYear.end);
+  });
+
+  it('is in the year’s review, unlike that of January’s goods', async () => {
+    const review = await read(page, 'review');
+    for (const amount of ['12.34', '70.00']) expect(review).toContain(amount);
+    expect(review).not.toMatch(/43\.21|555\.55|85\.95/);
+    expect(await read(pageWithoutOption, 'review')).not.toContain('70.00');
+  });
+
+  it('lowers the recomputed and the explained saving', async () => {
+    const contents = await download('selam@donor');
+    expect(await audit('verify', contents)).toEqual({
+      code: 0,
+      out: expect.stringContaining('Members saved 0.00 50.00 50.00'),
+    });
+    const { out } = await audit('explain', contents, village.members[0]!.enterpriseId);
+    expect(out).toMatch(/saved 0.00 ETB with[^]*Saved in all: 20.00 ETB/);
+  });
+});
+
+describe('A short year that ends in January', () => {
+  it('is recomputed with its late entries', async () => {
+    const end = '2028-01-31T21:00:00.000Z';
+    await village.by.coordinator.doesApproved('changeRules', { financialYearStartMonth: 2 });
+    await moveClock(server, '2028-02-08T08:00:00.000Z');
+    await payFee('1.00', '2028-01-31T20:00:00Z');
+    await payFee('2.00', end);
+    await payFee('4.00', '2027-12-30T08:00:00Z');
+    await close(end);
+    await invite('short@donor', { start: middleYear.end, end, coversLateEntries: true });
+    const { code, out } = await audit('verify', await download('short@donor'));
+    expect(out).toMatch(/2028-01-01 to 2028-01-31[^]*bank_fees 0.00 48.21 48.21/);
+    expect(code).toBe(0);
   });
 });

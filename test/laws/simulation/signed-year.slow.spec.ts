@@ -1,12 +1,15 @@
-import { CloseYear } from '@jointly/domain';
-import { etb } from '@jointly/domain/testing';
-import { daysBefore } from '@jointly/kernel';
+import { LateEntries } from '@jointly/audit';
+import { CloseYear, RecordPastUse } from '@jointly/domain';
+import { etb, testAssociation } from '@jointly/domain/testing';
+import { daysAfter, daysBefore, later } from '@jointly/kernel';
 import { omit, range } from 'es-toolkit';
 import fc from 'fast-check';
 import { withFigures } from './figures';
-import { yearEndsAt } from './founding';
+import { members, yearEndsAt } from './founding';
 import { anyHistory, playHistory, tours, type History } from './history';
 import { explainedSavings, signedYear } from './laws/signed-year';
+import { toAuditLog } from './laws/period-replay';
+import { listActions } from './moves/course';
 import { Play } from './play';
 
 /** Begins so many days before the year's end, so that bills, payments and corrections come after it. */
@@ -43,4 +46,30 @@ describe('Closed statements and explained savings', () => {
       await expect(checkLaws(history, play)).resolves.toBeUndefined();
     },
   );
+});
+
+test('The late entries of a year have a machine’s use of December, and not that of January', async () => {
+  const history: History = { seed: 0, steps: [['machine', 'a member uses it', 0, 'plainly']] };
+  const play = playLate(history, 40);
+  play.world.passTime(daysAfter(yearEndsAt, 8));
+  const [inDecember, inJanuary] = [-2, 2].map((days, index) => {
+    const startsAt = daysAfter(yearEndsAt, days + 0.5);
+    const readings = { firstReading: `${9000 + 2 * index}`, lastReading: `${9002 + 2 * index}` };
+    const ids = { assetId: listActions(play, 'machine')[0]!, enterpriseId: members[3]! };
+    const { length } = play.world.log;
+    play.step(
+      'a use is entered',
+      () => play.officer(RecordPastUse, { ...ids, ...readings, startsAt, endsAt: later(startsAt, 7_200_000) }),
+      index,
+    );
+    return play.world.log.slice(length);
+  });
+  const source = { association: testAssociation, log: toAuditLog(play.world) };
+  const lateEvents = await new LateEntries(source, { end: yearEndsAt }).find();
+  const listCovered = (events: typeof inDecember = []) =>
+    events.filter(({ eventId }) => lateEvents.has(eventId)).map(({ type }) => type);
+  expect(listCovered(inDecember)).toEqual(expect.arrayContaining(['UseEntered', 'UsageBilled', 'ItemPosted']));
+  expect(inJanuary?.map(({ type }) => type)).toContain('UsageBilled');
+  expect(listCovered(inJanuary)).toEqual([]);
+  await checkLaws(history, play);
 });
