@@ -30,7 +30,7 @@ function statementSection(statement: RecomputedStatement, isOfPeriod: boolean, t
     lines: [
       t(agrees ? 'recompute.statementAgrees' : 'recompute.statementDiffers'),
       ...(reopenedAt ? [t('recompute.reopened')] : []),
-      ...(isOfPeriod ? [t('verifier.statement.hidden')] : []),
+      ...(isOfPeriod ? [t('verifier.statement.hidden'), t('recompute.onlyBalancesBefore')] : []),
       ...lines.map((line) => formatLine(line, statement, t)),
     ],
   };

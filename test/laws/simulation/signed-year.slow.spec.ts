@@ -55,7 +55,7 @@ test('The late entries of a year have a machine’s use of December, and not tha
   const [inDecember, inJanuary] = [-2, 2].map((days, index) => {
     const startsAt = daysAfter(yearEndsAt, days + 0.5);
     const readings = { firstReading: `${9000 + 2 * index}`, lastReading: `${9002 + 2 * index}` };
-    const ids = { assetId: listActions(play, 'machine')[0]!, enterpriseId: members[3]! };
+    const ids = { assetId: listActions(play, 'sharedAsset')[0]!, enterpriseId: members[3]! };
     const { length } = play.world.log;
     play.step(
       'a use is entered',

@@ -58,6 +58,7 @@ function* statementInWords(statement: RecomputedStatement, hasHiddenEvents: bool
   yield '  Compare the column “Signed” with your paper.';
   if (hasHiddenEvents)
     yield '  The server stated what hidden events add, such as opening balances, and how they split a party’s balance into debts and credit. Compare “As given”, if shown, with last year’s statement.';
+  if (hasHiddenEvents) yield '  The year before has only its closing balances, unless your permit covers it too.';
   if (givenEventCount > 0)
     yield `  The server also stated the effect on savings of late events that follow hidden ones: ${givenEventCount}.`;
 }

@@ -32,7 +32,7 @@ export class StatementCheck {
     this.attempt({ association, sequence: entry.sequence }, () => this.takeEntry(entry, replay));
   }
 
-  result() {
+  result(): { readonly statements: readonly RecomputedStatement[]; readonly remarks: readonly (Finding & Remark)[] } {
     const { statements, started } = this;
     const says = 'it closes a statement of this export, and is missing';
     const missing = started

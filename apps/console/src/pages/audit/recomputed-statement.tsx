@@ -5,7 +5,7 @@ import { Card, LinkButton, Menu, Notice, Row } from '../../components';
 import { nameOfYear } from '../../parts/money/year-name';
 import { lastMomentBefore } from '../../texts/moments';
 import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
-import { linkWith } from './frame';
+import { linkWith, type AuditVisit } from './frame';
 import { statementDocument, StatementTables } from './statement-tables';
 
 const document = graphql(`
@@ -96,7 +96,7 @@ async function loadTables(visit: MemberVisit, { consortium, endsAt: yearEndsAt, 
   }
 }
 
-export async function loadStatementComparison(visit: MemberVisit, statement: Statement, menu: ComponentChildren) {
+export async function loadStatementComparison(visit: AuditVisit, statement: Statement, menu: ComponentChildren) {
   const { t, linkTo } = visit;
   return (
     <>
@@ -105,6 +105,7 @@ export async function loadStatementComparison(visit: MemberVisit, statement: Sta
         {menu}
       </div>
       {await loadTables(visit, statement)}
+      {statement.isReached && visit.access.start && <Notice>{t('recompute.onlyBalancesBefore')}</Notice>}
       <Card title={t('recompute.further')}>
         {statement.isReached && <p>{t('recompute.onServer')}</p>}
         <Row>

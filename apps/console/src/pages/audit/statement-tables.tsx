@@ -82,7 +82,6 @@ function buildColumns(visit: MemberVisit, lines: readonly Line[]) {
 export function StatementTables({ of: { agrees, closedAt, reopenedAt, lines } }: { readonly of: Statement }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const columns = buildColumns(visit, lines);
   return (
     <>
       {reopenedAt && <Notice tone="wait">{t('recompute.reopened')}</Notice>}
@@ -96,7 +95,13 @@ export function StatementTables({ of: { agrees, closedAt, reopenedAt, lines } }:
         const rows = lines.filter((line) => line.part === part.toUpperCase());
         return (
           rows.length > 0 && (
-            <Table id={part} title={t(`recompute.part.${part}`)} rows={rows} pageSize={Infinity} columns={columns} />
+            <Table
+              id={part}
+              title={t(`recompute.part.${part}`)}
+              rows={rows}
+              pageSize={Infinity}
+              columns={buildColumns(visit, rows)}
+            />
           )
         );
       })}
