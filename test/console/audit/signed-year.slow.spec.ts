@@ -91,11 +91,16 @@ describe('An auditor whose permit covers a year and its late entries', () => {
       out: expect.stringContaining('No closed statement was recomputed'),
     });
   });
+});
 
-  it('sees the signed statement beside its recomputation, without what came after the closing', async () => {
+describe('That auditor, once the year is closed,', () => {
+  beforeAll(async () => {
     for (const yearEndsAt of [middleYear.start, middleYear.end]) await close(yearEndsAt);
     await payFee('7.89');
     exported = await download('selam@donor');
+  });
+
+  it('sees the signed statement beside its recomputation, without what came after the closing', async () => {
     const shown = await read(page, 'recompute');
     expect(shown).toMatch(/Statement for 2027, no. 1.*Every line of the signed statement follows/);
     expect(shown).toMatch(/12\.34 12\.34.*537\.52 \S*537\.52 \S*685\.18 \S*685\.18.*60\.00 60\.00/);
