@@ -9,6 +9,7 @@ import { jointly } from '../../support/harness/command-line';
 import { isReachedBy, Receivers } from '../../api/messages/receivers';
 import { linksFor } from '../../support/harness/sign-in';
 import { HttpPage } from '../driver/http-page';
+import { step } from '../../support/harness/story';
 
 let server: SpawnedServer;
 let receivers: Receivers;
@@ -86,7 +87,7 @@ const kinds = [
   { folder: 'campaigns', own: 'pledge', idField: 'actionId', label: 'Amount', answer: { amount: birr(7) } },
 ] as const;
 
-describe.each(kinds)('Orders by phone in $folder', ({ folder, own, idField, label, answer }) => {
+async function takeCalls({ folder, own, idField, label, answer }: (typeof kinds)[number]): Promise<void> {
   const fieldOf = (index: number) => rowOf(`Presser ${index}`).getByLabel(label).first();
   const enteredRow = (index: number) => coordinator.getByRole('row').filter({ hasText: `Presser ${index}` });
   const answerItself = (index: number) =>
@@ -97,7 +98,7 @@ describe.each(kinds)('Orders by phone in $folder', ({ folder, own, idField, labe
       ...(folder === 'purchases' && { termsVersion: 1 }),
     });
 
-  it('keep a refused row on screen, and the others are confirmed in one form', async () => {
+  await step('A refused row stays on screen, and the others are confirmed in one form', async () => {
     await openGrid(folder);
     for (const index of [0, 1, 2]) await fieldOf(index).fill('4');
     await answerItself(2);
@@ -112,7 +113,7 @@ describe.each(kinds)('Orders by phone in $folder', ({ folder, own, idField, labe
     expect(await enteredRow(1).innerText()).toMatch(/4[^]*Confirmed/);
   });
 
-  it('are corrected and withdrawn after their confirmation', async () => {
+  await step('Rows are corrected and withdrawn after their confirmation', async () => {
     await choose(coordinator, 'Correct', enteredRow(0));
     expect(Number(await fieldOf(0).inputValue())).toBe(4);
     await fieldOf(0).fill('6');
@@ -129,7 +130,7 @@ describe.each(kinds)('Orders by phone in $folder', ({ folder, own, idField, labe
     });
   });
 
-  it('need a second person, and add nothing when they are sent again', async () => {
+  await step('Rows need a second person, and add nothing when they are sent again', async () => {
     const row = { enterpriseId: idOf(3), ...answer };
     const entered = await enter(folder, row, row);
     expect(entered.userErrors).toMatchObject([{ path: 'rows.1.enterpriseId' }]);
@@ -144,84 +145,91 @@ describe.each(kinds)('Orders by phone in $folder', ({ folder, own, idField, labe
     expect(await enter(folder, row)).toMatchObject({ userErrors: [], proposals: [] });
   });
 
-  it('end when the member rejects them or answers itself', async () => {
+  await step('Rows end when the member rejects them or answers itself', async () => {
     const row = { enterpriseId: idOf(4), ...answer };
     await village.members[4]!.by.does('decide', verdict(await enter(folder, row), 'AGAINST', 'I did not phone.'));
     const entered = await enter(folder, row);
     await answerItself(4);
     expect(await statusOf(entered)).toBe('REJECTED');
   });
-});
+}
 
-it('A booking by phone names its member, and can be moved while it waits', async () => {
-  await openGrid('equipment');
-  for (const [label, text] of Object.entries({
-    Member: 'Preser 0',
-    From: '2026-01-13T09:00',
-    Until: '2026-01-13T11:00',
-  }))
-    await rowOf('Row 1').getByLabel(label).fill(text);
-  await coordinator.getByRole('button', { name: 'Send for confirmation' }).click();
-  await coordinator.getByLabel('Do you mean').selectOption({ label: 'Presser 0' });
-  await coordinator.getByRole('button', { name: /^Add .*rows/ }).click();
-  await rowOf('Row 10').waitFor();
-  await send(coordinator, 'Send for confirmation');
-  await openGrid('equipment');
-  await choose(coordinator, 'Correct');
-  await send(coordinator, 'Send for confirmation', { From: '2026-01-14T09:00', Until: '2026-01-14T11:00' });
-  await send(await open(member, 'equipment'), 'Approve');
-  await openGrid('equipment');
-  expect(await coordinator.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(/14[^]*Confirmed/);
-});
+test('Members order, promise, pledge and book by phone', async () => {
+  for (const kind of kinds) await step(kind.folder, () => takeCalls(kind));
 
-it('A member’s own booking ends only the waiting booking that it overlaps', async () => {
-  const enterpriseId = idOf(1);
-  const morning = await enter('equipment', { enterpriseId, ...slot(15, '09:00', '11:00') });
-  const afternoon = await enter('equipment', { enterpriseId, ...slot(15, '14:00', '16:00') });
-  await village.members[1]!.by.does('requestBooking', {
-    assetId: ids.equipment,
-    enterpriseId,
-    ...slot(15, '10:00', '12:00'),
+  await step('A booking by phone names its member, and can be moved while it waits', async () => {
+    await openGrid('equipment');
+    for (const [label, text] of Object.entries({
+      Member: 'Preser 0',
+      From: '2026-01-13T09:00',
+      Until: '2026-01-13T11:00',
+    }))
+      await rowOf('Row 1').getByLabel(label).fill(text);
+    await coordinator.getByRole('button', { name: 'Send for confirmation' }).click();
+    await coordinator.getByLabel('Do you mean').selectOption({ label: 'Presser 0' });
+    await coordinator.getByRole('button', { name: /^Add .*rows/ }).click();
+    await rowOf('Row 10').waitFor();
+    await send(coordinator, 'Send for confirmation');
+    await openGrid('equipment');
+    await choose(coordinator, 'Correct');
+    await send(coordinator, 'Send for confirmation', { From: '2026-01-14T09:00', Until: '2026-01-14T11:00' });
+    await send(await open(member, 'equipment'), 'Approve');
+    await openGrid('equipment');
+    expect(await coordinator.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(/14[^]*Confirmed/);
   });
-  expect([await statusOf(morning), await statusOf(afternoon)]).toEqual(['REJECTED', 'OPEN']);
-});
 
-it('A member’s own withdrawal is an answer that no call replaces', async () => {
-  const enterpriseId = idOf(3);
-  await village.members[3]!.by.does('withdrawPledge', { actionId: ids.campaigns, enterpriseId });
-  expect((await enter('campaigns', { enterpriseId, amount: birr(7) })).userErrors).toMatchObject([
-    { code: 'MEMBER_HAS_ANSWERED' },
-  ]);
-});
+  await step('A member’s own booking ends only the waiting booking that it overlaps', async () => {
+    const enterpriseId = idOf(1);
+    const morning = await enter('equipment', { enterpriseId, ...slot(15, '09:00', '11:00') });
+    const afternoon = await enter('equipment', { enterpriseId, ...slot(15, '14:00', '16:00') });
+    await village.members[1]!.by.does('requestBooking', {
+      assetId: ids.equipment,
+      enterpriseId,
+      ...slot(15, '10:00', '12:00'),
+    });
+    expect([await statusOf(morning), await statusOf(afternoon)]).toEqual(['REJECTED', 'OPEN']);
+  });
 
-it('Waiting rows hold up an officer’s closing, and lapse openly at the deadline', async () => {
-  const enterpriseId = idOf(5);
-  const waiting = [
-    await enter('purchases', { enterpriseId, ...kinds[1].answer }),
-    await enter('campaigns', { enterpriseId: idOf(1), isWithdrawal: true }),
-    await enter('equipment', { enterpriseId, ...slot(16, '09:00', '11:00') }),
-  ];
-  const email = 'caller@example.org';
-  await village.by.treasurer.does('decide', verdict(await enter('sales', { enterpriseId, ...kinds[2].answer })));
-  await enter('rounds', { enterpriseId, ...kinds[0].answer });
-  await caughtUp(server);
-  await isReachedBy(village, village.members[5]!.personId, { email });
-  for (const text of ['7 kg, for at most 11.00 ETB per kg', '“Cocoa” now binds you', 'Salt: 7 pieces'])
-    await receivers.told(email, text);
-  const { coordinator: officer } = village.by;
-  expect(await officer.isRefused('confirmPurchase', { purchaseId: ids.purchases })).toBe('PHONE_ORDERS_WAIT');
-  expect(await officer.isRefused('closeFunding', { actionId: ids.campaigns })).toBe('PHONE_ORDERS_WAIT');
-  const promise = await enter('sales', { enterpriseId: idOf(0), ...kinds[2].answer });
-  await moveClock(server, '2026-02-10T08:00:00.000Z');
-  for (const entered of waiting) expect(await statusOf(entered)).toBe('LAPSED');
-  await receivers.told(email, 'Nobody confirmed your answer by phone');
-  // A sale's deadline waits for the decision.
-  await village.by.treasurer.does('decide', verdict(promise));
-  coordinator = await signIn(officer);
-  expect(await textOf(await open(coordinator, 'purchases'))).toContain('1 answer by phone was not confirmed in time');
-  await officer.does('confirmPurchase', { purchaseId: ids.purchases });
-});
+  await step('A member’s own withdrawal is an answer that no call replaces', async () => {
+    const enterpriseId = idOf(3);
+    await village.members[3]!.by.does('withdrawPledge', { actionId: ids.campaigns, enterpriseId });
+    expect((await enter('campaigns', { enterpriseId, amount: birr(7) })).userErrors).toMatchObject([
+      { code: 'MEMBER_HAS_ANSWERED' },
+    ]);
+  });
 
-it('The log of all these orders verifies', async () => {
-  expect((await jointly(server.directory, ['audit', 'verify', server.directory])).out).toContain('No fault was found');
+  await step('Waiting rows hold up an officer’s closing, and lapse openly at the deadline', async () => {
+    const enterpriseId = idOf(5);
+    const waiting = [
+      await enter('purchases', { enterpriseId, ...kinds[1].answer }),
+      await enter('campaigns', { enterpriseId: idOf(1), isWithdrawal: true }),
+      await enter('equipment', { enterpriseId, ...slot(16, '09:00', '11:00') }),
+    ];
+    const email = 'caller@example.org';
+    await village.by.treasurer.does('decide', verdict(await enter('sales', { enterpriseId, ...kinds[2].answer })));
+    await enter('rounds', { enterpriseId, ...kinds[0].answer });
+    await caughtUp(server);
+    await isReachedBy(village, village.members[5]!.personId, { email });
+    for (const text of ['7 kg, for at most 11.00 ETB per kg', '“Cocoa” now binds you', 'Salt: 7 pieces'])
+      await receivers.told(email, text);
+    const { coordinator: officer } = village.by;
+    expect(await officer.isRefused('confirmPurchase', { purchaseId: ids.purchases })).toBe('PHONE_ORDERS_WAIT');
+    expect(await officer.isRefused('closeFunding', { actionId: ids.campaigns })).toBe('PHONE_ORDERS_WAIT');
+    const promise = await enter('sales', { enterpriseId: idOf(0), ...kinds[2].answer });
+    await moveClock(server, '2026-02-10T08:00:00.000Z');
+    for (const entered of waiting) expect(await statusOf(entered)).toBe('LAPSED');
+    await receivers.told(email, 'Nobody confirmed your answer by phone');
+    // A sale's deadline waits for the decision.
+    await village.by.treasurer.does('decide', verdict(promise));
+    expect(await textOf(await open(await signIn(officer), 'purchases'))).toContain(
+      '1 answer by phone was not confirmed in time',
+    );
+    await officer.does('confirmPurchase', { purchaseId: ids.purchases });
+  });
+
+  await step('The log of all these orders verifies', async () => {
+    expect((await jointly(server.directory, ['audit', 'verify', server.directory])).out).toContain(
+      'No fault was found',
+    );
+  });
 });

@@ -13,7 +13,6 @@ import {
 } from '../accounts';
 import { AddPaymentEvidence } from '../accounts/commands/evidence';
 import { InviteSuppliers, ApproveInvitation, MakeCommitment, RecordHandOut, RecordOffer } from '../kinds/bulk-purchase';
-import { RecordPhoneOrder } from '../kinds/order-round';
 import { ReportVotes } from '../kinds/consortium';
 import * as assets from '../kinds/shared-asset';
 import { ProposeDistribution } from '../sharing-out';
@@ -63,7 +62,7 @@ import {
 import { EndMembership } from '../parties/enterprise/commands';
 import { storiesOfRecords } from './changed-records.fixture';
 import { storiesOfUses } from './changed-uses.fixture';
-import { MakeCommitmentByPhone } from './phone-orders/commands';
+import { storiesOfCalls } from './phone-orders/calls.fixture';
 
 const enterpriseId = memberId(1);
 const inAYear = later(morning, days(365));
@@ -103,17 +102,7 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     story.invoice({ lines: [{ article: 'FLOUR', unitPrice: price('110') }], freeLines, total: etb(557) });
     return story;
   },
-  'an order by phone'() {
-    const story = new RoundStory().agreed([article('FLOUR', '100')]).opened();
-    story.does(RecordPhoneOrder, { enterpriseId, lines: [{ article: 'FLOUR', quantity: '2' }] });
-    return story;
-  },
-  'a commitment by phone'() {
-    const story = new PurchaseStory().award();
-    const commitment = { quantity: kg(150), maximumLandedUnitPrice: price('99'), termsVersion: 1 };
-    story.does(MakeCommitmentByPhone, { enterpriseId, ...commitment });
-    return story;
-  },
+  ...storiesOfCalls,
   'a commitment on paper'() {
     const story = new PurchaseStory().commit();
     const commitment = { quantity: kg(150), maximumLandedUnitPrice: price('99'), termsVersion: 1 };

@@ -1,6 +1,13 @@
 // Reads what an order by phone says, from the event that entered it.
 import { Type, type Static } from '@sinclair/typebox';
-import { idSchema, instantSchema, memberIdSchema, unitPriceSchema, type BasketLine } from '@jointly/domain';
+import {
+  idSchema,
+  instantSchema,
+  memberIdSchema,
+  unitPriceSchema,
+  type BasketLine,
+  type UnitPrice,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import {
   described,
@@ -10,7 +17,6 @@ import {
   type Instant,
   type Money,
   type Quantity,
-  type UnitPrice,
 } from '@jointly/kernel';
 import { defineDocument, type ProposalDocument } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
