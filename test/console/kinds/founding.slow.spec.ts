@@ -21,6 +21,7 @@ test('Two officers and a member set up a shared machine and found a consortium i
     await coordinator.getByRole('link', { name: 'Add equipment' }).click();
     await send(coordinator, 'Add equipment', { Name: 'Filter press' });
     await openTask(coordinator, 'Record the purchase or loan');
+    await coordinator.getByRole('link', { name: 'Record the purchase or loan' }).click();
     await coordinator.getByLabel('It is new to us').check();
     await send(coordinator, 'Record purchase', { 'Purchase price': '85,000', 'Expected life': '10' });
     await coordinator.getByText('Waiting for treasurer to approve.').waitFor();

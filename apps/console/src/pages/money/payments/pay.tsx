@@ -57,7 +57,7 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
         size={14}
         required
       />
-      <Input name="payments.0.paidAt" day="start" value={format.now} required />
+      <Input name="payments.0.paidAt" day="start" hint={t('money.paidAtHelp')} value={format.now} required />
       <TillField name="payments.0.through" value={through} />
       <Input name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
       <Input name="payments.0.evidence" label={t('money.evidence.receipt')} />
