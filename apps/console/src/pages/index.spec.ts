@@ -127,7 +127,9 @@ it.each(['purchases', 'sales'])(
   async (name) => {
     const format = formatterFor('fr-FR', 'UTC', '2026-03-01T08:00:00Z');
     const t = translatorFor('fr');
-    expect(await shown(visitBy(['COORDINATOR'], undefined, { t, format }), name, 'new')).toContain('>0,001<');
+    const suppliers = { pageInfo: {}, nodes: [{ id: 'supplier_1', name: 'Mill', status: 'ACTIVE' }] };
+    const answer = () => ({ suppliers, association: { currency: 'ETB' } });
+    expect(await shown(visitBy(['COORDINATOR'], answer, { t, format }), name, 'new')).toContain('>0,001<');
   },
 );
 

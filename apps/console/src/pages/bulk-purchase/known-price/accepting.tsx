@@ -8,6 +8,7 @@ import { listAttached } from '../../../forms/kept-values';
 import { toForm } from '../../../forms/requests';
 import { sum } from '../../../parts/money/amounts';
 import { SellerWarning } from '../../../parts/money/seller-warning';
+import { unclear } from '../../../texts/typed';
 import { useVisit } from '../../../visit';
 import { CostInputs } from '../cost-inputs';
 import type { OfPurchase, StaffPurchase } from '../staff/data';
@@ -75,7 +76,7 @@ export const completeInvoice: Check = (form) => {
   const isSent = hasNumber(form);
   const hasPaper = listAttached(form, 'invoice.evidence').length > 0;
   if (isSent !== hasPaper)
-    return { code: 'HALF_AN_INVOICE', message: '', path: isSent ? 'invoice.evidence' : 'invoice.number' };
+    return { ...unclear('HALF_AN_INVOICE', {}), path: isSent ? 'invoice.evidence' : 'invoice.number' };
   const request = toForm([...form].filter(([name]) => isSent || !name.startsWith(prefix)));
   const rate = readText(form, 'invoice.lines.0.taxRate.percent');
   for (const [name, amount] of isSent ? form : []) {
