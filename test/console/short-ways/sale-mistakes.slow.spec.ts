@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { caughtUp } from '../../support/harness/caught-up';
-import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, kg } from '../../support/scenes/village';
@@ -136,9 +136,24 @@ test('The manual’s example sells to a known buyer by API', async () => {
   const papers = { offer: evidence, traders: { ...evidence, sha256: 'b'.repeat(64) } };
   const { saleId } = (await coordinator.ask(open!, { buyer: village.supplierId, ...papers })).openJointSale;
   await promise(saleId);
+  const onPaper = {
+    enterpriseId: village.members[3]!.enterpriseId,
+    promised: [{ grade: 'Standard', quantity: kg(5) }],
+  };
+  const recorded = await coordinator.does(
+    'promiseToSell',
+    { saleId, ...onPaper, evidence: { ...evidence, sha256: 'c'.repeat(64) } },
+    proposals,
+  );
   await moveClock(server, '2026-01-12T12:00:00Z');
-  await caughtUp(server);
-  await treasurer.does('decide', verdict(await treasurer.ask('{ proposals { id } }')));
+  // The deadline has waited for this confirmation.
+  await treasurer.does('decide', verdict(recorded));
+  const contract = await eventually(
+    () => treasurer.ask('{ proposals { id kind } }'),
+    (answer) => answer.proposals[0]?.kind === 'AWARD',
+    20_000,
+  );
+  await treasurer.does('decide', verdict(contract));
   const weighed = await coordinator.ask(weigh!, { saleId, member: village.members[0]!.enterpriseId, sheet: evidence });
   await treasurer.ask(confirm!, { proposalId: weighed.recordSaleDeliveries.proposals[0].id, receipt: evidence });
   await caughtUp(server);

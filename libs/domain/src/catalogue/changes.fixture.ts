@@ -63,6 +63,7 @@ import { EndMembership } from '../parties/enterprise/commands';
 import { storiesOfRecords } from './changed-records.fixture';
 import { storiesOfUses } from './changed-uses.fixture';
 import { storiesOfCalls } from './phone-orders/calls.fixture';
+import { KnownBuyerStory } from '../kinds/joint-sale/known-buyer.fixture';
 
 const enterpriseId = memberId(1);
 const inAYear = later(morning, days(365));
@@ -125,6 +126,11 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     const story = new SaleStory().contracts(100);
     story.judges(story.sends(story.delivers(1, 100)), 100);
     story.buyerPays().ends().shares();
+    return story;
+  },
+  'a sale to a known buyer'() {
+    const story = new KnownBuyerStory({ knownBuyer: {}, terms: { advance: '0.5' } }).contracted().gate('1.5');
+    story.sheet({ 1: 100, 2: 0 }, { reference: 'Waybill 4', costs: [{ what: 'Lorry', amount: etb(40), supplierId }] });
     return story;
   },
   'a campaign'() {

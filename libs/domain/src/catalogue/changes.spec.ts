@@ -47,6 +47,12 @@ const notListed = Object.values({
     ...['dueAt', 'version', 'parts.answer', 'parts.objectionEndsAt'].map((field) => `JointActionRecorded.${field}`),
     'RecordedActionWithdrawn.dueAt',
   ],
+  'It names the proposer, or says that a deadline made the proposal': [
+    'SalePriceCheckAsked.statedBy',
+    'SaleLotSent.sentBy',
+    'SaleContractProposed.reason',
+  ],
+  'It is alike for every cost on a weighing sheet': ['SaleCostRecorded.borneBy', 'SaleCostRecorded.dueAt'],
   'The statutes set it': [
     'VotesCounted.electorate',
     'VotesCounted.quorum',

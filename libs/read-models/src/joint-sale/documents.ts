@@ -77,6 +77,8 @@ export interface JointSaleDocument extends ListedDocumentOf<typeof jointSaleShap
   readonly termsCorrectedAt?: Instant;
   /** When a delivery was last corrected or removed. */
   readonly deliveryCorrectedAt?: Instant;
+  /** When the last weighing sheet was confirmed. */
+  readonly weighingClosedAt?: Instant;
 }
 
 const offer = defineDocument('SaleOffer', 'A buyer’s price list.', {

@@ -33,6 +33,7 @@ interface Extras {
   readonly qualityEditedAt?: Instant;
   readonly termsCorrectedAt?: Instant;
   readonly deliveryCorrectedAt?: Instant;
+  readonly weighingClosedAt?: Instant;
   /** The evidence. The key is the buyer's id for an offer, the date for gate prices, and the lot's id for a result. */
   readonly papers: Readonly<Record<string, SaleDetails['offers'][number]['evidence']>>;
 }
@@ -93,6 +94,7 @@ function findTimeOfChange({ type, data, occurredAt }: Recorded<JointSaleEvent>, 
   // An event that moves the deadline lists the members that are asked to agree.
   if ('askedIds' in data) return { movedAt: occurredAt };
   if (type === 'SaleDelivered' && data.corrects !== undefined) return { deliveryCorrectedAt: occurredAt };
+  if (type === 'SaleWeighingClosed') return { weighingClosedAt: occurredAt };
   // The other changes matter only once a member has promised goods.
   if (sale.promises.isEmpty()) return {};
   if (type === 'SaleOfferRecorded' && sale.knownBuyer && !sale.contract) return { termsCorrectedAt: occurredAt };

@@ -32,7 +32,7 @@ import {
 } from './news/rounds';
 import { newsOfChangedAgendas, newsOfMeetings, newsOfEditedQuestions, newsOfMovedMeetings } from './news/meetings';
 import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia';
-import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms } from './news/sales';
+import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms, newsOfSaleWeights } from './news/sales';
 import { newsOfBookings, newsOfEnteredUses, newsOfRuns } from './news/bookings';
 
 /**
@@ -86,6 +86,7 @@ const newsFinders = [
   newsOfSales,
   newsOfSaleDates,
   newsOfSaleTerms,
+  newsOfSaleWeights,
   newsOfSaleDeliveries,
   newsOfFundings,
   newsOfFundingDeadlines,

@@ -57,7 +57,10 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   },
   SaleContractProposed: estimatedGains,
   SaleContractRejected: estimatedGains,
-  SaleContracted: (...change) => [...commitmentFacts(...change), ...reclassifiedGains(...change)],
+  SaleContracted: (before, event, sale) => [
+    ...commitmentFacts(before, event, sale),
+    ...reclassifiedGains(before, event, sale),
+  ],
   SalePricesChecked: reclassifiedGains,
   SaleGainRejected: reclassifiedGains,
   JointSaleCancelled: (before, event, sale) => [

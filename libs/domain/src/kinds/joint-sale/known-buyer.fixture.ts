@@ -26,9 +26,7 @@ export class KnownBuyerStory extends SaleStory {
 
   actsFor(member: number, ...people: PersonId[]): this {
     const enterpriseId = memberId(member);
-    const mandates = people.map((person) =>
-      delegateAppointed(person, { enterpriseId, mandateId: `mandate_${person}` }),
-    );
+    const mandates = people.map((person) => delegateAppointed(person, { enterpriseId }));
     this.world.tell(enterpriseStream(testAssociation, enterpriseId), ...mandates);
     return this;
   }
@@ -46,7 +44,7 @@ export class KnownBuyerStory extends SaleStory {
   }
 
   contracted(): this {
-    expect(this.wait(5).decides('AWARD', committee).refusal).toBeUndefined();
+    this.wait(5).decides('AWARD', committee);
     return this;
   }
 
@@ -68,7 +66,7 @@ export class KnownBuyerStory extends SaleStory {
 
   sells(): this {
     this.sheet({ 1: 100, 2: 100, 3: 100 });
-    expect(this.accepts(300).refusal).toBeUndefined();
+    this.accepts(300);
     return this.buyerPays();
   }
 

@@ -53,3 +53,14 @@ export const newsOfSaleDeliveries: FindNews = async (member, models) => {
     return [{ subjectId, title, became, version: correctedAt, at: weighedAt }];
   });
 };
+
+/** Members don't confirm their rows on a weighing sheet. So they are asked to look, also those that have no row. */
+export const newsOfSaleWeights: FindNews = async (member, models) => {
+  const { entries } = await models.jointSales.sales(wholeList);
+  return flatMapAsync(entries, async ({ id: subjectId, title, weighingClosedAt }): Promise<FoundNews[]> => {
+    if (!weighingClosedAt || !isRecent(weighingClosedAt, models)) return [];
+    const [part] = await models.jointSales.memberParts(subjectId, [member]);
+    const takesPart = part && part.promised.length + part.deliveries.length > 0;
+    return takesPart ? [{ subjectId, title, became: 'SALE_WEIGHED', version: weighingClosedAt }] : [];
+  });
+};

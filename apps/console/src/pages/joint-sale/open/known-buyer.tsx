@@ -24,7 +24,7 @@ function GradePrices({ index, ...opening }: Opening & { readonly index: number }
             <Hidden values={{ [`same.knownBuyer.${list}.${index}.grade`]: `terms.grades.${index}` }} />
             <Input
               name={`knownBuyer.${list}.${index}.unitPrice`}
-              label={t(`sale.open.${list}`, { currency })}
+              label={t(list === 'prices' ? 'sale.open.prices' : 'sale.open.gatePrices', { currency })}
               currency={currency}
               value={price?.currency === currency ? price : undefined}
               required={index === 0}
