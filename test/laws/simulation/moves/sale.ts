@@ -228,6 +228,12 @@ const startWithKnownBuyer = (play: Play, stages?: number) =>
 export const knownBuyerMoves: Moves = {
   'the buyer is known': (play) => startWithKnownBuyer(play, play.dice.pick([2, 1, 3])),
   'a known buyer gets a second sheet': (play) => weighOnSheet(play, startWithKnownBuyer(play)),
+  'a weighing sheet is rejected, and sent again': (play) => {
+    const saleId = startWithKnownBuyer(play, 2);
+    const deliveries = sellers.map((enterpriseId) => ({ enterpriseId, grade, quantity: kg(100) }));
+    play.interception = { type: 'RecordSaleDeliveries', instead: (data, sendIn) => sendIn(data, 'after a rejection') };
+    play.officer(domain.RecordSaleDeliveries, { saleId, deliveries, weighedAt: play.now, evidence: paper });
+  },
   'a sale to a known buyer is corrected': (play) => {
     const saleId = startWithKnownBuyer(play);
     play.dice.pick([noteGatePrice, ...Object.values(afterSharing)])(play, saleId);
