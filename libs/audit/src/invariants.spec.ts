@@ -26,6 +26,7 @@ import {
   RoundStory,
   secondTreasurer,
   Story,
+  SugarStory,
   testAssociation,
   treasurer,
 } from '@jointly/domain/testing';
@@ -48,6 +49,7 @@ const invoiceWith = (fields: object): Change =>
   data(({ memberInvoice }: { memberInvoice: object }) => ({ memberInvoice: { ...memberInvoice, ...fields } }));
 const use = used();
 const company = guaranteed();
+const sugar = entriesOf(new SugarStory().propose().approve().charge(['50', '50', '50']).world.log);
 const sales = sold();
 
 /** By the sentence that it breaks: in which story, the last event of which type is told otherwise, and how. */
@@ -112,6 +114,11 @@ const tampered: Readonly<Record<string, readonly [story: readonly Entry[], type:
     bought,
     'BaselineVerified',
     ({ data: { purchaseId } }) => ({ type: 'TitleCorrected', data: { purchaseId: purchaseId!, title: 'Seed' } }),
+  ],
+  'at a known price, the baseline comes with the offer, takes two people, and is hard only with its own recent paper': [
+    sugar,
+    'BaselineDeclared',
+    data(() => ({ quotedAt: '2025-01-01T00:00:00.000Z' })),
   ],
   'only one enterprise has an asset at a time': [
     use,
@@ -208,6 +215,7 @@ function left(): Entry[] {
 
 it.each([
   ['a purchase', bought],
+  ['a purchase at a known price', sugar],
   ['a price that was corrected', corrected()],
   ['the use of an asset', use],
   ['a guarantee', company],

@@ -17,3 +17,4 @@ export * from './world';
 export * from './approvals';
 export * from './good-record';
 export * from './record-story';
+export * from './sugar-story';

@@ -14,6 +14,7 @@ import {
   morning,
   paper,
   price,
+  SugarStory,
   treasurer,
   verifier,
 } from '../../../testing';
@@ -30,7 +31,7 @@ import {
   RejectAward,
   VerifyBaseline,
 } from '..';
-import { receipt, SugarStory } from './sugar.fixture';
+import { receipt } from '../../../testing/good-record';
 
 const approved = (changes?: object) => new SugarStory().propose(changes).approve();
 const listBases = ({ purchase }: SugarStory) => [...purchase.baselines.values()].map(({ basis }) => basis);

@@ -1,9 +1,11 @@
 import { daysAfter, type PersonId } from '@jointly/kernel';
-import { committee, idIn, morning, oilCluster, paper, PurchaseStory, supplierId } from '../../../testing';
-import { ApproveAward, BuyAtKnownPrice } from '../commands';
-import type { Statement } from './statement';
-
-export const receipt = { uri: 'https://example.org/receipt.pdf', sha256: 'b'.repeat(64) };
+import { ApproveAward, BuyAtKnownPrice } from '../kinds/bulk-purchase';
+import type { Statement } from '../kinds/bulk-purchase/known-price/statement';
+import { committee, supplierId } from './cast';
+import { receipt } from './good-record';
+import { oilCluster, paper } from './parties';
+import { PurchaseStory } from './purchase-story';
+import { idIn, morning } from './world';
 
 /** Members buy 100 to 500 kg of sugar at 8.00 with 40.00 of freight. Alone, they would pay 10.00. */
 export class SugarStory extends PurchaseStory {
