@@ -1,6 +1,7 @@
 // Law 9, for closed years. An auditor recomputes each signed statement, and is told the savings that members see.
-import { Explained, LateEntries, limitToScope, parseLogEntry, readExportFigures, Verification } from '@jointly/audit';
+import { Explained, LateEntries, limitToScope, readExportFigures, Verification } from '@jointly/audit';
 import { allChecks, type AuditInput, type Entry, type VisibleScope } from '@jointly/audit';
+import { entriesOf } from '@jointly/audit/testing';
 import { CloseYear, getAccountingDate } from '@jointly/domain';
 import { etb, testAssociation, type World } from '@jointly/domain/testing';
 import { daysAfter, ifSet, type Instant } from '@jointly/kernel';
@@ -17,12 +18,11 @@ import { addUpResultLines, createFigureQueries, withReadModels } from '../figure
 import { members, yearEndsAt } from '../founding';
 import type { Play } from '../play';
 import { requireSame, requireThat, type Law } from './law';
-import { toAuditLog } from './period-replay';
 
 const secondYearEndsAt = daysAfter(yearEndsAt, 365);
 
-const listEntries = (world: World): Entry[] =>
-  [...toAuditLog(world).rows(testAssociation, 1, Infinity)].map(({ sequence, body }) => parseLogEntry(sequence, body));
+const listEntries = ({ log }: World): Entry[] =>
+  entriesOf(log.filter(({ association }) => association === testAssociation));
 
 /** Closes a year in every book that has postings. */
 function closeBooks(play: Play, endsAt: Instant): void {
@@ -35,14 +35,14 @@ function closeBooks(play: Play, endsAt: Instant): void {
 /** Returns the exports under three permits: for all times, for the first year, and for the second. */
 function exportYears(world: World) {
   return withReadModels(world, [facts, accounts, directory], async (open) => {
+    const entries = listEntries(world);
     const books = { accounts: new AccountQueries(open(accounts)), directory: new DirectoryQueries(open(directory)) };
     const source = {
       association: testAssociation,
-      log: toAuditLog(world),
+      log: { rows: (_association: string, from: number, to: number) => entries.slice(from - 1, to) },
       ...createFigureQueries(open(facts)),
       ...books,
     };
-    const entries = listEntries(world);
     const exportUnder = async (scope: VisibleScope) => {
       const statements = await readSignedStatements(scope, source);
       const figures = await readExportFigures(source, { scope, statements });
@@ -65,7 +65,7 @@ function exportYears(world: World) {
 type Export = Awaited<ReturnType<typeof exportYears>>[number];
 
 async function requireRecomputed({ scope, inputs, statementCount }: Export): Promise<void> {
-  // Only the check of the rules has `shown`. The others need sealed texts, and a permit in the log.
+  // Only the check of the rules has `shown`. The log has no permit, which the check of hidden events would need.
   const verification = new Verification(scope.end ? allChecks(false).filter((check) => 'shown' in check) : []);
   for (const input of inputs) await verification.take(input);
   const { statements = [], faults } = verification.verdict();
