@@ -1,12 +1,10 @@
 // Keeps the state of every stream while a log is read, so that an audit can judge each event by what came before it.
 // An export may hide events from its reader. The state of their streams is then unknown.
-import { allAggregates, allEvents, findTimeZone, type Asset } from '@jointly/domain';
+import { allAggregates, allEvents, findTimeZone } from '@jointly/domain';
 import {
   EventRegistry,
   indexBy,
-  LogRestored,
   NamedError,
-  orThrow,
   type AnyAggregate,
   type RecordedEvent,
   type StoredEvent,
@@ -16,19 +14,8 @@ import {
 import type { Entry } from './entry';
 
 const aggregates = indexBy(allAggregates, 'category');
-const findAggregate = (stream: StreamId): AnyAggregate | undefined =>
+export const findAggregate = (stream: StreamId): AnyAggregate | undefined =>
   aggregates.get(stream.slice(0, stream.indexOf('-')));
-
-/**
- * Whether earlier releases recorded `recordedType` at a deadline at which today's rules record `typeDueNow`. There are
- * two such cases. Those releases displaced a booking during any downtime, even one that the booking's own enterprise
- * had reported. And they did not extend a use into the same enterprise's next booking.
- */
-function wasDueFormerly(recordedType: string, typeDueNow: string, state: unknown): boolean {
-  if (typeDueNow === 'BookingMissed')
-    return recordedType === 'BookingDisplaced' && (state as Asset).downtime !== undefined;
-  return typeDueNow === 'BookingExtended' && (recordedType === 'BookingDisplaced' || recordedType === 'ReturnOverdue');
-}
 
 /** An event of the stream is hidden, so its state is unknown. */
 class HiddenStream extends NamedError {
@@ -97,19 +84,6 @@ export class History {
     const followsGap = revision !== nextRevision;
     if (!isShown || followsGap) this.hide(stream);
     return !this.isHidden(stream);
-  }
-
-  /**
-   * Whether an event, which comes next in its stream, records that a deadline passed or that the log was restored. No
-   * command causes these events.
-   */
-  isDue({ type, stream, recordedAt, metadata }: RecordedEvent): boolean {
-    const { state } = this.at(stream);
-    const aggregate = findAggregate(stream);
-    const passedDeadline = aggregate?.deadlines?.(state).find(({ name }) => name === metadata.deadline);
-    if (!passedDeadline) return type === LogRestored.type;
-    const dueEvents = orThrow(aggregate?.passDeadline?.(state, passedDeadline, recordedAt), 'the events of a deadline');
-    return dueEvents.some((dueEvent) => dueEvent.type === type || wasDueFormerly(type, dueEvent.type, state));
   }
 
   /**

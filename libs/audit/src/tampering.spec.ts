@@ -142,8 +142,8 @@ describe('Verifying an audit export detects tampering if', () => {
     ],
     [
       'for the system, by a command of people',
-      'RoleGranted',
-      byCommand({ actor: systemActor, command: 'GrantRole' }),
+      'BaselineDeclared',
+      byCommand({ actor: systemActor, lookups: {} }),
       'system was not allowed to',
     ],
   ])('an event was forged %s', async (_, type, change, says) => {

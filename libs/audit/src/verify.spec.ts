@@ -14,6 +14,7 @@ import {
   AssetStory,
   ConsortiumStory,
   coordinator,
+  custodian,
   delegateOf,
   Disputes,
   etb,
@@ -99,7 +100,7 @@ describe('an export of a whole purchase', () => {
   });
 
   it('is valid if a company’s machine is registered by an officer who has no role in the association', async () => {
-    const company = new ConsortiumStory().seats();
+    const company = new ConsortiumStory().seats().knows(custodian);
     company.world.tell(associationStream(testAssociation), roleRevoked);
     const { world } = new AssetStory({ until: 'REGISTERED', book: company.id }, company.world);
     expect((await verified(exported(entriesOf(world.log)))).faults).toEqual([]);
@@ -127,7 +128,12 @@ describe('The audit of an action under a revoked role', () => {
   const relyingOn = async (known: number) => {
     const event = exportEntries.at(-1)!.event!;
     const commandId = '151c4dd9-ad89-8212-b21d-328f8a7c48b1' as CommandId;
-    const by = { command: 'CorrectEntry', commandId, authority: [{ stream: roles, revision: known }] };
+    const by = {
+      command: 'CorrectEntry',
+      commandId,
+      lookups: { sent: { id: subjectId } },
+      authority: [{ stream: roles, revision: known }],
+    };
     const acted = { ...event, eventId: eventId(commandId, 0), metadata: { ...event.metadata, ...by } };
     return verified(exported(exportEntries.with(-1, parseLogEntry(exportEntries.length, leafBody(acted)))));
   };

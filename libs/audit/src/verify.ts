@@ -116,7 +116,8 @@ export class Verification {
   verdict(): Verdict {
     for (const { association, sequence } of this.roots.unsigned())
       this.addFault({ association, sequence, says: 'no checkpoint covers it: the end of this export is missing' });
-    for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? [])) this.addFault(finding);
+    for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? []))
+      this.addRemark(finding, finding, Infinity);
     const { period, remarks: periodRemarks } = this.period.result();
     const { statements, remarks: statementRemarks } = this.statements.result();
     for (const remark of [...periodRemarks, ...statementRemarks]) {
@@ -190,10 +191,10 @@ export class Verification {
   }
 
   /** Adds a remark of a check, as a fault unless it is harmless. */
-  private addRemark(location: Omit<Finding, 'says'>, { says, harmless }: Remark): void {
-    const finding = { ...pick(location, ['association', 'sequence', 'stream']), says };
-    if (!harmless) this.addFault(finding);
-    else if (this.remarks.length < maxListed) this.remarks.push(finding);
+  private addRemark(location: Omit<Finding, 'says'>, remark: Remark, mostRemarks = maxListed): void {
+    const finding = pick({ ...location, ...remark }, ['association', 'sequence', 'stream', 'says']);
+    if (!remark.harmless) this.addFault(finding);
+    else if (this.remarks.length < mostRemarks) this.remarks.push(finding);
   }
 
   private addFault({ association, sequence, stream, says }: Finding): void {

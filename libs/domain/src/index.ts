@@ -49,7 +49,7 @@ export * from './invoices';
 export * from './funding';
 export * from './kinds/joint-sale';
 export * from './kinds/order-round';
-export { bookField, bookOfCommand } from './framework/lookups';
+export { bookField, bookOfCommand, withAssociation } from './framework/lookups';
 export * from './parties/identity/commands';
 export * from './parties/identity/events';
 export * from './parties/identity/state';
@@ -118,7 +118,10 @@ export {
   type ChangeEvent,
   type HasChanges,
   type PersonalValue,
+  erasedText,
 } from './framework/proposed-changes';
+export { waitingElection } from './parties/network/branches';
+export { withOwnFirmRule } from './catalogue/own-firm/rule';
 export { joinInput } from './framework/personal-input';
 export { listOwnAnswers, type AnsweredAction } from './catalogue/phone-orders/answers';
 export * from './catalogue/phone-orders/commands';

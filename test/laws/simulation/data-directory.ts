@@ -1,7 +1,7 @@
 // Turns a play into the data directory of a stopped server.
 import { join } from 'node:path';
 import { allProcesses, associationStream, identityStream, personStream } from '@jointly/domain';
-import { roleGranted, testAssociation, type World } from '@jointly/domain/testing';
+import { roleGranted, testAssociation, withGivenCommands, type World } from '@jointly/domain/testing';
 import { openSqliteEventStore, openSqliteFeed, type EventStore, type Outcome } from '@jointly/event-store';
 import { registry } from '@jointly/installation';
 import type { PersonId } from '@jointly/kernel';
@@ -41,7 +41,7 @@ function joinLogs(earlier: World['log'], later: World['log']): Pick<World, 'log'
     const revision = earlier.filter(({ stream }) => stream === event.stream).length;
     return { ...event, revision, ...(recordedAt && { recordedAt, occurredAt: recordedAt }) };
   });
-  return { log: [...earlier, ...renumbered] };
+  return { log: withGivenCommands([...earlier, ...renumbered]) };
 }
 
 /** The play has carried out all consequences, so the server's processes begin at the end of the log. */

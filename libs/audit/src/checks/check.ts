@@ -11,8 +11,11 @@ export interface Finding {
   readonly says: string;
 }
 
-/** A remark about an event. It is printed after the number and the association, as in "Event 12 of reop: …". */
-export interface Remark {
+/**
+ * A remark about the present event, unless it names another one. It is printed after the number and the association, as
+ * in "Event 12 of reop: …".
+ */
+export interface Remark extends Partial<Finding> {
   readonly says: string;
   /** Whether the remark reports no fault, but something that a reader of the log should know. */
   readonly harmless?: true;
@@ -30,8 +33,8 @@ export interface Check {
   changed?(place: EventPlace): void;
   /** Compares a figure that a server showed, such as the savings, with the events so far. */
   shown?(figure: ShownFigure): readonly Remark[];
-  /** Returns the faults that can only be found after the last event. */
-  atEnd?(): readonly Finding[];
+  /** Returns what can only be found after the last event. */
+  atEnd?(): readonly (Finding & Remark)[];
 }
 
 /**

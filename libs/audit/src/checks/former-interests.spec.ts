@@ -10,7 +10,7 @@ import {
   treasurer,
 } from '@jointly/domain/testing';
 import { orThrow, type PersonId, type RecordedEvent } from '@jointly/kernel';
-import { entriesOf, exported, verified } from '../testing/story-log';
+import { asOfEarlierRelease, entriesOf, exported, verified } from '../testing/story-log';
 
 const enterpriseId = memberId(1);
 const evidence = { uri: 'file:mandate.pdf', sha256: 'a'.repeat(64) };
@@ -72,7 +72,7 @@ describe('The audit of a delegate who stood in for both treasurers', () => {
     );
     story.does(approve, { changeId, said, memberId: memberId(2) }, delegateOf(memberId(2)));
     const log = story.world.log.map((event, place) => (place < start ? event : change(event)));
-    const { faults, remarks } = await verified(exported(entriesOf(log)));
+    const { faults, remarks } = await verified(exported(entriesOf(asOfEarlierRelease(log))));
     return [faults, remarks].map((findings) => findings.map(({ says }) => says));
   }
 

@@ -25,14 +25,15 @@ import {
   treasurer,
 } from '@jointly/domain/testing';
 import type { PersonId, RecordedEvent } from '@jointly/kernel';
-import { entriesOf, exported, verified } from '../testing/story-log';
+import { asOfEarlierRelease, entriesOf, exported, verified } from '../testing/story-log';
 
 /** Verifies a log in which another person wrote the event of this type. Resolves to its faults and notes. */
 async function verifiedWith(log: readonly RecordedEvent[], type: string, actor: PersonId) {
+  const { commandId } = log.findLast((recorded) => recorded.type === type)?.metadata ?? {};
   const events = log.map((recorded) =>
-    recorded.type === type ? { ...recorded, metadata: { ...recorded.metadata, actor } } : recorded,
+    recorded.metadata.commandId === commandId ? { ...recorded, metadata: { ...recorded.metadata, actor } } : recorded,
   );
-  const { faults, remarks } = await verified(exported(entriesOf(events)));
+  const { faults, remarks } = await verified(exported(entriesOf(asOfEarlierRelease(events))));
   return [faults, remarks].map((findings) => findings.map(({ says }) => says));
 }
 
@@ -94,7 +95,7 @@ describe('The audit of a consortium’s accounts from an earlier release', () =>
     const events = log.map((recorded) =>
       recorded === log.at(-1) ? { ...recorded, metadata: { ...recorded.metadata, ...changes } } : recorded,
     );
-    const { faults, remarks } = await verified(exported(entriesOf(events)));
+    const { faults, remarks } = await verified(exported(entriesOf(asOfEarlierRelease(events))));
     return [faults, remarks].map((findings) => findings.map(({ says }) => says));
   }
 

@@ -1,6 +1,5 @@
 // The audit applies today's rules to every command in a log. Earlier releases allowed some things that today's rules
-// refuse, and a log does not say which release wrote it. This file recognises those cases, so that the audit reports
-// them as harmless and not as faults. `history.at(stream)` gives a stream's state just before the event.
+// refuse. This file recognises those cases, so that the audit reports them as harmless and not as faults.
 import {
   associationStream,
   consortiumStream,
@@ -9,11 +8,15 @@ import {
   isDelegateOfAnother,
   type ActiveAssociation,
   type EnterpriseState,
-  type Role,
   type Round,
 } from '@jointly/domain';
-import { parseStreamId, type JsonObject, type RecordedEvent, type Refusal } from '@jointly/kernel';
+import { parseStreamId, readSentInput, type JsonObject, type RecordedEvent, type Refusal } from '@jointly/kernel';
 import type { History } from '../history';
+import type { EventGroup } from './rights/logged-command';
+
+/** Earlier releases gave these refusals in fewer cases, and their logs don't say which release wrote them. */
+const widenedRefusals = `FAVOURS_OWN_FIRM OWN_PAYMENT SAME_ENTERPRISE CONFLICT_OF_INTEREST OFFICER_NEEDED ABOVE_MANDATE
+  ENTERPRISE_ERASED`.split(/\s+/);
 
 /**
  * Today's rules refuse these commands with OWN_MATTER to anybody who has an interest in the matter. Earlier releases
@@ -66,38 +69,44 @@ function isAboutConsortiumItself({ association, data, metadata }: RecordedEvent,
 /**
  * Whether somebody outside a consortium acted for its officers, as earlier releases required. In those releases, its
  * officers could not confirm papers, do a checking role's work, or keep the account of the consortium itself. So a
- * member's delegate or an officer of the association did it. The caller waives only the role, and no other rule.
+ * member's delegate or an officer of the association did it. Only the role is waived, and no other rule.
  */
-export function helpedConsortiumFormerly(event: RecordedEvent, history: History): boolean {
-  const { stream, association, recordedAt, metadata } = event;
+function helpedConsortiumFormerly(event: RecordedEvent, history: History): boolean {
   // The id of a consortium's purchase or asset contains the consortium's id.
-  const isActionOfConsortium = /^(purchase|asset)_\w+_consortium_/.test(parseStreamId(stream).id);
+  const isActionOfConsortium = /^(purchase|asset)_\w+_consortium_/.test(parseStreamId(event.stream).id);
   if (isActionOfConsortium) return wasDoneByDelegate(event, history);
   if (!isAboutConsortiumItself(event, history)) return false;
+  return wasDoneByBookkeeper(event, history) || wasDoneByDelegate(event, history);
+}
+
+function wasDoneByBookkeeper({ association, recordedAt, metadata }: RecordedEvent, history: History): boolean {
   const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
-  const bookkeepers: Role[] = ['COORDINATOR', 'TREASURER'];
-  return holdsRole(grants, metadata.actor, bookkeepers, recordedAt) || wasDoneByDelegate(event, history);
+  return holdsRole(grants, metadata.actor, ['COORDINATOR', 'TREASURER'], recordedAt);
 }
 
 /** Whether the refusal comes from a right that has been narrowed since. */
-export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, history: History): boolean {
+export function wasAllowedFormerly({ events: [event], state }: EventGroup, { code }: Refusal, history: History): boolean {
   const { stream, metadata } = event;
+  const isOfEarlierRelease = readSentInput(metadata) === undefined;
+  if (!isOfEarlierRelease) return false;
+  if (widenedRefusals.includes(code)) return true;
+  if (code === 'DECIDED_BY_CONSORTIUM') return wasDoneByBookkeeper(event, history);
   if (code === 'OWN_MATTER')
     return metadata.command !== undefined && commandsOnceOpenToOwnMatter.includes(metadata.command);
   // In earlier releases, a person who corrected a round's receipt after an approved invoice could bill the round too.
   if (code === 'SAME_PERSON' && metadata.command === 'BillRound')
-    return wasRecountedBy(history.at(stream).state, metadata.actor);
+    return wasRecountedBy(state, metadata.actor);
   // In earlier releases, the coordinator of one cluster could send commands about the enterprises in that cluster.
   if (code === 'NOT_PERMITTED' && parseStreamId(stream).category === 'enterprise')
-    return wasDoneByClusterCoordinator(event, history);
-  return false;
+    return wasDoneByClusterCoordinator(event, state, history);
+  return code === 'NOT_PERMITTED' && helpedConsortiumFormerly(event, history);
 }
 
 /** Whether the actor coordinated the cluster of the enterprise that the event is about, but not the association. */
-function wasDoneByClusterCoordinator(event: RecordedEvent, history: History): boolean {
-  const { stream, association, data, recordedAt, metadata } = event;
+function wasDoneByClusterCoordinator(event: RecordedEvent, state: unknown, history: History): boolean {
+  const { association, data, recordedAt, metadata } = event;
   // If the enterprise is in no cluster yet, the cluster that the event names counts.
-  const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };
+  const { clusterId = data['clusterId'] as string } = state as { readonly clusterId?: string };
   const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
   const coordinatesCluster = holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt, [clusterId]);
   const coordinatesAssociation = holdsRole(grants, metadata.actor, ['COORDINATOR'], recordedAt);

@@ -6,6 +6,7 @@ import { rules } from './rules';
 
 export type { Check } from './check';
 export { invariants } from './invariants';
+export { Rights } from './rights';
 
 /** The checks that the log is complete and has the right format. An operator uses them after an accident. */
 export const integrity = (): readonly Check[] => [places(), form(), ids()];

@@ -25,16 +25,6 @@ import { fault, type Remark } from './check';
 
 const isOfRecord = ({ stream }: RecordedEvent): boolean => stream.startsWith('recordedAction-');
 
-/** The input of the command that proposed or partly approved a record. Undefined for other events. */
-export function findRecordInput(event: RecordedEvent, history: History): JsonObject | undefined {
-  const { type, data, stream, metadata } = event;
-  if (metadata.command === 'RecordJointAction' || metadata.command === 'WithdrawRecordedAction')
-    return data['said'] as JsonObject | undefined;
-  if (type !== 'RecordPartlyApproved') return undefined;
-  const { changes } = history.at(stream).state as RecordedAction;
-  return { ...data, said: changes?.[data['changeId'] as string]?.said ?? {} };
-}
-
 /** Describes the change that this last approval is for. Undefined if none waits. */
 function readApproval({ association: associationId, stream, metadata }: RecordedEvent, history: History) {
   const association = history.at(associationStream(associationId)).state as ActiveAssociation;

@@ -54,6 +54,7 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
 ): CommandDefinition<Data, State, Known> => ({
   ...definition,
   steps: defineSteps(definition, mayDecide),
+  waitsIf: isNeeded,
   decide: (command, state, known) =>
     isNeeded(state, command, known)
       ? propose(definition, command as Command, state as HasChanges, () => definition.decide(command, state, known))

@@ -1,6 +1,7 @@
 // Decides a command as the executor does, on streams that are in memory.
-import { decide, LookupsMissing, unlessLookupsAreMissing, withFurther } from '@jointly/kernel';
-import type { AnyCommandDefinition, Command, Decision, StreamId, StreamState } from '@jointly/kernel';
+import { uniqBy } from 'es-toolkit';
+import { decide, LookupsMissing, unlessLookupsAreMissing, withFurther, withSentInput } from '@jointly/kernel';
+import type { AnyCommandDefinition, Authority, Command, Decision, StreamId, StreamState } from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
 import { withOwnFirmRule } from '../catalogue/own-firm/rule';
 
@@ -8,10 +9,15 @@ export function decideOn(
   sentDefinition: AnyCommandDefinition,
   command: Command,
   loadStream: (stream: StreamId) => StreamState,
-): Decision {
+): Decision & { readonly authority: Authority[] } {
   // Tests mostly send a command as its kind defines it. The catalogue's copy has the rule already.
   const definition = allCommands.includes(sentDefinition) ? sentDefinition : withOwnFirmRule(sentDefinition);
-  return withLookups(definition, command, loadStream, (state, known) => decide(definition, command, state, known));
+  return withLookups(definition, command, loadStream, (state, known) => ({
+    ...withSentInput(definition, command, decide(definition, command, state, known)),
+    authority: uniqBy(Object.values(known), ({ stream }) => stream)
+      .filter(({ stream }) => stream !== definition.stream(command))
+      .map(({ stream, revision }) => ({ stream, revision })),
+  }));
 }
 
 /** Calls `ask` with the command's state and lookups. If a rule needs further streams, it loads them and calls again. */

@@ -18,3 +18,4 @@ export * from './approvals';
 export * from './good-record';
 export * from './record-story';
 export * from './sugar-story';
+export * from './given-commands';

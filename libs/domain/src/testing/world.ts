@@ -1,13 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { commandId, deadlineEventId, EventRegistry, inputRefusals, instant } from '@jointly/kernel';
-import { nextDue, parseStreamId, systemActor } from '@jointly/kernel';
+import { ifSet, nextDue, parseStreamId, systemActor } from '@jointly/kernel';
 import type { AnyAggregate, AnyCommandDefinition, AssociationId, Command, CommandDefinition } from '@jointly/kernel';
 import type { DomainEvent, EventMetadata, Instant, JsonObject, JsonValue, KeyedHash, NewFact } from '@jointly/kernel';
 import type { PersonId, RecordedEvent, Refusal, StreamId, StreamState } from '@jointly/kernel';
 import { allAggregates, allCommands, allEvents } from '../catalogue/catalogue';
 import { translateToFacts } from '../catalogue/facts';
-import { LinkIdentity } from '../parties/identity/commands';
+import { givenCommand } from './given-commands';
 import { decideOn } from './deciding';
 import { printGolden } from './golden';
 import { consequencesOf } from './consequences';
@@ -82,12 +82,12 @@ export class World {
     });
   }
 
-  /** Adds events to a stream without a decision. They name a command that anybody may give, so they pass an audit. */
+  /** Adds events to a stream without a decision. They pass an audit only after `withGivenCommands`. */
   tell(stream: StreamId, ...events: readonly GivenEvent[]): void {
     for (const { type, data, actor = coordinator, at = this.now } of events) {
       const revision = this.load(stream).revision + 1;
       const id = commandId(unkeyedHash, testAssociation, actor, stream, String(revision));
-      const metadata = { actor, command: LinkIdentity.type, commandId: id };
+      const metadata = { actor, command: givenCommand, commandId: id };
       this.keep(happened(stream, revision, { type, data }, metadata, at));
     }
   }
@@ -148,7 +148,7 @@ export class World {
     if (malformed) return { refusal: malformed, events: [] };
     const stream = definition.stream(command);
     const passed = this.passDeadlines(stream);
-    const { events, refusal, lookups } = decideOn(definition, command, (lookedUpStream) => this.load(lookedUpStream));
+    const { events, refusal, lookups, authority } = decideOn(definition, command, (lookedUpStream) => this.load(lookedUpStream));
     const { actor, signInBy, onBehalfOf, id, occurredAt, cause } = command;
     const causation = cause && { causationId: cause.eventId };
     const party = onBehalfOf !== undefined && { onBehalfOf };
@@ -156,12 +156,15 @@ export class World {
       actor,
       command: definition.type,
       commandId: id,
+      authority,
       ...causation,
       ...party,
       ...(signInBy && { signInBy }),
     };
-    const origin = { ...metadata, ...(lookups && { lookups }) };
-    const added = events.map((event) => this.append(stream, event, origin, event.occurredAt ?? occurredAt));
+    const added = events.map((event) => {
+      const origin = { ...metadata, ...ifSet({ lookups: event.lookups ?? lookups }) };
+      return this.append(stream, event, origin, event.occurredAt ?? occurredAt);
+    });
     if (added.length > 0) this.replaceBySnapshot(stream);
     return { refusal, events: [...passed, ...added] };
   }

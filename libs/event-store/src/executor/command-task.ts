@@ -5,6 +5,7 @@ import {
   orThrow,
   unlessLookupsAreMissing,
   withFurther,
+  withSentInput,
   type AnyCommandDefinition,
   type Clock,
   type Command,
@@ -102,7 +103,7 @@ export class CommandTask implements Task<Answer> {
     }
 
     const [decidedCommand, decision] = result;
-    pending.addDecision(decidedCommand, this.input, this.known, decision);
+    pending.addDecision(decidedCommand, this.input, this.known, withSentInput(this.definition, decidedCommand, decision));
     return {
       revision: pending.revision,
       repeated: false,

@@ -131,8 +131,8 @@ export class PendingState {
     const commandMetadata = buildCommandMetadata(command, decision, fingerprint);
     for (const { event, sealed } of drafts) {
       // An event relies on all looked-up streams, unless it names some of them.
-      const { reliesOn = Object.keys(known), occurredAt = command.occurredAt } = event;
-      const metadata = { ...commandMetadata, authority: this.listAuthority(reliesOn, known) };
+      const { reliesOn = Object.keys(known), occurredAt = command.occurredAt, lookups } = event;
+      const metadata = { ...commandMetadata, ...ifSet({ lookups }), authority: this.listAuthority(reliesOn, known) };
       this.addEvent(sealed, { recordedAt: command.now, occurredAt, metadata });
     }
     this.commands.set(command.id, { fingerprint, revision: this.revision, ...ifSet({ refusal }) });

@@ -130,6 +130,8 @@ export interface CommandDefinition<
   readonly isStep?: true | undefined;
   /** The commands by which a second person decides on this one. The catalogue lists them with it. */
   readonly steps?: readonly AnyCommandDefinition[];
+  /** For a command with `steps`: returns a truthy value if it has to wait for the second person. */
+  waitsIf?(state: State, command: Command<Data>, known: Lookups): unknown;
   /**
    * For a command that may wait for a second person: whether it replaces a waiting command of the same type and sender.
    * If this is absent, it replaces only a command with the same input.

@@ -72,6 +72,8 @@ export type DecidedEvent<E extends DomainEvent = DomainEvent> = E & {
   readonly reliesOn?: readonly string[];
   /** Replaces the command's `occurredAt`. It is set if the event carries out an earlier command that named a time. */
   readonly occurredAt?: Instant;
+  /** Replaces the decision's `lookups` for this event. */
+  readonly lookups?: JsonObject;
 };
 
 /** A domain event with what the log knows about it. `evolve` and the translation into facts get events in this form. */

@@ -14,6 +14,7 @@ import { pocket } from './pocket';
 import { recordedAgain } from './recorded-again';
 import { explainedSavings, signedYear } from './signed-year';
 import { storedTotals } from './stored-totals';
+import { verdict } from './verdict';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
 const startingOver: Law = {
@@ -44,6 +45,7 @@ export const laws: readonly Law[] = [
   periodReplay,
   signedYear,
   explainedSavings,
+  verdict,
   deedsAndDebts,
   anyWay,
 ];

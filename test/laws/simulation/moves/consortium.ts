@@ -2,7 +2,7 @@
 import * as domain from '@jointly/domain';
 import * as cast from '@jointly/domain/testing';
 import { etb, memberId, oilCluster, paper, supplierId } from '@jointly/domain/testing';
-import type { EnterpriseId } from '@jointly/kernel';
+import { systemActor, type EnterpriseId } from '@jointly/kernel';
 import { members } from '../founding';
 import { created, type Play } from '../play';
 import { leave } from './association';
@@ -93,7 +93,7 @@ const businessDetours: Detours = {
       evidence: paper,
     });
     // The API takes this figure from the books.
-    play.officer(domain.NoteNetAssets, { consortiumId: book, netAssets: etb(4000) });
+    play.send(domain.NoteNetAssets, { consortiumId: book, netAssets: etb(4000) }, [systemActor]);
     resolve(play, book, { subject: 'APPROVE_ACCOUNTS', amount: etb(4000) });
     resolve(play, book, { subject: 'PAY_OUT', amount: etb(100) });
   },

@@ -10,6 +10,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { nullable, type Instant, described, moneySchema, subtractMoney } from '@jointly/kernel';
 import { accounts, consortia, consortiumShape, defineDocument, directory, sectionShape } from '@jointly/read-models';
+import { sendAsSystem } from '../../core/commands/as-system';
 import type { MutationContext } from '../../core/commands/handler';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
@@ -60,20 +61,18 @@ export const consortiumBooks = defineField(consortiumShape, 'books', {
   },
 });
 
-const latestBooks = defineQuery({
+/** The figure comes from the books, so the system records it, and not the person whose request needs it. */
+const notingNetAssets = defineQuery({
   waitsFor: [accounts],
   latest: true,
-  answer: (_viewer, id: string, models) => readBooks(id, models),
+  async answer(_viewer, consortiumId: string, models) {
+    const { netAssets } = (await readBooks(consortiumId, models)) ?? {};
+    if (netAssets) await sendAsSystem(NoteNetAssets, { consortiumId, netAssets }, models);
+  },
 });
 
 /** Reads a registered consortium's net assets from its books, and records them in its stream. They limit payouts. */
-export async function noteNetAssets({ send, ask }: MutationContext, consortiumId: string) {
-  const { netAssets } = (await ask(latestBooks, consortiumId)) ?? {};
-  if (!netAssets) return;
-  // A repeated request may find other net assets, so the amount becomes part of the idempotency key.
-  const idempotencyKeyPart = `${netAssets.minor}`;
-  await send(NoteNetAssets, { consortiumId, netAssets }, idempotencyKeyPart);
-}
+export const noteNetAssets = ({ ask }: MutationContext, consortiumId: string) => ask(notingNetAssets, consortiumId);
 
 /** Whether a meeting of the consortium still has to decide something. */
 export const hasOpenVote = defineQuery({

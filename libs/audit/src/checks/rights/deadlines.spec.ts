@@ -1,6 +1,7 @@
 import { NameCustodians, ReportDowntime } from '@jointly/domain';
 import { AssetStory, delegateOf, memberId, monday } from '@jointly/domain/testing';
-import { History } from './history';
+import { History } from '../../history';
+import { areDue } from './deadlines';
 
 const own = delegateOf(memberId(1));
 
@@ -15,7 +16,7 @@ function acceptsDisplacement(isDown: boolean): boolean {
   const place = events.findIndex(({ type }) => type === 'BookingMissed');
   const history = new History();
   for (const event of events.slice(0, place)) history.add(event);
-  return history.isDue({ ...events[place]!, type: 'BookingDisplaced' });
+  return areDue({ sequence: place, events: [{ ...events[place]!, type: 'BookingDisplaced' }], state: history.at(story.stream).state });
 }
 
 it('The audit accepts that an earlier release displaced a no-show booking only if the asset was out of service', () => {

@@ -1,0 +1,47 @@
+// For some commands, the server chooses the actor, and their own rules trust it. An audit can't, so it adds these rules.
+import { personStream, refusal, type PersonState, type PersonLookups, type PlatformLookups } from '@jointly/domain';
+import { lookUpFurther, platform, readSentInput, systemActor, type RecordedEvent } from '@jointly/kernel';
+import type { LoggedCommand } from './logged-command';
+import type { Rule } from './replay';
+
+const onlyBy =
+  (who: string, isAllowed: (...situation: Parameters<Rule>) => boolean): Rule =>
+  (...situation) =>
+    isAllowed(...situation) ? undefined : refusal('NOT_PERMITTED', { who });
+
+/** The system enters the operators, and acts for them only while there is none. */
+const notBySystem = onlyBy(
+  'a person',
+  ({ actor, association }, _state, known) =>
+    actor !== systemActor || association === platform || (known as PlatformLookups).platform.state.operators.length === 0,
+);
+
+const rulesByCommand: Readonly<Record<string, readonly Rule[]>> = {
+  CreateAssociation: [
+    notBySystem,
+    onlyBy('a coordinator', (_command, state) => (state as { status: string }).status === 'ABSENT'),
+  ],
+  RegisterPerson: [notBySystem],
+  LinkIdentity: [
+    onlyBy('the person who recorded the login', ({ actor }, _state, known) => {
+      const { login } = (known as PersonLookups).person.state;
+      // The system links a corrected login once it is confirmed.
+      return actor === login?.by || (actor === systemActor && (!login || login.isConfirmed === true));
+    }),
+  ],
+};
+
+/** Earlier releases recorded net assets in the name of whoever sent a request that needed them. */
+const mayNoteNetAssets = ({ metadata }: RecordedEvent) =>
+  onlyBy('the system', ({ actor, association }, _state, known) => {
+    if (actor === systemActor) return true;
+    const { person } = lookUpFurther<PersonState>(known, { person: personStream(association, actor) });
+    return !readSentInput(metadata) && person?.state.status !== 'ABSENT';
+  });
+
+export function listServerRules({ definition: { type }, events: [event] }: LoggedCommand): readonly Rule[] {
+  if (type === 'NoteNetAssets') return [mayNoteNetAssets(event)];
+  if (type === 'SignIn' || type === 'GiveOwnSignInCode')
+    return [onlyBy('the person that it is about', ({ actor }) => actor === event.data['personId'])];
+  return rulesByCommand[type] ?? [];
+}

@@ -1,0 +1,26 @@
+// Commands of earlier releases have no recorded ids, and are judged more mildly. So a forger must not be able to pass a
+// command off as an old one.
+import { days, getOrAdd, later, readSentInput, systemActor } from '@jointly/kernel';
+import type { AssociationId, Instant, RecordedEvent } from '@jointly/kernel';
+
+/** Servers are upgraded one after the other. For this long, an older one may still write to the log. */
+const longestUpgrade = days(7);
+
+export class Upgrades {
+  /** When each association's log got its first command with recorded ids. */
+  private readonly times = new Map<AssociationId, Instant>();
+  private hasOlderCommands = false;
+
+  /** Notes the first event of a command, and returns whether it lacks recorded ids that it must have. */
+  lacksSentInput({ association, recordedAt, metadata }: RecordedEvent): boolean {
+    if (metadata.actor === systemActor) return false;
+    if (readSentInput(metadata)) {
+      getOrAdd(this.times, association, () => recordedAt);
+      return false;
+    }
+    const upgradedAt = this.times.get(association);
+    if (upgradedAt) return !this.hasOlderCommands || recordedAt > later(upgradedAt, longestUpgrade);
+    this.hasOlderCommands = true;
+    return false;
+  }
+}

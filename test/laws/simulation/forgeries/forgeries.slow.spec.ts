@@ -1,0 +1,53 @@
+// Law 10: no command passes with a person who may not send it.
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseLogEntry, type Entry } from '@jointly/audit';
+import { entriesOf } from '@jointly/audit/testing';
+import { allCommands, systemOnly } from '@jointly/domain';
+import { LogRows } from '@jointly/event-store';
+import { releasedData, releases, type Release } from '../../../released/release';
+import { playHistory, tours } from '../history';
+import { listRemarksOfAudit } from '../laws/verdict';
+import { actionStories } from './action-stories';
+import { Forger, type Attempts } from './forger';
+import { registerStories } from './register-stories';
+
+const stories = { ...registerStories, ...actionStories };
+
+/** These actors really may send the command. */
+const allowed = [
+  // Only in logs without recorded ids. They name whoever sent a request that needed the figure.
+  'NoteNetAssets by a former officer',
+  'NoteNetAssets by a plain member',
+  'NoteNetAssets by the system',
+  // The server sends these when it has told the suppliers itself.
+  'RecordBidDeadlineTold by the system',
+  'RemindSuppliers by the system',
+];
+
+function readReleasedLog(release: Release): Entry[] {
+  const directory = releasedData(release);
+  const log = new LogRows(join(directory, 'log'));
+  const rows = log.trees().flatMap(({ association, size }) => [...log.rows(association, 1, size)]);
+  log.close();
+  rmSync(directory, { recursive: true });
+  return rows.map(({ sequence, body }) => parseLogEntry(sequence, body));
+}
+
+describe('The verifier', () => {
+  it.each(Object.entries(stories))('has no remark on the honest story "%s"', async (_name, play) => {
+    expect(await listRemarksOfAudit(play().log)).toEqual([]);
+  });
+
+  it('finds a fault in every type of command if its actor or its metadata is forged', () => {
+    const attempts: Attempts = { commands: new Set(), ways: new Set(), passed: new Set() };
+    for (const play of Object.values(stories)) new Forger(attempts).read(entriesOf(play().log));
+    for (const tour of Object.values(tours)) new Forger(attempts).read(entriesOf(playHistory(tour).world.log));
+    for (const release of releases) new Forger(attempts).read(readReleasedLog(release));
+    // `systemOnly` reads nothing but the actor, so its commands need no example each.
+    const notForged = allCommands
+      .filter(({ type, policies }) => !attempts.commands.has(type) && !policies.includes(systemOnly))
+      .map(({ type }) => type);
+    expect({ notForged, passed: [...attempts.passed].sort() }).toEqual({ notForged: [], passed: allowed });
+  });
+});
