@@ -16,6 +16,8 @@ const stories = { ...registerStories, ...actionStories };
 
 /** These actors really may send the command. */
 const allowed = [
+  // The installation has the rights of its operators.
+  'CreateAssociation by the system',
   // Only in logs without recorded ids. They name whoever sent a request that needed the figure.
   'NoteNetAssets by a former officer',
   'NoteNetAssets by a plain member',

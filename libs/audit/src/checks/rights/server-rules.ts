@@ -1,5 +1,5 @@
 // For some commands, the server chooses the actor, and their own rules trust it. An audit can't, so it adds these rules.
-import { personStream, refusal, type PersonState, type PersonLookups, type PlatformLookups } from '@jointly/domain';
+import { personStream, refusal, type PersonState, type PersonLookups } from '@jointly/domain';
 import { lookUpFurther, platform, readSentInput, systemActor, type RecordedEvent } from '@jointly/kernel';
 import type { LoggedCommand } from './logged-command';
 import type { Rule } from './replay';
@@ -9,19 +9,10 @@ const onlyBy =
   (...situation) =>
     isAllowed(...situation) ? undefined : refusal('NOT_PERMITTED', { who });
 
-/** The system enters the operators, and acts for them only while there is none. */
-const notBySystem = onlyBy(
-  'a person',
-  ({ actor, association }, _state, known) =>
-    actor !== systemActor || association === platform || (known as PlatformLookups).platform.state.operators.length === 0,
-);
-
 const rulesByCommand: Readonly<Record<string, readonly Rule[]>> = {
-  CreateAssociation: [
-    notBySystem,
-    onlyBy('a coordinator', (_command, state) => (state as { status: string }).status === 'ABSENT'),
-  ],
-  RegisterPerson: [notBySystem],
+  CreateAssociation: [onlyBy('a coordinator', (_command, state) => (state as { status: string }).status === 'ABSENT')],
+  // The system enters only operators.
+  RegisterPerson: [onlyBy('a person', ({ actor, association }) => actor !== systemActor || association === platform)],
   LinkIdentity: [
     onlyBy('the person who recorded the login', ({ actor }, _state, known) => {
       const { login } = (known as PersonLookups).person.state;
