@@ -8,6 +8,7 @@ export { isPrepayment } from './accounts/state/item-ids';
 export * from './parties/association/commands';
 export * from './parties/association/language';
 export * from './parties/association/officers';
+export { bookkeepingRoles } from './party-states/association/leaving-office';
 export * from './party-states/association/events';
 export * from './party-states/association/state';
 export * from './parties/association/payment-account';

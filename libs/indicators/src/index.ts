@@ -40,6 +40,7 @@ export * from './results/lines';
 export * from './results/row-shape';
 export * from './results/rows';
 export { addUpLists } from './results/sums';
-export { standingKey, StandingFacts } from './results/standing-facts';
+export { placeKey, standingKey, StandingFacts } from './results/standing-facts';
+export { compareBills, locateBill } from './results/saved/comparisons';
 export { isFundingForUpkeep } from './results/saved/funders';
 export { followStock } from './results/saved/stock';

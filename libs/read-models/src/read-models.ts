@@ -21,6 +21,7 @@ import { DisputeQueries, disputes } from './dispute';
 import { DistributionQueries, distributions } from './sharing-out';
 import {
   facts,
+  ComparisonQueries,
   IndicatorQueries,
   RecordQueries,
   AssociationRecordQueries,
@@ -75,6 +76,7 @@ const queries = {
   invoiceChanges: [memberInvoices, InvoiceChanges],
   recordedActions: [recordedActions, RecordedActionQueries],
   trades: [trades, TradeQueries],
+  comparisons: [facts, ComparisonQueries],
 } as const;
 
 /** All read models. */

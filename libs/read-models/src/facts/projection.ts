@@ -47,6 +47,7 @@ import type {
   PartTotals,
   SavingsTotals,
 } from './documents';
+import { noteTables, storeNotes } from './comparisons/notes/fold';
 import { noteResultChange, resultTables, storeResultFact, timesNamedBy } from './result-tables';
 import { totalParticipation, totalSavings, totalSavingsOfAction } from './totals';
 
@@ -117,6 +118,7 @@ const factTables = {
   outcomes: documents<OutcomeDocument, 'at'>({ columns: { at: 'at' }, indexes: [['association', 'at']] }),
   times: documents<AssociationTime>(),
   ...resultTables,
+  ...noteTables,
 };
 
 /**
@@ -125,7 +127,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 33,
+  foldVersion: 34,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
@@ -133,7 +135,9 @@ export const facts = defineProjection({
     const { asOf, timeZone } = noteTime(event, tables.times);
     noteOutcome(event, after, tables.outcomes);
     const time = { sequence: event.sequence, asOf };
-    for (const fact of translateToResultFacts(before, event, after)) storeResultFact(fact, time, tables);
+    const resultFacts = translateToResultFacts(before, event, after);
+    for (const fact of resultFacts) storeResultFact(fact, time, tables);
+    storeNotes(event, { before, after, resultFacts, asOf }, tables);
     const changedParts: ChangedParts = new Map();
     // A fact that an enterprise is a duplicate is repeated for each joint action that the duplicate was invited to.
     const eventFacts = translateToStoredFacts(before, event, after, timeZone).flatMap((fact) =>

@@ -20,8 +20,8 @@ async function agreeOnPrices(officers: Officers, month: number): Promise<string>
   return (await officers.do('proposeSupplyTerms', version, by.coordinator, 'agreementId'))['agreementId'];
 }
 
-/** Resolves to the total of the supplier's invoice. */
-export async function playRound(officers: Officers, month: number): Promise<number> {
+/** Plays a round up to the supplier's invoice. */
+export async function receiveRound(officers: Officers, month: number, waitForGoods?: () => Promise<void>) {
   const { by, members, clusterId } = officers.village;
   const round = {
     agreementId: await agreeOnPrices(officers, month),
@@ -35,11 +35,18 @@ export async function playRound(officers: Officers, month: number): Promise<numb
   await by.coordinator.does('changeRoundDeadline', { roundId });
   await by.coordinator.does('placeRoundOrder', { roundId });
   await caughtUp(officers.server);
+  await waitForGoods?.();
   await officers.do('recordRoundReceipt', { roundId, lines: [] });
   const { flour, salt } = pricesIn(month);
   const total = 4 * buyers.length * (flour + salt);
   const invoice = { roundId, number: `MILL-${month}`, total: birr(total), evidence: paper(`Invoice ${month}`) };
   await officers.do('recordRoundInvoice', invoice);
+  return { roundId, total };
+}
+
+/** Resolves to the total of the supplier's invoice. */
+export async function playRound(officers: Officers, month: number): Promise<number> {
+  const { roundId, total } = await receiveRound(officers, month);
   await officers.do('billRound', { roundId });
   return total;
 }
@@ -61,7 +68,7 @@ async function chooseSupplier(officers: Officers, purchaseId: string): Promise<s
 }
 
 /** Buys 600 kg for 48,000, and resolves to the id of the supplier. */
-export async function buySeed(officers: Officers): Promise<string> {
+export async function buySeed(officers: Officers, lines = [{ kind: 'GOODS', amount: birr(48_000) }]): Promise<string> {
   const { village } = officers;
   const { coordinator } = village.by;
   const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
@@ -78,16 +85,19 @@ export async function buySeed(officers: Officers): Promise<string> {
   await coordinator.does('confirmPurchase', { purchaseId });
   const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity: kg(600) }, 'deliveryId');
   await officers.do('inspectDelivery', { deliveryId, accepted: kg(600), rejected: kg(0) });
-  const lines = [{ kind: 'GOODS', amount: birr(48_000) }];
   await officers.do('recordInvoice', { purchaseId, supplierId, number: 'GG-4471', lines, evidence: paper('GG-4471') });
   return supplierId;
 }
 
-/** The treasurer keeps a press, which the coordinator's firm uses on 6 January. */
-export async function usePress(officers: Officers): Promise<void> {
+/** The treasurer keeps a press, which the coordinator's firm uses on 6 January. Resolves to its id. */
+export async function usePress(officers: Officers, rules: object = {}): Promise<string> {
   const { village } = officers;
   const { coordinator, treasurer } = village.by;
-  const { assetId } = await coordinator.does('registerAsset', press(village, await personOf(treasurer)), 'assetId');
+  const { assetId } = await coordinator.does(
+    'registerAsset',
+    press(village, await personOf(treasurer), rules),
+    'assetId',
+  );
   await officers.do(
     'recordAcquisition',
     { assetId, price: birr(36_500), salvage: birr(0), lifeYears: 10 },
@@ -102,4 +112,5 @@ export async function usePress(officers: Officers): Promise<void> {
     await officers.do(mutation, { bookingId, condition: 'GOOD' });
   const cost = { assetId, category: 'ENERGY', variable: true, amount: birr(25), evidence: paper('Diesel') };
   await officers.do('recordAssetCost', cost);
+  return assetId;
 }

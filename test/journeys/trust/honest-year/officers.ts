@@ -19,9 +19,9 @@ export class Officers {
     private readonly people: ReadonlyMap<string, Client>,
   ) {}
 
-  /** The coordinator acts for the first of five members, and the treasurer for the second. */
-  static async on(server: SpawnedServer): Promise<Officers> {
-    const village = await found(server, 'village', 5, ['coordinator', 'treasurer']);
+  /** The coordinator acts for the first member, and the treasurer for the second. */
+  static async on(server: SpawnedServer, memberCount = 5): Promise<Officers> {
+    const village = await found(server, 'village', memberCount, ['coordinator', 'treasurer']);
     const { coordinator, treasurer } = village.by;
     const people = new Map<string, Client>();
     for (const client of [coordinator, treasurer, ...village.members.map(({ by }) => by)])

@@ -16,7 +16,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
 import { flatMapAsync, union } from 'es-toolkit';
-import { idsOf, indexBy, type EnterpriseId } from '@jointly/kernel';
+import { idsOf, indexBy, sumAmounts, type EnterpriseId } from '@jointly/kernel';
 import { refusalNow } from '../../core/queries/refusal';
 import { stateLoader } from '../../core/queries/states';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
@@ -63,11 +63,17 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
     const awaitsInspection = deliveries.some(({ inspection }) => !inspection);
     return [awaitsInspection ? 'inspectDelivery' : 'recordDelivery'];
   },
-  SETTLING: ({ invoices, confirmation }) => {
-    const hasInvoice = invoices.some(({ voided, supplierId }) => !voided && supplierId === confirmation?.supplierId);
-    return [hasInvoice ? 'enterPayments' : 'recordInvoice'];
-  },
+  SETTLING: (purchase) => [areGoodsInvoiced(purchase) ? 'enterPayments' : 'recordInvoice'],
 };
+
+/** Members are billed from the supplier's invoice. One for freight alone, or one that was credited whole, bills no goods. */
+function areGoodsInvoiced({ invoices, confirmation, accepted }: Purchase): boolean {
+  const standing = [...invoices.values()].filter(
+    ({ voided, supplierId }) => !voided && supplierId === confirmation?.supplierId,
+  );
+  if (accepted?.every(({ value }) => value === '0')) return standing.length > 0;
+  return sumAmounts(standing.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'))) > 0;
+}
 
 const loadPurchase = stateLoader<Purchase>(bulkPurchaseStream);
 

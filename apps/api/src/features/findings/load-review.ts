@@ -19,7 +19,7 @@ export const reviewWaitsFor = [findings, accounts, ...waitsFor];
 const unseal = (text: SealedAt | string | null | undefined, models: ReadModels) =>
   typeof text === 'string' ? text : models.name(text ?? null);
 
-type RequestedPeriod = Partial<Record<'periodStartsAt' | 'periodEndsAt', Instant | null>>;
+export type RequestedPeriod = Partial<Record<'periodStartsAt' | 'periodEndsAt', Instant | null>>;
 
 /** A review that runs to the end of a permit's period also lists the late entries that the permit covers. */
 async function addLateEntries(period: Required<RequestedPeriod>, viewer: Viewer, models: ReadModels) {

@@ -12,6 +12,8 @@ import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import { joinWithDots } from '../../texts/join';
+import { loadComparisons } from './comparison-query';
+import { MarkedComparisons } from './comparisons';
 import { logCheckFields, ServerCheck } from './export';
 import { listFindings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
@@ -139,6 +141,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
   const linesPerPage = 100;
   const markedLines = await loadAll((after) => loadReview(visit, { isMarked: true }, linesPerPage, after));
   const totals = await loadTotals(visit, { start, end });
+  const comparisons = await loadComparisons(visit, { start, end });
   const { total, runningCosts } = orThrow(results, 'the results of the period');
   const { moneyIn, moneyOut } = orThrow(cashBookTotals, 'the totals of the cash book');
   const balances = bookSummary
@@ -167,6 +170,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
         empty={false}
         isBare
       />
+      <MarkedComparisons of={comparisons} />
     </>
   );
 }

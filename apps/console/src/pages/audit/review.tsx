@@ -7,6 +7,8 @@ import { loadLongList, Notice, Table, type FileCells, type TableColumns } from '
 import { PeriodForm, readPeriod, type UsualDays } from '../../parts/pickers/period';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
+import { loadComparisons } from './comparison-query';
+import { ComparisonTables } from './comparisons';
 import {
   describeActor,
   describeDecisions,
@@ -111,8 +113,12 @@ function chooseLines({ address }: AuditVisit, part: Part | undefined): Selection
 
 export const review: AuditPage = async (visit) => {
   const { t } = visit;
-  const totals = await loadTotals(visit, readPeriod(visit, getUsualDays(visit)));
+  const period = readPeriod(visit, getUsualDays(visit));
+  const totals = await loadTotals(visit, period);
   const part = totals.parts.find((candidate) => keyOfPart(candidate) === visit.address.searchParams.get('show'));
+  const showsOnlyEntries =
+    part !== undefined || ['after', 'download'].some((name) => visit.address.searchParams.has(name));
+  const comparisons = showsOnlyEntries ? undefined : await loadComparisons(visit, period);
   const rows = await loadLongList(visit, ({ first, after }) =>
     loadReview(visit, chooseLines(visit, part), first, after),
   );
@@ -121,8 +127,12 @@ export const review: AuditPage = async (visit) => {
     { tab: 'review' },
     <>
       <Notice>{t('review.help', { count: sumBy(totals.parts, ({ markedCount }) => markedCount) })}</Notice>
+      {comparisons && comparisons.markedCount > 0 && (
+        <Notice>{t('review.compared.help', { count: comparisons.markedCount })}</Notice>
+      )}
       <PeriodForm usual={getUsualDays(visit)} />
       <ReviewTotals of={totals} />
+      {comparisons && <ComparisonTables of={comparisons} />}
       <Table
         title={part ? nameOfPart(visit, part) : t('review.lines')}
         rows={rows}

@@ -1,0 +1,171 @@
+// The tables of the review that show money which never came in, and baselines that are far from the price paid.
+import { Alert, Badge, Table, type TableColumns } from '../../components';
+import { joinWithDots } from '../../texts/join';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+import type { Comparisons } from './comparison-query';
+
+type ListName = 'members' | 'gaps' | 'officerPrices' | 'baselines';
+type Row<Name extends ListName> = Comparisons[Name][number];
+
+const rowsPerPage = 10;
+
+function markColumn<Marked>(
+  { t }: MemberVisit,
+  nameMark: (row: Marked) => string | null,
+): TableColumns<Marked>[string] {
+  return {
+    label: t('review.marksTitle'),
+    value: nameMark,
+    cell: (row) => nameMark(row) && <Badge tone="bad">{nameMark(row)}</Badge>,
+    isSelfExplanatory: true,
+    place: 'full',
+  };
+}
+
+const billingColumns = ({ t }: MemberVisit) =>
+  ({
+    got: { label: t('review.compared.got'), value: 'got', place: 'brief' },
+    billed: { label: t('review.compared.billed'), value: 'billed', place: 'brief' },
+    unbilled: { label: t('review.compared.unbilled'), value: 'unbilled', place: 'brief' },
+  }) as const;
+
+const memberColumns = (visit: MemberVisit): TableColumns<Row<'members'>> => ({
+  member: { label: visit.t('common.member'), value: ({ member }) => visit.format.name(member) },
+  ...billingColumns(visit),
+});
+
+function nameMembers({ t, format }: MemberVisit, { members, memberCount }: Row<'gaps'>): string {
+  const named = members.map(({ member, unbilled }) => `${format.name(member)} (${format.money(unbilled)})`);
+  const count = memberCount - members.length;
+  return joinWithDots(...named, count > 0 && t('review.compared.moreMembers', { count }));
+}
+
+const nameAction = ({ t, format }: MemberVisit, { action, kind }: Row<'gaps' | 'baselines'>): string =>
+  joinWithDots(t(`review.compared.kinds.${kind}`), format.name(action));
+
+function gapColumns(visit: MemberVisit): TableColumns<Row<'gaps'>> {
+  const { t } = visit;
+  return {
+    what: {
+      label: t('audit.history.what'),
+      value: (gap) => nameAction(visit, gap),
+      note: (gap) => nameMembers(visit, gap),
+    },
+    date: {
+      label: t('common.date'),
+      day: 'at',
+      note: ({ mark }) => !mark && t('review.compared.notLate'),
+      place: 'brief',
+    },
+    ...billingColumns(visit),
+    mark: markColumn<Row<'gaps'>>(visit, ({ mark }) => mark && t(`review.compared.marks.${mark}`)),
+  };
+}
+
+function priceColumns(visit: MemberVisit): TableColumns<Row<'officerPrices'>> {
+  const { t, format } = visit;
+  return {
+    member: { label: t('common.member'), value: ({ member }) => format.name(member) },
+    what: {
+      label: t('audit.history.what'),
+      value: ({ kind, article, action }) => joinWithDots(article ?? t(`review.compared.kinds.${kind}`), action?.name),
+      note: ({ quantity: value, unit }) => unit && format.quantity({ value, unit }),
+      isSelfExplanatory: true,
+      place: 'full',
+    },
+    price: {
+      label: t('review.compared.price'),
+      value: 'price',
+      cell: (row) => format.price(row.price),
+      place: 'brief',
+    },
+    othersPrice: {
+      label: t('review.compared.othersPrice'),
+      value: 'othersPrice',
+      cell: (row) => format.price(row.othersPrice),
+      place: 'brief',
+    },
+    advantage: { label: t('review.compared.advantage'), value: 'advantage', place: 'brief' },
+    mark: markColumn<Row<'officerPrices'>>(visit, ({ isMarked }) => (isMarked ? t('review.compared.favoured') : null)),
+  };
+}
+
+function baselineColumns(visit: MemberVisit): TableColumns<Row<'baselines'>> {
+  const { t } = visit;
+  return {
+    what: { label: t('audit.history.what'), value: (row) => nameAction(visit, row) },
+    alone: { label: t('review.compared.alone'), value: 'alone', place: 'brief' },
+    together: { label: t('review.compared.together'), value: 'together', place: 'brief' },
+    saving: { label: t('review.compared.saving'), value: 'saving', place: 'brief' },
+    mark: markColumn<Row<'baselines'>>(visit, ({ isMarked }) => (isMarked ? t('review.compared.farApart') : null)),
+  };
+}
+
+export function ComparisonTables({ of: comparisons }: { readonly of: Comparisons }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { members, gaps, officerPrices, baselines } = comparisons;
+  const frame = (id: ListName) =>
+    ({ id, title: t(`review.compared.titles.${id}`), pageSize: rowsPerPage, empty: false }) as const;
+  const foldIfUnmarked = (rows: readonly { isMarked: boolean }[]) =>
+    !rows.some(({ isMarked }) => isMarked) && t('review.compared.noMark');
+  return (
+    <>
+      {!comparisons.isComplete && <Alert>{t('review.compared.tooMany')}</Alert>}
+      <Table {...frame('members')} rows={members} columns={memberColumns(visit)} download="reviewMembers" />
+      <Table
+        {...frame('gaps')}
+        rows={gaps}
+        columns={gapColumns(visit)}
+        download="reviewGaps"
+        fileCells={{ members: (gap) => nameMembers(visit, gap) }}
+      />
+      <Table
+        {...frame('officerPrices')}
+        outcome={foldIfUnmarked(officerPrices)}
+        rows={officerPrices}
+        columns={priceColumns(visit)}
+        download="reviewPrices"
+        fileCells={{ quantity: ({ quantity }) => Number(quantity), unit: ({ unit }) => unit }}
+      />
+      <Table
+        {...frame('baselines')}
+        outcome={foldIfUnmarked(baselines)}
+        rows={baselines}
+        columns={baselineColumns(visit)}
+        download="reviewBaselines"
+      />
+    </>
+  );
+}
+
+/** Shows only the marked rows, for the printed report. */
+export function MarkedComparisons({ of: comparisons }: { readonly of: Comparisons }) {
+  const visit = useMemberVisit();
+  const { gaps, officerPrices, baselines } = comparisons;
+  function print<Marked>(name: ListName, rows: readonly Marked[], columns: TableColumns<Marked>) {
+    const title = visit.t(`review.compared.titles.${name}`);
+    const table = <Table id={name} name={title} rows={rows} columns={columns} pageSize={Infinity} isBare />;
+    return rows.length > 0 && [<h3>{title}</h3>, table];
+  }
+  return (
+    <>
+      {!comparisons.isComplete && <Alert>{visit.t('review.compared.tooMany')}</Alert>}
+      {print(
+        'gaps',
+        gaps.filter(({ mark }) => mark),
+        gapColumns(visit),
+      )}
+      {print(
+        'officerPrices',
+        officerPrices.filter(({ isMarked }) => isMarked),
+        priceColumns(visit),
+      )}
+      {print(
+        'baselines',
+        baselines.filter(({ isMarked }) => isMarked),
+        baselineColumns(visit),
+      )}
+    </>
+  );
+}

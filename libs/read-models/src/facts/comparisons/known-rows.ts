@@ -1,0 +1,79 @@
+// Reads the notes and result facts that a reader may know, up to a limit for one query.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { sql } from 'kysely';
+import { StandingFacts } from '@jointly/indicators';
+import type { Instant, ResultFact } from '@jointly/kernel';
+import { jsonList, type Reader } from '../../reader';
+import type { facts } from '../projection';
+import { subjects, type Note, type Noted } from './notes/note';
+
+/** A reader knows what was recorded before `end`, and the later events with these numbers. Without an end, it knows all. */
+export interface Knowledge {
+  readonly end?: Instant | undefined;
+  readonly lateSequences?: readonly number[];
+}
+
+const mostRows = 200_000;
+const pageSize = 2_000;
+
+export class KnownRows {
+  private rowCount = 0;
+
+  constructor(
+    private readonly reader: Reader<typeof facts>,
+    private readonly knowledge: Knowledge,
+  ) {}
+
+  /** Once this is true, what was read last may lack rows and must not be used. */
+  get isExhausted(): boolean {
+    return this.rowCount > mostRows;
+  }
+
+  /** Lists the joint actions in which members got something in a period, the latest first. */
+  async actionIds({ start, end }: Record<'start' | 'end', string>): Promise<string[]> {
+    const rows = await this.reader
+      .from('supplyNotes')
+      .select('actionId')
+      .where(sql<boolean>`at >= ${start} AND at < ${end} AND "actionId" != ${subjects.dues}`)
+      .groupBy('actionId')
+      .orderBy(sql`max(at) DESC`)
+      .execute();
+    return rows.map(({ actionId }) => actionId);
+  }
+
+  async notes<Fields>(subject: string): Promise<Noted<Fields>[]> {
+    const byId = new Map<string, Note<Fields>>();
+    for await (const page of this.pages('supplyNotes', subject))
+      for (const { body, asOf } of page) {
+        const note = JSON.parse(body) as Note<Fields>;
+        byId.set(note.id, { enteredAt: asOf, ...byId.get(note.id), ...note });
+      }
+    return [...byId.values()] as Noted<Fields>[];
+  }
+
+  async facts(actionId: string): Promise<StandingFacts> {
+    const recorded: ResultFact[] = [];
+    for await (const page of this.pages('resultFacts', actionId))
+      recorded.push(...page.map(({ body }) => JSON.parse(body) as ResultFact));
+    return new StandingFacts(recorded);
+  }
+
+  private async *pages(table: 'supplyNotes' | 'resultFacts', actionId: string) {
+    const { end, lateSequences = [] } = this.knowledge;
+    const place = sql<number>`rowid`;
+    const query = this.reader
+      .from(table, { actionId })
+      .select(['body', 'asOf', place.as('place')])
+      .where(end ? sql<boolean>`("asOf" < ${end} OR sequence IN ${jsonList(lateSequences)})` : sql<boolean>`1`)
+      .orderBy(place)
+      .limit(pageSize);
+    let lastPlace: number | undefined = 0;
+    while (lastPlace !== undefined && !this.isExhausted) {
+      await nextTurn();
+      const page: { body: string; asOf: Instant; place: number }[] = await query.where(place, '>', lastPlace).execute();
+      this.rowCount += page.length;
+      yield page;
+      lastPlace = page[pageSize - 1]?.place;
+    }
+  }
+}

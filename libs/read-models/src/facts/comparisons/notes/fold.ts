@@ -1,0 +1,73 @@
+// Stores the notes of an event. The casts are safe, since each function gets the states of its own category.
+import { uniq } from 'es-toolkit';
+import { associationBook, bookkeepingRoles } from '@jointly/domain';
+import type { ActiveAssociation, Asset, Consortium, Purchase, Round } from '@jointly/domain';
+import { parseStreamId, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
+import { rows, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
+import { noteBasket, notePurchaseShare } from './goods';
+import { subjects, type Note, type Offices, type Supply } from './note';
+import { noteDues, noteProceeds, noteRecordPart } from './shares';
+import { noteUses } from './uses';
+
+export const noteTables = {
+  /** Each body is a `Note`. `at` is the time of what a member got, if the note states it. */
+  supplyNotes: rows<{ actionId: string; at: Instant | null; asOf: Instant; body: string }>({
+    columns: ['actionId', 'at', 'asOf', 'body'],
+    indexes: [['association', 'actionId', 'at']],
+  }),
+};
+
+const memberNotes: Readonly<Record<string, (state: never, member: EnterpriseId) => Note<Supply>[]>> = {
+  orderRound: noteBasket,
+  bulkPurchase: notePurchaseShare,
+  jointSale: noteProceeds,
+  recordedAction: noteRecordPart,
+};
+
+interface Folded extends StreamStates {
+  readonly resultFacts: readonly ResultFact[];
+  readonly asOf: Instant;
+}
+
+export function storeNotes(event: Recorded, folded: Folded, { supplyNotes }: Writers<typeof noteTables>): void {
+  const { category, id } = parseStreamId(event.stream);
+  const { after, asOf } = folded;
+  function store(actionId: string, notes: readonly Note<Pick<Supply, 'at' | 'enterprise'>>[]) {
+    for (const note of notes) supplyNotes.append({ actionId, at: note.at ?? null, asOf, body: JSON.stringify(note) });
+  }
+  const noteMember = memberNotes[category];
+  if (noteMember) for (const member of listChangedMembers(event, folded)) store(id, noteMember(after as never, member));
+  if (category === 'sharedAsset') store(id, noteUses(event as never, after as Asset));
+  if (category === 'batch') store(subjects.dues, noteDues(event as never, after as never));
+  // The stands follow from result facts. This note only lets a query find the campaign.
+  if (event.type === 'CampaignEnded') store(id, [{ id, at: event.occurredAt }]);
+  if (event.type === 'EnterpriseReclassified') store(subjects.classes, [{ id: event.eventId, enterprise: id }]);
+  const offices = findChangedOffices(category, id, folded);
+  if (offices) store(subjects.offices, [{ id: event.eventId, ...offices }]);
+}
+
+/** Result facts name the members whose goods or bills changed. Arrivals and a round's invoice concern all members. */
+function listChangedMembers({ type }: Recorded, { before, after, resultFacts }: Folded): EnterpriseId[] {
+  if (type === 'RoundInvoiceRecorded') return [...(after as Round).baskets.keys()];
+  const { confirmation, deliveries, accepted } = after as Partial<Purchase>;
+  const isArriving = confirmation && !accepted && deliveries !== (before as Purchase).deliveries;
+  if (isArriving) return [...confirmation.shares.keys()];
+  return uniq(resultFacts.flatMap(({ fact, enterprise }) => (enterprise && fact !== 'prepaid' ? [enterprise] : [])));
+}
+
+function findChangedOffices(category: string, id: string, states: StreamStates): Offices | undefined {
+  const toHolders = (personIds: Iterable<string>) => [...personIds].map((personId) => ({ personId }));
+  if (category === 'association') {
+    const { before, after } = states as StreamStates<ActiveAssociation>;
+    if (before.grants === after.grants) return undefined;
+    const grants = after.grants.filter(({ role, awaits }) => bookkeepingRoles.includes(role) && !awaits);
+    return { scope: associationBook, holders: grants.map(({ personId, end }) => ({ personId, end })) };
+  }
+  if (category === 'consortium') {
+    const { before, after } = states as StreamStates<Consortium>;
+    return before.officers === after.officers ? undefined : { scope: id, holders: toHolders(after.officers.keys()) };
+  }
+  if (category !== 'sharedAsset') return undefined;
+  const { before, after } = states as StreamStates<Asset>;
+  return before.custodians === after.custodians ? undefined : { scope: id, holders: toHolders(after.custodians) };
+}

@@ -1,0 +1,53 @@
+// Notes members' parts in sales, in recorded actions and in runs of dues.
+import { associationBook, creditedTo } from '@jointly/domain';
+import type { Batches, BatchEvent, RecordedAction, Sale } from '@jointly/domain';
+import { latest, type EnterpriseId } from '@jointly/kernel';
+import type { DuesRun, Note, Supply } from './note';
+
+/** Only final shares are compared. Before that, some members' lots may be paid and others' not. */
+export function noteProceeds(sale: Sale, enterprise: EnterpriseId): Note<Supply>[] {
+  const { share, inAll } = creditedTo(sale, enterprise);
+  if (!share?.isFinal) return [];
+  const times = [...sale.deliveries.values()]
+    .filter(({ enterpriseId }) => enterpriseId === enterprise)
+    .map(({ weighedAt }) => weighedAt);
+  if (times.length === 0) return [{ id: enterprise, lines: [] }];
+  const lines = [{ quantity: Number(share.quantity.value), unit: share.quantity.unit, minor: inAll.minor }];
+  const amounts = { worth: inAll.minor, billed: inAll.minor };
+  return [{ id: enterprise, kind: 'SALE', enterprise, at: times.reduce(latest), ...amounts, lines }];
+}
+
+const recordKinds = { PURCHASE: 'GOODS', SALE: 'SALE', CAMPAIGN: 'STAND', MACHINE: 'USE' } as const;
+
+export function noteRecordPart({ current }: RecordedAction, enterprise: EnterpriseId): Note<Supply>[] {
+  const part = current?.parts.find(({ enterpriseId }) => enterpriseId === enterprise);
+  if (!current || !part) return [{ id: enterprise, isWithdrawn: true }];
+  const kind = recordKinds[current.kind];
+  const { minor } = part.amount;
+  // Mixed goods have no quantity, and so no price for a unit.
+  const quantity = Number(part.quantity ?? (kind === 'STAND' ? 1 : 0));
+  const lines = [{ quantity, unit: current.unit, minor }];
+  const amounts = { worth: minor, billed: minor, isOpen: minor === 0 && part.subsidy.minor === 0 };
+  return [{ id: enterprise, kind, enterprise, at: current.happenedAt, ...amounts, lines, isWithdrawn: false }];
+}
+
+export function noteDues(event: BatchEvent, { batches }: Batches): Note<DuesRun>[] {
+  if (event.type !== 'BatchApproved' && event.type !== 'BatchReversed') return [];
+  const { batchId: id, book = associationBook, title = '', datedAt: at, account } = event.data;
+  const batch = batches.get(id);
+  if (!batch?.period) return [];
+  const isLevy = account !== undefined;
+  const chargedKind = isLevy ? 'RECEIVABLE' : 'DUES';
+  const { lines } = batch.postings;
+  const dues = lines.flatMap(({ kind, party, amount }) =>
+    kind === chargedKind && party ? [{ ...party, ...amount }] : [],
+  );
+  const standing = {
+    chargedIds: dues.map((member) => member.id),
+    joiningFeeIds: lines.filter(({ kind }) => kind === 'JOINING_FEE').map(({ itemId }) => itemId),
+  };
+  // A correction of the whole run changes its rates. One for a single member does not.
+  if (event.type === 'BatchReversed' && !event.data.replacements) return [{ id, ...standing }];
+  const asked = Object.fromEntries(dues.map((member) => [member.id, member.minor]));
+  return [{ id, book, title, isLevy, at, ...batch.period, ...standing, asked }];
+}

@@ -1,0 +1,97 @@
+// Compares what the firms of officers paid for a unit with what the other members paid for the same thing.
+import { median, orderBy, partition, sumBy } from 'es-toolkit';
+import { associationBook } from '@jointly/domain';
+import { groupBy, orThrow, type Instant } from '@jointly/kernel';
+import type { MandateDocument } from '../../parties/documents';
+import type { BilledSupply } from './documents';
+import type { Noted, Offices } from './notes/note';
+
+type OfficerTest = (supply: BilledSupply) => boolean;
+
+/** A firm is an officer's if one acted for it when it got the thing, or when that was entered. */
+export function createOfficerTest(
+  offices: readonly Noted<Offices>[],
+  mandates: readonly MandateDocument[],
+): OfficerTest {
+  const officerIds = new Set(offices.flatMap(({ holders }) => holders.map(({ personId }) => personId)));
+  const ofOfficers = mandates.filter(
+    ({ personId, given }) => officerIds.has(personId) && given !== 'RECORDED_ON_BEHALF',
+  );
+  const mandatesByFirm = groupBy(ofOfficers, ({ enterpriseId }): string => enterpriseId);
+  const officesByScope = groupBy(offices, ({ scope }) => scope);
+  function isOfficersAt({ enterprise, book, actionId }: BilledSupply, at: Instant): boolean {
+    const lasts = (end?: Instant | null) => !end || at < end;
+    const listHolders = (scope: string) =>
+      officesByScope.get(scope)?.findLast(({ enteredAt }) => enteredAt <= at)?.holders ?? [];
+    const holdsOffice = (person: string) =>
+      [associationBook, book, actionId]
+        .flatMap(listHolders)
+        .some(({ personId, end }) => personId === person && lasts(end));
+    return (mandatesByFirm.get(enterprise) ?? []).some(
+      ({ personId, start, end, endedAt }) => start <= at && lasts(end) && lasts(endedAt) && holdsOffice(personId),
+    );
+  }
+  return (supply) => isOfficersAt(supply, supply.at) || isOfficersAt(supply, supply.enteredAt);
+}
+
+function listPrices(supply: BilledSupply, isOfOfficer: boolean) {
+  return supply.lines
+    .filter(({ quantity }) => quantity > 0)
+    .map((line) => {
+      const paid = line.minor * supply.paidShare;
+      return { ...line, supply, isOfOfficer, paid, price: paid / line.quantity, ofWorth: paid / (supply.worth || 1) };
+    });
+}
+type Price = ReturnType<typeof listPrices>[number];
+
+const tolerance = 0.1;
+
+/** No rule for sharing costs explains a price below this part of the usual one. */
+const leastSharedPrice = 1 / 3;
+
+function describeOthers(others: readonly Price[]) {
+  const billedPrices = others.map(({ minor, quantity }) => minor / quantity).sort((low, high) => low - high);
+  return {
+    usual: median(others.map(({ price }) => price)),
+    usualOfWorth: median(others.map(({ ofWorth }) => ofWorth)),
+    lowest: billedPrices.find((price) => price > 0) ?? 0,
+    highest: billedPrices.at(-1) ?? 0,
+  };
+}
+
+/** Tariffs change, dues go by size and proceeds by grade. So there, a price that another member had too is no favour. */
+function isFavoured({ supply, price, ofWorth }: Price, others: ReturnType<typeof describeOthers>): boolean {
+  if (supply.kind === 'SALE') return price > (1 + tolerance) * others.highest;
+  if (price >= (1 - tolerance) * others.usual) return false;
+  if (supply.isShare) return ofWorth < (1 - tolerance) * others.usualOfWorth || price < leastSharedPrice * others.usual;
+  return supply.kind === 'GOODS' || supply.isReclassified === true || price < (1 - tolerance) * others.lowest;
+}
+
+function compareOneThing(prices: readonly Price[]) {
+  const [ofOfficers, ofOthers] = partition(prices, ({ isOfOfficer }) => isOfOfficer);
+  if (ofOfficers.length === 0 || ofOthers.length === 0) return [];
+  const others = describeOthers(ofOthers);
+  return ofOfficers.map((own) => ({ ...own, usual: others.usual * own.quantity, isMarked: isFavoured(own, others) }));
+}
+type ComparedPrice = ReturnType<typeof compareOneThing>[number];
+
+/** An article has one row for all rounds. Marked prices get rows of their own, so that no average hides them. */
+const toRowKey = ({ supply, name, unit, isMarked }: ComparedPrice): string =>
+  JSON.stringify([supply.enterprise, supply.kind, name, unit, isMarked, (isMarked || !name) && supply.actionId]);
+
+function toRow(prices: readonly ComparedPrice[]) {
+  const { supply, name, unit, isMarked } = orThrow(prices[0], 'a price of the row');
+  const { enterprise, kind, title } = supply;
+  const actionId = prices.every((price) => price.supply.actionId === supply.actionId) ? supply.actionId : undefined;
+  const sum = (field: 'quantity' | 'paid' | 'usual') => sumBy(prices, (price) => price[field]);
+  const figures = { quantity: sum('quantity'), paid: sum('paid'), usual: sum('usual') };
+  const advantage = Math.round(kind === 'SALE' ? figures.paid - figures.usual : figures.usual - figures.paid);
+  return { enterprise, kind, actionId, title, name, unit, isMarked, advantage, ...figures };
+}
+
+export function compareOfficerPrices(supplies: readonly BilledSupply[], isOfOfficer: OfficerTest) {
+  const prices = supplies.flatMap((supply) => listPrices(supply, isOfOfficer(supply)));
+  const byThing = groupBy(prices, ({ supply, code, unit }) => `${supply.actionId} ${code} ${unit}`);
+  const rows = [...groupBy([...byThing.values()].flatMap(compareOneThing), toRowKey).values()].map(toRow);
+  return orderBy(rows, ['isMarked', 'advantage', 'paid'], ['desc', 'desc', 'desc']);
+}

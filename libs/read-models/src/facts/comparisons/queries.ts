@@ -1,0 +1,81 @@
+// The comparisons of the auditor's review, over all kinds of joint actions and all books. They show money that never
+// came in: bills that were not raised, and better prices for officers. They also show baselines that inflate savings.
+import { orderBy } from 'es-toolkit';
+import { compareBills } from '@jointly/indicators';
+import type { Instant } from '@jointly/kernel';
+import { toReviewBounds, type ReviewPeriod } from '../../accounts/outflows/queries';
+import type { MandateDocument } from '../../parties/documents';
+import type { Reader } from '../../reader';
+import type { facts } from '../projection';
+import { checkBaselines } from './baselines';
+import { compareBilling } from './billing';
+import type { BilledSupply, BookMembership } from './documents';
+import { findReclassified, groupRuns, listDues } from './dues';
+import { KnownRows, type Knowledge } from './known-rows';
+import { subjects, type DuesRun, type Offices, type Reclassification, type Supply } from './notes/note';
+import { compareOfficerPrices, createOfficerTest } from './officer-prices';
+import { listSupplies } from './supplies';
+
+interface Request {
+  readonly period: ReviewPeriod;
+  readonly knowledge: Knowledge;
+  /** The time at which it is judged whether a bill is late. */
+  readonly now: Instant;
+  readonly mandates: readonly MandateDocument[];
+  readonly loadMemberships: (book: string) => Promise<readonly BookMembership[]>;
+}
+
+export class ComparisonQueries {
+  constructor(private readonly reader: Reader<typeof facts>) {}
+
+  async ofPeriod(request: Request) {
+    const rows = new KnownRows(this.reader, request.knowledge);
+    const isOfOfficer = createOfficerTest(await rows.notes<Offices>(subjects.offices), request.mandates);
+    const dues = await readDues(rows, request);
+    const actions = await readActions(rows, request);
+    const supplies = [...dues, ...actions.flatMap((action) => action.supplies)];
+    const baselines = actions.flatMap((action) => action.baselines);
+    return {
+      ...compareBilling(supplies, request.now),
+      officerPrices: compareOfficerPrices(supplies, isOfOfficer),
+      baselines: orderBy(baselines, ['isMarked', 'saving'], ['desc', 'desc']),
+      isComplete: !rows.isExhausted,
+    };
+  }
+}
+
+function createPeriodTest(period: ReviewPeriod) {
+  const { start, end } = toReviewBounds(period);
+  return ({ at }: { readonly at: Instant }) => start <= at && at < end;
+}
+
+async function readDues(rows: KnownRows, { period, loadMemberships }: Request): Promise<BilledSupply[]> {
+  const isInPeriod = createPeriodTest(period);
+  const reclassifications = await rows.notes<Reclassification>(subjects.classes);
+  const dues: BilledSupply[] = [];
+  for (const { main, runs } of groupRuns(await rows.notes<DuesRun>(subjects.dues))) {
+    if (!isInPeriod(main)) continue;
+    const withFacts = await Promise.all(runs.map(async (run) => ({ ...run, facts: await rows.facts(run.id) })));
+    if (rows.isExhausted) break;
+    const reclassified = findReclassified(main, reclassifications);
+    for (const supply of listDues(main, withFacts, await loadMemberships(main.book)))
+      dues.push({ ...supply, isReclassified: reclassified.has(supply.enterprise) });
+  }
+  return dues;
+}
+
+async function readActions(rows: KnownRows, { period }: Request) {
+  const isInPeriod = createPeriodTest(period);
+  const actions = [];
+  for (const actionId of await rows.actionIds(toReviewBounds(period))) {
+    const notes = await rows.notes<Supply>(actionId);
+    const standingFacts = await rows.facts(actionId);
+    if (rows.isExhausted) break;
+    const supplies = listSupplies(actionId, notes, standingFacts).filter(isInPeriod);
+    // Joint runs have no baselines.
+    const kind = supplies.find((supply) => supply.kind !== 'RUN')?.kind;
+    const baselines = kind ? checkBaselines(actionId, kind, compareBills(standingFacts).filter(isInPeriod)) : [];
+    actions.push({ supplies, baselines });
+  }
+  return actions;
+}
