@@ -4,7 +4,7 @@ import { signIn } from '../../../console/driver';
 import { caughtUp } from '../../../support/harness/caught-up';
 import { proposals, verdict, type Client } from '../../../support/harness/client';
 import { SpawnedServer } from '../../../support/harness/spawned-server';
-import { afterTest, step } from '../../../support/harness/story';
+import { step } from '../../../support/harness/story';
 import { flour } from '../../../support/scenes/flour';
 import { birr, giveRole } from '../../../support/scenes/village';
 import { hireRate, hourly } from '../../../support/scenes/workshop';
@@ -20,7 +20,7 @@ async function compare(reader: Client = officers.village.by.treasurer) {
   const { auditAccess } = await reader.ask(`{ auditAccess { reviewComparisons { markedCount
     members { member { name } got { amount } unbilled { amount } } gaps { kind mark unbilled { amount } }
     officerPrices { kind isMarked member { name } advantage { amount } } baselines { kind isMarked saving { amount } } } } }`);
-  return auditAccess.reviewComparisons;
+  return auditAccess?.reviewComparisons;
 }
 
 const gap = (kind: string, mark: string | null, amount: string) => ({ kind, mark, unbilled: { amount } });
@@ -73,11 +73,13 @@ function permit(name: string, coversLateEntries: boolean) {
   return giveRole(officers.server, officers.village, name, { role: 'AUDITOR', scope, end: day(18, 1) });
 }
 
+beforeEach(async () => {
+  officers = await Officers.on(await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' }), 8);
+});
+afterEach(() => officers.server.discard());
+
 test('The comparisons mark nothing in an honest year of eight members, and mark each claim that is not raised', async () => {
-  const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
-  afterTest(() => server.discard());
-  officers = await Officers.on(server, 8);
-  const { village } = officers;
+  const { server, village } = officers;
   const { roundId, total } = await playHonestYear();
   await officers.goTo(12, 31);
   const honestYear = await compare();
@@ -159,7 +161,7 @@ test('The comparisons mark nothing in an honest year of eight members, and mark 
       const withLateEntries = await compare(await permit('late@audit', true));
       expect(withLateEntries.markedCount).toBe(0);
       expect(withLateEntries.gaps).toEqual([]);
-      await expect(compare(village.members[2]!.by)).rejects.toThrow(/FORBIDDEN/);
+      expect(await compare(village.members[2]!.by)).toBeUndefined();
     },
   );
 
@@ -181,9 +183,6 @@ test('The comparisons mark nothing in an honest year of eight members, and mark 
 });
 
 test('The goods of a purchase stay the treasurer’s task while the supplier has invoiced only freight', async () => {
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  officers = await Officers.on(server);
   const id = await buySeed(officers, [{ kind: 'FREIGHT', amount: birr(400) }]);
   await officers.pay({ kind: 'SUPPLIER', id }, -400, day(1, 4), { evidence: paper('Slip') });
   const { me } = await officers.village.by.treasurer.ask('{ me { toDo { command } } }');
