@@ -1,6 +1,7 @@
 import { caughtUp } from '../../support/harness/caught-up';
 import { step } from '../../support/harness/story';
-import { newPage, openTask, send, type Page } from '../driver';
+import { choose, newPage, openTask, paper, send, type Page } from '../driver';
+import { fillInSugar, read } from '../short-ways/sugar';
 import { actForFirm, findBrokenLinks, openOffice, payAll, textOf } from './office';
 
 const goods = { Name: 'Oilseed', Product: 'Niger seed', 'Unit, such as': 'kg' };
@@ -108,6 +109,39 @@ test('A consortium’s chair and treasurer run a bulk purchase that is paid from
     );
     expect(bulkPurchases.nodes).toEqual([{ phase: 'CLOSED', book: { title: 'Export plc' } }]);
   });
+});
+
+test('A consortium buys at a known price', async () => {
+  const office = await openOffice();
+  const { home, consortiumId, chair, treasurer, third } = office;
+  await chair.goto(`${home}/purchases/${consortiumId}/new`);
+  await fillInSugar(chair);
+  await send(chair, 'Send for approval');
+  const purchase = chair.url();
+  await read(treasurer, purchase);
+  await send(treasurer, 'Approve');
+  await openTask(third, 'Sugar');
+  await third.getByLabel('Quantity (kg)').fill('100');
+  await third.getByLabel('Quantity (kg)').press('Enter');
+  await third.getByRole('button', { name: /^Order/ }).click();
+  await read(chair, purchase);
+  await choose(chair, 'Correct the purchase');
+  await send(chair, 'Send for approval', { 'Price per unit': '7.50' });
+  expect(await read(chair, purchase)).not.toContain('Confirm purchase');
+  await read(treasurer, purchase);
+  await send(treasurer, 'Approve');
+  await read(chair, purchase);
+  await send(chair, 'Confirm purchase');
+  await send(chair, 'Record delivery');
+  await read(treasurer, purchase);
+  await treasurer.getByLabel('PDF of the invoice').setInputFiles(paper);
+  await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1' });
+  expect(await read(third, purchase)).toMatch(/In the books of Export plc[^]*790\.00/);
+
+  await read(chair, purchase);
+  await choose(chair, 'Do this again');
+  await send(chair, 'Send for approval', { Product: 'Salt' });
+  expect(await textOf(chair)).toContain('In the books of Export plc');
 });
 
 test('A consortium’s chair and treasurer ask suppliers for sealed bids in the consortium’s name', async () => {

@@ -1,3 +1,4 @@
+import { chunk } from 'es-toolkit';
 import {
   days,
   later,
@@ -81,7 +82,7 @@ export class PurchaseStory extends Story<'purchaseId'> {
 
   invite(): this {
     if (!this.id) this.open();
-    this.does(purchases.InviteEnterprises, { enterpriseIds: [...this.members] });
+    for (const enterpriseIds of chunk(this.members, 50)) this.does(purchases.InviteEnterprises, { enterpriseIds });
     return this;
   }
 

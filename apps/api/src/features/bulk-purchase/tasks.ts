@@ -7,6 +7,7 @@ import {
   bulkPurchaseStream,
   commitmentCounts,
   isOpenToAllMembers,
+  isPriceBeingCorrected,
   isWithinLargestQuantity,
   MakeCommitment,
   RegisterDemand,
@@ -55,6 +56,7 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
     knownPrice !== undefined && offers.every(({ expired }) => expired) && 'buyAtKnownPrice',
   ],
   COMMITTING: (purchase) => {
+    if (isPriceBeingCorrected(purchase)) return ['decide'];
     const tooMuchRefusal = isWithinLargestQuantity(purchase);
     return tooMuchRefusal ? ['buyAtKnownPrice'] : ['confirmPurchase', 'leaveOutUnpaid'];
   },

@@ -20,4 +20,4 @@ export * from './tender/events';
 export { isOpeningAgreed, areBidsSealed, type Tender } from './tender/tender';
 export { uninvoicedLines } from './rules/contract';
 export { termsWithDates } from './state/evolve/terms';
-export { isOpenToAllMembers, judgeBasis } from './known-price/rules';
+export { isOpenToAllMembers, isPriceBeingCorrected, judgeBasis } from './known-price/rules';

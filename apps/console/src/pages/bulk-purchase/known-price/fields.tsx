@@ -103,6 +103,7 @@ export function Comparison({ earlier, currency }: FieldsProps) {
 }
 
 const usualDaysToOrder = 7;
+const usualDaysToPrepay = 3;
 
 export function Orders({ earlier, currency }: FieldsProps) {
   const { t, format } = useVisit();
@@ -125,6 +126,16 @@ export function Orders({ earlier, currency }: FieldsProps) {
       <Input name="commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} {...deadline} />
     </>
   );
+}
+
+/** If the deadline for orders has passed, the form proposes a new one. The day for prepayments has to follow it. */
+function PrepaymentDay({ commitmentsCloseAt = '', prepaymentDueAt, prepaymentShare }: Earlier) {
+  const { t, format } = useVisit();
+  const needsNewDay = prepaymentShare && commitmentsCloseAt <= format.now;
+  const day = needsNewDay
+    ? { text: format.fieldInDays(usualDaysToOrder + usualDaysToPrepay) }
+    : { value: prepaymentDueAt };
+  return <Input name="prepayment.dueAt" day="end" label={t('purchase.open.prepaymentUntil')} {...day} />;
 }
 
 export function RareFields({ earlier, members, clusters }: FieldsProps) {
@@ -150,12 +161,7 @@ export function RareFields({ earlier, members, clusters }: FieldsProps) {
         <Input name="packSize" hint={t('purchase.open.packSizeHint')} value={packSize} expected={null} />
         <FieldGroup label={t('purchase.open.prepayment')}>
           <Input name="prepayment.share" label={t('purchase.open.prepaymentShare')} value={prepaymentShare} />
-          <Input
-            name="prepayment.dueAt"
-            day="end"
-            label={t('purchase.open.prepaymentUntil')}
-            value={earlier.prepaymentDueAt}
-          />
+          <PrepaymentDay {...earlier} />
         </FieldGroup>
         <Checkbox name="prepayment.waivedForGoodRecord" checked={earlier.waivedForGoodRecord ?? false}>
           {t('purchase.open.waivedForGoodRecord')}

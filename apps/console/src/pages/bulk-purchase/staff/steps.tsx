@@ -34,6 +34,7 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
     'registerSupplier',
     'stateConflictOfInterest',
   ],
+  AWARDED: ['stateConflictOfInterest'],
   COMMITTING: ['confirmPurchase', 'leaveOutUnpaid', 'inviteEnterprises', 'withdrawAward'],
   // Some suppliers want their money before they deliver. They can be paid once their invoice is recorded.
   ORDERED: ['recordDelivery', 'recordInvoice'],

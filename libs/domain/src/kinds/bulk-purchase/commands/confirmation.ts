@@ -27,13 +27,17 @@ import { contractEvents } from '../rules/sharing';
 import type { Purchase } from '../state/purchase';
 import { requireAward } from '../state/required-parts';
 import { purchaseCommand } from './purchase-command';
-import { largestQuantityRefusal } from '../known-price/rules';
+import { isPriceBeingCorrected, largestQuantityRefusal } from '../known-price/rules';
 
 export const isUndecided: PurchaseRule = ({ confirmation }) =>
   confirmation ? refusal('ALREADY_CONFIRMED') : undefined;
 
 export const isWithinLargestQuantity = (purchase: Purchase) =>
   largestQuantityRefusal(purchase, calculatePurchaseOutlook(purchase).pool.quantity);
+
+/** An order would fix the price that is said to be wrong. */
+const noCorrectionWaits: PurchaseRule = (purchase) =>
+  isPriceBeingCorrected(purchase) ? refusal('CORRECTION_WAITS') : undefined;
 
 const canGoAhead: PurchaseRule = (purchase) => {
   const { failure } = calculatePurchaseOutlook(purchase);
@@ -99,6 +103,7 @@ export const ConfirmPurchase = purchaseCommand({
   allowed: [requiresRole('COORDINATOR'), bookOwnerCanAct, isNotClusterAgent],
   rules: [
     isUndecided,
+    noCorrectionWaits,
     noWithdrawalWaits,
     noPhoneOrderWaits,
     everybodyHasPrepaid,

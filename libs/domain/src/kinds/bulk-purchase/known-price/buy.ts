@@ -25,6 +25,7 @@ import { clusterExists, type ClusterLookups } from '../../../programme/lookups';
 import { awardApprovedEvents, mayApproveAwards } from '../commands/awarding/award';
 import { newPurchaseId } from '../commands/pooling/open';
 import type { BulkPurchaseEvent } from '../events';
+import { refusal } from '../refusals';
 import { awardedOffer } from '../rules/pool';
 import type { BulkPurchaseState, Purchase } from '../state/purchase';
 import { canBeCorrected, isValidStatement } from './checks';
@@ -73,6 +74,7 @@ const mayApproveCorrection: StatementPolicy = (command, state, known) => {
   return (
     hasNoConflict(state, command, known) ??
     ownSupplyRefusal(command.data.supplierMemberId, command, known) ??
+    ownSupplyRefusal(state.knownPrice?.supplierMemberId, command, known) ??
     roleRefusal
   );
 };
@@ -84,9 +86,17 @@ const correctedByTwo = needsSecondPerson(
   mayApproveCorrection,
 );
 
+/** A late approval must not move the deadline into the past, where the purchase could fail at once. */
+function setsNoPastDeadline({ data, now }: Command<{ readonly said: Statement }>, { terms }: Purchase) {
+  const { commitmentsCloseAt } = data.said;
+  const isMoved = commitmentsCloseAt !== terms.commitmentsCloseAt;
+  return isMoved && commitmentsCloseAt <= now ? refusal('DEADLINE_PASSED') : undefined;
+}
+
 /** Whoever approves a correction has seen the new award, and so approves that too. */
 const approvingAward = (step: AnyCommandDefinition): AnyCommandDefinition => ({
   ...step,
+  policies: [...step.policies, setsNoPastDeadline],
   decide(command: Command, purchase: Purchase, known: Lookups) {
     const { events } = step.decide(command, purchase, known);
     const corrections = events.filter(({ type }) => type !== 'ChangeApproved') as BulkPurchaseEvent[];

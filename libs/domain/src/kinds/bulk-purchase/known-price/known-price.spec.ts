@@ -23,7 +23,9 @@ import {
   ApproveInvoice,
   awardedOffer,
   BuyAtKnownPrice,
+  CancelBulkPurchase,
   ConfirmPurchase,
+  MovePurchaseDates,
   DeclareBaseline,
   InspectDelivery,
   quote,
@@ -37,7 +39,10 @@ const approved = (changes?: object) => new SugarStory().propose(changes).approve
 const listBases = ({ purchase }: SugarStory) => [...purchase.baselines.values()].map(({ basis }) => basis);
 
 function approveCorrection(story: SugarStory, approver: PersonId = committee) {
-  const proposal = lookUp(allProposals.opened, story.events.at(-1)!)!;
+  const proposal = lookUp(
+    allProposals.opened,
+    story.events.findLast(({ type }) => type === 'ChangeProposed')!,
+  )!;
   const { definition, input } = decidingCommand(proposal.approve, proposal);
   return story.world.ask(definition, input, approver);
 }
@@ -122,8 +127,8 @@ describe('a purchase at a known price', () => {
     const story = approved().commit(['300', '300']);
     expect(() => story.commitmentOf(memberId(3), '501')).toThrow('ABOVE_LARGEST_QUANTITY');
     story.wait(8);
-    story.propose({ maximumQuantity: kg(600) });
     expect(story.tries(ConfirmPurchase, {}).refusal?.code).toBe('ABOVE_LARGEST_QUANTITY');
+    story.propose({ maximumQuantity: kg(600) });
     approveCorrection(story);
     expect(story.order().purchase.confirmation?.quantity).toEqual(kg(600));
   });
@@ -154,6 +159,48 @@ describe('correcting a known price', () => {
     approveCorrection(story);
     story.charge();
     expect([story.owes(memberId(1)), story.owes(memberId(2))]).toEqual([0, 94_000]);
+  });
+
+  it('holds the order back while it waits', () => {
+    const story = approved().commit(['100']);
+    story.propose({ tiers: story.tiersAt('7') });
+    expect(story.tries(ConfirmPurchase, {}).refusal?.code).toBe('CORRECTION_WAITS');
+    approveCorrection(story);
+    expect(story.order().purchase.confirmation?.landedCost).toEqual(etb(740));
+  });
+
+  it('does not bring back a deadline that was moved and has passed since', () => {
+    const story = approved().propose({ maximumQuantity: kg(600) });
+    story.does(MovePurchaseDates, { commitmentsCloseAt: daysAfter(morning, 14) });
+    expect(approveCorrection(story.wait(9)).refusal?.code).toBe('DEADLINE_PASSED');
+    expect(approveCorrection(story.propose({ maximumQuantity: kg(600) })).refusal).toBeUndefined();
+  });
+
+  it('is not approved by the supplier’s owner, even if it no longer names that member', () => {
+    const owner = delegateOf(memberId(3));
+    const story = approved({ supplierMemberId: memberId(3) });
+    story.grant(owner, 'AWARD_COMMITTEE');
+    story.propose({ tiers: story.tiersAt('8.2') });
+    expect(approveCorrection(story, owner).refusal?.code).toBe('FAVOURS_OWN_FIRM');
+  });
+
+  it.each([
+    ['12', true],
+    ['10', undefined],
+  ])('marks a price alone of %s for the auditor only if it has changed', (amount, mark) => {
+    const { events } = approveCorrection(approved().propose({ priceAlone: price(amount) }));
+    expect(events.find(({ type }) => type === 'BaselineDeclared')!.data['isAfterOffer']).toBe(mark);
+  });
+
+  it('moves the day of prepayments, which are returned if the purchase is called off', () => {
+    const dueOn = (day: number) => ({ prepayment: { share: '0.5', dueAt: daysAfter(morning, day) } });
+    const story = approved(dueOn(8)).commit(['100', '100']);
+    story.pay(memberId(1), 420_00);
+    approveCorrection(story.propose(dueOn(12)));
+    expect(story.purchase.terms.prepayment?.dueAt).toBe(daysAfter(morning, 12));
+    story.approvesChanges = true;
+    story.does(CancelBulkPurchase, { reason: 'The mill has closed.' });
+    expect([story.owes(memberId(1)), story.owes(memberId(2))]).toEqual([-420_00, 0]);
   });
 
   it('keeps the goods once members are invited, and everything once they are ordered', () => {

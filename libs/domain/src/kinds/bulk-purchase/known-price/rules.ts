@@ -1,6 +1,7 @@
 // What other commands have to respect in a purchase at a known price.
 import { lookUpFurther, type Command, type Decimal, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { AssociationLookups } from '../../../authority';
+import type { HasChanges } from '../../../framework/proposed-changes';
 import { associationBook, bookOf, enterpriseStream } from '../../../framework/streams';
 import { hasProofOfSaving, type SavingPapers } from '../../../joint-action/proof-of-saving';
 import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
@@ -15,6 +16,9 @@ export const hasNoKnownPrice = ({ knownPrice }: Purchase) => (knownPrice ? refus
 /** Until the price is approved, the purchase changes only as a whole. */
 export const hasNoWaitingPrice = (purchase: Purchase) =>
   awardedOffer(purchase) ? undefined : hasNoKnownPrice(purchase);
+
+export const isPriceBeingCorrected = ({ changes = {} }: Purchase & HasChanges): boolean =>
+  Object.values(changes).some(({ command }) => command === 'BuyAtKnownPrice');
 
 /** Whether members can order without an invitation, such as those admitted after the approval. */
 export const isOpenToAllMembers = (purchase: Purchase): boolean =>

@@ -52,6 +52,12 @@ function correctedTermsEvents(purchase: Purchase, statement: Statement): BulkPur
   return events;
 }
 
+/** Auditors get a finding if an approved price alone is changed, as on the long way. */
+const changesPriceAlone = ({ baselines }: Purchase, { priceAlone }: Statement): boolean =>
+  baselines.some(
+    ({ status, schedule }) => status === 'VERIFIED' && schedule[0]?.unitPrice.amount !== priceAlone?.amount,
+  );
+
 /** A baseline needs a paper. An estimate without one of its own cites the offer. */
 function baselineEvents({ id, data, now, actor }: Stating, purchase: Purchase): BulkPurchaseEvent[] {
   const { purchaseId, baselines } = purchase;
@@ -69,6 +75,7 @@ function baselineEvents({ id, data, now, actor }: Stating, purchase: Purchase): 
     evidence: data.comparisonEvidence ?? data.evidence,
     declaredBy: actor,
     ...ifSet({ corrects: findVerifiedBaseline(purchase) }),
+    ...(changesPriceAlone(purchase, data) && { isAfterOffer: true as const }),
   };
   const basis = judgeBasis(purchase, data, now);
   return [...rejections, { type: 'BaselineDeclared', data: { ...baseline, basis, isWithOffer: true } }];

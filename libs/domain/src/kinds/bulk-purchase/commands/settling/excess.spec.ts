@@ -1,5 +1,18 @@
-import { idIn, memberId, paper, PurchaseStory, secondTreasurer, supplierId, treasurer } from '../../../../testing';
+import { daysAfter } from '@jointly/kernel';
+import {
+  Disputes,
+  etb,
+  morning,
+  idIn,
+  memberId,
+  paper,
+  PurchaseStory,
+  secondTreasurer,
+  supplierId,
+  treasurer,
+} from '../../../../testing';
 import { AbsorbExcessCost, ApproveInvoice, RecordInvoice, VoidInvoice } from '..';
+import { CheeseStory } from '../../hand-out/cheese.fixture';
 
 /** Three members order 100 kg each at 100.00, and pay at most 101.00. */
 function billed(amount: number) {
@@ -59,5 +72,56 @@ describe('an invoice that is corrected to more than the members’ maximum', () 
     correct(story, invoiceId, 36_000, [secondTreasurer, treasurer]);
     story.does(AbsorbExcessCost, { asLoss: true }, treasurer);
     expect(debt(story)).toBe(10_100);
+  });
+});
+
+describe('bills that stay while the excess is undecided', () => {
+  /** Each member orders 10 kg at 10.00, and pays at most 11.00. */
+  const buyCheese = (members = 2, rules = {}) =>
+    new CheeseStory({ members, rules, wants: Array<string>(members).fill('10') }, Array<string>(members).fill('11'));
+
+  function lowerFirstBill(story: CheeseStory): void {
+    const disputes = new Disputes(story);
+    const bill = { enterpriseId: memberId(1), lineId: Object.keys(story.openOn(memberId(1)))[0]! };
+    disputes.decides(disputes.opens({ ...bill, action: { kind: 'bulkPurchase', id: story.id } }), { amount: etb(70) });
+  }
+
+  it.each([2, 151])('keep a mediator’s reduction, with %d members', (members) => {
+    const story = buyCheese(members);
+    const invoiceId = story.bill();
+    lowerFirstBill(story);
+    correct(story, invoiceId, 130 * members);
+    expect(story.owed.slice(0, 2)).toEqual([70_00, 100_00]);
+    expect(story.bear().owed.slice(0, 2)).toEqual([80_00, 110_00]);
+    expect([story.purchase.borne, story.balance(/^action:/)]).toEqual([20_00 * members, 0]);
+  });
+
+  it('keep their tax', () => {
+    const story = buyCheese(2, { salesTax: '0.1' });
+    correct(story, story.bill(), 260);
+    expect(story.owed).toEqual([110_00, 110_00]);
+    expect(story.bear().owed).toEqual([121_00, 121_00]);
+  });
+
+  it('end at the quantities of a hand-out that is recorded meanwhile', () => {
+    const story = buyCheese();
+    correct(story, story.bill(), 260);
+    story.handsOut({ [memberId(1)]: '5', [memberId(2)]: '15' });
+    expect(story.owed).toEqual([100_00, 100_00]);
+    expect(story.bear().owed).toEqual([55_00, 165_00]);
+    expect([story.purchase.borne, story.balance(/^action:/)]).toEqual([40_00, 0]);
+  });
+
+  it('count a prepayment once', () => {
+    const story = new PurchaseStory({ terms: { prepayment: { share: '0.5', dueAt: daysAfter(morning, 65) } } });
+    story.commit(['100', '100', '100'], ['101', '101', '101']);
+    for (const member of story.members) story.pay(member, 4750_00);
+    correct(
+      story,
+      story.charge().purchase.invoices.findKey(() => true)!,
+      36_000,
+    );
+    expect(debt(story)).toBe(4750);
+    expect(debt(story.bear())).toBe(5350);
   });
 });
