@@ -44,7 +44,7 @@ const showMember = ({ enterprise, ...amounts }: Comparisons['members'][number], 
 
 const showGap = (gap: Comparisons['gaps'][number], wording: Wording) => ({
   ...pick(gap, ['kind', 'at', 'mark']),
-  ...toMoney(pick(gap, ['got', 'billed', 'unbilled']), wording),
+  ...toMoney({ got: gap.got, billed: gap.billed, unbilled: gap.unbilled }, wording),
   action: toSubject(gap.actionId, wording, gap.title),
   members: gap.members.slice(0, mostMembersOfGap).map((member) => showMember(member, wording)),
   memberCount: gap.members.length,

@@ -1,5 +1,6 @@
 import * as domain from '@jointly/domain';
 import { AssetStory, Bookkeepers, CampaignStory, PurchaseStory, SaleStory, Story } from '@jointly/domain/testing';
+import { article, billAccepting, price, RoundStory, takeExtra } from '@jointly/domain/testing';
 import {
   delegateOf,
   etb,
@@ -213,5 +214,30 @@ describe('The comparison of a sale', () => {
   it('marks a traders’ price far below what members got', async () => {
     expect(await marksOf(sale('2'))).toEqual([]);
     expect(await marksOf(sale('0.2'))).toEqual([expect.stringMatching(/^SALE baseline/)]);
+  });
+});
+
+describe('The comparison of a round', () => {
+  function billedRound(priceAlone: string) {
+    const story = new RoundStory().agreed([article('MILK', '10', { priceAlone: price(priceAlone) })]).opened();
+    return story
+      .closedWith({ MILK: 50 }, { MILK: 50 })
+      .ordered()
+      .received()
+      .handedOut(memberId(2), { MILK: 48 })
+      .billed();
+  }
+
+  it('marks a few leftovers that are not billed, and then their low price', async () => {
+    const story = billedRound('12');
+    expect(await marksOf(story)).toEqual([]);
+    takeExtra(story, memberId(1), { source: 'LEFTOVERS', basedOn: 'MILK', unitPrice: price('3'), quantity: '2' });
+    expect(await marksOf(story)).toEqual(['GOODS BILLED_IN_PART 6']);
+    billAccepting(story);
+    expect(await marksOf(story)).toEqual(['GOODS favour 14']);
+  });
+
+  it('marks a price alone of three times the price', async () => {
+    expect(await marksOf(billedRound('30'))).toEqual(['GOODS baseline 1960']);
   });
 });
