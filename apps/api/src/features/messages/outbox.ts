@@ -7,6 +7,7 @@ import {
   isMessageDue,
   isStillToBeSent,
   isTimeForMessage,
+  pauseBeforeApproval,
   localTime,
   nextTry,
   RecordMessageRefused,
@@ -115,7 +116,7 @@ export class Outbox {
     const { id: association, models, hour, locale } = context;
     const now = models.clock.now();
     this.noteRetry(state, now);
-    if (!isTimeForMessage(state, now, hour)) return;
+    if (!isTimeForMessage(state, now, hour, pauseBeforeApproval)) return;
     const topics = await this.search(personId, models);
     if (!isMessageDue(state, topics, now, hour)) return;
     await this.nextTurn();

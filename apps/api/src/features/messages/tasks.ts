@@ -143,7 +143,8 @@ async function toTopics(openTask: ToDo, viewer: Viewer, models: ReadModels): Pro
   const isOverdue =
     bill !== undefined && standingAt(bill, await models.accounts.dueClock(models.clock.now())) === 'OVERDUE';
   const key = joinKey(subjectId, command, enterpriseId, dueAt, isOverdue && 'overdue');
-  return [{ key, dueAt, task: { subjectId, command, enterpriseId, standsIn: partInDecision === 'STANDS_IN' } }];
+  const task = { subjectId, command, enterpriseId, standsIn: partInDecision === 'STANDS_IN' };
+  return [{ key, dueAt, isApproval: command === 'decide', task }];
 }
 
 /**

@@ -7,6 +7,7 @@ export interface Task {
   /** Identifies the task. It is built from the subject, the mutation, for whom the task is done, and the deadline. */
   readonly key: string;
   readonly dueAt: string | null;
+  readonly isApproval?: boolean;
 }
 
 /** The first and the last hour of the day in which messages are sent. */
@@ -15,16 +16,23 @@ const lastHour = 20;
 /** The hour of the daily message, for a person who has chosen none. */
 const defaultHour = 8;
 const millisecondsBetweenMessages = 3_600_000;
+/** The shorter pause before a message that asks for an approval, in milliseconds. */
+export const pauseBeforeApproval = 5 * 60_000;
 
 /**
- * Whether a person can get any message now: not between 21 and 7 o'clock, and at most one an hour. A message that could
+ * Whether a person can get any message now: not between 21 and 7 o'clock, and only after a pause. A message that could
  * not be sent is tried again earlier. `hour` is the hour in the association's time zone.
  */
-export function isTimeForMessage({ last }: MessagesState, now: Instant, hour: number): boolean {
+export function isTimeForMessage(
+  { last }: MessagesState,
+  now: Instant,
+  hour: number,
+  pause = millisecondsBetweenMessages,
+): boolean {
   if (hour < firstHour || hour > lastHour) return false;
   // A message that `isOld` was never sent, so it does not use up the hour.
   if (!last || last.isOld) return true;
-  const earliestTime = isStillToBeSent(last, now) ? nextTry(last) : later(last.triedAt, millisecondsBetweenMessages);
+  const earliestTime = isStillToBeSent(last, now) ? nextTry(last) : later(last.triedAt, pause);
   return now >= earliestTime;
 }
 
@@ -37,11 +45,18 @@ export function isTimeForMessage({ last }: MessagesState, now: Instant, hour: nu
  */
 export function isMessageDue(state: MessagesState, tasks: readonly Task[], now: Instant, hour: number): boolean {
   const { last, choice } = state;
-  if (tasks.length === 0 || !isTimeForMessage(state, now, hour)) return false;
+  const pause = hasOnlyNewApprovals(state, tasks) ? pauseBeforeApproval : millisecondsBetweenMessages;
+  if (tasks.length === 0 || !isTimeForMessage(state, now, hour, pause)) return false;
   // The last message could not be sent yet.
   if (last && isStillToBeSent(last, now)) return true;
   const isChosenHour = hour === (choice.hour ?? defaultHour);
   return selectTasksToAnnounce(tasks, state, now).some((task) => isChosenHour || isUrgent(task, now));
+}
+
+/** Somebody waits for each approval. But a person who has not answered the last request gains nothing by another. */
+function hasOnlyNewApprovals({ last }: MessagesState, tasks: readonly Task[]): boolean {
+  const approvals = tasks.filter(({ isApproval }) => isApproval);
+  return approvals.length > 0 && !approvals.some(({ key }) => last?.about.includes(key));
 }
 
 const isUrgent = ({ dueAt }: Task, at: Instant): boolean => dueAt === null || dueAt < daysAfter(at, 1);

@@ -96,7 +96,15 @@ describe('A message to a person', () => {
     expect(isMessageDue(afterMessage(due, later(due, 1 - days(1))), [task(due)], later(due, -1), 12)).toBe(false);
   });
 
-  it('is never sent at night, and at most once an hour', () => {
+  it('asks for an approval after five minutes, unless the last request is still unanswered', () => {
+    const approval = (key: string): Task => ({ ...task(null, key), isApproval: true });
+    const findWait = (...tasks: Task[]) =>
+      [4, 5, 59, 60].find((at) => isMessageDue(afterMessage('price'), tasks, minutes(at), 12));
+    expect(findWait(approval('payment'))).toBe(5);
+    expect(findWait(approval('price'), approval('payment'))).toBe(60);
+  });
+
+  it('is never sent at night, and for other tasks at most once an hour', () => {
     const hours = Array.from({ length: 24 }, (_, hour) => hour);
     expect(hours.filter((hour) => isMessageDue(nothing, [task(null)], noon, hour))).toEqual(hours.slice(7, 21));
     expect([59, 60].map((at) => isMessageDue(afterMessage('other'), [task(null)], minutes(at), 12))).toEqual([
