@@ -1,5 +1,5 @@
 import { daysBefore } from '@jointly/kernel';
-import { WriteOff } from '../../../../accounts';
+import { ApproveBatch, ProposeOpeningList, WriteOff } from '../../../../accounts';
 import {
   AssetStory,
   coordinator,
@@ -108,6 +108,19 @@ describe('A press of 3,000 that the association has owned for two years', () => 
     const story = owned();
     expect(readBooks(story)).toEqual(rightBooks);
     expect(story.of(/^account-/).flatMap(({ data }) => data['datedAt'] ?? [])).toEqual([now, now]);
+  });
+
+  it('counts once beside an opening list with the unpaid rest of its price', () => {
+    const story = owned();
+    const rest = {
+      kind: 'PAYABLE',
+      party: { kind: 'SUPPLIER', id: supplierId },
+      amount: etb(500),
+      dueAt: now,
+    } as const;
+    const proposed = story.does(ProposeOpeningList, { datedAt: now, lines: [rest] }, treasurer);
+    story.does(ApproveBatch, { batchId: idIn(proposed, 'batchId') }, coordinator);
+    expect(readBooks(story)).toEqual({ ...rightBooks, party: -500 });
   });
 
   it('stays without debt when its value is corrected', () => {
