@@ -1,5 +1,6 @@
 import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict, type Client } from '../../support/harness/client';
+import { moveClock } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { flour, recordRows } from '../../support/scenes/flour';
@@ -144,4 +145,33 @@ test('Cash that comes in covers the cash that the same form pays out', async () 
   await tickPayments(await open(treasurer, actionPath), { isCash: true });
   await approvePayments(await open(coordinator, actionPath));
   expect(await countItems('open: true')).toBe(0);
+});
+
+test('The forms for a member’s overdue bill ask for the day of its payment', async () => {
+  await billMembers({ memberCount: 3 });
+  await moveClock(server, '2026-03-02T08:00:00Z');
+  const [treasurer] = await signIn(server, village, [village.by.treasurer]);
+  const readDay = () =>
+    treasurer
+      .getByLabel(/^Paid on/)
+      .first()
+      .inputValue();
+  await open(treasurer, 'money/paid');
+  expect(await readDay()).toBe('2026-03-02');
+  await open(treasurer, 'money/cash');
+  expect(await readDay()).toBe('');
+  await open(treasurer, 'money/receive');
+  await treasurer.getByRole('row').getByRole('link', { name: 'Record payment' }).first().click();
+  expect(await readDay()).toBe('');
+
+  await open(treasurer, 'money/received?ticked=all');
+  await treasurer.getByLabel('Paid on, Presser 0').fill('2026-02-27');
+  await sendTicked(treasurer);
+  expect(await read(treasurer)).toContain('The day is missing for Presser 1.');
+  await treasurer.getByLabel('Day of payment for ticked rows').fill('2025-02-28');
+  await sendTicked(treasurer);
+  expect(await read(treasurer)).toContain('Check the year');
+  await treasurer.getByLabel('Day of payment for ticked rows').fill('2026-02-28');
+  await sendTicked(treasurer);
+  expect(await countItems('status: ENTERED')).toBe(3);
 });

@@ -26,7 +26,7 @@ interface Ticking {
 }
 
 export async function tickPayments(page: Page, { only, paper, isCash }: Ticking = {}): Promise<void> {
-  await follow(page, /Record (several )?pay(ments|outs)/);
+  await follow(page, /Record (several )?pay(ments|outs)|Tick what was paid/);
   for (const tick of await page.getByRole('checkbox', only ? { name: only } : {}).all()) await tick.check();
   if (isCash) for (const till of await page.getByLabel(/^Money (received|paid)/).all()) await till.selectOption('CASH');
   if (paper) await page.getByLabel('Bank statement or cash sheet').setInputFiles(paper);

@@ -163,7 +163,7 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
         back={consortium ? [linkTo('consortia', consortium), name] : undefined}
         title={t('money.title')}
         note={t('money.amountsIn', { currency })}
-        actions={book.mayRecord && !book.isFounding && <Actions book={book} />}
+        actions={book.mayRecord && !book.isFounding && <Actions book={book} tab={tab} />}
       />
       <Tabs label={t('money.title')} tabs={tabs} />
       {toApproveCount > 0 && (
@@ -176,7 +176,9 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
 }
 
 /** The buttons for the daily work, and the menu with rare entries, lists and settings that no tab leads to. */
-function Actions({ book }: InBook) {
+function Actions({ book, tab }: InBook & { readonly tab: Tab }) {
+  // The main button of a list of open items is the one that ticks them.
+  const look = tab === 'receivables' || tab === 'payables' ? undefined : 'primary';
   const { t, linkTo } = useMemberVisit();
   const { consortium } = book;
   return (
@@ -192,7 +194,7 @@ function Actions({ book }: InBook) {
       <MenuLink href={book.linkTo('opening')} label={t('opening.page')} />
       <LinkButton href={book.linkTo('bank')}>{t('money.importStatement')}</LinkButton>
       {!consortium && <LinkButton href={book.linkTo('entry')}>{t('money.forms.entry.title')}</LinkButton>}
-      <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look="primary" icon="add">
+      <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look={look} icon="add">
         {t(consortium ? 'money.forms.entry.title' : 'money.cash.title')}
       </LinkButton>
     </>

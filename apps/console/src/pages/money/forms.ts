@@ -12,7 +12,7 @@ import { askAboutDate } from './payments/late-entry';
 import { askAboutYear } from './payments/long-ago';
 import { askAboutAmount } from './payments/owed';
 import { askAboutCountInBank } from './payments/own-entries';
-import { askAboutTickedPayments, requireTickedPayment } from './ticking/checks';
+import { askAboutTickedPayments, askAboutTickedYears, requireTickedDays, requireTickedPayment } from './ticking/checks';
 import { requireNoteOnDoubts } from './year/close';
 
 /** These checks let a correction keep the time of day and the attachment of the entry that it corrects. */
@@ -30,10 +30,18 @@ export const moneyForms = [
   }),
   defineForm('enterPayments', {
     unguarded: 'addsEntry',
-    checks: [requireShown, requireTickedPayment, resolveTypedParties, ...keepRecorded, fitPaymentToParty],
+    checks: [
+      requireShown,
+      requireTickedPayment,
+      requireTickedDays,
+      resolveTypedParties,
+      ...keepRecorded,
+      fitPaymentToParty,
+    ],
     questions: [
       askAboutPayment,
       askAboutTickedPayments,
+      askAboutTickedYears,
       askAboutAmount,
       askAboutDate,
       askAboutYear('payments.0.paidAt'),

@@ -9,7 +9,7 @@ import type { Book } from '../book';
 import type { Debt } from './debt';
 import type { Item } from './items.query';
 import { isCredit, getItemWords } from './item-words';
-import { AccountingDate, PaymentFields, toPaymentValues } from '../payments/pay';
+import { AccountingDate, isLateToday, PaymentFields, toPaymentValues } from '../payments/pay';
 import { useMemberVisit, useVisit } from '../../../visit';
 
 export interface ItemProps {
@@ -53,7 +53,12 @@ export function PayForm({ amount, ...props }: ItemProps & { readonly amount: str
   const owed = { [item.party?.id ?? 'association']: [getItemWords(visit, book, item).name, amount] as const };
   return (
     <BillForm {...props} note={isPaidAhead && visit.t('money.paidAheadHelp')}>
-      <PaymentFields currency={book.currency} amount={amount} owed={item.inFavourOf === 'PARTY' ? undefined : owed} />
+      <PaymentFields
+        currency={book.currency}
+        amount={amount}
+        owed={item.inFavourOf === 'PARTY' ? undefined : owed}
+        asksForDay={isLateToday(item, visit.format.now)}
+      />
     </BillForm>
   );
 }

@@ -81,8 +81,8 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
         action={
           <>
             {book.mayRecord && rows.nodes.length > 0 && (
-              <LinkButton href={book.linkTo(side === 'payables' ? 'paid' : 'received')}>
-                {t('money.tick.several')}
+              <LinkButton href={book.linkTo(side === 'payables' ? 'paid' : 'received')} look="primary" icon="check">
+                {t('money.tick.open')}
               </LinkButton>
             )}
             <LinkButton href={linkToAgeing(book, side)}>{t('money.ageing.title')}</LinkButton>

@@ -22,6 +22,9 @@ const document = graphql(`
         id
         name
         owed {
+          overdue {
+            amount
+          }
           open {
             amount
           }
@@ -49,6 +52,7 @@ async function loadPayers(visit: MemberVisit, search: string | null) {
   const payers = [...(members?.nodes ?? []), ...others.filter(({ owed }) => isAboveZero(owed?.open))];
   return {
     hasMore: [members, formerMembers, nonMembers].some((list) => list?.pageInfo.hasNextPage),
+    hasOverdueBills: payers.some(({ owed }) => isAboveZero(owed?.overdue)),
     payers: payers.map(({ id, name, owed }) => ({
       id,
       name: visit.format.name(name),
@@ -61,7 +65,7 @@ export async function cash(visit: MemberVisit, book: Book) {
   const { t, format, address } = visit;
   const { currency } = book;
   const search = address.searchParams.get('q')?.trim() || null;
-  const { payers, hasMore } = await loadPayers(visit, search);
+  const { payers, hasMore, hasOverdueBills } = await loadPayers(visit, search);
   const options = payers.map(({ id, name, owes: amount }) => ({
     id,
     name: joinWithCommas(
@@ -107,6 +111,7 @@ export async function cash(visit: MemberVisit, book: Book) {
         <PaymentFields
           currency={currency}
           through="CASH"
+          asksForDay={hasOverdueBills}
           owed={Object.fromEntries(payers.map(({ id, name, owes }) => [id, [name, owes]]))}
         />
       </Form>

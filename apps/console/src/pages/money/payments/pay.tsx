@@ -30,7 +30,15 @@ export const toPaymentValues = (
 /** The placeholder for a payment without a reference, such as one in cash. The API requires a reference. */
 export const noReference = '–';
 
+/** Whether a payment with today's date would count against a member's record. */
+export const isLateToday = ({ party, inFavourOf, dueAt }: MembersBill, now: string): boolean =>
+  party?.__typename === 'Enterprise' && inFavourOf === 'ASSOCIATION' && dueAt !== null && dueAt <= now;
+
+type MembersBill = Pick<Item, 'inFavourOf' | 'dueAt'> & { readonly party: { readonly __typename: string } | null };
+
 interface PaymentFieldsProps {
+  /** Leaves the day empty, so that a late entry does not pass for a late payment. */
+  readonly asksForDay?: boolean;
   readonly currency: string;
   readonly amount?: string;
   /** The label of the amount, if the form has another amount too. */
@@ -40,7 +48,7 @@ interface PaymentFieldsProps {
   readonly owed?: Readonly<Record<string, readonly [name: string, amount: string]>> | undefined;
 }
 
-export function PaymentFields({ currency, amount, label, through = 'BANK', owed }: PaymentFieldsProps) {
+export function PaymentFields({ currency, amount, label, through = 'BANK', owed, asksForDay }: PaymentFieldsProps) {
   const { t, format } = useVisit();
   // The field asks for confirmation if the typed amount is far from the expected one. It expects `amount` if that is
   // given. Otherwise it expects the debt of the party that is chosen in the field named by `by`.
@@ -57,7 +65,13 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed 
         size={14}
         required
       />
-      <Input name="payments.0.paidAt" day="start" hint={t('money.paidAtHelp')} value={format.now} required />
+      <Input
+        name="payments.0.paidAt"
+        day="start"
+        hint={t('money.paidAtHelp')}
+        value={asksForDay ? undefined : format.now}
+        required
+      />
       <TillField name="payments.0.through" value={through} />
       <Input name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
       <Input name="payments.0.evidence" label={t('money.evidence.receipt')} />

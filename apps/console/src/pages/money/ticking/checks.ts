@@ -1,24 +1,48 @@
 // Each ticked row gets the questions that the form for a single payment asks.
-import { flatMapAsync } from 'es-toolkit';
+import { flatMapAsync, uniqBy } from 'es-toolkit';
 import type { Ask, Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { fieldsAfter, toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
 import { askAboutDate } from '../payments/late-entry';
+import { askAboutYear } from '../payments/long-ago';
 import { askAboutAmount } from '../payments/owed';
 
 const singlePrefix = 'payments.0.';
 
 const listTickedPrefixes = (form: FormData): string[] =>
-  [...form.keys()].filter((name) => /^each\.payments\.\d+\.$/.test(name));
+  form.has('isTickList') ? [...form.keys()].filter((name) => /^each\.payments\.\d+\.$/.test(name)) : [];
 
 export const requireTickedPayment: Check = (form) =>
   form.has('isTickList') && listTickedPrefixes(form).length === 0 ? unclear('NOTHING_TICKED', {}) : form;
+
+/** An overdue bill has no preset day. It takes the one that was typed for all such rows. */
+const readDay = (form: FormData, prefix: string): string =>
+  readText(form, `${prefix}paidAt.start`) || readText(form, 'sharedDay');
+
+export const requireTickedDays: Check = (sentForm) => {
+  const form = toForm([...sentForm]);
+  for (const prefix of listTickedPrefixes(form)) {
+    const day = readDay(form, prefix);
+    const name = new URLSearchParams(readText(form, prefix)).get('about') ?? '';
+    if (!day) return { ...unclear('PAYMENT_DAY_MISSING', { name }), path: `${prefix}paidAt` };
+    form.set(`${prefix}paidAt.start`, day);
+  }
+  return form;
+};
+
+/** Asks once about each day that looks like a mistyped year. */
+export const askAboutTickedYears: Ask = (form, visit) => {
+  const prefixes = uniqBy(listTickedPrefixes(form), (prefix) => readDay(form, prefix));
+  const ask = askAboutYear(`${singlePrefix}paidAt`);
+  return flatMapAsync(prefixes, async (prefix) => [...(await ask(toSinglePayment(form, prefix), visit))]);
+};
 
 function toSinglePayment(form: FormData, prefix: string): FormData {
   const choice = new URLSearchParams(readText(form, prefix));
   const fields = [...fieldsAfter(prefix, form), ...choice];
   const payment = toForm(fields.map(([name, value]) => [singlePrefix + name, value]));
+  payment.set(`${singlePrefix}paidAt.start`, readDay(form, prefix));
   for (const paper of form.getAll('evidence')) payment.append(`${singlePrefix}evidence`, paper);
   const owed = { [choice.get('party.id') ?? '']: [choice.get('about'), choice.get('owed')] };
   if (choice.get('direction') === 'IN') payment.set('owed', JSON.stringify(owed));
@@ -26,7 +50,7 @@ function toSinglePayment(form: FormData, prefix: string): FormData {
 }
 
 export const askAboutTickedPayments: Ask = (form, visit) =>
-  flatMapAsync(form.has('isTickList') ? listTickedPrefixes(form) : [], async (prefix) => {
+  flatMapAsync(listTickedPrefixes(form), async (prefix) => {
     const payment = toSinglePayment(form, prefix);
     const questions = [...askAboutAmount(payment, visit), ...(await askAboutDate(payment, visit))];
     const about = readText(payment, `${singlePrefix}about`);

@@ -1,13 +1,13 @@
 // The form that enters the payments of many debts at once, in both directions and with one paper.
 import { hash } from 'node:crypto';
 import { uniq } from 'es-toolkit';
-import { Checkbox, Form, Hidden, Input, Table, type TableColumns } from '../../../components';
+import { Checkbox, Field, Form, Hidden, Input, Table, type TableColumns } from '../../../components';
 import { RestsOn } from '../../../components/rests-on';
 import { nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { noReference, toPartyFields } from '../payments/pay';
+import { isLateToday, noReference, toPartyFields } from '../payments/pay';
 import { TillField } from '../till';
 
 type Debt = OpenDebt & { readonly note?: string | undefined };
@@ -58,6 +58,9 @@ export function TickForm(props: Props) {
         pageSize={pageSize}
         isBare
       />
+      {debts.filter((debt) => isLateToday(debt, visit.format.now)).length > 1 && (
+        <Field name="sharedDay" type="date" label={t('money.tick.sharedDay')} />
+      )}
       {uniq(debts.map(({ direction }) => direction)).map((direction) => (
         <TillField name={`till.${direction}`} label={t(`money.tick.till.${direction}`)} value={till} />
       ))}
@@ -89,6 +92,7 @@ function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
     isLabelHidden: true,
   });
   const amount = t('common.amountIn', { currency: book.currency });
+  const isLate = (debt: Debt) => isLateToday(debt, format.now);
   const day = t('money.tick.paidOn');
   return {
     party: {
@@ -107,13 +111,15 @@ function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
     },
     day: {
       label: day,
-      cell: (debt) => <Input {...toField(debt, 'paidAt', day)} day="start" value={format.now} />,
-      // Today's date would make a payment late that was made in time.
-      note: ({ direction, standing, dueAt }) =>
-        direction === 'IN' &&
-        standing === 'OVERDUE' &&
-        dueAt &&
-        t('money.tick.overdue', { day: format.lastDay(dueAt) }),
+      cell: (debt) => (
+        <Input
+          {...toField(debt, 'paidAt', day)}
+          day="start"
+          value={isLate(debt) ? undefined : format.now}
+          required={false}
+        />
+      ),
+      note: (debt) => isLate(debt) && debt.dueAt && t('money.tick.overdue', { day: format.lastDay(debt.dueAt) }),
     },
   };
 }
