@@ -747,6 +747,7 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'insteadOf': { name: 'insteadOf'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };
       'isBilledAsBooked': { name: 'isBilledAsBooked'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
+      'isConfirmedByLogbook': { name: 'isConfirmedByLogbook'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'isInvoicedMonthly': { name: 'isInvoicedMonthly'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'member': { name: 'member'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'noShowAt': { name: 'noShowAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };

@@ -4,6 +4,7 @@ import {
   ExcuseBooking,
   ProposeDues,
   RecordAssetCost,
+  RecordPastUse,
   RecordSaleCost,
   VerifyHireBaseline,
   VoidAssetCost,
@@ -104,6 +105,14 @@ describe('Booked hours whose use nobody confirmed', () => {
     story.pay(first, 300_00);
     expect(await resultsOf(story)).toMatchObject({ saved: etb(0), softSaved: etb(200) });
     story.pay(first, 100_00);
+    expect(await resultsOf(story)).toMatchObject({ membersSaved: etb(200), softSaved: etb(0) });
+  });
+
+  it('count as a real saving once the logbook confirms them', async () => {
+    const { story } = booked();
+    expect(await resultsOf(story)).toMatchObject({ saved: etb(0), softSaved: etb(200) });
+    const [startsAt, endsAt] = twoHoursOn(7);
+    story.does(RecordPastUse, { enterpriseId: first, startsAt, endsAt }, custodian);
     expect(await resultsOf(story)).toMatchObject({ membersSaved: etb(200), softSaved: etb(0) });
   });
 

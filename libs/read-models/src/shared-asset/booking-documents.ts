@@ -18,7 +18,7 @@ import {
   recurrenceFields,
   returnFields,
 } from '@jointly/domain';
-import { moneySchema, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
+import { moneySchema, nullable, described, enumSchema, type Instant, optional } from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const assetId = described(idSchema, 'The asset, as `sharedAssets` lists it.');
@@ -111,6 +111,7 @@ export const bookingShape = defineDocument(
     ending: nullable(ending, 'Set if it ended without a use.'),
     excused: nullable(excuse, 'Set if a no-show or a late release was excused.'),
     enteredAt: nullable(instantSchema, 'When it was entered from the logbook. Null if it was booked.'),
+    isConfirmedByLogbook: optional(Type.Boolean(), 'Set if it counted as booked, and the logbook has confirmed it.'),
     withdrawnAt: nullable(instantSchema, 'When its use was withdrawn as wrong. Its status is then RELEASED.'),
     dispute: nullable(dispute, 'Set if the enterprise disputed the use, until that is corrected or withdrawn.'),
     handOver: nullable(

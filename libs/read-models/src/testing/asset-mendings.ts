@@ -60,7 +60,7 @@ export function rejected(story: AssetStory): void {
   story.does(commands.RejectRunCost, { runId }, treasurer);
 }
 
-/** A use from the logbook is disputed, upheld and withdrawn. A booking is extended, and a run is corrected. */
+/** A use from the logbook is confirmed, disputed, upheld and withdrawn. A booking is extended, and a run is corrected. */
 export function usesMended(story: AssetStory): void {
   const enterpriseId = memberId(1);
   const reason = 'See the logbook.';
@@ -70,6 +70,7 @@ export function usesMended(story: AssetStory): void {
   const meter = meterUnit && { firstReading: reading, lastReading: String(Number(reading) + 2) };
   const entry = { enterpriseId, startsAt: inHours(11), endsAt: inHours(13), ...meter };
   const use = story.naming(idIn(story.does(commands.RecordPastUse, entry), 'bookingId'));
+  story.tell({ type: 'UseConfirmed', data: { assetId: story.id, ...use, start: entry.startsAt, end: entry.endsAt } });
   story.does(commands.DisputeUse, { ...use, reason }, delegateOf(enterpriseId));
   story.does(commands.UpholdUse, { ...use, reason });
   story.does(commands.WithdrawUse, { ...use, reason });

@@ -148,4 +148,11 @@ export const bookingDetours: Detours = {
     const booking = stayAway(play, assetId);
     if (!play.dice.oneIn(2)) play.member(domain.CorrectUse, { ...booking, start, end: later(start, 4 * hour) });
   },
+  'the logbook confirms hours that were billed as booked': (play, assetId) => {
+    changeRules(play, assetId, { isBilledAsBooked: true, approval: 'NONE', reviewDays: 3 });
+    const { start: startsAt, end: endsAt } = nextSlot(play);
+    const { enterpriseId } = book(play, assetId, { start: startsAt, end: endsAt });
+    play.world.passTime(endsAt);
+    play.officer(domain.RecordPastUse, { assetId, enterpriseId, startsAt, endsAt });
+  },
 };

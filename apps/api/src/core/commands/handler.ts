@@ -61,8 +61,8 @@ export type SendCommand = (definition: NamedCommand, data: JsonObject, keySuffix
 /** A command definition; only its name is needed here. */
 type NamedCommand = Pick<AnyCommandDefinition, 'type'>;
 
-/** Returns the id of the created thing, derived from the command's id or from its stream. */
-export type CreatedId = (command: CommandId, stream: StreamId) => string;
+/** Returns the id of the created thing, derived from the command's id, its stream or its result. */
+export type CreatedId = (command: CommandId, stream: StreamId, result: Pick<ChangedEntity, 'data' | 'state'>) => string;
 
 /**
  * What a mutation does with its input. `data` is the input as commands need it, for example with amounts in minor

@@ -161,7 +161,7 @@ export class Mutations {
     this.queries.renew(context);
     // A command that waits for another person's confirmation has created nothing yet.
     const hasCreated = !refusal && toCreatedId !== undefined && !isOnlyUnconfirmed(state, command);
-    const created = hasCreated ? toCreatedId(command, stream) : null;
+    const created = hasCreated ? toCreatedId(command, stream, { data, state }) : null;
     return {
       createdId: created,
       position,

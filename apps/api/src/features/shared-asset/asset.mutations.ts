@@ -58,7 +58,7 @@ import type { CommandId } from '@jointly/kernel';
 import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { changedEntity, type PayloadField } from '../../core/commands/payload';
-import { recordPastUses } from './past-uses.mutations';
+import { idOfEnteredUse, recordPastUses } from './past-uses.mutations';
 import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { displacedBookings } from './booking.fields';
@@ -131,7 +131,7 @@ export const assetMutations = [
   recordPastUses,
   mutation(RecordPastUse, {
     returns: [asset, booking],
-    creates: requestOptions.creates,
+    creates: ['bookingId', idOfEnteredUse],
     handle: unlessCounted(RecordPastUse),
   }),
   mutation(WithdrawUse, bookingOptions),

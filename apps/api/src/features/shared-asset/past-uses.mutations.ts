@@ -1,13 +1,26 @@
 // Enters a page of an asset's logbook at once. Each row is sent as `RecordPastUse`, and follows its rules.
 import { omit, pick } from 'es-toolkit';
-import { assetRefusal, nonEmptyListSchema, objectSchema, overlap, RecordPastUse } from '@jointly/domain';
+import {
+  assetRefusal,
+  findConfirmedUse,
+  newBookingId,
+  nonEmptyListSchema,
+  objectSchema,
+  overlap,
+  RecordPastUse,
+} from '@jointly/domain';
+import type { Asset, EnteredUse } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
 import { described, named, type Instant, type JsonObject } from '@jointly/kernel';
 import { assetShape } from '@jointly/read-models';
-import { allOrNothing, CommandRefused, type MutationHandler } from '../../core/commands/handler';
+import { allOrNothing, CommandRefused, type CreatedId, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
 import { sendUnlessCounted } from '../recorded-action/repeats/refusing';
+
+/** An entry that only confirms a booked use answers with the id of that use. */
+export const idOfEnteredUse: CreatedId = (command, _stream, { data, state }) =>
+  findConfirmedUse(state as Asset, data as EnteredUse)?.bookingId ?? newBookingId(command);
 
 const maxUses = 50;
 

@@ -7,6 +7,7 @@ const useFields = graphql(`
     start
     end
     enteredAt
+    isConfirmedByLogbook
     enterprise {
       id
       name

@@ -25,8 +25,9 @@ const loadUses = (visit: MemberVisit, { id }: Asset) =>
  * Says how a use was recorded: from the logbook, automatically as it was booked, or at a hand-over. For a booking that
  * was excused, it says that instead.
  */
-function describeOrigin({ t }: MemberVisit, { excused, enteredAt, handOver }: Use): string {
+function describeOrigin({ t }: MemberVisit, { excused, enteredAt, isConfirmedByLogbook, handOver }: Use): string {
   if (excused) return t('memberRecord.results.EXCUSED');
+  if (isConfirmedByLogbook) return t('equipment.uses.origins.confirmed');
   if (enteredAt) return t('equipment.uses.origins.logbook');
   return t(handOver?.isAsBooked ? 'equipment.uses.origins.asBooked' : 'equipment.uses.origins.handOver');
 }

@@ -63,6 +63,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   UseCorrectedFromLogbook: returned,
   UseEntered: entered,
   UseWithdrawn: withdrawn,
+  UseConfirmed: noFacts,
   UseDisputed: noFacts,
   UseUpheld: noFacts,
   MeterRead: noFacts,

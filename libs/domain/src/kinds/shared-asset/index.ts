@@ -16,5 +16,5 @@ export { depreciation } from './rules/depreciation';
 export { findStartOfSharing } from './rules/depreciation-plan';
 export { expectedCharge } from './rules/tariffs';
 export { listBillDifferences } from './rules/billing-again';
-export { quoteEntry } from './commands/use/kept-booking';
 export { refusal as assetRefusal } from './refusals';
+export { findConfirmedUse, quoteEntry, type EnteredUse } from './commands/use/kept-booking';

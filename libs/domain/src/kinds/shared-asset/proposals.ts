@@ -6,7 +6,7 @@ import type { SharedAssetEvent, RecordedSharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
 import type { Slot } from './events/schemas';
 import { quoteChange } from './commands/booking/change';
-import { quoteEntry } from './commands/use/kept-booking';
+import { findConfirmedUse, quoteEntry, type EnteredUse } from './commands/use/kept-booking';
 import { bookingWithReading } from './commands/use/meter';
 import { findUseToCorrect } from './commands/use/use-correction';
 import { sumPriceAndGrants } from './rules/depreciation';
@@ -171,6 +171,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       effects: (paper, asset, now) => ({
         corrects: undefined,
         isCorrection: paper['corrects'] && true,
+        confirmsBookedUse: findConfirmedUse(asset, paper as EnteredUse) && true,
         bill: quoteEntry(asset, paper, now),
         replacedBookings: describeCoveredBookings(asset, paper),
         missedAgain: describeRestoredNoShows(asset, paper['corrects'], now, paper),

@@ -10,7 +10,7 @@ import { classifyBaseline } from './facts/usage';
 import type { Asset } from './state/asset';
 import { calculateBillDifference, usesOfNextInvoice } from './state/uninvoiced';
 
-type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered'>;
+type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered' | 'UseConfirmed'>;
 
 const tookPartAtStartOfUse = (asset: Asset, { data }: UseEvent) => [
   tookPart(toActionPart(asset, data.bookingId), data.enterpriseId, data.start),
@@ -26,6 +26,7 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
 
   UseCorrected: tookPartAtStartOfUse,
   UseCorrectedFromLogbook: tookPartAtStartOfUse,
+  UseConfirmed: tookPartAtStartOfUse,
   UseEntered: tookPartAtStartOfUse,
 
   BookingExcused: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],

@@ -2,19 +2,26 @@
 import { ifSet, millisecondsBetween, sealedAt } from '@jointly/kernel';
 import { dataWithSealPlaces } from '../../documents';
 import type { BookingDocument } from '../booking-documents';
+import type { AssetTables } from '../tables';
 import { asEnded, noteLength, notUsedYet } from './booking';
 import { noteReading } from './readings';
 import { updateBooking, type AssetFolds, type EventOfType } from './update';
 
 export const pastUseFolds = {
   UseEntered: (event, tables) => {
-    const { bookingId, start, end, readings } = event.data;
+    const { bookingId, start, end } = event.data;
     tables.bookings.put(bookingId, toBooking(event));
     noteLength(event, start, end, tables);
-    if (!readings) return;
-    const { first, last } = readings;
-    noteReading(event, { id: first.readingId, of: 'HAND_OVER', at: start, reading: first.value }, tables);
-    noteReading(event, { id: last.readingId, of: 'RETURN', at: end, reading: last.value }, tables);
+    noteReadings(event, tables);
+  },
+  UseConfirmed: (event, tables) => {
+    const { readings } = event.data;
+    updateBooking(event, tables, ({ handOver, return: returned }) => ({
+      isConfirmedByLogbook: true,
+      handOver: handOver && { ...handOver, ...toReadingFields(readings?.first) },
+      return: returned && { ...returned, ...toReadingFields(readings?.last) },
+    }));
+    noteReadings(event, tables);
   },
   UseWithdrawn: (event, tables) => {
     const { bookingId, reason = null } = dataWithSealPlaces(event);
@@ -38,12 +45,27 @@ export const pastUseFolds = {
   },
 } satisfies AssetFolds;
 
+interface MeterReading {
+  readonly readingId: string;
+  readonly value: string;
+}
+
+const toReadingFields = (reading?: MeterReading) => ifSet({ readingId: reading?.readingId, reading: reading?.value });
+
+function noteReadings(event: EventOfType<'UseEntered' | 'UseConfirmed'>, tables: AssetTables): void {
+  const { start, end, readings } = event.data;
+  if (!readings) return;
+  const { first, last } = readings;
+  noteReading(event, { id: first.readingId, of: 'HAND_OVER', at: start, reading: first.value }, tables);
+  noteReading(event, { id: last.readingId, of: 'RETURN', at: end, reading: last.value }, tables);
+}
+
 /** Makes the booking for a use from the logbook. Nobody booked this use, so the booking starts out as returned. */
 function toBooking({ data, recordedAt, sequence: since, metadata }: EventOfType<'UseEntered'>): BookingDocument {
   const { bookingId: id, assetId, enterpriseId, member, start, end, readings, isInvoicedMonthly } = data;
-  const toExchangeFields = (meterReading?: { readonly readingId: string; readonly value: string }) =>
+  const toExchangeFields = (meterReading?: MeterReading) =>
     ({
-      ...ifSet({ readingId: meterReading?.readingId, reading: meterReading?.value }),
+      ...toReadingFields(meterReading),
       condition: 'GOOD',
       recordedById: metadata.actor,
     }) as const;

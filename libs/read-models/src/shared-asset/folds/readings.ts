@@ -4,7 +4,9 @@ import type { ReadingDocument } from '../documents';
 import type { AssetTables } from '../tables';
 import type { EventOfType } from './update';
 
-type ReadingEvent = EventOfType<'AssetCommissioned' | 'AssetHandedOver' | 'AssetReturned' | 'MeterRead' | 'UseEntered'>;
+type ReadingEvent = EventOfType<
+  'AssetCommissioned' | 'AssetHandedOver' | 'AssetReturned' | 'MeterRead' | 'UseEntered' | 'UseConfirmed'
+>;
 
 /** Adds a reading. Its field `of` is the occasion, such as a return. */
 export function noteReading(

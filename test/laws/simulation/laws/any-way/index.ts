@@ -21,12 +21,13 @@ import { shortPurchase } from './short-purchase';
 import { shortSale } from './short-sale';
 
 /** Each of these is compared with the long way, for the kinds that it has. */
-const otherWays: Readonly<Record<string, Partial<Way>>> = {
-  'with a machine that is set up at once': shortMachine,
+const listOtherWays = (isPaid: boolean): Readonly<Record<string, Partial<Way>>> => ({
+  // On the long way somebody witnesses each use. Here its payment or the logbook does.
+  'with a machine that is set up at once': shortMachine({ hasLogbook: !isPaid }),
   'as a billed record': asRecord,
   'at a known price': shortPurchase,
   'as a sale to a known buyer': shortSale,
-};
+});
 
 export const anyWay: Law = {
   title: 'Law 12, the way does not matter',
@@ -53,24 +54,16 @@ export async function requireSameByEachWay(papers: Case, isPaid: boolean): Promi
   const long = finish(enter(longWay, papers), isPaid);
   requireSame('The refusals on the long way', Object.fromEntries(long.refusals), {}, long);
   const expected = await readFigures(long);
-  for (const [name, way] of Object.entries(otherWays)) {
+  for (const [name, way] of Object.entries(listOtherWays(isPaid))) {
     if (!way[papers.kind]) continue;
     const play = finish(enter(way, papers), isPaid);
-    // Exception: if nobody saw a use and its member has not paid for it, the same saving counts as soft.
-    const expectedByWay = way === shortMachine && !isPaid ? await readFigures(long, withSoftSaving) : expected;
-    requireSame(`The figures ${name}, against the long way`, await readFigures(play), expectedByWay, play);
+    requireSame(`The figures ${name}, against the long way`, await readFigures(play), expected, play);
   }
 }
 
-function withSoftSaving(line: ResultLine): ResultLine {
-  const { costAlone, costTogether = 0, ...amounts } = line.amounts;
-  if (costAlone === undefined) return line;
-  return { ...line, amounts: { ...amounts, softSaved: costAlone - costTogether, uncompared: costTogether } };
-}
-
-async function readFigures(play: Play, adjust = (line: ResultLine) => line): Promise<object> {
+async function readFigures(play: Play): Promise<object> {
   const lines = await withFigures(play.world, ({ results }) => results.lines());
-  return pickBy(Object.fromEntries([...sumBalances(play), ...sumResults(lines.map(adjust))]), (figure) => figure !== 0);
+  return pickBy(Object.fromEntries([...sumBalances(play), ...sumResults(lines)]), (figure) => figure !== 0);
 }
 
 /** The ledger accounts of the joint action itself differ by kind. A record does not name a sale's carrier. */

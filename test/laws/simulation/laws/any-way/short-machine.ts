@@ -21,7 +21,7 @@ function setUp(play: Play, { unitPrice, priceAlone }: Case): string {
   return created(answer, 'assetId');
 }
 
-function useMachine(play: Play, papers: Case): void {
+function useMachine(play: Play, papers: Case, hasLogbook: boolean): void {
   const assetId = setUp(play, papers);
   const cost = { amount: toMoney(sumValue(papers)), supplierId, evidence: paper };
   play.officer(domain.RecordAssetCost, { assetId, category: 'MAINTENANCE', variable: false, ...cost });
@@ -29,7 +29,11 @@ function useMachine(play: Play, papers: Case): void {
     const slot = { start: play.now, end: play.inDays(hours / 24) };
     play.member(domain.RequestBooking, { assetId, enterpriseId, ...slot });
     play.world.passTime(slot.end);
+    if (hasLogbook)
+      play.officer(domain.RecordPastUse, { assetId, enterpriseId, startsAt: slot.start, endsAt: slot.end });
   }
 }
 
-export const shortMachine: Partial<Way> = { MACHINE: useMachine };
+export const shortMachine = ({ hasLogbook }: { readonly hasLogbook: boolean }): Partial<Way> => ({
+  MACHINE: (play, papers) => useMachine(play, papers, hasLogbook),
+});

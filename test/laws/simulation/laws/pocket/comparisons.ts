@@ -96,8 +96,9 @@ function checkPaper(pocket: MemberPocket, { part, billPart, alone, net, rounding
 }
 
 const isUnconfirmed = ({ events }: MemberPocket, bookingId?: string): boolean =>
-  events.findLast(({ type, data }) => /^(AssetHandedOver|UseCorrected)/.test(type) && data['bookingId'] === bookingId)
-    ?.data['isAsBooked'] === true;
+  events.findLast(
+    ({ type, data }) => /^(AssetHandedOver|UseCorrected|UseConfirmed)/.test(type) && data['bookingId'] === bookingId,
+  )?.data['isAsBooked'] === true;
 
 /** A gain counts once the last sharing is final and the sale is complete. */
 function checkSale(pocket: MemberPocket, whole: Pocket): void {

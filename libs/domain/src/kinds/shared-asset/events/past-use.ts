@@ -1,4 +1,4 @@
-// Events about uses that are over: entered from a logbook, disputed or withdrawn.
+// Events about uses that are over: entered from a logbook, confirmed by it, disputed or withdrawn.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
@@ -32,6 +32,12 @@ export const UseEntered = defineEvent(
     /** The enterprise's delegates that the asset's state does not have yet. They may decide nothing about this use. */
     otherDelegateIds: optional(Type.Array(personIdSchema, { minItems: 1 })),
   },
+);
+
+export const UseConfirmed = defineEvent(
+  'UseConfirmed',
+  'The logbook confirmed a use that counted as booked, without a hand-over. Its bill stays.',
+  { ...bookingIdFields, ...slotSchema.properties, readings: UseEntered.schema.properties.readings },
 );
 
 export const UseWithdrawn = defineEvent(

@@ -10,7 +10,7 @@ import {
   type AssetSetting,
 } from '../../../../testing';
 import { enterpriseStream } from '../../../../framework/streams';
-import { RecordPastUse, WithdrawUse } from '..';
+import { ExcuseBooking, RecordPastUse, WithdrawUse } from '..';
 
 const enterpriseId = memberId(1);
 
@@ -78,4 +78,40 @@ it('A use that took longer than booked is corrected, and the next member does no
   enter(story.at(tomorrow(20)), 13, 14, { corrects: next, enterpriseId: memberId(2) });
   enter(story, 10, 13, { corrects: bookingId });
   expect([story.owes(enterpriseId), story.owes(memberId(2))]).toEqual([600_00, 200_00]);
+});
+
+describe('A use that was billed as booked', () => {
+  function billed() {
+    const { story, bookingId } = booked({ rules: { isBilledAsBooked: true }, meterUnit: 'km' });
+    return { story: story.at(tomorrow(24 * 10)), use: { ...story.naming(bookingId), reason: 'Nobody came.' } };
+  }
+  const entry = { enterpriseId, startsAt: tomorrow(10), endsAt: tomorrow(12) };
+
+  it('keeps one bill and one pair of readings if the logbook confirms it twice, and can be withdrawn', () => {
+    const { story, use } = billed();
+    const readState = () => [story.owes(enterpriseId), story.asset.readings.size];
+    const readings = { firstReading: '5000', lastReading: '5002' };
+    expect(enter(story, 10, 12, readings).events).toMatchObject([{ type: 'UseConfirmed' }]);
+    enter(story, 10, 12, readings);
+    expect(readState()).toEqual([400_00, 3]);
+    story.does(WithdrawUse, use, custodian);
+    expect(readState()).toEqual([0, 1]);
+  });
+
+  it.each([{ endsAt: tomorrow(11) }, { enterpriseId: memberId(2) }])('is not confirmed with %j', (change) => {
+    expect(billed().story.tries(RecordPastUse, { ...entry, ...change }, custodian).refusal?.code).toBe('USE_OVERLAPS');
+  });
+
+  it('is not confirmed after it was excused', () => {
+    const { story, use } = billed();
+    story.does(ExcuseBooking, use, custodian);
+    expect(story.tries(RecordPastUse, entry, custodian).refusal?.code).toBe('USE_OVERLAPS');
+  });
+
+  it('is not confirmed by its own delegate alone', () => {
+    const { story } = billed();
+    story.world.tell(enterpriseStream(testAssociation, enterpriseId), delegateAppointed(custodian, { enterpriseId }));
+    story.approvesChanges = false;
+    expect(enter(story, 10, 12).events).toMatchObject([{ type: 'ChangeProposed' }]);
+  });
 });

@@ -11,14 +11,14 @@ import type { Asset, Booking } from '../../state/asset';
 import { bookingIds, firstHandOver } from '../../state/bookings';
 import { correctedUse, useCorrectionEvents } from './use-correction';
 
-interface EnteredUse {
+export type EnteredUse = {
   readonly enterpriseId: string;
   readonly startsAt: Instant;
   readonly endsAt: Instant;
   readonly firstReading?: string;
   readonly lastReading?: string;
   readonly corrects?: string;
-}
+};
 
 /**
  * Returns the booking that the entry corrects, if that booking can be kept. It can't be kept if the entry names another
@@ -69,6 +69,16 @@ export function repeatsRecord(asset: Asset, booking: Booking, entry: EnteredUse)
   return isSameTime && readingEvents(asset, booking, entry, systemActor).length === 0;
 }
 
+/** Returns the use that counted as booked, if a new entry has its member and its times. The entry only confirms it. */
+export function findConfirmedUse(asset: Asset, entry: EnteredUse): Booking | undefined {
+  if (entry.corrects !== undefined) return undefined;
+  return asset.bookings.find((booking) => {
+    const { enterpriseId, usage, excused } = booking;
+    if (enterpriseId !== entry.enterpriseId || excused) return false;
+    return Boolean(usage?.isAsBooked && usage.returnedAt) && repeatsRecord(asset, booking, entry);
+  });
+}
+
 interface EntryCommand {
   readonly data: EnteredUse;
   readonly actor: PersonId;
@@ -91,7 +101,9 @@ export function keptBookingEvents(
  * input of `RecordPastUse`. A booking that is kept is still billed from its booked start.
  */
 export function quoteEntry(asset: Asset, input: JsonObject, now: Instant, isMember = true): Money | undefined {
-  const data = input as unknown as EnteredUse;
+  const data = input as EnteredUse;
+  const confirmedUse = findConfirmedUse(asset, data);
+  if (confirmedUse) return confirmedUse.bill?.amount;
   const booking = findKeptBooking(asset, data);
   if (!booking) return quotePastUse(asset, input, isMember);
   const assetAfter = stateAfter(asset, keptBookingEvents(asset, booking, { data, actor: systemActor, now }), now);

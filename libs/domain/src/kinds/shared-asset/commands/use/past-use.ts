@@ -37,12 +37,14 @@ import { stateAfter, withPromotions } from '../../rules/freeing';
 import { pastReadingsRefusal, pastTimeRefusal, useIsOver, withdrawalEvents } from '../../rules/past-uses';
 import { withDueMaintenance } from '../../rules/upkeep';
 import type { Asset, Booking, SharedAssetState } from '../../state/asset';
+import { bookingIds } from '../../state/bookings';
 import { isCorrectable } from '../../state/old-bookings';
 import { sumCharged } from '../../state/uninvoiced';
 import { assetCommand } from '../asset-command';
 import { newBookingId } from '../booking/booking';
 import { listNewDelegates } from './hand-over';
-import { findKeptBooking, keptBookingEvents, repeatsRecord } from './kept-booking';
+import { findConfirmedUse, findKeptBooking, keptBookingEvents, repeatsRecord } from './kept-booking';
+import { correctedUse } from './use-correction';
 
 const entryFields = {
   enterpriseId: described(enterpriseIdSchema, 'The enterprise that had the asset.'),
@@ -107,13 +109,22 @@ function takesTwoToReplace(asset: Asset, { data, now }: Entry, known: Associatio
   );
 }
 
-function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLookups): SharedAssetEvent {
-  const { enterpriseId, startsAt: start, endsAt: end, firstReading, lastReading, corrects } = data;
+function readingsField({ id, data: { firstReading, lastReading } }: Entry) {
+  if (!firstReading || !lastReading) return {};
   const toReading = (value: string, idSuffix: string) => ({ readingId: newId('reading', id, idSuffix), value });
-  const readingsField =
-    firstReading && lastReading
-      ? { readings: { first: toReading(firstReading, 'first'), last: toReading(lastReading, 'last') } }
-      : {};
+  return { readings: { first: toReading(firstReading, 'first'), last: toReading(lastReading, 'last') } };
+}
+
+/** A use that has a meter reading already gets no further ones. */
+function confirmedEvent(asset: Asset, use: Booking, command: Entry): SharedAssetEvent {
+  const time = correctedUse(use, { start: command.data.startsAt, end: command.data.endsAt });
+  const readings = use.usage?.inReadingId ? {} : readingsField(command);
+  return { type: 'UseConfirmed', data: { ...bookingIds(asset, use), ...time, ...readings } };
+}
+
+function enteredEvent(asset: Asset, command: Entry, known: MemberLookups): SharedAssetEvent {
+  const { id, now, data } = command;
+  const { enterpriseId, startsAt: start, endsAt: end, corrects } = data;
   const otherDelegateIds = listNewDelegates(asset, requireExisting(known.enterprise.state), now);
   const use = { assetId: asset.assetId, bookingId: newBookingId(id), enterpriseId, start, end };
   const terms = {
@@ -122,7 +133,7 @@ function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLooku
     ...(asset.rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
   };
   const optionalFields = {
-    ...readingsField,
+    ...readingsField(command),
     ...(otherDelegateIds.length > 0 && { otherDelegateIds }),
     ...ifSet({ corrects }),
   };
@@ -152,10 +163,11 @@ const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, kn
 const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
   const { data, now } = command;
   if (asset.status === 'RETIRED' && data.corrects === undefined) return refusal('ASSET_RETIRED');
+  const time = { start: data.startsAt, end: data.endsAt };
+  if (isCorrectable(findConfirmedUse(asset, data), now)) return pastReadingsRefusal(asset, time, data);
   const keptBooking = findKeptBooking(asset, data);
   if (keptBooking && repeatsRecord(asset, keptBooking, data)) return refusal('NOTHING_TO_CORRECT', { field: 'endsAt' });
   const assetWithoutWrongUse = stateAfter(asset, clearingEvents(asset, command), now);
-  const time = { start: data.startsAt, end: data.endsAt };
   return (
     pastTimeRefusal(assetWithoutWrongUse, time, now, keptBooking?.end) ??
     pastReadingsRefusal(assetWithoutWrongUse, time, data)
@@ -164,6 +176,8 @@ const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
 
 function entryEvents(asset: Asset, command: Entry, known: MemberLookups): SharedAssetEvent[] {
   const { id, now, data } = command;
+  const confirmedUse = findConfirmedUse(asset, data);
+  if (confirmedUse) return [confirmedEvent(asset, confirmedUse, command)];
   // If the entry changes only the times or readings of a booked use, that booking is corrected and not withdrawn.
   const keptBooking = findKeptBooking(asset, data);
   if (keptBooking) return [...replacementEvents(asset, data), ...keptBookingEvents(asset, keptBooking, command)];
@@ -179,7 +193,7 @@ export const RecordPastUse = needsSecondPerson(
   assetCommand({
     type: 'RecordPastUse',
     description:
-      'A custodian or coordinator enters a use from the logbook. It replaces the enterprise’s missed or open bookings that it overlaps, with their fees and their effect on reliability. It is billed at once, and the enterprise is told and can dispute it. It takes two people if the sender acts for the user or the owner, if it corrects a booked use or a hand-over, or if it replaces a use or a no-show of an officer’s firm.',
+      'A custodian or coordinator enters a use from the logbook. It replaces the enterprise’s missed or open bookings that it overlaps, with their fees and their effect on reliability. It is billed at once, and the enterprise is told and can dispute it. An entry with the member and the times of a use that was billed as booked only confirms that use. It takes two people if the sender acts for the user or the owner, if it corrects a booked use or a hand-over, or if it replaces a use or a no-show of an officer’s firm.',
     fields: entryFields,
     lookups: withEnterprise,
     lookupsOf: lookUpBeneficiaries,

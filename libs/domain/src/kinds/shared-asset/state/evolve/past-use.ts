@@ -9,6 +9,7 @@ import type * as pastUseEvents from '../../events/past-use';
 import type { Asset, Booking, SharedAssetState } from '../asset';
 import { amendedBooking, minutesOf, withBooking } from '../bookings';
 import { sumUninvoiced } from '../uninvoiced';
+import { requireUsage } from '../usage';
 import { withoutFalseAlarm } from '../wear';
 
 export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEvents>> = {
@@ -19,6 +20,10 @@ export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEve
       asset.delegates,
     );
     return withBooking({ ...asset, delegates, readings: withReadings(asset, event.data) }, toBooking(asset, event));
+  },
+  UseConfirmed: (asset, { data }) => {
+    const usage = { ...requireUsage(getOrThrow(asset.bookings, data.bookingId)), ...toReadingIds(data) };
+    return amendedBooking({ ...asset, readings: withReadings(asset, data) }, data, { usage });
   },
   UseWithdrawn: (asset, { data: { bookingId }, recordedAt: closedAt }) => {
     const booking = omit(getOrThrow(asset.bookings, bookingId), ['usage', 'bill', 'blamedBy', 'dispute']);
@@ -33,16 +38,20 @@ export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEve
 };
 
 type Entered = RecordedSharedAssetEvent<'UseEntered'>;
+type LoggedUse = RecordedSharedAssetEvent<'UseConfirmed'>['data'];
+
+const toReadingIds = ({ readings }: LoggedUse) =>
+  ifSet({ outReadingId: readings?.first.readingId, inReadingId: readings?.last.readingId });
 
 /** A use from the logbook is kept as a booking. Its terms for releases and returns have no effect. */
 function toBooking({ currency }: Asset, { data, recordedAt }: Entered): Booking {
-  const { start, end, readings } = data;
+  const { start, end } = data;
   const usage = { handedOverAt: start, returnedAt: end, usedMinutes: minutesOf(data), reviewEndsAt: recordedAt };
   return {
     ...omit(data, ['assetId', 'readings', 'corrects', 'otherDelegateIds']),
     isFromLogbook: true,
     status: 'RETURNED',
-    usage: { ...usage, ...ifSet({ outReadingId: readings?.first.readingId, inReadingId: readings?.last.readingId }) },
+    usage: { ...usage, ...toReadingIds(data) },
     cutOffAt: start,
     cutOffPassed: true,
     noShowAt: start,
@@ -54,7 +63,7 @@ function toBooking({ currency }: Asset, { data, recordedAt }: Entered): Booking 
 }
 
 /** Returns the asset's meter readings with the two readings of the entered use inserted, in the order of time. */
-function withReadings({ readings }: Asset, { bookingId, start, end, readings: enteredReadings }: Entered['data']) {
+function withReadings({ readings }: Asset, { bookingId, start, end, readings: enteredReadings }: LoggedUse) {
   if (!enteredReadings) return readings;
   const firstIndex = readings.count(({ at }) => at <= start);
   const withFirst = readings.insert(firstIndex, { ...enteredReadings.first, at: start, bookingId });
