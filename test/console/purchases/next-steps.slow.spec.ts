@@ -40,7 +40,7 @@ test('A treasurer who recorded a round’s delivery can bill members only after 
   await step('is not offered to bill before the invoice', async () => {
     expect(await textAt(treasurer, url)).not.toMatch(/Bill at the agreed prices|Record and bill/);
     expect(await textAt(treasurer, billing)).not.toMatch(/bill them now|Bill 80/);
-    expect(await textAt(coordinator, billing)).toContain('Waiting for a treasurer to record the supplier’s invoice.');
+    expect(await textAt(coordinator, billing)).toContain('Record the supplier’s invoice: waiting for ');
     await follow(treasurer, billing, 'Record the supplier’s invoice');
     expect(await treasurer.getByLabel('Price: Salt').count()).toBe(1);
   });

@@ -111,6 +111,9 @@ describeInBrowser('A later round in which five of six members phone', () => {
       await enterCalls(await open(coordinator, round), !haveFirms);
       await submit(await open(treasurer, round), 'Approve selected');
       await moveClock(server, '2026-01-14T15:00:00.000Z');
+      expect(await (await open(treasurer, round)).getByRole('main').innerText()).toMatch(
+        /Place the order: waiting for \w/,
+      );
       await submit(await open(coordinator, round), /^Place order/);
       await submit(await open(coordinator, round), 'Confirm delivery');
       await (await open(treasurer, round)).locator('[name=number]').fill('A-2');

@@ -8,5 +8,6 @@ export { AddLateGrant, newGrantId, RecordGrant, WithdrawGrant, BridgeGrant } fro
 export * from './payments';
 export * from './pledges';
 export { newFundingId, OpenFunding, MoveFundingDeadline, CloseFunding } from './opening';
+export { currentFunding } from './rules';
 export { fundingSettlementProcess } from './settlement';
 export type { FundingHistory, Funding } from './state';

@@ -1,7 +1,7 @@
 // What an officer needs to enter orders by phone: whether it is possible, who has answered, and what was entered.
 import { Type } from '@sinclair/typebox';
 import { mapAsync, uniq, uniqBy } from 'es-toolkit';
-import { listOwnAnswers, type AnsweredAction } from '@jointly/domain';
+import { currentFunding, listOwnAnswers, type AnsweredAction, type FundingHistory } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described } from '@jointly/kernel';
 import { defineDocument, proposals, wholeList, type ProposalDocument } from '@jointly/read-models';
@@ -45,7 +45,10 @@ async function loadSheet(actionId: string, answer: AnswerKind, viewer: Viewer, m
   if (state.status === 'ABSENT') return [];
   const answered: unknown[] = kind === 'BOOKING' ? [] : uniq(listOwnAnswers(state));
   const { entries } = await models.proposals.list(wholeList, { about: actionId, kind: 'PHONE_ORDER' });
-  const rows = keepCurrent(entries, answer, models).filter(({ enterpriseId }) => !answered.includes(enterpriseId));
+  // A joint action can raise money several times. The pledges of an earlier time don't answer this one.
+  const askedAt = kind === 'PLEDGE' ? currentFunding(state as FundingHistory).openedAt : '';
+  const sinceAsked = entries.filter(({ proposedAt }) => proposedAt >= askedAt);
+  const rows = keepCurrent(sinceAsked, answer, models).filter(({ enterpriseId }) => !answered.includes(enterpriseId));
   return {
     kind,
     isOpen: (await refusalNow(command, data, viewer, models)) === undefined,

@@ -1,4 +1,5 @@
 // Prepares the grid for the API: it drops the empty rows, and finds the members and articles that were typed by name.
+import { difference, uniqBy } from 'es-toolkit';
 import { defineForm, type Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { toForm } from '../../forms/requests';
@@ -31,13 +32,25 @@ function resolveRow(form: FormData, path: string, { members, findArticle }: Choi
   return refusals;
 }
 
+/** A member has one answer, so nothing is saved until the officer says which row is right. Bookings can be several. */
+function findRepeatedMember(form: FormData, rows: readonly string[]) {
+  const answers = rows.filter((path) => !form.has(`${path}.start.at`));
+  const [repeated] = difference(
+    answers,
+    uniqBy(answers, (path) => readText(form, `${path}.enterpriseId`)),
+  );
+  return repeated ? refuseAt(`${repeated}.name`, 'PHONE_NAME_TWICE', readText(form, `${repeated}.about`)) : undefined;
+}
+
 const prepareRows: Check = async (typed, visit) => {
   const rows = listPaths(typed, 'rows').filter((path) => isFilled(typed, path));
   if (rows.length === 0) return refuseAt('rows', 'PHONE_ROWS_EMPTY');
   const isSent = (name: string) => !name.startsWith('rows.') || rows.some((path) => name.startsWith(`${path}.`));
   const form = toForm([...typed].filter(([name]) => isSent(name)));
   const choices = await loadChoices(visit, readText(form, 'actionId'));
-  return rows.flatMap((path) => resolveRow(form, path, choices)).find(Boolean) ?? form;
+  return (
+    rows.flatMap((path) => resolveRow(form, path, choices)).find(Boolean) ?? findRepeatedMember(form, rows) ?? form
+  );
 };
 
 export const phoneOrderForms = [defineForm('recordPhoneOrders', { unguarded: 'statesChoice', checks: [prepareRows] })];

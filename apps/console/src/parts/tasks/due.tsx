@@ -60,6 +60,17 @@ export function Waiting({ of: action }: Props) {
   });
 }
 
+/** The notice for one step, on a page that shows the other steps in its own way. */
+export function WaitingFor({ of: { dueSteps }, command }: Props & { readonly command: string }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const step = dueSteps.find((dueStep) => dueStep.command === command);
+  const text = step
+    ? describeWait(visit, step, t.optional(`step.${command}.title`))
+    : t.optional(`step.${command}.waits`);
+  return <Notice tone="wait">{text}</Notice>;
+}
+
 const LinkCard = ({ title, note, href }: Readonly<Record<'title' | 'note' | 'href', string>>) => (
   <NextStepCard title={title} note={note}>
     <Row>

@@ -1,6 +1,7 @@
 // The next step of a round, or what the round waits for.
 import { maySend } from '../../../api/mutations';
 import { Card, Form, Notice } from '../../../components';
+import { WaitingFor } from '../../../parts/tasks/due';
 import { NextStepCard } from '../../../parts/tasks/next-steps';
 import { useVisit } from '../../../visit';
 import { FiguresToAccept, waitsForAcceptance } from '../extras/figures';
@@ -69,9 +70,5 @@ export function NextStep({ round }: StaffProps) {
       </>
     );
   const StepForm = stepForms[command];
-  return isViewersStep(round, command) ? (
-    <StepForm round={round} />
-  ) : (
-    <Notice tone="wait">{t(`step.${command}.waits`)}</Notice>
-  );
+  return isViewersStep(round, command) ? <StepForm round={round} /> : <WaitingFor of={round} command={command} />;
 }
