@@ -103,13 +103,19 @@ const modelsOfActions: readonly AnyProjection[] = [
 export class ActionInMemory {
   private readonly folded = new Map<AnyProjection, ProjectionInMemory<AnyProjection>>();
 
+  private readonly models: readonly AnyProjection[];
+
+  constructor(furtherModels: readonly AnyProjection[] = []) {
+    this.models = [...modelsOfActions, ...furtherModels];
+  }
+
   fold(events: readonly PreparedEvent[]): void {
-    for (const model of modelsOfActions) this.tablesOf(model).fold(events);
+    for (const model of this.models) this.tablesOf(model).fold(events);
   }
 
   queries(association: AssociationId): Partial<ReadModels> {
     const queryGroups = Object.entries(queries)
-      .filter(([, [model]]) => modelsOfActions.includes(model))
+      .filter(([, [model]]) => this.models.includes(model))
       .map(([name, [model, Queries]]) => {
         const reader = new Reader<AnyProjection>(model, this.tablesOf(model).read(), association);
         return [name, new Queries(reader as never)];

@@ -11,15 +11,26 @@ import {
 } from '../../support/scenes/export-company';
 import { birr, evidence, giveRole } from '../../support/scenes/village';
 import { hireRate, hourly, pressInService } from '../../support/scenes/workshop';
+import { tradeAlone } from './lone-trades';
 
 export const markers = {
   'the bill of a use in the period': '346.62',
   'the bill of a later use': '519.93',
-  'the bills of both uses': '866.55',
+  'the bills of all uses': '1559.79',
   'a later dispute': 'MARKED-DISPUTE',
   'a later budget': '7654.32',
   'the lone buyer’s bill': '830.69',
   'the lone buyer’s saving': '260.81',
+  'the bill of a lone purchase': '566.31',
+  'the saving of a lone purchase': '184.04',
+  'a lone seller’s proceeds': '913.21',
+  'a lone seller’s gain': '203.98',
+  'the cost of a lone past action': '472.83',
+  'the saving of a lone past action': '187.17',
+  'a pledge by phone': '641.27',
+  'the bill of a use that was entered late': '693.24',
+  'what a later payment left of a bill': '235.49',
+  'a later statement in a dispute of the period': 'MARKED-STATEMENT',
 } as const;
 
 const period = { start: '2025-12-31T21:00:00Z', end: '2026-02-28T21:00:00Z' };
@@ -40,6 +51,7 @@ export async function companyWithLoneBuyer(server: SpawnedServer) {
   const agenda = [{ subject: 'BUDGET', amount: birr(markers['a later budget']), endsAt: '2026-12-01T00:00:00Z' }];
   await decide(server, company, { consortiumId: company.book, agenda, ...meetingOn('2026-04-10') });
   const roundId = await buyAlone(company);
+  await tradeAlone(company, buyerOf(company));
   const readers = {
     treasurer: company.by.treasurer,
     'rival with a share': memberAt(company, 3).by,
@@ -47,6 +59,10 @@ export async function companyWithLoneBuyer(server: SpawnedServer) {
     'rival who verifies': await giveMemberRole(company, 5, { role: 'VERIFIER' }),
     'rival who audits': await giveMemberRole(company, 6, permit),
     auditor: await giveRole(server, company, 'auditor', permit),
+    'auditor of late entries': await giveRole(server, company, 'second-auditor', {
+      ...permit,
+      scope: { ...permit.scope, coversLateEntries: true },
+    }),
   };
   await caughtUp(server);
   return { company, readers, assetId, roundId, buyerId: buyerOf(company).enterpriseId };
@@ -59,7 +75,7 @@ async function giveMemberRole(company: ExportCompany, place: number, role: objec
   return by;
 }
 
-/** The member uses the press for two hours in February, and for three in March. */
+/** The member uses the press for two hours in February, and for three in March. Four more of February are entered late. */
 async function usePressAlone(company: ExportCompany): Promise<string> {
   const { server, by } = company;
   const { enterpriseId, by: buyer } = buyerOf(company);
@@ -67,17 +83,35 @@ async function usePressAlone(company: ExportCompany): Promise<string> {
   const does = (verb: string, input: object) => doesWithApproval(company, by.coordinator, verb, { assetId, ...input });
   await does('setTariff', { ...hourly, member: birr('173.31'), nonMember: birr(200) });
   await does('declareHireBaseline', { ...hireRate, rate: birr(200) });
-  for (const [day, until] of [
-    ['2026-02-24', '08:00'],
-    ['2026-03-03', '09:00'],
-  ]) {
-    await moveClock(server, `${day}T12:00:00Z`);
-    await does('recordPastUse', { enterpriseId, startsAt: `${day}T06:00:00Z`, endsAt: `${day}T${until}:00Z` });
-  }
-  await caughtUp(server);
-  const lineId = (await buyer.ask('{ myObligations { id } }')).myObligations.at(-1).id;
-  await buyer.does('openDispute', { enterpriseId, lineId, reason: 'OTHER', statement: markers['a later dispute'] });
+  const recordUse = (day: string, until: string) =>
+    does('recordPastUse', { enterpriseId, startsAt: `${day}T06:00:00Z`, endsAt: `${day}T${until}:00Z` });
+  await moveClock(server, '2026-02-24T12:00:00Z');
+  await recordUse('2026-02-24', '08:00');
+  const { lineId, disputeId } = await disputeLastBill(company, 'It was less.');
+  await moveClock(server, '2026-03-03T12:00:00Z');
+  await recordUse('2026-03-03', '09:00');
+  await disputeLastBill(company, markers['a later dispute']);
+  await recordUse('2026-02-27', '10:00');
+  await buyer.does('addDisputeStatement', {
+    disputeId,
+    statement: markers['a later statement in a dispute of the period'],
+  });
+  const payment = { party: { kind: 'MEMBER', id: enterpriseId }, direction: 'IN', amount: birr('111.13') };
+  const payments = [{ ...payment, obligationId: lineId, paidAt: '2026-03-03T10:00:00Z', reference: 'Press' }];
+  await doesWithApproval(company, by.coordinator, 'enterPayments', { payments });
   return assetId;
+}
+
+async function disputeLastBill(company: ExportCompany, statement: string) {
+  const { enterpriseId, by: buyer } = buyerOf(company);
+  await caughtUp(company.server);
+  const lineId = (await buyer.ask('{ myObligations { id } }')).myObligations.at(-1).id;
+  const { dispute } = await buyer.does(
+    'openDispute',
+    { enterpriseId, lineId, reason: 'OTHER', statement },
+    'dispute { id }',
+  );
+  return { lineId, disputeId: dispute.id };
 }
 
 /** The member buys 37 pieces at 21.37 with 40 of freight. A shop takes 29.50 for each. */

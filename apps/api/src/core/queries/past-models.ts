@@ -45,9 +45,8 @@ async function findEvents({ actionId, upTo }: PastMoment, models: ReadModels): P
 }
 
 /** Folds the events with these numbers. `history` has the states of their streams, and `queries` reads the documents. */
-export async function foldEvents(allSequences: readonly number[], models: ReadModels) {
+export async function foldEvents(allSequences: readonly number[], models: ReadModels, action = new ActionInMemory()) {
   const history = new History();
-  const action = new ActionInMemory();
   const prepare = (sequence: number): PreparedEvent => {
     const event = { ...registry.upcast(eventAt(sequence, models).event), sequence, position: 0n } as Recorded;
     return { event, category: parseStreamId(event.stream).category, states: history.add(event) };

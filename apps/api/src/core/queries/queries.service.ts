@@ -81,7 +81,9 @@ export class QuestionHandler implements IQueryHandler<Question> {
     await this.models.status.waitFor(projections, position ?? 0n, maxWaitMs);
     const models = this.models.of(viewer.association);
     if (past) return definition.answer(viewer, args, await modelsAt(past, models));
-    return definition.answer(viewer, args, readsUntil ? await modelsUntil(readsUntil, models) : models);
+    const scope = readsUntil && viewer.permit?.scope;
+    if (!scope) return definition.answer(viewer, args, models);
+    return definition.answer(viewer, args, await viewer.once(modelsUntil, '', () => modelsUntil(scope, models)));
   }
 }
 

@@ -12,6 +12,7 @@ import { loadEnterprise } from '../queries/states';
 import { actionStream } from './permit';
 import type { Viewer } from './viewer';
 import { eventAt } from '../queries/event-at';
+import { withLateEvents } from './late-entries';
 import { isLasting } from './sight';
 
 type Document = Readonly<Record<string, unknown>>;
@@ -36,10 +37,14 @@ function findActionId({ association }: Viewer, document: object): string | undef
   return undefined;
 }
 
-/** `since` is the number of a document's first event. */
-function isMadeAfterPeriod({ auditedUntil }: Viewer, { since }: Document, models: ReadModels): boolean {
-  if (!auditedUntil || typeof since !== 'number') return false;
-  return eventAt(since, models).event.recordedAt >= auditedUntil;
+/** `since` is the number of a document's first event. A late entry that the permit covers counts as in the period. */
+async function isMadeAfterPeriod(viewer: Viewer, { since }: Document, models: ReadModels): Promise<boolean> {
+  const { permit, auditedUntil } = viewer;
+  if (!permit || !auditedUntil || typeof since !== 'number') return false;
+  const { recordedAt, eventId } = eventAt(since, models).event;
+  if (recordedAt < auditedUntil) return false;
+  const { lateEvents } = await viewer.once(withLateEvents, '', () => withLateEvents(permit.scope, models));
+  return !lateEvents?.has(eventId);
 }
 
 /**
@@ -53,7 +58,7 @@ export const limitOfAuditor = (viewer: Viewer, models: ReadModels): Limit => ({
     const id = findActionId(viewer, document) ?? findActionId(viewer, document['action'] ?? {});
     const isAccountItem = 'inFavourOf' in document;
     if (id === undefined || isAccountItem) return true;
-    if (isLasting(id) && isMadeAfterPeriod(viewer, document, models)) return false;
+    if (isLasting(id) && (await isMadeAfterPeriod(viewer, document, models))) return false;
     return (await viewer.within(id)).isAuditing;
   },
 });

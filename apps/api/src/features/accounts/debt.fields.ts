@@ -3,6 +3,7 @@ import { described, idsOf, money, moneySchema, orThrow } from '@jointly/kernel';
 import { Type } from '@sinclair/typebox';
 import { accounts, defineDocument, itemShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
+import { cutOffAt, findCutOff } from './audited-items';
 import { itemsShownTo } from './item.queries';
 import { loadRemainders, toAccountKey } from './left-to-enter';
 
@@ -43,6 +44,8 @@ export const leftToEnter = defineField(itemShape, 'leftToEnter', {
   async answer(viewer, { id }, models) {
     const [storedItem] = await models.accounts.itemsById([id]);
     const item = orThrow(storedItem, 'an item that is shown');
+    const end = await findCutOff(viewer, { partyId: item.partyId, book: item.bookId });
+    if (end) return (await cutOffAt(end, item, viewer, models)).open;
     const remainders = await viewer.once(loadRemainders, toAccountKey(item), () => loadRemainders(item, models));
     return money(remainders.get(id)?.minor ?? item.open.minor, item.open.currency);
   },

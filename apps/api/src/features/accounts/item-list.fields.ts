@@ -8,7 +8,6 @@ import {
   itemSideSchema,
   itemStatusSchema,
   wholeList,
-  mapPage,
   reversed,
   type ItemDocument,
   type ItemFilter,
@@ -25,7 +24,8 @@ import { pageToConnection, pageRequest, readCursor } from '../../core/lists/pagi
 import { loadSortingLanguage, pageAmong, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import { toStoredBook } from './book.args';
 import { withinPermit } from './book-rights';
-import { itemAt, type Item } from './item.queries';
+import { findCutOff } from './audited-items';
+import { showItems, type Item } from './item.queries';
 import { badInput } from '../../core/http/fault';
 import { openItems } from './open-items.fields';
 import type { Viewer } from '../../core/rights/viewer';
@@ -95,13 +95,14 @@ export const accountItems = defineField('Query', 'accountItems', {
     const message = 'Only people who keep the books can see all accounts. Name an enterprise that you act for.';
     const args = await withinPermit(viewer, requestedArgs, message);
     const { orderBy, descending, partyId } = args;
-    const now = models.clock.now();
     const asksForPast = args.asOf ?? args.openAt;
-    const pastItems = asksForPast ? await loadPastItems(viewer, requestedArgs, models) : undefined;
+    const pastItems = asksForPast
+      ? await loadPastItems(viewer, requestedArgs, models)
+      : await loadByPastStanding(viewer, args, models);
     const read = async (page: PageArgs) => {
       if (pastItems) return pageAmong(pastItems, page);
       const items = await models.accounts.items(pageRequest(page), await toFilter(args, models));
-      return mapPage(items, await itemAt(now, models));
+      return { ...items, entries: await showItems(viewer, items.entries, models) };
     };
 
     if (!orderBy) return pageToConnection(await read(args));
@@ -110,7 +111,7 @@ export const accountItems = defineField('Query', 'accountItems', {
     const sortsOnePartyByName = orderBy === 'PARTY' && Boolean(partyId);
     if (orderBy === 'RECORDED' || sortsOnePartyByName)
       return pageToConnection(await read(descending ? reversed(args) : args));
-    if (orderBy === 'DATE' && !pastItems) return pageByDate(args, models);
+    if (orderBy === 'DATE' && !pastItems) return pageByDate(viewer, args, models);
     const items = await readToSort(read);
     const order = orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] };
     return sortedPage<Item>(items, order, args);
@@ -128,18 +129,28 @@ async function loadPastItems(
   return openItems.answer(viewer, { book, asOf, periodEndsAt: openAt }, models);
 }
 
+/** For an auditor, `open` and `overdue` mean the end of the period. Undefined if the database can apply the filters. */
+async function loadByPastStanding(viewer: Viewer, { open = null, overdue, ...args }: ItemsArgs, models: ReadModels) {
+  const filtersByStanding = open !== null || overdue;
+  if (!filtersByStanding || !(await findCutOff(viewer, args))) return undefined;
+  const { entries } = await models.accounts.items(wholeList, await toFilter(args, models));
+  return (await showItems(viewer, entries, models))
+    .filter((item) => open === null || (open ? item.open.minor > 0 : item.open.minor === 0))
+    .filter(({ standing }) => !overdue || standing === 'OVERDUE');
+}
+
 /**
  * Returns a page by accounting date. The database sorts it, since a book has too many payments to sort in memory. One
  * more item than the page holds is read, to learn whether another page follows.
  */
-async function pageByDate(args: ItemsArgs, models: ReadModels): Promise<Connection<Item>> {
+async function pageByDate(viewer: Viewer, args: ItemsArgs, models: ReadModels): Promise<Connection<Item>> {
   // A descending list that is read from its end is in ascending order again.
   const readsLatestFirst = Boolean(args.descending) !== Boolean(args.backward);
   const page = { first: args.first + 1, backward: readsLatestFirst };
   // A cursor is `[since, date]`, and the read model takes `[date, since]`.
   const after = args.after ? readCursor(args.after).toReversed() : undefined;
   const { items, total } = await models.accounts.itemsByDate(page, await toFilter(args, models), after);
-  const shownItems = items.map(await itemAt(models.clock.now(), models));
+  const shownItems = await showItems(viewer, items, models);
   return { ...sortedPage(shownItems, { keyOf: sortKeys.DATE }, args), totalCount: total };
 }
 

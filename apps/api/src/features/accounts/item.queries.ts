@@ -1,5 +1,6 @@
 // Account items as the API shows them.
-import { isLapsedNotice, isPrepayment, isWithin, makePaymentReference } from '@jointly/domain';
+import { mapAsync } from 'es-toolkit';
+import { momentBefore, isLapsedNotice, isPrepayment, isWithin, makePaymentReference } from '@jointly/domain';
 import type { CommandId, Instant } from '@jointly/kernel';
 import {
   accounts,
@@ -12,6 +13,7 @@ import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
+import { cutOffAt, findCutOff } from './audited-items';
 import { findPeriod } from './book-rights';
 
 export interface Item extends ItemDocument {
@@ -40,6 +42,17 @@ export async function itemAt(now: Instant, models: ReadModels): Promise<(item: I
   });
 }
 
+/** Returns the items as they are now or, for an auditor, as they were at the end of the permit's period. */
+export async function showItems(viewer: Viewer, items: readonly ItemDocument[], models: ReadModels): Promise<Item[]> {
+  const showNow = await itemAt(models.clock.now(), models);
+  if (!viewer.auditedUntil) return items.map(showNow);
+  const showThen = await itemAt(momentBefore(viewer.auditedUntil), models);
+  return mapAsync(items, async (item) => {
+    const end = await findCutOff(viewer, { partyId: item.partyId, book: item.bookId });
+    return end ? showThen(await cutOffAt(end, item, viewer, models)) : showNow(item);
+  });
+}
+
 /** The items with these ids that the viewer may see. */
 export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
   const items = await models.accounts.itemsById(ids);
@@ -47,7 +60,7 @@ export async function itemsShownTo(viewer: Viewer, ids: readonly string[], model
     const period = await findPeriod(viewer, { partyId, book });
     return period !== undefined && isWithin(period, datedAt);
   });
-  return visible.map(await itemAt(models.clock.now(), models));
+  return showItems(viewer, visible, models);
 }
 
 const maxChangedItems = 1000;

@@ -22,7 +22,7 @@ import { keepsBook } from '../accounts/book-rights';
 import { combineWorkingCapital, showsLoneAmount } from './lone-amounts';
 
 const booksShape = defineDocument('ConsortiumBooks', 'What a consortium owns and owes by its books.', {
-  until: nullable(instantSchema, 'For an auditor of a past period: its end. Null if these are the books of today.'),
+  end: nullable(instantSchema, 'For an auditor of a past period: its end. Null if these are the books of today.'),
   assets: described(sectionShape, 'What it owns, and what it is owed.'),
   liabilities: described(sectionShape, 'What it owes.'),
   workingCapital: nullable(
@@ -41,7 +41,7 @@ async function readBooks(book: string, models: ReadModels, until?: Instant) {
   const netAssets = subtractMoney(assets.total, liabilities.total);
   // `afterAccounts` returns the consortium as it would be if a meeting approved these net assets.
   const surplus = freeSurplus(afterAccounts(state, netAssets));
-  return { until: until ?? null, assets, liabilities, workingCapital: null, netAssets, surplus };
+  return { end: until ?? null, assets, liabilities, workingCapital: null, netAssets, surplus };
 }
 
 export const consortiumBooks = defineField(consortiumShape, 'books', {

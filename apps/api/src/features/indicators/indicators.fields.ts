@@ -1,4 +1,5 @@
 // Figures about participation, savings and reliability, for viewers who may see them.
+import { Type } from '@sinclair/typebox';
 import { ID } from '@nestjs/graphql';
 import {
   participationShape,
@@ -18,9 +19,10 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { listClusterActions } from '../programme/cluster-actions';
 import { limitToPermit, permittedMoment, requireScope, visibleFigure } from './permitted-scope';
 import { ScopeArgs } from './scope.args';
-import { withoutWithheld } from './withheld-actions';
+import { listWithheldActions, withoutWithheld } from './withheld-actions';
 
 const waitsFor = [facts, directory, ...jointActions.waitsFor];
 
@@ -73,7 +75,7 @@ export const participationRate = defineField('Query', 'participationRate', {
 
 export const savings = defineField('Query', 'savings', {
   description:
-    'What acting together saved, by basis and stage, as the joint actions billed it. The entries can’t be added up. `results` has the total, after disputes and write-offs.',
+    'What acting together saved, by basis and stage, as the joint actions billed it. The entries can’t be added up. `results` has the total, after disputes and write-offs. See also `hasIncompleteSums`.',
   type: [savingsShape],
   args: ScopeArgs,
   cost: 400,
@@ -159,4 +161,24 @@ export const participationInAction = defineField(JointAction, 'participation', {
   waitsFor,
   answer: async (viewer, { id: actionId }, models) =>
     viewer.seesTotals ? participation.answer(viewer, { actionId }, models) : null,
+});
+
+class ClusterArgs {
+  @OptionalArg(ID, 'Only the sums of this cluster.')
+  clusterId?: string | null;
+}
+
+export const hasIncompleteSums = defineField('Query', 'hasIncompleteSums', {
+  description:
+    'Whether the viewer’s sums leave out joint actions of one or two members. They do for an officer who sees only totals and acts for an enterprise. This affects `savings`, `figuresByMonth`, `programmeStrategy`, and a cluster’s `targets`, `months` and `results`.',
+  type: Type.Boolean(),
+  args: ClusterArgs,
+  cost: 400,
+  waitsFor,
+  async answer(person, { clusterId }, models): Promise<boolean> {
+    const viewer = await person.within(clusterId ?? '');
+    const withheldIds = await listWithheldActions(viewer, models);
+    if (!clusterId || withheldIds.length === 0) return withheldIds.length > 0;
+    return (await listClusterActions(viewer, clusterId, models)).some((id) => withheldIds.includes(id));
+  },
 });

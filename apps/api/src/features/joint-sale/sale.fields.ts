@@ -25,7 +25,6 @@ import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { visiblePart, withVisibleTotals } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
-import { withOfficeIn } from '../../core/rights/offices';
 import { stateLoader } from '../../core/queries/states';
 
 const waitsFor = [jointSales, directory];
@@ -49,7 +48,7 @@ export const saleList = defineField('Query', 'jointSales', {
 export const saleDetails = defineFields(jointSaleShape, saleDetailsShape, {
   waitsFor,
   async answer(person, { id }, models): Promise<SaleDetails> {
-    const viewer = await withOfficeIn(person, id);
+    const viewer = await person.within(id);
     const details = await models.jointSales.details(id);
     if (!details) throw notFound('joint sale');
     const own = await viewer.ownEnterprises();

@@ -18,6 +18,7 @@ import { sumBy } from 'es-toolkit';
 import { Decimal, described, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
+import { withoutWithheld } from '../indicators/withheld-actions';
 import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
 import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';
@@ -128,7 +129,7 @@ export const strategy = defineField('Query', 'programmeStrategy', {
     const end = adoptedStrategy.endsAt < models.clock.now() ? adoptedStrategy.endsAt : undefined;
     const figures: ClusterFigures[] = [];
     for (const cluster of coveredClusters) {
-      const scope = await findClusterScope(viewer, cluster.id, models);
+      const scope = await withoutWithheld(viewer, await findClusterScope(viewer, cluster.id, models), models);
       figures.push(await figuresAt(cluster, scope, models, { end }));
     }
     const targets = adoptedStrategy.targets.map((target) => ({ ...target, ...sumOverClusters(target, figures) }));

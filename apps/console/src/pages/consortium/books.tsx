@@ -30,7 +30,7 @@ export const booksFields = graphql(
           ...BooksRowFields
         }
       }
-      until
+      end
       workingCapital {
         amount
         currency
@@ -49,10 +49,10 @@ export const booksFields = graphql(
 );
 
 /** Names the day of the books. An auditor gets those of the last day of the permit's period. */
-export function useBooksTitle({ until }: ResultOf<typeof booksFields>): string {
+export function useBooksTitle({ end }: ResultOf<typeof booksFields>): string {
   const { t, format } = useVisit();
-  if (!until) return t('consortium.books.title');
-  return t('consortium.books.titleOn', { day: format.dayAndYear(lastMomentBefore(until)) });
+  if (!end) return t('consortium.books.title');
+  return t('consortium.books.titleOn', { day: format.dayAndYear(lastMomentBefore(end)) });
 }
 
 /** What a consortium owns and owes, as its members see it. */

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { LinkButton, Menu, PageHeader, Tabs } from '../../components';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { EditLink } from '../../parts/texts/editable';
+import { IncompleteSums } from './incomplete-sums';
 
 export interface Named {
   readonly id: string;
@@ -13,6 +14,7 @@ export interface ChosenCluster extends Named {
   readonly others: readonly Named[];
   /** Whether the viewer has a role over all clusters. */
   readonly seesAll: boolean;
+  readonly hasIncompleteSums: boolean;
 }
 
 /** The roles that may change the plan. `CDA` is a cluster development agent. */
@@ -30,7 +32,8 @@ interface HeaderProps {
 }
 
 /** The title and the tabs of a cluster's pages. */
-export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTotals, badge, actions }: HeaderProps) {
+export function ClusterHeader({ cluster: chosen, seesTotals, badge, actions }: HeaderProps) {
+  const { id, name, others, seesAll, hasIncompleteSums } = chosen;
   const visit = useMemberVisit();
   const { t, linkTo, address } = visit;
   const tabs = [
@@ -64,6 +67,7 @@ export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTota
         actions={[isCoordinator(visit) && <EditLink id={id} />, switcher, allClustersLink, actions]}
       />
       <Tabs label={t('programme.title')} tabs={tabs} />
+      {hasIncompleteSums && <IncompleteSums />}
     </>
   );
 }

@@ -14,6 +14,7 @@ import { cyclePage } from './cycle';
 import { Duties } from './duties';
 import { firmsPage } from './firms';
 import { ClusterHeader, mayPlan, type ChosenCluster } from './header';
+import { hasIncompleteSums } from './incomplete-sums';
 import { PlanTab } from './plan-tab';
 import { clustersDocument, programmeDocument, type ClusterProps, type Programme } from './query';
 import { reportPage } from './report';
@@ -36,6 +37,7 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
     others: allClusters.filter((candidate) => candidate !== cluster),
     // `clusterSelection` is null unless the viewer has a role over all clusters.
     seesAll: listing.clusterSelection !== null,
+    hasIncompleteSums: await hasIncompleteSums(visit, cluster.id),
   };
   if (part === 'firms') return firmsPage(visit, chosenCluster);
   if (part === 'cycle') return cyclePage(visit, chosenCluster);

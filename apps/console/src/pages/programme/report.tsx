@@ -11,6 +11,7 @@ import { Activities } from './activities';
 import { Totals } from './firms';
 import { totalsFields } from './firms.query';
 import { ClusterHeader, type ChosenCluster } from './header';
+import { listNoticeRows } from './incomplete-sums';
 import { planFields, trainingFields } from './query';
 import { describeBasis, formatFigure, getTargetName } from './targets';
 import { describeAttendance } from './training';
@@ -104,6 +105,7 @@ export async function reportPage(visit: MemberVisit, chosen: ChosenCluster): Pro
       ...results.map((result) => buildActionRow(visit, result)),
       ...trainings.map((training) => buildTrainingRow(visit, training)),
       ...(totals ? buildPracticeRows(visit, totals) : []),
+      ...listNoticeRows(visit, chosen.hasIncompleteSums),
     ],
   });
   return {

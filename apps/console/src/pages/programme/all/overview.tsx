@@ -11,6 +11,7 @@ import { mayPlan, type Named } from '../header';
 import { indicators as computed } from '../target-fields';
 import { describeBasis, formatFigure, getTargetName } from '../targets';
 import { FieldRows } from '../text-rows';
+import { hasIncompleteSums, IncompleteSums } from '../incomplete-sums';
 import { ProgrammeHeader } from './header';
 
 const document = graphql(`
@@ -134,6 +135,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
   const body = (
     <>
       <ProgrammeHeader />
+      {(await hasIncompleteSums(visit)) && <IncompleteSums />}
       {(strategy ?? mayPlan(visit)) && (
         <Card
           title={strategy?.title ?? t('programme.all.strategy')}
