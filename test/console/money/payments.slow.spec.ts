@@ -55,6 +55,7 @@ test('A treasurer records, writes off, reverses and corrects payments of two bil
     expect(await row(treasurer, 'Presser').count()).toBe(1);
     await treasurer.getByRole('link', { name: 'Record payment' }).click();
     await treasurer.getByLabel('Amount').fill('497.20');
+    await treasurer.getByLabel('Paid on').fill('2026-06-10');
     await treasurer.getByRole('button', { name: 'Record payment' }).click();
     expect(await treasurer.getByRole('alert').innerText()).toContain('447.20 ETB more than Presser 0 owes');
     // It is entered late, so only a receipt keeps its date in the member's record.

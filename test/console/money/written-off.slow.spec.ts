@@ -60,7 +60,7 @@ test('A raised bill is written off as a whole, and later payments leave nothing 
 
   await step('takes the rest on the page of the bill', async () => {
     await open(`items/${bill.id}`);
-    await send(treasurer, 'Record payment', { Reference: 'Receipt 7' });
+    await send(treasurer, 'Record payment', { Reference: 'Receipt 7', 'Paid on': '2026-06-21' });
     expect(await approveAndReadLoss()).toBe('0.00');
   });
 });
