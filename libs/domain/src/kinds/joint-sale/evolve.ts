@@ -282,11 +282,11 @@ function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId 
 /** Forgets the last sharing, after a change that requires the members' parts to be calculated again. */
 const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;
 
-/** Notes who replaces a cost after a sharing. If the cost was large, that person can't share the proceeds again. */
+/** Notes who replaces an approved or shared cost. If the cost was large, that person can't share the proceeds. */
 function withReplacedCost(sale: Sale, costId: string, by: PersonId): Sale {
   const replacedCost = sale.costs.get(costId);
   if (!replacedCost) return sale;
   const wereProceedsShared = sale.credits.some(({ share }) => share !== undefined);
-  if (!wereProceedsShared) return sale;
+  if (!wereProceedsShared && !replacedCost.isApproved) return sale;
   return { ...sale, replacedCosts: [...(sale.replacedCosts ?? []), { ...replacedCost, by }] };
 }

@@ -18,7 +18,6 @@ import {
 import {
   enterpriseRefusal,
   requiresMembership,
-  requiresOffice,
   requiresRole,
   type MemberLookups,
   type OnBehalf,
@@ -122,14 +121,11 @@ function takesFromOthers(sale: Sale, { corrects = '', enterpriseId, quantity }: 
 /**
  * Checks who handles a correction that costs other members something. This rule runs twice. The person who records the
  * correction must never have acted for the member of the wrong delivery. The person who confirms it (`confirmed` is
- * then set) must be an officer who does not act for the member that gains.
+ * then set) must not act for the member that gains. That leaves an officer or, if none can, a stand-in.
  */
 const isImpartialCorrection: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale, command, known) => {
   if (!takesFromOthers(sale, command.data)) return undefined;
-  if (command.data.confirmed) {
-    const officerRefusal = requiresOffice(command, sale, known) ?? notInOwnMatter(sale, command, known);
-    return officerRefusal ? refusal('OFFICER_NEEDED') : undefined;
-  }
+  if (command.data.confirmed) return notInOwnMatter(sale, command, known) ? refusal('OFFICER_NEEDED') : undefined;
   const { wrongMember } = known as WrongMemberLookups;
   return wrongMember && everMandated(wrongMember.state, command.actor) ? refusal('OWN_MATTER') : undefined;
 };

@@ -1,12 +1,12 @@
 // What a confirmed weighing sheet records, and what its approver is shown.
-import { uniq } from 'es-toolkit';
+import { compact, uniq } from 'es-toolkit';
 import { daysAfter, defineIdKind, groupBy, newId, quantityFromDecimal, type Command } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../../authority';
 import { advanceFor } from '../advances';
 import { deliveredEvent } from '../commands/delivery';
 import type { JointSaleEvent } from '../events';
 import { calculateGradedWorth, findBindingPromises, findShortMembers, sumGradedQuantities } from '../rules';
-import { requireContract, type Sale } from '../state';
+import { requireContract, type Delivery, type Sale } from '../state';
 import { isLastSheet, listBrought, type Sheet } from './sheet';
 
 type Recording = Pick<Command<Sheet>, 'id' | 'actor' | 'data'>;
@@ -76,6 +76,18 @@ function describeRow(sale: Sale, row: Sheet['deliveries'][number]) {
   };
 }
 
+/** Warns of entries that the sale has already, since the sheet would add them a second time. */
+function listRepeats(sheet: Sheet, { deliveries, costs }: Sale) {
+  const toKey = ({ enterpriseId, weighedAt, quantity, grade }: Sheet['deliveries'][number] | Delivery) =>
+    `${enterpriseId} ${weighedAt} ${quantity.value} ${grade}`;
+  const recordedKeys = new Set([...deliveries.values()].map(toKey));
+  const repeatsWeight = listBrought(sheet).some((row) => recordedKeys.has(toKey(row)));
+  const repeatsCost = sheet.costs?.some(({ supplierId, amount }) =>
+    costs.some((cost) => cost.supplierId === supplierId && cost.amount.minor === amount.minor),
+  );
+  return [repeatsWeight && 'WEIGHT_REPEATED', repeatsCost && 'COST_REPEATED'];
+}
+
 /** Shows each row beside its promise, the lots with their value, and the members that the last sheet leaves out. */
 export function describeSheet(sheet: Sheet, sale: Sale) {
   const contract = requireContract(sale);
@@ -86,7 +98,7 @@ export function describeSheet(sheet: Sheet, sale: Sale) {
   const isLate = brought.some(({ weighedAt }) => weighedAt > contract.deliveryDueAt);
   return {
     isLast,
-    grounds: [...(isLate ? ['WEIGHED_LATE'] : []), ...(leftOut.length > 0 ? ['MEMBERS_LEFT_OUT'] : [])],
+    grounds: compact([isLate && 'WEIGHED_LATE', leftOut.length > 0 && 'MEMBERS_LEFT_OUT', ...listRepeats(sheet, sale)]),
     deliveries: sheet.deliveries.map((row) => describeRow(sale, row)),
     costs: sheet.costs?.map(({ what, amount, supplierId }) => ({
       what,
