@@ -66,9 +66,11 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
     await moveClock(server, '2026-01-11T08:00:00Z');
     expect(await read(treasurer)).toMatch(/less than the target[^]*the gain will be an estimate/);
     await send(treasurer, 'Reject request', { Why: 'Ask the buyer first.' });
-    await read(coordinator);
+    expect(await read(coordinator)).toContain('Ask the buyer first.');
+    const { jointSale } = await village.members[0]!.by.ask(`{ jointSale(id: "${saleId}") { rejectionReason } }`);
+    expect(jointSale.rejectionReason).toBeNull();
     await send(coordinator, 'Send for approval');
-    await read(treasurer);
+    expect(await read(treasurer)).not.toContain('prices were rejected');
     await send(treasurer, 'Approve');
   });
 
@@ -126,6 +128,17 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
     await coordinator.goto(`${server.url}/village/recorded/${recorded['recordId']}`);
     expect(await repeat()).toEqual(['Oil', '12.5', '', '', '']);
   });
+});
+
+test('A new sale is refused until its buyer is chosen', async () => {
+  const { server, village } = await start();
+  const [page] = await signIn(server, village, [village.by.coordinator]);
+  await page.goto(`${server.url}/village/sales/new`);
+  await fill(page, { Product: 'Cocoa', Target: '600', Unit: 'kg', 'Buyer pays': '10', 'Traders pay': '8' });
+  await fill(page, { 'Last day for promises': '2026-01-08', 'Last day for deliveries': '2026-01-20' });
+  await page.getByLabel('Paper with the buyer’s').setInputFiles(paper);
+  await page.getByRole('button', { name: 'Create sale' }).click();
+  expect(await page.locator('#why').innerText()).toContain('Choose the buyer');
 });
 
 test('The manual’s example sells to a known buyer by API', async () => {

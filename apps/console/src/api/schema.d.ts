@@ -2546,6 +2546,7 @@ export type introspection_types = {
       'promisesDueAt': { name: 'promisesDueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'rejectedPapers': { name: 'rejectedPapers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
+      'rejectionReason': { name: 'rejectionReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'results': { name: 'results'; type: { kind: 'OBJECT'; name: 'ResultRow'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SaleShare'; ofType: null; }; }; }; } };

@@ -135,6 +135,10 @@ export const saleDetailsShape = defineDocument('JointSale', 'A joint sale: membe
     'The gate prices, the latest last.',
   ),
   offers: described(Type.Array(offer), 'Buyers’ offers, one for each.'),
+  rejectionReason: memberTotal(
+    nullable(sealedText),
+    'Why the latest contract or check of prices was rejected. Null once another one is proposed.',
+  ),
   lots: described(Type.Array(lot), 'What went to the buyer.'),
   costs: memberTotal(
     Type.Array(

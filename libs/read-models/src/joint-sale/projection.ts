@@ -34,6 +34,7 @@ interface Extras {
   readonly termsCorrectedAt?: Instant;
   readonly deliveryCorrectedAt?: Instant;
   readonly weighingClosedAt?: Instant;
+  readonly rejectionReason?: SaleDetails['rejectionReason'];
   /** The evidence. The key is the buyer's id for an offer, the date for gate prices, and the lot's id for a result. */
   readonly papers: Readonly<Record<string, SaleDetails['offers'][number]['evidence']>>;
 }
@@ -51,7 +52,7 @@ type Tables = Writers<typeof tables>;
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 9,
+  foldVersion: 10,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -74,6 +75,7 @@ function updateExtras(event: Recorded<JointSaleEvent>, { beside }: Tables, befor
   const extras = {
     ...earlierExtras,
     ...findTimeOfChange(event, before, sale),
+    ...findRejection(event),
     phaseSince: isSamePhase ? earlierExtras.phaseSince : event.occurredAt,
     papers: withPaper(earlierExtras, event),
   };
@@ -101,6 +103,24 @@ function findTimeOfChange({ type, data, occurredAt }: Recorded<JointSaleEvent>, 
   if (type === 'TextEdited' && data.edited === 'SPECIFICATION') return { qualityEditedAt: occurredAt };
   if (type === 'SaleTermsCorrected' && changesWhatMembersRelyOn(before, sale)) return { termsCorrectedAt: occurredAt };
   return {};
+}
+
+/** A person's reason for rejecting prices is kept until new ones wait or are approved. */
+function findRejection(event: Recorded<JointSaleEvent>): Pick<Extras, 'rejectionReason'> {
+  switch (event.type) {
+    case 'SaleContractRejected':
+    case 'SalePricesRejected': {
+      // A correction also ends the waiting contract, with a reason that nobody typed.
+      const isTyped = event.metadata.command?.startsWith('Reject');
+      return { rejectionReason: isTyped ? withSealPlaces(event.data.reason, event) : null };
+    }
+    case 'SaleContractProposed':
+    case 'SalePriceCheckAsked':
+    case 'SalePricesChecked':
+      return { rejectionReason: null };
+    default:
+      return {};
+  }
 }
 
 function findCorrectedDelivery({ type, data, occurredAt: at }: Recorded<JointSaleEvent>) {
@@ -140,7 +160,7 @@ function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras[
 const totalQuantity = ({ item }: Sale, entries: readonly { readonly quantity: Quantity }[]): Quantity =>
   quantityFromDecimal(sumGradedQuantities(entries), item.unit);
 
-function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocument {
+function toDocument(sale: Sale, { papers: _, rejectionReason: _reason, ...times }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
   return {
     id,
@@ -164,7 +184,7 @@ function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocum
   };
 }
 
-function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
+function toDetails(sale: Sale, { papers, rejectionReason = null }: Extras): SaleDetails {
   const { gatePrices, offers, lots, costs } = sale;
   return {
     gatePrices: gatePrices.map((notedPrices) => ({
@@ -177,6 +197,7 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
       value: poolValue(sale, offer),
       evidence: orThrow(papers[offer.buyerId], 'the evidence of a buyer’s offer'),
     })),
+    rejectionReason,
     lots: [...lots.keys()].map((lotId) => toLot(sale, lotId, papers)),
     costs: [...costs.values()].map(({ costId: id, supplierId, what, amount, borneBy }) => ({
       id,

@@ -1,7 +1,7 @@
 // The costs of a joint sale, such as transport, with the forms that record, correct and withdraw them.
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Input, MenuForm, present, Table } from '../../components';
+import { Input, MenuForm, Notice, present, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit } from '../../visit';
 import { sumValues, writeValue } from '../../components/table/columns';
@@ -38,8 +38,10 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
   const { t, book } = useMemberVisit();
   // The cost's own supplier stays in the list, even if it is not among the active ones.
   const creditors = uniqBy(present([cost?.supplier, ...onlyActive(suppliers?.nodes)]), ({ id }) => id);
+  const hasBuyerPaid = ['PAID', 'PAID_OUT', 'CLOSED'].includes(sale.phase);
   return (
     <>
+      {hasBuyerPaid && <Notice>{t('sale.lateCost')}</Notice>}
       <Input name="what" label={t('sale.fields.costPurpose')} value={cost?.what} />
       {cost ? (
         <CorrectedInput

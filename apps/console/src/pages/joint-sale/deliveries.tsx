@@ -85,7 +85,8 @@ function Consequences({ sale, delivery: { advance, lot } }: OfSale & { readonly 
     t('step.recordSaleDelivery.help'),
     isAboveZero(advance) && t('sale.correct.advance', { amount: format.money(advance) }),
     lot && t('sale.correct.inLot', { lot: lot.reference }),
-    sale.shares.some(({ proceeds }) => isAboveZero(proceeds)) && t('sale.correct.shares'),
+    sale.shares.some(({ proceeds }) => isAboveZero(proceeds)) &&
+      t(sale.promisesDueAt ? 'sale.correct.costHelp' : 'sale.correct.shares'),
   ];
   return <small>{sentences.filter(Boolean).join(' ')}</small>;
 }

@@ -9,7 +9,7 @@ import { showCorrectedTotals } from './corrected-totals';
 import { askAboutDelivery, askAboutPromise } from './questions';
 import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
 import { dropEmptiedGrades } from './terms';
-import { nameAfterGoods } from './open/known-buyer';
+import { nameAfterGoods, requireBuyer } from './open/known-buyer';
 import { requireWholeRows } from './sheet-checks';
 
 export const jointSaleForms = [
@@ -27,7 +27,7 @@ export const jointSaleForms = [
   defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices, showCorrection] }),
   defineForm('openJointSale', {
     unguarded: 'addsEntry',
-    checks: [nameAfterGoods],
+    checks: [nameAfterGoods, requireBuyer],
     questions: [askAboutSecondAction('JointSale'), askAboutKnownBuyer],
   }),
   defineForm('promiseToSell', { questions: [askAboutWaitingCorrection, askAboutPromise, showCorrection] }),

@@ -76,11 +76,10 @@ type OfferProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly wrong?: Off
 interface BuyerProps extends Pick<StaffData, 'suppliers'> {
   readonly name: string;
   readonly chosen: Offer['buyer'] | undefined;
-  readonly isRequired?: boolean;
 }
 
 /** The choice of the buyer. Suppliers can buy too, and are listed last. A sole buyer is preselected. */
-export function Buyer({ name, suppliers, chosen, isRequired = false }: BuyerProps) {
+export function Buyer({ name, suppliers, chosen }: BuyerProps) {
   const { t } = useVisit();
   const activeSuppliers = onlyActive(suppliers?.nodes);
   const [buyers, otherSuppliers] = partition(activeSuppliers, ({ isBuyer }) => Boolean(isBuyer));
@@ -90,7 +89,7 @@ export function Buyer({ name, suppliers, chosen, isRequired = false }: BuyerProp
   const blank = preselectedBuyer ? undefined : t('sale.fields.chooseBuyer');
   // A required list preselects its only option. If that option is a supplier and not a buyer, it should not be
   // preselected, so the list is optional then.
-  const required = isRequired || preselectedBuyer !== undefined || options.length > 1;
+  const required = preselectedBuyer !== undefined || options.length > 1;
   return <Input name={name} options={options} value={preselectedBuyer?.id ?? ''} blank={blank} required={required} />;
 }
 

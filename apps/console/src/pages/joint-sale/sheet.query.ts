@@ -8,6 +8,7 @@ export const sheetFields = graphql(
       promisesDueAt
       hasSeveralLots
       gainProof
+      rejectionReason
       unconfirmedSheet {
         status
         reason

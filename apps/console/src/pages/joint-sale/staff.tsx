@@ -1,4 +1,4 @@
-import { Columns, MenuLink, Meter, Stack, Stat, Stats } from '../../components';
+import { Columns, MenuLink, Meter, Notice, Stack, Stat, Stats } from '../../components';
 import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
@@ -73,6 +73,7 @@ function PresentStage(data: StaffData) {
       <Stack>
         <ProposalsToDecide all={proposals} />
         <RejectedPapers of={sale} />
+        <RejectedPrices sale={sale} />
         <PartPayments sale={sale} />
         <WaitingGatePrices sale={sale} />
         <Waiting of={sale} />
@@ -85,6 +86,18 @@ function PresentStage(data: StaffData) {
     </>
   );
   return isSideBySide ? <Columns wraps>{content}</Columns> : content;
+}
+
+/** The reason matters until the sale ends, and after that if it keeps the gain an estimate. */
+function RejectedPrices({ sale: { rejectionReason, phase, gainProof } }: OfSale) {
+  const { t } = useVisit();
+  const isOver = phase === 'CANCELLED' || (phase === 'CLOSED' && gainProof !== 'REJECTED');
+  if (!rejectionReason || isOver) return null;
+  return (
+    <Notice tone="bad" title={t('sale.pricesRejected')}>
+      {rejectionReason}
+    </Notice>
+  );
 }
 
 /** What members gained, and what was sold, delivered and promised. */

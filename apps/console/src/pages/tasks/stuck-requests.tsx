@@ -43,8 +43,9 @@ export async function loadStuckRequests({ query, who }: MemberVisit, tasks: read
   const lists = [await load(false), await load(true)];
   const subjectIds = new Set(tasks.map(({ subject }) => subject?.id));
   const officerIds = new Set(tasks.flatMap(({ persons }) => persons.map(({ id }) => id)));
-  const requests = lists.flat().filter(({ id, noApprover, waitsFor, recordedAction }) => {
-    if (noApprover) return true;
+  const requests = lists.flat().filter(({ id, kind, noApprover, waitsFor, recordedAction }) => {
+    // The check of a gain holds nothing up. It becomes a task once somebody can do it.
+    if (noApprover) return kind !== 'GAIN';
     // An officer's tasks name only the first records of a long list.
     const hasTask = (person: { readonly id: string }) =>
       person.id === who.me?.person?.id || (recordedAction ? officerIds : subjectIds).has(person.id);

@@ -2,6 +2,7 @@
 import { Checkbox, FieldGroup, Hidden, Input } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
+import { question } from '../../../forms/questions';
 import { useVisit } from '../../../visit';
 import { findForGrade } from '../grades';
 import { Buyer } from '../price-fields';
@@ -80,7 +81,6 @@ export function KnownBuyerFields(opening: Opening) {
         name="knownBuyer.buyerId"
         suppliers={opening.suppliers}
         chosen={buyer?.status === 'ACTIVE' ? buyer : null}
-        isRequired
       />
       <GoodsFields {...opening} />
       <GradePrices {...opening} index={0} />
@@ -114,3 +114,7 @@ export const nameAfterGoods: Check = (form, { format }) => {
   if (goods && !readText(form, 'title').trim()) form.set('title', `${goods}, ${format.day(format.now)}`);
   return form;
 };
+
+/** A browser does not insist on a choice if the list has only one supplier, and no buyer. */
+export const requireBuyer: Check = (form) =>
+  form.get('knownBuyer.buyerId') === '' ? question('BUYER_NOT_CHOSEN', '', {}, 'knownBuyer.buyerId') : form;
