@@ -6,6 +6,7 @@ import {
   bulkPurchase,
   bulkPurchaseStream,
   commitmentCounts,
+  hasUndecidedExcess,
   isOpenToAllMembers,
   isPriceBeingCorrected,
   isWithinLargestQuantity,
@@ -65,7 +66,10 @@ const stepsByPhase: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => St
     const awaitsInspection = deliveries.some(({ inspection }) => !inspection);
     return [awaitsInspection ? 'inspectDelivery' : 'recordDelivery'];
   },
-  SETTLING: (purchase) => [areGoodsInvoiced(purchase) ? 'enterPayments' : 'recordInvoice'],
+  SETTLING: (purchase) => [
+    areGoodsInvoiced(purchase) ? 'enterPayments' : 'recordInvoice',
+    hasUndecidedExcess(purchase) && 'absorbExcessCost',
+  ],
 };
 
 /** Members are billed from the supplier's invoice. One for freight alone, or one that was credited whole, bills no goods. */

@@ -43,11 +43,11 @@ export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;
 export const searchLimit = 50;
 
 /**
- * Whether a command can be offered after it was tried. It can if there was no refusal, or if only a meter reading or a
- * buyer is missing, since the command's form asks for these.
+ * Whether a command can be offered after it was tried. It can if there was no refusal, or if only a meter reading, a
+ * buyer or the consent to a loss is missing, since the command's form asks for these.
  */
 export const isNoObstacle = (refusal?: { readonly code: string; readonly path?: string | null } | null): boolean =>
-  !refusal || refusal.code === 'READING_NEEDED' || refusal.path === 'buyerId';
+  !refusal || ['READING_NEEDED', 'RESERVE_SHORT'].includes(refusal.code) || refusal.path === 'buyerId';
 
 /** The task for each of the `invited` enterprises that has not answered. */
 export const askToAnswer = (

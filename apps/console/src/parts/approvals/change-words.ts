@@ -99,7 +99,7 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
   }
   if (type !== 'FLAG' && nameFieldPattern.test(field)) return text;
   if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
-  if (type === 'SHARE') return format.number(text, { style: 'percent' });
+  if (type === 'SHARE' || field === 'prepayment.share') return format.number(text, { style: 'percent' });
   const isReliability = field === 'expected';
   if (isReliability) return format.wholePercent(text, 'floor');
   return type === 'NUMBER' ? format.number(text) : text;

@@ -90,6 +90,9 @@ export function PaymentStep({ of: action, isRoutine }: Props & { readonly isRout
   const { t, linkTo, who } = visit;
   const step = action.dueSteps.find(({ command }) => command === 'enterPayments');
   if (!step) return null;
+  // There may be nothing to pay until another step is taken, such as the approval of an invoice.
+  const isNobodysTurn = step.persons.length === 0 && step.approvers.length === 0;
+  if (isNobodysTurn && action.dueSteps.some(({ persons }) => persons.length > 0)) return null;
   const viewerSteps = listViewerSteps(visit, action);
   const title = t(step.isPayout ? 'task.recordPayouts' : 'step.enterPayments.title');
   const help = t(step.isPayout ? 'task.payoutsHelp' : 'step.enterPayments.help');

@@ -18,6 +18,7 @@ export { landedPrice, type Pool } from './rules/pricing';
 export * from './tender/bid';
 export * from './tender/events';
 export { isOpeningAgreed, areBidsSealed, type Tender } from './tender/tender';
+export { hasUndecidedExcess } from './rules/excess';
 export { uninvoicedLines } from './rules/contract';
 export { termsWithDates } from './state/evolve/terms';
 export { isOpenToAllMembers, isPriceBeingCorrected, judgeBasis } from './known-price/rules';

@@ -13,6 +13,10 @@ import { countLines } from './sharing';
 export const calculateExcess = (purchase: Purchase): Money =>
   allocateInvoices(purchase, listInvoicesToShare(purchase)).excess;
 
+/** Whether invoices wait until the association bears their excess. */
+export const hasUndecidedExcess = (purchase: Purchase): boolean =>
+  purchase.accepted !== undefined && !purchase.sharing && calculateExcess(purchase).minor > 0;
+
 function withShared(purchase: Purchase, event: BulkPurchaseEvent): Purchase {
   if (event.type === 'CostsAllocated') return withAllocation(purchase, event.data, true);
   return event.type === 'MemberCostAllocated' ? withCharge(purchase, event.data) : purchase;
