@@ -46,7 +46,12 @@ export const byInterestedOfficer = { lookups: { withoutThirdOfficer: 'INTERESTED
 
 /** `standIn` is the member that the actor names in `memberId`, and claims to be a delegate of. */
 type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly standIn?: StreamState<EnterpriseState> };
-type StepCommand = Command<{ readonly memberId?: string; readonly reason?: string; readonly opened?: JsonObject }>;
+type StepCommand = Command<{
+  readonly memberId?: string;
+  readonly reason?: string;
+  readonly opened?: JsonObject;
+  readonly invitedIds?: readonly string[];
+}>;
 type State = { readonly custodians?: Set<PersonId> };
 
 /** The codes with which a person is refused because they have an interest in the matter. */
