@@ -71,7 +71,8 @@ const findRejectedElection: FindValue = (_data, { events, state }) => {
   return events.every(({ data }) => data['electionId'] === electionId) ? electionId : null;
 };
 
-const findEnteredUse = ({ events }: LoggedCommand) => events.find(({ type }) => type === 'UseEntered')?.data;
+const findEnteredUse = ({ events }: LoggedCommand) =>
+  events.find(({ type }) => type === 'UseEntered' || type === 'UseConfirmed')?.data;
 
 const hasEvent = ({ events }: LoggedCommand, wanted: string) => events.some(({ type }) => type === wanted);
 
