@@ -1437,11 +1437,11 @@ export type introspection_types = {
       'perShare': { name: 'perShare'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'reserves': { name: 'reserves'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'ConsortiumBooks': { kind: 'OBJECT'; name: 'ConsortiumBooks'; fields: { 'assets': { name: 'assets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
+      'end': { name: 'end'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'liabilities': { name: 'liabilities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
       'netAssets': { name: 'netAssets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'surplus': { name: 'surplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
-      'until': { name: 'until'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'workingCapital': { name: 'workingCapital'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } }; }; };
     'ConsortiumBudget': { kind: 'OBJECT'; name: 'ConsortiumBudget'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'endsAt': { name: 'endsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -4201,6 +4201,7 @@ export type introspection_types = {
       'financialYears': { name: 'financialYears'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FinancialYear'; ofType: null; }; }; } };
       'finding': { name: 'finding'; type: { kind: 'OBJECT'; name: 'Finding'; ofType: null; } };
       'findings': { name: 'findings'; type: { kind: 'OBJECT'; name: 'Findings'; ofType: null; } };
+      'hasIncompleteSums': { name: 'hasIncompleteSums'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'history': { name: 'history'; type: { kind: 'OBJECT'; name: 'HistoryEntryConnection'; ofType: null; } };
       'incomeAndCosts': { name: 'incomeAndCosts'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'IncomeAndCosts'; ofType: null; }; }; } };
       'jointActions': { name: 'jointActions'; type: { kind: 'OBJECT'; name: 'JointActionConnection'; ofType: null; } };
