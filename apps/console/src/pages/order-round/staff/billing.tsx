@@ -11,6 +11,7 @@ import { UnconfirmedNotice } from '../extras/takings';
 import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
 import { nameColumn } from '../../../parts/members/member-column';
+import { WaitingFor } from '../../../parts/tasks/due';
 import { HandOutsToConfirm } from './confirmation';
 import { SupplierInvoices } from './supplier-invoices';
 
@@ -106,10 +107,10 @@ function StepBeforeBilling({ round }: StaffProps) {
   if (waitsForAcceptance(round)) return null;
   if (refusal && !isOwnRecord && isViewersStep(round, 'billRound'))
     return <Notice tone="bad">{format.refusal(refusal)}</Notice>;
-  if (isInvoiceMissing) return <Notice tone="wait">{t('step.recordRoundInvoice.waits')}</Notice>;
+  if (isInvoiceMissing) return <WaitingFor of={round} command="recordRoundInvoice" />;
   const waitsOnlyForBilling = nextStep?.command === 'billRound' && !handOutsToConfirm?.length;
   if (!waitsOnlyForBilling) return null;
-  return <Notice tone="wait">{t('step.billRound.waits')}</Notice>;
+  return <WaitingFor of={round} command="billRound" />;
 }
 
 /** Shows what billing again changes for each member. */
