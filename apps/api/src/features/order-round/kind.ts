@@ -12,6 +12,7 @@ import {
   findTakingsToConfirm,
   roundCommands,
 } from './tasks';
+import { listOfficersSteps } from './next-step.fields';
 
 /** Maps each phase of a round to one of the stages that all kinds of joint action share. */
 const stages: Readonly<Record<RoundPhase, ActionStage>> = {
@@ -31,6 +32,7 @@ function findDeadline(round: OrderRoundDocument) {
 
 export const roundKind: Kind = {
   type: 'OrderRound',
+  steps: listOfficersSteps,
   targets: [roundCommands],
   list: roundList,
   stages,

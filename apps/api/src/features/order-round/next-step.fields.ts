@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { awaitsInvoice, instantSchema, isBusy, isCalledOff, orderDueAt } from '@jointly/domain';
 import { described, nullable, type Instant } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
 import { loadRound, type LoadedRound } from './reading';
 
@@ -48,3 +49,9 @@ export const nextStep = defineField(orderRoundShape, 'nextStep', {
     return { command: step.command, dueAt: step.dueAt ?? null, isCorrection: loadedRound.round.billing !== undefined };
   },
 });
+
+/** The next step, if an officer has to take it. Waiting approvals are found from their proposals. */
+export async function listOfficersSteps(id: string, models: ReadModels): Promise<string[]> {
+  const command = findNextStep(await loadRound(id, models))?.command;
+  return command && !['setBasket', 'decide'].includes(command) ? [command] : [];
+}
