@@ -34,7 +34,7 @@ interface ResolvedField<Source, Services extends readonly Provided[]> extends Si
   resolve(source: Source, request: FieldRequest, ...services: Instances<Services>): unknown;
 }
 
-type QueryField = Signature<object> & QueryDefinition<object, object | null>;
+type QueryField = Signature<object> & QueryDefinition<object, object | boolean | null>;
 
 /** What a field with a query costs in the work budget, unless it sets its own `cost`. */
 const queryCost = 20;
@@ -49,7 +49,7 @@ export function defineField<Source, const Services extends readonly Provided[] =
  * Declares a field that a query answers, with the viewer's rights. The result is a provider for the feature's module.
  * It is also the query, so other queries can call its `answer`.
  */
-export function defineField<ParentType extends Parent, Answer extends object | null, Args = object>(
+export function defineField<ParentType extends Parent, Answer extends object | boolean | null, Args = object>(
   parent: ParentType,
   name: string,
   field: Signature<Args> & QueryDefinition<QueryArgs<ParentType, NoInfer<Args>>, Answer>,
