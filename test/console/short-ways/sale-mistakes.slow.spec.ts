@@ -63,9 +63,28 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
     await coordinator.getByRole('link', { name: /^Move/ }).click();
     await send(coordinator, 'Save correction', { 'Last day for promises': '2026-01-10' });
     await promise(saleId);
+    await read(coordinator);
+    const phoneLink = coordinator.getByRole('link', { name: /phone/, includeHidden: true }).first();
+    await coordinator.goto(`${server.url}${await phoneLink.getAttribute('href')}`);
+    await fill(coordinator.getByRole('group', { name: 'Presser 3' }), { Standard: '1000' });
+    await coordinator.getByRole('button', { name: 'Send for confirmation' }).click();
+    await coordinator.getByLabel('Yes, this quantity is right').check();
+    await send(coordinator, 'Send for confirmation');
     await moveClock(server, '2026-01-11T08:00:00Z');
+    expect((await village.by.coordinator.ask('{ me { toDo { command } } }')).me.toDo).not.toContainEqual({
+      command: 'promiseToSell',
+    });
+    const [waiting] = (await village.by.treasurer.ask('{ proposals { id } }')).proposals;
+    await village.by.treasurer.does('decide', {
+      decisions: [{ proposalId: waiting.id, verdict: 'AGAINST', reason: 'Too much.' }],
+    });
     expect(await read(treasurer)).toMatch(/less than the target[^]*the gain will be an estimate/);
     await send(treasurer, 'Reject request', { Why: 'Ask the buyer first.' });
+    for (const label of ['Correct the buyer’s prices', 'Correct the traders’ prices']) {
+      await openTask(coordinator, 'Correct the prices');
+      await coordinator.getByRole('link', { name: label }).click();
+      expect(await valueOf('Standard')).toMatch(label.includes('buyer') ? '10' : '8');
+    }
     expect(await read(coordinator)).toContain('Ask the buyer first.');
     const { jointSale } = await village.members[0]!.by.ask(`{ jointSale(id: "${saleId}") { rejectionReason } }`);
     expect(jointSale.rejectionReason).toBeNull();
@@ -89,6 +108,14 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
     const furtherRow = coordinator.getByRole('group', { name: 'Further delivery' }).first();
     await furtherRow.getByLabel('Member').selectOption({ label: 'Presser 3' });
     await fill(furtherRow, { Weight: '50' });
+    await coordinator.getByText('Add a carrier').click();
+    await fill(coordinator, { Name: 'Fast Lorries' });
+    await coordinator.getByRole('button', { name: 'Add supplier' }).click();
+    expect([await valueOf('Presser 0'), await valueOf('Who gets')]).toEqual([
+      '190',
+      expect.stringMatching(/^supplier_/),
+    ]);
+    await coordinator.getByLabel('Who gets this money').first().selectOption({ label: '–' });
     await coordinator.getByLabel('Weighing sheet').setInputFiles({ ...paper, buffer: Buffer.from('%PDF-1.7 sheet') });
     await coordinator.getByRole('button', { name: 'Send for approval' }).click();
     expect(await coordinator.locator('#why').innerText()).toContain('This row is not complete');
@@ -97,6 +124,7 @@ test('Officers mend each step of a sale to a known buyer, and do the sale again'
   });
 
   await step('a rejected sheet is sent again without typing the rest', async () => {
+    expect(await read(coordinator)).toMatch(/190\skg, Promised: 100/);
     expect(await read(treasurer)).toMatch(/nobody was forgotten[^]*Presser 2/);
     await send(treasurer, 'Reject request', { Why: 'The sheet says 100.' });
     expect(await read(coordinator)).toContain('The sheet says 100.');

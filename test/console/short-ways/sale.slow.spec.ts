@@ -96,10 +96,18 @@ describeInBrowser('Six members sell cocoa to a known buyer', () => {
   async function sell(): Promise<void> {
     await open();
     await promise();
-    await submit(await visit('treasurer'), 'Approve');
+    expect(await (await visit('treasurer')).getByRole('main').innerText()).toMatch(
+      /Product\s+Cocoa\s+Buyer pays per unit\s+10[^]*Traders pay\s+8/,
+    );
+    await submit(phones.treasurer, 'Approve');
     await weigh();
     await tickPayments(await visit('treasurer'), { only: 'Exporter', paper: newFile() });
-    await approvePayments(await visit('coordinator'));
+    await caughtUp(server);
+    // Tasks and messages lead to this page, whose address names no sale.
+    await phones.coordinator.goto(`${server.url}/village/money/confirm`);
+    await submit(phones.coordinator, 'Approve selected');
+    expect(phones.coordinator.url()).toContain(address);
+    expect(await phones.coordinator.getByRole('main').innerText()).toContain('Record payouts');
     await tickPayments(await visit('coordinator'), { paper: newFile() });
     await approvePayments(await visit('treasurer'));
   }

@@ -8,6 +8,7 @@ import { checkPremises } from './premises';
 import { answerOnce } from './resent';
 import { findDeclaration, sendForm, type Outcome, type Sender } from './send-form';
 import { askAboutRepeat, identifySending, readSentBefore, writeSentCookie } from './sent-before';
+import { fieldsAfter, toForm } from './requests';
 
 export interface Received extends Outcome, Compared {
   /** The cookie that remembers this form, so that a repeat is noticed. It is set if the form created something. */
@@ -28,12 +29,28 @@ export async function receiveForm(
   render: RenderPage,
 ): Promise<Received | undefined> {
   const { member } = sender;
+  if (sentForm.get('ask') === 'aside') return sendAside(sender, sentForm);
   const declaration = sentForm.has('ask') ? undefined : findDeclaration(sender, sentForm);
   if (!declaration) return undefined;
   // The server keeps the attachments of a refused form for a while. `lostFiles` names a field whose files are gone.
   if (sentForm.has('lostFiles'))
     return { form: sentForm, reasons: [{ ...unclear('ATTACHMENT_LOST', {}), path: readText(sentForm, 'lostFiles') }] };
   return answerOnce(sentForm, member, () => mergeAndSend(sender, declaration, request, sentForm, render));
+}
+
+/**
+ * Sends only the fields that begin with `aside.`, as a form of their own. This adds a missing choice, such as a supplier.
+ * The form around them is not saved, and is shown again as it was typed.
+ */
+async function sendAside(sender: Sender, form: FormData): Promise<Received | undefined> {
+  const aside = toForm(fieldsAfter('aside.', form));
+  const key = readText(form, 'idempotencyKey');
+  aside.set('idempotencyKey', key && `${key}-aside`);
+  const declaration = findDeclaration(sender, aside);
+  if (!declaration) return undefined;
+  const { reasons } = await sendForm(sender, aside, declaration);
+  if (reasons.length === 0) return undefined;
+  return { form, reasons: reasons.map((reason) => ({ ...reason, path: reason.path && `aside.${reason.path}` })) };
 }
 
 async function mergeAndSend(

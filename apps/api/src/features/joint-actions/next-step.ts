@@ -1,5 +1,5 @@
 // Finds the next step of a joint action for its officers.
-import { compact, flatMapAsync, uniq } from 'es-toolkit';
+import { compact, difference, flatMapAsync, uniq } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { withOfficeIn } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
@@ -38,13 +38,16 @@ export async function keepOwnSteps(steps: readonly string[], id: string, viewer:
   );
 }
 
+/** Officers may enter these from paper, but only members are asked for them. */
+const membersSteps = ['promiseToSell', 'castBallot'];
+
 const endStages = ['CLOSED', 'FAILED', 'CANCELLED'];
 
 /** For each unfinished one of these joint actions, the first due step that the viewer may take. */
 export const findNextSteps = (actions: readonly Listed[], { viewer, models }: TaskSearch): Promise<ToDo[]> =>
   flatMapAsync(actions, async (action) => {
     if (endStages.includes(stageOf(action))) return [];
-    const dueSteps = await listDueSteps(action, models);
+    const dueSteps = difference(await listDueSteps(action, models), membersSteps);
     const [command] = await keepOwnSteps(dueSteps, action.id, viewer, models);
     return command ? [{ command, dueAt: null, subjectId: action.id }] : [];
   });

@@ -1,5 +1,5 @@
 // What officers and members have to do in joint sales.
-import { AnswerSaleDate, jointSale, PromiseToSell } from '@jointly/domain';
+import { AnswerSaleDate, jointSale, NoteGatePrices, PromiseToSell } from '@jointly/domain';
 import { wholeList, type JointSaleDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { reachOfOffices } from '../../core/rights/offices';
@@ -22,7 +22,10 @@ export const findSaleTasks: FindTasks = async (search) => {
   const dateTasks = await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search));
   const isInReach = await reachOfOffices(viewer, models);
   const salesInReach = entries.filter(({ id }) => isInReach(id));
-  return [...promiseTasks, ...dateTasks, ...(await findNextSteps(salesInReach, search))];
+  const priceTasks = salesInReach
+    .filter(({ promisesDueAt, gainProof, phase }) => promisesDueAt && gainProof === 'REJECTED' && phase !== 'CANCELLED')
+    .map(({ id }) => ({ definition: NoteGatePrices, input: { saleId: id }, subjectId: id }));
+  return [...promiseTasks, ...dateTasks, ...priceTasks, ...(await findNextSteps(salesInReach, search))];
 };
 
 /** Asks the viewer's enterprises to agree to a moved delivery deadline. Only an earlier deadline needs agreement. */

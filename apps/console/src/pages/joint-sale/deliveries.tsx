@@ -85,8 +85,9 @@ function Consequences({ sale, delivery: { advance, lot } }: OfSale & { readonly 
     t('step.recordSaleDelivery.help'),
     isAboveZero(advance) && t('sale.correct.advance', { amount: format.money(advance) }),
     lot && t('sale.correct.inLot', { lot: lot.reference }),
+    lot?.result?.accepted && t('sale.correct.acceptedStays', { accepted: format.quantity(lot.result.accepted) }),
     sale.shares.some(({ proceeds }) => isAboveZero(proceeds)) &&
-      t(sale.promisesDueAt ? 'sale.correct.costHelp' : 'sale.correct.shares'),
+      t(sale.promisesDueAt ? 'change.warning.SHARES_CHANGE' : 'sale.correct.shares'),
   ];
   return <small>{sentences.filter(Boolean).join(' ')}</small>;
 }

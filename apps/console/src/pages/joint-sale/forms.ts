@@ -6,7 +6,7 @@ import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-corre
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutGatePrices, askAboutKnownBuyer, askAboutSaleOffer } from '../../parts/prices-alone/questions';
 import { showCorrectedTotals } from './corrected-totals';
-import { askAboutDelivery, askAboutPromise } from './questions';
+import { askAboutDelivery, askAboutPromise } from '../../parts/joint-actions/sale-target';
 import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
 import { dropEmptiedGrades } from './terms';
 import { nameAfterGoods, requireBuyer } from './open/known-buyer';

@@ -6,7 +6,7 @@ function share(name: string, kilograms: string, birr: string, toCredit = birr) {
   return { enterprise: { name }, quantity: { value: kilograms, unit: 'kg' }, ...sums };
 }
 
-it('A joint sale’s list of shares includes a member without deliveries only if that member owes money back', () => {
+it('A joint sale’s list of shares is sorted by name, and includes a member without deliveries only if that member owes money back', () => {
   const shares = [share('Meron', '600', '900.00'), share('Omar', '0', '0.00'), share('Nuru', '0', '0.00', '-50.00')];
-  expect(sharesToShow(shares).map(({ enterprise }) => enterprise.name)).toEqual(['Meron', 'Nuru']);
+  expect(sharesToShow(shares.toReversed()).map(({ enterprise }) => enterprise.name)).toEqual(['Meron', 'Nuru']);
 });

@@ -160,6 +160,9 @@ export function shareColumns(visit: Visit, shares: readonly Share[]): TableColum
   };
 }
 
+const byName = (left: Share, right: Share): number =>
+  (left.enterprise?.name ?? '').localeCompare(right.enterprise?.name ?? '', 'en', { numeric: true });
+
 const isEmptyShare = ({ quantity, proceeds, costs, due, amount }: Share): boolean =>
   Number(quantity.value) === 0 && [proceeds, costs, due, amount].every(isZero);
 
@@ -168,7 +171,9 @@ const isEmptyShare = ({ quantity, proceeds, costs, due, amount }: Share): boolea
  * empty if all of the member's deliveries were withdrawn.
  */
 export const sharesToShow = <Row extends Share>(shares: readonly Row[]): readonly Row[] =>
-  shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares.filter((share) => !isEmptyShare(share)) : [];
+  shares.some(({ proceeds }) => isAboveZero(proceeds))
+    ? shares.filter((share) => !isEmptyShare(share)).sort(byName)
+    : [];
 
 /** Whether the member is credited more than its proceeds less its costs. */
 const isOvercredited = ({ proceeds, costs, due }: Share): boolean =>

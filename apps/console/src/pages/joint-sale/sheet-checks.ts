@@ -19,5 +19,6 @@ export const requireWholeRows: Check = (form) => {
     const emptyField = fields.find((field) => !isFilled(field));
     if (emptyField) return question('SHEET_ROW_INCOMPLETE', '', {}, emptyField);
   }
-  return toForm([...form].filter(([name, value]) => !name.endsWith('.supplierId') || value !== ownCommission));
+  const sheetFields = [...form].filter(([name]) => !name.startsWith('aside.'));
+  return toForm(sheetFields.filter(([name, value]) => !name.endsWith('.supplierId') || value !== ownCommission));
 };

@@ -9,6 +9,7 @@ import { findForGrade } from './grades';
 import { sumQuantities } from './members';
 import type { OfSale, StaffData, StaffSale } from './staff.query';
 import { ownCommission } from './sheet-checks';
+import { NewCarrier, WithNewCarrier } from './new-carrier';
 
 type SheetRow = NonNullable<StaffSale['unconfirmedSheet']>['deliveries'][number];
 
@@ -109,7 +110,12 @@ function Weights(data: StaffData) {
           ))}
         </div>
       </fieldset>
-      <details open={furtherRows.length > 0 || Boolean(refused)}>
+      <details
+        open={
+          furtherRows.length > 0 ||
+          Boolean(refused?.reasons.length || refused?.form.get(`deliveries.${rows.length}.quantity.value`))
+        }
+      >
         <summary>{t('sale.sheet.further')}</summary>
         <div class="form">
           {range(furtherRows.length + emptyRowCount).map((index) => (
@@ -157,7 +163,7 @@ export function SheetFields(data: StaffData) {
   const typed = sale.unconfirmedSheet;
   const isLast = typed?.isLast ?? (sale.promisesDueAt !== null && !sale.hasSeveralLots);
   return (
-    <>
+    <WithNewCarrier suppliers={data.suppliers}>
       {typed?.reason && (
         <Notice tone="bad" title={t('sale.sheet.rejected')}>
           {typed.reason}
@@ -170,10 +176,11 @@ export function SheetFields(data: StaffData) {
         value={typed?.weighedAt ?? presetDay(sale, format.now)}
       />
       <Weights {...data} />
-      <EarlierPaper of={typed?.evidence} label={t('sale.sheet.paper')} />
       {range(Math.max(3, typed?.costs?.length ?? 0)).map((index) => (
         <CostRow {...data} index={index} />
       ))}
+      <NewCarrier />
+      <EarlierPaper of={typed?.evidence} label={t('sale.sheet.paper')} />
       <div class="pair">
         <Input
           name="isLast"
@@ -183,6 +190,6 @@ export function SheetFields(data: StaffData) {
         />
         <Input name="reference" label={t('sale.sheet.waybill')} value={typed?.reference} />
       </div>
-    </>
+    </WithNewCarrier>
   );
 }

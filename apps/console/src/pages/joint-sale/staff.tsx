@@ -1,4 +1,4 @@
-import { Columns, MenuLink, Meter, Notice, Stack, Stat, Stats } from '../../components';
+import { Columns, LinkButton, MenuLink, Meter, Row, Stack, Stat, Stats } from '../../components';
 import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
@@ -23,6 +23,8 @@ import { withHeader } from '../../parts/page-content';
 import { WhyEstimated } from './gain-proof';
 import { PromiseDeadline } from './promise-deadline';
 import { withQuery } from '../../address/with-query';
+import { RejectedPrices } from './rejected-prices';
+import { UncoveredShares } from './uncovered-shares';
 
 /** A sale for officers: where it stands, the next step, the buyers' offers, and who still has to deliver. */
 export async function staffSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -32,7 +34,6 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
   const { sale } = data;
   const mainTable = chooseMainTable(sale);
   const comparesOffers = !sale.contract && !sale.promisesDueAt;
-  const newSale = visit.book ? linkTo('sales', visit.book.id, 'new') : linkTo('sales', 'new');
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],
@@ -43,6 +44,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <SaleStages of={sale} />
       <Figures sale={sale} />
       <WhyEstimated sale={sale} />
+      {isCoordinator(visit) && <Repeat sale={sale} />}
       {comparesOffers && <Offers {...data} />}
       <PresentStage {...data} />
       {mainTable !== 'shares' && <Shares sale={sale} isFolded />}
@@ -53,8 +55,20 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       {!comparesOffers && <Offers {...data} />}
       <TermFacts terms={sale.terms} />
       <CorrectTerms sale={sale} />
-      {isCoordinator(visit) && <MenuLink href={withQuery(newSale, { from: id })} label={t('purchase.known.again')} />}
     </>,
+  );
+}
+
+/** "Do this again" is a button once the sale is over, and in the menu until then. */
+function Repeat({ sale: { id, phase } }: OfSale) {
+  const { t, book, linkTo } = useMemberVisit();
+  const href = withQuery(book ? linkTo('sales', book.id, 'new') : linkTo('sales', 'new'), { from: id });
+  const label = t('purchase.known.again');
+  if (phase !== 'CLOSED' && phase !== 'CANCELLED') return <MenuLink href={href} label={label} />;
+  return (
+    <Row>
+      <LinkButton href={href}>{label}</LinkButton>
+    </Row>
   );
 }
 
@@ -64,40 +78,32 @@ function PresentStage(data: StaffData) {
   const visit = useMemberVisit();
   const mainTable = chooseMainTable(sale);
   const proposals = proposalsAbout(sale.id, data.proposals);
-  const hasWork = proposals.length > 0 || listDueSteps(visit, sale).length > 0;
+  const [nextStep] = listDueSteps(visit, sale);
+  const hasWork = proposals.length > 0 || nextStep !== undefined;
   // The card of a contract or a weighing sheet has tables and papers, and needs the whole width.
   const hasWideCard = proposals.some(({ kind, evidence }) => kind !== 'WORD' && evidence);
-  const isSideBySide = hasWork && !hasWideCard && mainTable === 'members' && sale.parts.length > 0;
+  // The form for weights lists the members itself.
+  const foldsMembers = hasWideCard || nextStep === 'recordSaleDeliveries';
+  const isSideBySide = hasWork && !foldsMembers && mainTable === 'members' && sale.parts.length > 0;
   const content = (
     <>
       <Stack>
         <ProposalsToDecide all={proposals} />
         <RejectedPapers of={sale} />
         <RejectedPrices sale={sale} />
+        <UncoveredShares sale={sale} />
         <PartPayments sale={sale} />
         <WaitingGatePrices sale={sale} />
         <Waiting of={sale} />
         <PromiseDeadline sale={sale} />
         <Steps {...data} approvesFirst={proposals.length > 0} />
       </Stack>
-      {mainTable === 'members' && <Members sale={sale} isFolded={hasWideCard} />}
+      {mainTable === 'members' && <Members sale={sale} isFolded={foldsMembers} />}
       {mainTable === 'lots' && <Lots sale={sale} />}
       {mainTable === 'shares' && <Shares sale={sale} />}
     </>
   );
   return isSideBySide ? <Columns wraps>{content}</Columns> : content;
-}
-
-/** The reason matters until the sale ends, and after that if it keeps the gain an estimate. */
-function RejectedPrices({ sale: { rejectionReason, phase, gainProof } }: OfSale) {
-  const { t } = useVisit();
-  const isOver = phase === 'CANCELLED' || (phase === 'CLOSED' && gainProof !== 'REJECTED');
-  if (!rejectionReason || isOver) return null;
-  return (
-    <Notice tone="bad" title={t('sale.pricesRejected')}>
-      {rejectionReason}
-    </Notice>
-  );
 }
 
 /** What members gained, and what was sold, delivered and promised. */

@@ -6,6 +6,7 @@ import { toForm } from '../../forms/requests';
 import { unclear } from '../../texts/typed';
 import { loadChoices, type Choices } from './query';
 import { isFilled, listPaths } from './typed';
+import { askAboutPhonePromises } from '../../parts/joint-actions/sale-target';
 
 const refuseAt = (path: string, code: Parameters<typeof unclear>[0], name = '') => ({
   ...unclear(code, { name }),
@@ -53,4 +54,10 @@ const prepareRows: Check = async (typed, visit) => {
   );
 };
 
-export const phoneOrderForms = [defineForm('recordPhoneOrders', { unguarded: 'statesChoice', checks: [prepareRows] })];
+export const phoneOrderForms = [
+  defineForm('recordPhoneOrders', {
+    unguarded: 'statesChoice',
+    checks: [prepareRows],
+    questions: [askAboutPhonePromises],
+  }),
+];

@@ -119,7 +119,11 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
       {...shown}
       aside={
         <>
-          {pricePaper && <PaperLink href={pricePaper}>{t('recorded.page.pricePaper')}</PaperLink>}
+          {pricePaper && (
+            <PaperLink href={pricePaper}>
+              {t(proposal.sale ? 'sale.open.gatePaper' : 'recorded.page.pricePaper')}
+            </PaperLink>
+          )}
           {aside}
         </>
       }

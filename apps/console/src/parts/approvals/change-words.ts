@@ -107,9 +107,11 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
 
 /** The values of a field as one text. In a row of several values, those that don't explain themselves get a label. */
 export function valuesInWords(visit: Visit, field: string, values: readonly Value[]): string {
+  const [, ...furtherQuantities] = values.filter(({ type }) => type === 'QUANTITY');
   const parts = values.map((value) => {
     const words = valueInWords(visit, value);
-    const needsLabel = value.field !== field && !['TEXT', 'CODE', 'REFERENCE', 'QUANTITY'].includes(value.type);
+    const isPlain = ['TEXT', 'CODE', 'REFERENCE', 'QUANTITY'].includes(value.type);
+    const needsLabel = value.field !== field && (!isPlain || furtherQuantities.includes(value));
     return words && needsLabel ? visit.t('change.part', { label: getLabel(visit, value), value: words }) : words;
   });
   return joinWithCommas(...parts);

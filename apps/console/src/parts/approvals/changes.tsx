@@ -18,6 +18,7 @@ import {
 } from './change-words';
 
 export { changeFields } from './change-words';
+import { withSalePrices } from './sale-prices';
 
 interface ChangesProps {
   readonly of: ResultOf<typeof changeFields>;
@@ -31,7 +32,7 @@ interface ChangesProps {
 export function Changes({ of: proposal, stated = [] }: ChangesProps) {
   const visit = useVisit();
   if (!proposal.changes) return <Notice>{visit.t('change.withheld')}</Notice>;
-  const groups = groupByField(combineChanges(visit, proposal.changes));
+  const groups = groupByField(combineChanges(visit, withSalePrices(proposal.changes)));
   const singleValues = groups.filter((group) => !isList(group)).flat();
   const comparison = findComparison(visit, singleValues);
   const otherChanges = singleValues.filter((change) => !comparison?.shows.includes(change));
@@ -65,7 +66,7 @@ export function Changes({ of: proposal, stated = [] }: ChangesProps) {
 export function ChangesInBrief({ of: proposal, stated = [] }: ChangesProps) {
   const visit = useVisit();
   if (!proposal.changes) return <>{visit.t('change.withheld')}</>;
-  const changes = combineChanges(visit, proposal.changes);
+  const changes = combineChanges(visit, withSalePrices(proposal.changes));
   return changes.map((change) => {
     const warnings = listWarnings(visit, change);
     if (warnings.length > 0) return warnings.map(({ text }) => <div>{text}</div>);

@@ -43,11 +43,16 @@ const clusterTabs: Readonly<Record<string, readonly string[]>> = {
  * `request.<mutation>.action` below it. Any other task has the title of its form, `step.<mutation>.title`.
  */
 function chooseWords({ t }: MemberVisit, task: Waiting): TaskWords {
-  const { command, enterprise } = task;
+  const { command, enterprise, subject } = task;
   const subjectName = nameSubject(task);
   const request = enterprise ? t.optional(`request.${command}.action`) : undefined;
   if (request) return { title: subjectName, go: request };
-  return { title: t.optional(`step.${command}.title`), as: enterprise?.name ?? subjectName };
+  const hasKnownBuyer = subject?.__typename === 'JointSale' && Boolean(subject.promisesDueAt);
+  const saleTitle = hasKnownBuyer ? t.optional(`sale.task.${command}`) : undefined;
+  return {
+    title: saleTitle ?? t.optional(`step.${command}.title`) ?? subjectName,
+    as: enterprise?.name ?? subjectName,
+  };
 }
 
 /** Returns the words of a task and the path of its page, or undefined if it has no page. */

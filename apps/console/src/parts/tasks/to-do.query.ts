@@ -119,6 +119,7 @@ export const toDoFields = graphql(
           }
         }
         ... on JointSale {
+          promisesDueAt
           title
           book {
             title

@@ -3,7 +3,7 @@ import { partId, type Quantity } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { Lot, Sale } from './state';
 
-interface Correction {
+export interface Correction {
   readonly deliveryId: string;
   readonly grade: string;
   readonly quantity: Quantity;

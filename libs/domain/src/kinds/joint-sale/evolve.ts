@@ -185,7 +185,7 @@ function withContract({ proposed: _, ...sale }: Sale, data: SaleData<'SaleContra
   const isDeadlinePast = contract.deliveryDueAt <= contractedAt;
   const staysEnded = sale.ended && (isDeadlinePast || asksForNoMoreGoods(sale, contract));
   return {
-    ...sale,
+    ...(isDeadlinePast && !sale.contract ? withKnownBuyer(sale, { missedDueAt: contract.deliveryDueAt }) : sale),
     ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
     ...(contract.corrects && { lots: lotsAfterCorrectedContract(sale, contract) }),
     ...ifSet({ interestedIds }),

@@ -13,7 +13,7 @@ import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable } from '../../framework/fact-table';
 import type { JointSaleEvent } from './events';
 import { isPaidAsBilled } from './phase';
-import { isReleased, participants, noPrices, sumGradedQuantities } from './rules';
+import { isReleased, participants, noPrices, sumGradedQuantities, wasApprovedLate } from './rules';
 import {
   estimatedGains,
   expectedGains,
@@ -189,7 +189,8 @@ function deliveryObligation(
   );
   // A neutral outcome counts neither for nor against the member's reliability.
   const tookNoPart = quantity.value === '0' && timelyDeliveries.length === 0;
-  const isNeutral = isReleased(sale, enterprise) || tookNoPart;
+  const wasBoundTooLate = wasApprovedLate(sale) && sumGradedQuantities(timelyDeliveries).lt(quantity.value);
+  const isNeutral = isReleased(sale, enterprise) || tookNoPart || wasBoundTooLate;
   if (!ended && !isNeutral) return [due];
   const outcome = isNeutral
     ? neutral

@@ -1,5 +1,5 @@
 import { compact } from 'es-toolkit';
-import { daysAfter, daysBefore } from '@jointly/kernel';
+import { daysAfter, daysBefore, neutral } from '@jointly/kernel';
 import {
   committee,
   coordinator,
@@ -119,4 +119,12 @@ describe('The gain of a sale with offers', () => {
     story.decides('GAIN', verifier, {}, 'reject');
     expect(readProof(story)).toEqual(['REJECTED', 'SOFT']);
   });
+});
+
+it('Prices can be approved after the last day for deliveries, and late goods then count against nobody', () => {
+  const story = new KnownBuyerStory().wait(60);
+  expect(story.decides('AWARD', committee).refusal).toBeUndefined();
+  expect(story.wait(0).sells().credits).toEqual([260, 260, 260, 0, 0]);
+  const outcomes = story.facts('obligationDischarged').map(({ outcome }) => outcome);
+  expect(outcomes.slice(-3)).toEqual([neutral, neutral, neutral]);
 });

@@ -1,5 +1,14 @@
 import { pick } from 'es-toolkit';
-import { ifSet, money, partId, quantityFromDecimal, sumMoney, subtractMoney, type EnterpriseId } from '@jointly/kernel';
+import {
+  ifSet,
+  money,
+  partId,
+  quantityFromDecimal,
+  sumMoney,
+  subtractMoney,
+  type EnterpriseId,
+  type Instant,
+} from '@jointly/kernel';
 import { advanceFor, sumCorrectedAdvances } from './advances';
 import { previewCorrectedContract } from './corrected-contract';
 import { sharingTerms, withCorrectedTerms, type CorrectedTerms } from './corrected-terms';
@@ -14,6 +23,7 @@ import { judgeGainProof } from './proof';
 import { findBindingPromises, sumGradedQuantities } from './rules';
 import { describeSheet } from './sheet/effects';
 import type { Sheet } from './sheet/sheet';
+import { describeCorrectedWeight } from './corrected-weight';
 
 /** What all members earned in the sale, beside what traders would have paid them. */
 function describeGain(sale: Sale) {
@@ -34,16 +44,18 @@ const listGatePrices = ({ gatePrices }: Sale) =>
   );
 
 /** The approver of a known buyer's contract also judges the traders' prices, and whether enough is promised. */
-function describeKnownBuyer(proposed: SaleData<'SaleContractProposed'>, sale: Sale) {
+function describeKnownBuyer(proposed: SaleData<'SaleContractProposed'>, sale: Sale, now: Instant) {
   const { target } = sale.terms;
   const promised = sumGradedQuantities(
     [...sale.promises.keys()].flatMap((id) => findBindingPromises(sale, proposed, id)),
   );
   return {
+    item: { name: sale.item.name },
     gatePrices: listGatePrices(sale),
     promisedQuantity: quantityFromDecimal(promised, target.unit),
     target,
     grounds: [
+      ...(proposed.deliveryDueAt <= now && !sale.contract ? ['DELIVERY_DAY_PASSED'] : []),
       ...(promised.lt(target.value) && !sale.contract ? ['BELOW_SALE_TARGET'] : []),
       ...(judgeGainProof(sale) === 'LACKS_PAPERS' ? ['GAIN_LACKS_PAPERS'] : []),
     ],
@@ -119,6 +131,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       leftOut: ['statedBy'],
       effects: (_, sale) => ({
         ...pick(requireContract(sale), ['buyerId', 'prices', 'exchange']),
+        item: { name: sale.item.name },
         gatePrices: listGatePrices(sale),
       }),
     },
@@ -126,9 +139,9 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       leftOut: ['corrects'],
       // A proposal that followed by itself has no reason in a person's words.
       adds: ({ proposedBy }) => (proposedBy ? { reason: undefined } : {}),
-      effects: (proposed, sale) => ({
+      effects: (proposed, sale, now) => ({
         ...describeRecalculatedTotals(proposed, sale, 'after'),
-        ...(sale.knownBuyer && describeKnownBuyer(proposed, sale)),
+        ...(sale.knownBuyer && describeKnownBuyer(proposed, sale, now)),
       }),
       before: (proposed, sale) => ({
         buyerId: sale.contract?.buyerId,
@@ -148,7 +161,10 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   },
   changesOfPapers: {
     RecordSaleDelivery: {
-      effects: (delivery, sale) => ({ advance: advanceFor(sale, delivery as never) }),
+      effects: (delivery, sale) => ({
+        advance: advanceFor(sale, delivery as never),
+        ...describeCorrectedWeight(sale, delivery as never),
+      }),
       before: ({ corrects }, { deliveries }) => {
         const { enterpriseId, grade, quantity, advance } = deliveries.get(corrects as string) ?? {};
         return { enterpriseId, grade, quantity, advance };

@@ -191,3 +191,14 @@ export const poolValue = (sale: Sale, prices: PriceList): Money =>
 /** Whether a delivery is in a lot. */
 export const isSent = ({ lots }: Sale, id: string, exceptLot?: string): boolean =>
   lots.some(({ deliveries }, lotId) => lotId !== exceptLot && deliveries.some(({ deliveryId }) => deliveryId === id));
+
+/** A known buyer's price holds for the goods of its delivery day, so it can be approved after that day. */
+export const mayBeApprovedLate = ({ knownBuyer, contract }: Sale, offer: Offer): boolean =>
+  knownBuyer !== undefined && !contract && offer.expiresAt >= offer.deliveryDueAt;
+
+export const isOfferValid = (sale: Sale, offer: Offer, now: Instant): boolean =>
+  (offer.expiresAt > now && offer.deliveryDueAt > now) || mayBeApprovedLate(sale, offer);
+
+/** Whether the last day for deliveries had passed before any contract bound the members. */
+export const wasApprovedLate = ({ knownBuyer, contract }: Sale): boolean =>
+  contract !== undefined && knownBuyer?.missedDueAt === contract.deliveryDueAt;

@@ -1,4 +1,4 @@
-import { ifSet, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { ifSet, parseStreamId, type Instant, type RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent, Action, Party } from '../../accounts/events';
 import { defineProcessManager, type Consequence, type Reaction } from '../../framework/process-manager';
 import {
@@ -76,10 +76,21 @@ const eventsBeforeSharing: ReadonlySet<string> = new Set<JointSaleEvent['type']>
 const shareIfPaid = ({ type, association, data: { saleId = '' } }: RecordedEvent): Consequence[] =>
   eventsBeforeSharing.has(type) ? [{ type: 'SharePaidSale', association, data: { saleId } }] : [];
 
+/** The deadline for promises may have waited for a rejected one. Any command makes the sale record that deadline. */
+function wakeAfterRejection({ type, association, stream }: RecordedEvent): Consequence[] {
+  if (type !== 'WordTurnedDown') return [];
+  const { category, id } = parseStreamId(stream);
+  return category === kind && id ? [{ type: 'SharePaidSale', association, data: { saleId: id } }] : [];
+}
+
 /** Posts what a sale owes and is owed, and shares the proceeds of a sale to a known buyer. */
 export const saleSettlementProcess = {
   ...postings,
-  react: (event: RecordedEvent): readonly Consequence[] => [...postings.react(event), ...shareIfPaid(event)],
+  react: (event: RecordedEvent): readonly Consequence[] => [
+    ...postings.react(event),
+    ...shareIfPaid(event),
+    ...wakeAfterRejection(event),
+  ],
 };
 
 const kind = 'jointSale';

@@ -35,6 +35,8 @@ interface KnownBuyerState {
   readonly promisesDueAt: Instant;
   /** Set once that deadline has passed, or a contract was proposed before it. */
   readonly havePromisesEnded: boolean;
+  /** The deadline for deliveries, if the first contract was approved after it. */
+  readonly missedDueAt?: Instant;
   readonly hasSeveralLots: boolean;
   /** Who recorded the latest offer, and the hash of its paper. */
   readonly offerBy: PersonId;

@@ -1,6 +1,6 @@
 // Lists the steps that people should take next in a sale.
 import type { EnterpriseId, Instant } from '@jointly/kernel';
-import { findShortMembers, hasAllGatePrices, isSent, poolValue } from './rules';
+import { findShortMembers, hasAllGatePrices, isOfferValid, isSent, poolValue } from './rules';
 import { hasSomethingToShare } from './sharing';
 import { awaitsWeights, type Sale } from './state';
 
@@ -17,13 +17,13 @@ export function listSaleSteps(sale: Sale, now: Instant): (string | false)[] {
 function stepsBeforeContract(sale: Sale, now: Instant) {
   const { offers, promises, knownBuyer } = sale;
   const hasUsableOffer = offers.some((offer) => {
-    const isStillValid = offer.expiresAt > now && offer.deliveryDueAt > now;
-    if (!isStillValid) return false;
-    if (promises.isEmpty()) return true;
+    if (!isOfferValid(sale, offer, now)) return false;
+    if (promises.isEmpty()) return offer.deliveryDueAt > now;
     const meetsLeastPriceOfAnyMember = poolValue(sale, offer).minor > 0;
     return meetsLeastPriceOfAnyMember;
   });
   if (knownBuyer && hasUsableOffer && hasAllGatePrices(sale)) {
+    if (knownBuyer.promisesDueAt <= now && !sale.words.isEmpty()) return ['decide'];
     // The deadline proposes the contract. If nobody has promised anything by then, it can be moved.
     if (!knownBuyer.havePromisesEnded) return ['promiseToSell'];
     if (promises.isEmpty()) return ['correctSaleTerms'];

@@ -15,7 +15,7 @@ import { withHeader } from '../../../parts/page-content';
 import { doubtFields, Related } from './doubts';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { getTransferSign, nameChangedAccount } from './transfer';
-import { findActionPage } from '../ticking/action-page';
+import { findActionPage, findPaidSale } from '../ticking/action-page';
 import { noReference } from './pay';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
@@ -49,6 +49,7 @@ const document = graphql(
           path
         }
         supplier {
+          id
           name
         }
         doubts {
@@ -115,7 +116,9 @@ export async function confirm(visit: MemberVisit, actionId?: string): Promise<Pa
   const total = sumValues(newPayments.map(signedAmount)) as Money | undefined;
   // A viewer who keeps no books approves in place of an officer, unless the entries are in a consortium's book.
   const standsInForOfficer = !keepsBooks(visit) && !entries.some((entry) => hasField(entry, 'book'));
-  const actionPage = actionId ? await findActionPage(visit, actionId) : undefined;
+  const buyerId = entries.find((entry) => entry.supplier && isPaidIn(entry))?.supplier?.id;
+  const nextActionId = actionId ?? (buyerId && keepsBooks(visit) && (await findPaidSale(visit, buyerId)));
+  const actionPage = nextActionId ? await findActionPage(visit, nextActionId) : undefined;
   const title = t('money.confirm.title');
   return withHeader(
     {

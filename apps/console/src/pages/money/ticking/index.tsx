@@ -56,6 +56,7 @@ async function tickPage(visit: MemberVisit, { book, debts, back, actionId }: Lis
     { back, title: t('step.enterPayments.title'), note: rows.length > 0 && t('money.tick.help') },
     <>
       {waitingCount > 0 && <Notice tone="wait">{t('money.tick.waiting', { count: waitingCount })}</Notice>}
+      <UnpaidBuyer debts={debts} />
       {unentered.map((debt) => debt.foreignOpen && <ForeignBill debt={debt} />)}
       {(search || offered.length > longestShortList) && (
         <form class="inline" role="search">
@@ -83,4 +84,15 @@ function ForeignBill({ debt }: { readonly debt: OpenDebt }) {
       <a href={visit.linkTo('money', 'items', debt.id)}>{visit.t('money.tick.foreign', values)}</a>
     </Notice>
   );
+}
+
+/** Warns before members are paid for a sale whose buyer has not paid. */
+function UnpaidBuyer({ debts }: Pick<Listing, 'debts'>) {
+  const visit = useMemberVisit();
+  const ofSales = debts.filter(({ action }) => action?.id.startsWith('sale_'));
+  const bill = ofSales.find(({ direction, party }) => direction === 'IN' && party?.__typename === 'Supplier');
+  const hasPayouts = ofSales.some(({ direction, party }) => direction === 'OUT' && party?.__typename === 'Enterprise');
+  if (!bill || !hasPayouts) return null;
+  const values = { name: nameDebtor(visit, bill), amount: visit.format.money(bill.open) };
+  return <Notice tone="wait">{visit.t('money.tick.buyerOwes', values)}</Notice>;
 }

@@ -36,6 +36,7 @@ import {
   changesOnlyPrices,
   findShortMembers,
   hasAllGatePrices,
+  isOfferValid,
   movesDeadline,
   noContractWaits,
   poolValue,
@@ -62,7 +63,7 @@ const hasGatePrice: SaleRule = (sale) => (hasAllGatePrices(sale) ? undefined : r
 const hasValue: SaleRule<{ readonly buyerId: string }> = (sale, { data, now }) => {
   const offer = sale.offers.get(data.buyerId);
   if (!offer) return noSuch('offer', 'buyerId');
-  if (offer.expiresAt <= now || offer.deliveryDueAt <= now) return refusal('OFFER_EXPIRED', { field: 'buyerId' });
+  if (!isOfferValid(sale, offer, now)) return refusal('OFFER_EXPIRED', { field: 'buyerId' });
   const { minor } = poolValue(sale, offer);
   return minor > 0 ? amountRefusal(new Decimal(minor), 'buyerId') : refusal('NOTHING_PROMISED');
 };
@@ -86,8 +87,7 @@ const requireProposed = ({ proposed }: Sale) => orThrow(proposed, 'the proposed 
 /** An offer that has expired can still be approved as a correction that changes only prices. */
 const isNotExpired: SaleRule = (sale, { now }) => {
   const offer = requireProposed(sale);
-  const isValid = offer.expiresAt > now && offer.deliveryDueAt > now;
-  if (isValid) return undefined;
+  if (isOfferValid(sale, offer, now)) return undefined;
   const isCorrection = offer.corrects !== undefined || offer.deliveryDueAt <= now;
   return isCorrection && changesOnlyPrices(sale, offer) ? undefined : refusal('OFFER_EXPIRED', { field: 'contractId' });
 };

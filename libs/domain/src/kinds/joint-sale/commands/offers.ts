@@ -16,7 +16,7 @@ import { amountRefusal } from '../../../joint-action/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
 import { newSaleOfferFields, type JointSaleEvent, type PriceList } from '../events';
 import { refusal } from '../refusals';
-import { arePrices, changesOnlyPrices, poolValue, type SaleRule } from '../rules';
+import { arePrices, changesOnlyPrices, mayBeApprovedLate, poolValue, type SaleRule } from '../rules';
 import type { Offer, Sale } from '../state';
 import { contractProposedEvent } from './contract';
 import { saleCommand } from './sale-command';
@@ -38,6 +38,8 @@ const isInTheFuture: SaleRule<Offer & { readonly corrects?: string }> = (sale, {
   if (isWithdrawal) return undefined;
   const correctsSameBuyer = data.corrects === data.buyerId;
   if (correctsSameBuyer && changesOnlyPrices(sale, data)) return undefined;
+  const keepsDay = sale.offers.get(data.corrects ?? '')?.deliveryDueAt === data.deliveryDueAt;
+  if (keepsDay && mayBeApprovedLate(sale, data)) return undefined;
   if (data.deliveryDueAt <= now) return refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
   return data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined;
 };

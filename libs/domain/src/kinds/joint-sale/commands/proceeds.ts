@@ -23,7 +23,7 @@ import { moneyRefusal } from '../../../joint-action/amounts';
 import { isNoDelegate } from '../../../joint-action/another-person';
 import type { JointSaleEvent } from '../events';
 import { partPaymentsField, type PartPayment } from '../events/proceeds';
-import { awaitsCorrectedBill, isComplete, salePhase } from '../phase';
+import { awaitsCorrectedBill, isComplete, isPaidAsBilled, salePhase } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
 import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
@@ -34,6 +34,7 @@ import { withItemStatus } from '../open-items';
 import { isGainProven } from '../proof';
 import { findInterested } from '../sellers';
 import { askForPriceCheck, sellsNothing } from './price-check';
+import { takeBackShares } from '../taken-back';
 
 type Sharing = { readonly partPayments?: readonly PartPayment[] };
 
@@ -147,6 +148,8 @@ export const SharePaidSale = saleCommand({
   allowed: [systemOnly],
   allowedWhenClosed: true,
   decide: (command, sale, known: AssociationLookups & AccountLookups) => {
+    const isPaymentReversed = sale.knownBuyer && sale.shared?.isFinal && !isPaidAsBilled(sale);
+    if (isPaymentReversed) return accept(...takeBackShares(sale, command, known));
     const isShared = sale.shared?.isFinal && !sale.gateCorrection;
     const isDue = sale.knownBuyer && !isShared && !sale.deliveries.isEmpty() && isComplete(sale);
     return isDue && !needsPerson(sale, command, known) ? decideSharing(command, sale, known) : accept();

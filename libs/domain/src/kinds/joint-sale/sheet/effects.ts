@@ -5,7 +5,13 @@ import { getRules, type AssociationLookups } from '../../../authority';
 import { advanceFor } from '../advances';
 import { deliveredEvent } from '../commands/delivery';
 import type { JointSaleEvent } from '../events';
-import { calculateGradedWorth, findBindingPromises, findShortMembers, sumGradedQuantities } from '../rules';
+import {
+  calculateGradedWorth,
+  findBindingPromises,
+  findShortMembers,
+  sumGradedQuantities,
+  wasApprovedLate,
+} from '../rules';
 import { requireContract, type Delivery, type Sale } from '../state';
 import { isLastSheet, listBrought, type Sheet } from './sheet';
 
@@ -95,7 +101,7 @@ export function describeSheet(sheet: Sheet, sale: Sale) {
   const isLast = isLastSheet(sale, sheet);
   const listedIds = new Set(sheet.deliveries.map(({ enterpriseId }) => enterpriseId));
   const leftOut = isLast ? findShortMembers(sale).filter((id) => !listedIds.has(id)) : [];
-  const isLate = brought.some(({ weighedAt }) => weighedAt > contract.deliveryDueAt);
+  const isLate = !wasApprovedLate(sale) && brought.some(({ weighedAt }) => weighedAt > contract.deliveryDueAt);
   return {
     isLast,
     grounds: compact([isLate && 'WEIGHED_LATE', leftOut.length > 0 && 'MEMBERS_LEFT_OUT', ...listRepeats(sheet, sale)]),

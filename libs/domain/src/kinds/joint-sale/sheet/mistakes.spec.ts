@@ -15,6 +15,7 @@ import {
 import { RecordSaleCost } from '..';
 import { KnownBuyerStory } from '../known-buyer.fixture';
 import { describeSheet } from './effects';
+import { describeCorrectedWeight } from '../corrected-weight';
 
 let story: KnownBuyerStory;
 beforeEach(() => {
@@ -51,6 +52,18 @@ describe('If the only two officers both sell', () => {
     expect(story.credits[member - 1]).toBe(390);
   });
 
+  it('the approver sees what a higher weight takes from the others', () => {
+    const enterpriseId = memberId(1);
+    const corrects = story.sale.deliveries.findKey((delivery) => delivery.enterpriseId === enterpriseId)!;
+    expect(
+      describeCorrectedWeight(story.sale, { enterpriseId, corrects, grade: 'ordinary', quantity: kg(200) }),
+    ).toEqual({
+      shareChange: etb(130),
+      otherSharesChange: etb(-130),
+      grounds: ['ACCEPTED_WEIGHT_STAYS', 'SHARES_CHANGE'],
+    });
+  });
+
   it('no delegate confirms a higher weight of any other member', () => {
     raiseWeight(3, coordinator);
     expect([confirmFor(3), confirmFor(4)]).toEqual(['OFFICER_NEEDED', 'NOT_PERMITTED']);
@@ -74,6 +87,18 @@ describe('The proceeds of a sale to a known buyer', () => {
     expect([story.phase, story.credits]).toEqual(['PAID', [-10, -10, -10, 0, 0]]);
     story.does(RecordSaleCost, { ...sacks, costId, amount: etb(0) });
     expect([story.phase, story.openOn(memberId(1))]).toEqual(['CLOSED', {}]);
+  });
+
+  it('are taken back with the buyer’s payment, except for what was paid out', () => {
+    const paymentId = story
+      .sells()
+      .account(exporter)
+      .items.findKey(({ kind }) => kind === 'PAYMENT')!;
+    story.pay(memberId(1), 260_00, { direction: 'OUT' });
+    story.pay(memberId(2), 60_00, { direction: 'OUT' });
+    story.reverse(exporter, paymentId);
+    expect([1, 2, 3].map((member) => story.openOn(memberId(member)))).toEqual([{}, {}, {}]);
+    expect(story.buyerPays().credits).toEqual([0, 200, 260, 0, 0]);
   });
 
   it('are credited only once if the buyer’s payment is reversed and made again', () => {
