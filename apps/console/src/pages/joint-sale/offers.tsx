@@ -72,7 +72,8 @@ export function Offers(data: StaffData) {
       const price = findForGrade(prices, grade)?.unitPrice;
       return price && `${format.quoted(price)} ${price.currency}`;
     };
-    return [`grade${index}`, { label: grade, value }];
+    const isOnlyUsualGrade = sale.promisesDueAt !== null && sale.terms.grades.length === 1;
+    return [`grade${index}`, { label: isOnlyUsualGrade ? t('change.field.prices') : grade, value }];
   });
   return (
     <Table
