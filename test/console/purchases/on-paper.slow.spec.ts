@@ -159,7 +159,7 @@ test('Members without a phone answer a purchase on paper, and a coordinator type
     await treasurer.getByRole('button', { name: 'Reject request' }).click();
     await treasurer.getByText('The paper says 500 kg.').waitFor();
     await coordinator.goto(`${server.url}/village/purchases/${purchaseId}`);
-    const refused = coordinator.locator('section', { hasText: 'Rejected entries from paper' });
+    const refused = coordinator.locator('section', { hasText: 'Rejected entries' });
     expect(await refused.innerText()).toMatch(/Presser 0, takes its order back\s+.*, The paper says 500 kg\./);
     expect(await participants()).toContain('Presser 0: JOINED 300');
   });

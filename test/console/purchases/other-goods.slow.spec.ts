@@ -54,7 +54,7 @@ test('Officers record and bill goods that are not on the price list, and differe
     await officer.goto(url);
     await send(officer, 'Save, and enter unlisted goods');
     expect(await officer.getByLabel('Delivered now').isChecked()).toBe(true);
-    await record('Presser 0', { Name: 'Brie', Unit: 'piece', 'Price without': '5', 'Tax in %': '10', Quantity: '2' });
+    await record('Presser 0', { Name: 'Brie', Unit: 'piece', 'Price without': '5', 'Tax (%)': '10', Quantity: '2' });
     expect(await officer.getByRole('main').innerText()).toContain('5.00 per piece · plus 10% tax');
     await officer.getByLabel('Delivered now').check();
     await record('Presser 0', { Name: 'Crate', Unit: 'crate', 'Deposit in': '3', Quantity: '2' });

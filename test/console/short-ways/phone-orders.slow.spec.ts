@@ -198,13 +198,15 @@ test('Members order, promise, pledge and book by phone', async () => {
     ]);
   });
 
-  await step('Waiting rows hold up an officer’s closing, and lapse openly at the deadline', async () => {
+  await step('Waiting rows hold up an officer’s closing, and can be confirmed after the deadline', async () => {
     const enterpriseId = idOf(5);
     const waiting = [
       await enter('purchases', { enterpriseId, ...kinds[1].answer }),
       await enter('campaigns', { enterpriseId: idOf(1), isWithdrawal: true }),
-      await enter('equipment', { enterpriseId, ...slot(16, '09:00', '11:00') }),
+      await enter('purchases', { enterpriseId: idOf(1), isWithdrawal: true }),
+      await enter('campaigns', { enterpriseId, ...kinds[3].answer }),
     ];
+    const booking = await enter('equipment', { enterpriseId, ...slot(16, '09:00', '11:00') });
     const email = 'caller@example.org';
     await village.by.treasurer.does('decide', verdict(await enter('sales', { enterpriseId, ...kinds[2].answer })));
     await enter('rounds', { enterpriseId, ...kinds[0].answer });
@@ -217,11 +219,14 @@ test('Members order, promise, pledge and book by phone', async () => {
     expect(await officer.isRefused('closeFunding', { actionId: ids.campaigns })).toBe('PHONE_ORDERS_WAIT');
     const promise = await enter('sales', { enterpriseId: idOf(0), ...kinds[2].answer });
     await moveClock(server, '2026-02-10T08:00:00.000Z');
-    for (const entered of waiting) expect(await statusOf(entered)).toBe('LAPSED');
+    expect(await statusOf(booking)).toBe('LAPSED');
+    for (const { folder, answer } of [kinds[1], kinds[3]])
+      expect((await enter(folder, { enterpriseId: idOf(0), ...answer })).userErrors[0]?.code).toMatch(/_CLOSED$/);
+    for (const entered of waiting) await village.by.treasurer.does('decide', verdict(entered));
     await receivers.told(email, 'Nobody confirmed your answer by phone');
     // A sale's deadline waits for the decision.
     await village.by.treasurer.does('decide', verdict(promise));
-    expect(await textOf(await open(await signIn(officer), 'purchases'))).toContain(
+    expect(await textOf(await open(await signIn(officer), 'equipment'))).toContain(
       '1 answer by phone was not confirmed in time',
     );
     await officer.does('confirmPurchase', { purchaseId: ids.purchases });

@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { proposals, verdict } from '../../support/harness/client';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { appoint, birr, evidence, guest, kg } from '../../support/scenes/village';
 import { choose, openTask, paper, send, signIn } from '../driver';
 import { fillInSugar, foundWithTwoOfficers, read } from './sugar';
+import { fill } from '../records/record-form';
 
 test('A purchase at a known price, with two officers who are members', async () => {
   const server = await SpawnedServer.here();
@@ -86,6 +87,22 @@ test('A purchase at a known price, with two officers who are members', async () 
     expect(await read(delegate, address)).toMatch(/1,3(92|84)\.\d\d/);
   });
 
+  await step(
+    'shows what the association bears after a lower count, and keeps a rejected invoice’s number',
+    async () => {
+      const { bulkPurchase } = await by.treasurer.ask(`{ bulkPurchase(id: "${purchaseId}") { deliveries { id } } }`);
+      const count = { deliveryId: bulkPurchase.deliveries[0].id, accepted: kg(200), rejected: kg(0) };
+      await by.treasurer.does('inspectDelivery', { purchaseId, ...count, isCorrection: true });
+      expect(await read(coordinator, address)).toMatch(/association bears 649\.00[^]*credit note/);
+      await by.coordinator.does(
+        'decide',
+        verdict(await by.coordinator.ask(`{ ${proposals} }`), 'AGAINST', 'Too much.'),
+      );
+      await read(treasurer, address);
+      expect(await treasurer.getByLabel('Invoice number').inputValue()).toBe('S-1');
+    },
+  );
+
   await step('is done again without its dates and papers', async () => {
     await read(coordinator, address);
     await choose(coordinator, 'Do this again');
@@ -96,7 +113,7 @@ test('A purchase at a known price, with two officers who are members', async () 
 
   await step('is approved by a member’s delegate if the treasurer’s firm is the supplier', async () => {
     await send(coordinator, 'Add a supplier', { Supplier: 'Presser 1 Ltd' });
-    await coordinator.getByLabel(/^Supplier/).selectOption({ label: 'Presser 1 Ltd' });
+    expect(await read(coordinator, coordinator.url())).toContain('filled in from “Sugar”');
     await send(coordinator, 'Send for approval', { Product: 'Oil' });
     expect(await read(treasurer, coordinator.url())).not.toContain('Let members order');
     expect(await read(delegate, coordinator.url())).toMatch(/Member that sells these goods\s*Presser 1/);
@@ -123,5 +140,91 @@ test('A purchase at a known price, with two officers who are members', async () 
   await step('leaves a log that verifies', async () => {
     const { out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
     expect(out).toContain('No fault was found');
+  });
+});
+
+test('A purchase whose orders are confirmed late, and whose costs change', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await foundWithTwoOfficers(server, 'village', false);
+  const { by, members } = village;
+  const buyers = members.slice(0, 2);
+  const [coordinator, treasurer, delegate] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    buyers[0]!.by,
+  ]);
+  await coordinator.goto(`${server.url}/village/purchases/new`);
+  await fillInSugar(coordinator);
+  await fill(coordinator, { 'Price per unit': '80' });
+  await coordinator.getByRole('button', { name: 'Send for approval' }).click();
+  expect(await coordinator.getByRole('main').innerText()).toContain('That gap is unusually large');
+  await send(coordinator, 'Send for approval', { 'Price per unit': '8', 'Members’ max': '' });
+  const [address, purchaseId] = /.*(purchase_\w+)/.exec(coordinator.url())!;
+  expect(await read(treasurer, address)).toMatch(/maximum price per unit[^]*8\.40/);
+  await send(treasurer, 'Approve');
+
+  async function correctInvoice(goods: number): Promise<string> {
+    const { bulkPurchase } = await by.treasurer.ask(`{ bulkPurchase(id: "${purchaseId}") { invoices { id } } }`);
+    const lines = [
+      { kind: 'GOODS', amount: birr(goods) },
+      { kind: 'FREIGHT', amount: birr(40) },
+    ];
+    const invoice = { purchaseId, supplierId: village.supplierId, number: 'S-1', lines, evidence };
+    await by.treasurer.does('recordInvoice', { ...invoice, corrects: bulkPurchase.invoices.at(-1).id });
+    const card = await read(coordinator, address);
+    await coordinator.getByRole('button', { name: /^Approve/ }).click();
+    await read(coordinator, address);
+    return card;
+  }
+
+  await step('waits for its orders by phone, and takes the true day of the delivery', async () => {
+    const rows = buyers.map(({ enterpriseId }) => ({
+      enterpriseId,
+      quantity: kg(50),
+      maximumLandedUnitPrice: birr('8.80'),
+    }));
+    await by.coordinator.does('recordPhoneOrders', { actionId: purchaseId, rows });
+    await moveClock(server, '2026-01-14T12:00:00.000Z');
+    await read(treasurer, address);
+    await send(treasurer, 'Approve selected');
+    await by.coordinator.does('confirmPurchase', { purchaseId });
+    await by.coordinator.does('recordDelivery', { purchaseId, quantity: kg(100), occurredAt: '2026-01-13T12:00:00Z' });
+    await read(treasurer, address);
+    await treasurer.getByLabel('PDF of the invoice').setInputFiles(paper);
+    await send(treasurer, 'Accept delivery', { 'Invoice number': 'S-1' });
+    expect(await treasurer.locator('#done').innerText()).toContain('Members are billed now');
+    await read(delegate, address);
+    expect(await read(delegate, address.replace('purchases', 'why'))).toContain('is the shop price');
+  });
+
+  await step('shows what is owed after a higher invoice, and due back after a lower one', async () => {
+    expect(await correctInvoice(1000)).toContain('The association bears 160.00');
+    const payments = buyers.map(({ enterpriseId: id }) => ({
+      party: { kind: 'MEMBER', id },
+      direction: 'IN',
+      amount: birr(420),
+      paidAt: '2026-01-14T12:00:00Z',
+      reference: id,
+    }));
+    await by.coordinator.does('decide', verdict(await by.treasurer.does('enterPayments', { payments }, proposals)));
+    await by.coordinator.does('absorbExcessCost', { purchaseId, asLoss: true });
+    expect(await read(treasurer, address)).toMatch(/Not paid yet[^]*50\skg\s+20\.00/);
+    await correctInvoice(700);
+    expect(await read(delegate, address)).toMatch(/Due back to you\s*50\.00/);
+  });
+
+  await step('shows a cost’s tax as a percentage, and asks about its number in another spelling', async () => {
+    expect(await read(coordinator, `${address}/cost`)).toContain('treasurer');
+    await read(treasurer, `${address}/cost`);
+    await send(treasurer, 'Add supplier', { Name: 'Quick Carts' });
+    const formAddress = treasurer.url();
+    await send(treasurer, 'Save', { 'Without tax': '10', 'Tax (%)': '6', 'Invoice number': 'T1' });
+    expect(await read(coordinator, address)).toMatch(/6%[^]*Members are billed/);
+    await read(treasurer, formAddress);
+    await fill(treasurer, { 'Without tax': '10', 'Invoice number': 'T-1' });
+    await treasurer.locator('input[type=file]').first().setInputFiles(paper);
+    await treasurer.getByRole('button', { name: 'Save' }).click();
+    expect(await treasurer.getByRole('main').innerText()).toContain('recorded already: Invoice T1');
   });
 });

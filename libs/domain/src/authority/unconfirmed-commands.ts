@@ -171,9 +171,8 @@ export const rejectOutdatedPapers = (
   isOutdated: (paper: UnconfirmedCommand) => boolean,
 ): PaperEvent[] => [...papers.values()].filter(isOutdated).map(rejectWith('What it was signed for has changed since.'));
 
-/** Whether the recorded command withdraws a commitment on a signed paper. */
-export const isWithdrawal = ({ command, byPhone }: UnconfirmedCommand): boolean =>
-  !byPhone && command.startsWith('Withdraw');
+/** Whether the recorded command withdraws a commitment. */
+export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');
 
 /** How a member agreed to a command that was recorded from its signed paper. */
 export const toConfirmedConsent = ({

@@ -1,5 +1,5 @@
-import type { Aggregate, Deadline, Instant } from '@jointly/kernel';
-import type { PaperEvent } from '../authority/unconfirmed-commands';
+import { daysAfter, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
+import { isByPhone, type PaperEvent } from '../authority/unconfirmed-commands';
 import { requireExisting } from '../framework/existing';
 import { confirmationCommands } from '../joint-action/confirmation-commands';
 import { collectCommands } from '../framework/collect';
@@ -56,9 +56,13 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
     closingEvents(requireExisting(state), 'DEADLINE', now),
 };
 
+/** The closing waits so long for answers by phone that were entered in time. */
+const daysToConfirm = 7;
+
 /** Returns the deadline of the latest funding while it is open. A funding gets its `outcome` when it closes. */
 function deadlines(state: FundingState): readonly Deadline[] {
   if (state.status === 'ABSENT') return [];
   const { fundingId, outcome, closesAt } = currentFunding(state);
-  return outcome ? [] : [{ name: fundingId, due: closesAt }];
+  const due = state.words.some(isByPhone) ? daysAfter(closesAt, daysToConfirm) : closesAt;
+  return outcome ? [] : [{ name: fundingId, due }];
 }

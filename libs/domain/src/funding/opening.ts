@@ -110,7 +110,7 @@ export const CloseFunding = fundingCommand({
   description:
     'A coordinator closes a funding that has reached its target. Members then owe what is needed of their pledges. One person is enough: it carries out what members agreed to.',
   allowed: coordinatorsOnly,
-  rules: [noWithdrawalWaits, noPhoneOrderWaits, targetIsReached, membersHadTimeToWithdraw],
+  rules: [noPhoneOrderWaits, noWithdrawalWaits, targetIsReached, membersHadTimeToWithdraw],
   decide: ({ now }, fund) => accept(...closingEvents(fund, 'COORDINATOR', now)),
 });
 

@@ -51,7 +51,9 @@ export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProp
       {list === 'charges' && amount && (
         <RecordedFigure path={`charges.${row}.amount.amount`} of={amount} currency={currency} />
       )}
-      {taxRate && <Input name={`${list}.${row}.taxRate`} label={visit.t('round.sum.tax')} value={taxRate} size={4} />}
+      {taxRate && (
+        <Input name={`${list}.${row}.taxRate`} label={visit.t('common.taxPercent')} value={taxRate} size={4} />
+      )}
     </>
   ));
 }

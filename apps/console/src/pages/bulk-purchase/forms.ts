@@ -10,6 +10,7 @@ import { citeEarlierPaper, citingEarlierPaper } from '../../parts/corrections/ea
 import { askAboutQuantities } from './planned-quantity';
 import { askAboutTotal } from './staff/invoices';
 import { askAboutEnclosedTotal, completeInvoice } from './known-price/accepting';
+import { askAboutRepeatedInvoice } from './staff/repeated-invoice';
 
 export const bulkPurchaseForms = [
   defineForm('absorbExcessCost', { unguarded: 'confirmsShown' }),
@@ -59,7 +60,7 @@ export const bulkPurchaseForms = [
   defineForm('recordInvoice', {
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper],
-    questions: [askAboutWaitingCorrection, askAboutTotal],
+    questions: [askAboutWaitingCorrection, askAboutRepeatedInvoice, askAboutTotal],
   }),
   defineForm('recordLinksSent', { unguarded: 'takesStep' }),
   defineForm('recordOffer', {

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { readChoice, readParameter } from '../../address/parameters';
 import { withQuery } from '../../address/with-query';
 import { graphql } from '../../api/graphql';
-import { Card, Form, Input, Tabs } from '../../components';
+import { Card, Form, Input, Notice, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { TermsFields, presetTerms } from './terms-fields';
@@ -27,7 +27,13 @@ export async function repeatPurchase(visit: MemberVisit, id: string): Promise<Pa
   const earlier = isCoordinator(visit) && (await loadFiguresToRepeat(visit, id));
   if (!earlier) return undefined;
   const offersLink = id.startsWith('purchase_') ? visit.linkTo('purchases', id, 'again') : undefined;
-  return withWays(visit, 'price', await buildPriceForm(visit, earlier), offersLink);
+  const form = (
+    <>
+      <Notice>{visit.t('sale.open.copied', { title: earlier.title ?? earlier.item?.name ?? '' })}</Notice>
+      {await buildPriceForm(visit, earlier)}
+    </>
+  );
+  return withWays(visit, 'price', form, offersLink);
 }
 
 function withWays(visit: MemberVisit, way: 'price' | 'offers', form: ComponentChildren, offersLink?: string) {

@@ -59,7 +59,7 @@ it('The page of a sale lists a delivery that was entered from a paper slip and r
   const terms = [{ field: 'command', value: 'RecordSaleDelivery' }];
   const paper = { proposedAt: '2026-02-02T08:00:00Z', enterprise: { name: 'Mill' }, supplier: null, terms };
   const page = await pageOf({ rejectedPapers: [{ ...paper, reason: 'The slip says <b>48 kg.' }] });
-  expect(page).toContain('Rejected entries from paper');
+  expect(page).toContain('Rejected entries');
   expect(page).toContain('Mill, delivered</span><small>February 2, The slip says &lt;b>48 kg.</small>');
 });
 

@@ -33,6 +33,8 @@ const document = graphql(
             }
           }
           quotedAt
+          basis
+          isWithOffer
           verifiedBy {
             name
           }
@@ -160,14 +162,15 @@ function Baseline({
   readonly quantity: Quantity;
 }) {
   const { t, format } = useVisit();
-  const { source, quotedAt, verifiedBy, schedule } = baseline;
+  const { source, quotedAt, verifiedBy, schedule, basis, isWithOffer } = baseline;
+  const values = { amount: format.quantity(quantity), day: format.day(quotedAt) };
   const prices = schedule?.map(({ from, unitPrice }) => {
     const price = format.perUnit(unitPrice, quantity.unit);
     return Number(from) > 0 ? t('round.tier', { from: format.number(from), price }) : price;
   });
   return (
     <p>
-      {t('saving.baselineSource', { amount: format.quantity(quantity), source, day: format.day(quotedAt) })}{' '}
+      {isWithOffer ? t('saving.shopPrice', { ...values, basis }) : t('saving.baselineSource', { ...values, source })}{' '}
       {verifiedBy?.name && t('saving.verifiedBy', { name: verifiedBy.name })} <small>{prices?.join(' · ')}</small>
     </p>
   );

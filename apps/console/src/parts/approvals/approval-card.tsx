@@ -5,6 +5,7 @@ import { Approval, Checks, Notice, PaperLink } from '../../components';
 import { isStaff, takesPart, useVisit, type Visit } from '../../visit';
 import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
+import { InvoiceEffects } from './invoice-effects';
 import { Changes } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
@@ -155,6 +156,7 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
       {unchangedTerms.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
       {effect && !obstacle && <Checks of={[{ text: effect }]} />}
+      {!obstacle && <InvoiceEffects of={proposal} />}
     </Approval>
   );
 }

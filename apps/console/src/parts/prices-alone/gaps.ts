@@ -22,6 +22,8 @@ export interface Prices {
   readonly together: readonly Price[];
   /** In a sale, it is a low price alone that raises the gain. */
   readonly isSale?: boolean;
+  /** Set if both prices are for the same quantity, so that a large loss is as unlikely as a large saving. */
+  readonly isLossDoubtful?: boolean;
 }
 
 /** Whether `high` is suspiciously far above `low`. It is false if `low` is zero, as a machine can be free to use. */
@@ -32,14 +34,13 @@ export function isSeveralTimes(high: number, low: number): boolean {
 }
 
 /** Finds the pairs of a price alone and a price together that are too far apart. */
-function findGaps({ name, isSale, alone: pricesAlone, together: pricesTogether }: Prices) {
+function findGaps({ name, isSale, isLossDoubtful, alone: pricesAlone, together: pricesTogether }: Prices) {
   const gaps: { name: string; alone: Price; together: Price }[] = [];
   for (const alone of pricesAlone) {
     for (const together of pricesTogether) {
       if (alone.per !== together.per) continue;
-      const isDoubtful = isSale
-        ? isSeveralTimes(together.amount, alone.amount)
-        : isSeveralTimes(alone.amount, together.amount);
+      const [high, low] = isSale ? [together.amount, alone.amount] : [alone.amount, together.amount];
+      const isDoubtful = isSeveralTimes(high, low) || (isLossDoubtful && isSeveralTimes(low, high));
       if (isDoubtful) gaps.push({ name, alone, together });
     }
   }

@@ -80,6 +80,7 @@ export const askAboutKnownBuyer: Ask = (form, visit) => {
   const readGrade = (field: string): Prices => ({
     name: readText(form, 'item.name'),
     isSale: true,
+    isLossDoubtful: true,
     alone: [readPrice(form, visit, field)],
     together: [readPrice(form, visit, field.replace('gatePrices', 'prices'))],
   });
@@ -110,6 +111,6 @@ export const askAboutApprovedPrices: Ask = async (form, visit) => {
 
 export const askAboutKnownPrice: Ask = (form, visit) => {
   const alone = [readPrice(form, visit, 'priceAlone')];
-  const together = [readPrice(form, visit, 'tiers.0.unitPrice')];
-  return askAboutGaps(visit, [{ name: readText(form, 'item.name'), alone, together }]);
+  const together = findFields(form, /^tiers\./).map((field) => readPrice(form, visit, field));
+  return askAboutGaps(visit, [{ name: readText(form, 'item.name'), alone, together, isLossDoubtful: true }]);
 };

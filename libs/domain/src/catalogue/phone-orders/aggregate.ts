@@ -12,8 +12,8 @@ const commandsByCategory: Readonly<Record<string, readonly AnyCommandDefinition[
   sharedAsset: [phone.RequestBookingByPhone],
 };
 
-/** Members can't answer after these events. A funding ends all its waiting entries by itself. */
-const closingEvents = ['CommitmentsClosed', 'SaleContractProposed', 'SaleContracted'];
+/** Promises can't be confirmed after these events. A purchase waits for its orders, and a funding ends its own. */
+const closingEvents = ['SaleContractProposed', 'SaleContracted'];
 
 /** A joint action that does not exist yet has no `words`. */
 type State = Partial<AnsweredAction>;

@@ -1,6 +1,6 @@
 // What members can say by phone, beside the basket of an order round. Votes, statutes and shares need a signed paper.
 import { isEqual } from 'es-toolkit';
-import { optional } from '@jointly/kernel';
+import { optional, type Command } from '@jointly/kernel';
 import { idSchema } from '../../framework/schemas';
 import { Pledge, WithdrawPledge } from '../../funding/pledges';
 import { refusal as fundingRefusal } from '../../funding/refusals';
@@ -44,8 +44,10 @@ export const PromiseToSellByPhone = byPhone<Sale>(PromiseToSell, {
   isInForce: ({ promises }, { enterpriseId, promised }) => isEqual(promises.get(enterpriseId) ?? [], promised),
 });
 
-const takesPledges = (fund: FundingHistory) =>
-  currentFunding(fund).outcome ? fundingRefusal('FUNDING_CLOSED') : undefined;
+function takesPledges(fund: FundingHistory, { now }: Command) {
+  const { outcome, closesAt } = currentFunding(fund);
+  return outcome || now >= closesAt ? fundingRefusal('FUNDING_CLOSED') : undefined;
+}
 
 export const PledgeByPhone = byPhone<FundingHistory>(Pledge, {
   fields: ['actionId', 'amount'],

@@ -12,6 +12,7 @@ import { calculatePurchaseOutlook } from './rules/outlook';
 import { awardedOffer, expectedPool } from './rules/pool';
 import { restDueDates, prepaymentReturnEvents } from './rules/prepayment';
 import type { BulkPurchaseState, Purchase } from './state/purchase';
+import { isByPhone } from '../../authority';
 
 const demandDeadline = 'demand';
 const commitmentDeadline = 'commitments';
@@ -89,5 +90,8 @@ function closeCommitments(purchase: Purchase): readonly BulkPurchaseEvent[] {
   const failure = tooMuchRefusal ? undefined : calculatePurchaseOutlook(purchase).failure;
   const thresholdMet = failure === undefined;
   const closedEvent = { type: 'CommitmentsClosed' as const, data: { purchaseId: purchase.purchaseId, thresholdMet } };
-  return thresholdMet ? [closedEvent] : [closedEvent, purchaseFailedEvent(purchase, failure)];
+  // Orders by phone can be confirmed until the goods are ordered, and may still reach the threshold.
+  return thresholdMet || purchase.words.some(isByPhone)
+    ? [closedEvent]
+    : [closedEvent, purchaseFailedEvent(purchase, failure)];
 }

@@ -197,7 +197,8 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       leftOut: ['recordedBy'],
       effects: (invoice, purchase) => {
         const { number, lines, recovered, invoicedAt, dueAt } = getOrThrow(purchase.invoices, invoice.invoiceId);
-        return { number, lines, recovered, invoicedAt, dueAt, ...comparedWithAgreement(invoice, purchase) };
+        const excess = describeExcess(withApproved(purchase, invoice.invoiceId));
+        return { number, lines, recovered, invoicedAt, dueAt, ...excess, ...comparedWithAgreement(invoice, purchase) };
       },
     },
   },

@@ -136,6 +136,7 @@ export function readWholePurchase(purchase: Purchase) {
   const provenBaseline = baseline?.evidence.sha256 === evidence?.sha256 ? undefined : baseline;
   return {
     ...readFigures(purchase),
+    isRejected: !purchase.award,
     evidence,
     comparisonEvidence: provenBaseline?.evidence,
     comparedAt: provenBaseline?.quotedAt,

@@ -4,9 +4,10 @@ import { Checkbox, FieldGroup, Hidden, Input, Stack } from '../../../components'
 import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { quantitySteps } from '../../../parts/joint-actions/item-fields';
 import type { Named } from '../../../parts/pickers/parties';
-import { useVisit } from '../../../visit';
+import { useMemberVisit, useVisit } from '../../../visit';
 import { CostInputs } from '../cost-inputs';
 import type { Earlier } from './earlier';
+import { findAddedSupplier } from '../add-supplier';
 
 interface FieldsProps {
   readonly earlier: Earlier;
@@ -17,16 +18,16 @@ interface FieldsProps {
 }
 
 export function Goods({ earlier: { item, supplier }, suppliers }: FieldsProps) {
-  const { t, format } = useVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const decimals = item?.unitDecimals ?? 0;
   const steps = { ...quantitySteps(format), [decimals]: format.number((10 ** -decimals).toFixed(decimals)) };
   return (
     <>
       <Input
         name="supplierId"
-        hint={t('purchase.known.supplierHint')}
         options={suppliers}
-        value={supplier?.id}
+        value={findAddedSupplier(visit, suppliers) ?? supplier?.id}
         blank=""
         required
       />
@@ -40,6 +41,9 @@ export function Goods({ earlier: { item, supplier }, suppliers }: FieldsProps) {
   );
 }
 
+/** An earlier price is no measure for the new one if it was rejected, or if both prices are compared anyway. */
+const omitExpected = ({ isRejected, priceAlone }: Earlier) => (isRejected || priceAlone ? { expected: null } : {});
+
 export function Price({ earlier, currency }: FieldsProps) {
   const { t, format } = useVisit();
   const { tiers, charges, evidence } = earlier;
@@ -52,6 +56,7 @@ export function Price({ earlier, currency }: FieldsProps) {
           label={t('purchase.known.price', { currency })}
           currency={currency}
           value={tiers?.[0]?.unitPrice}
+          {...omitExpected(earlier)}
           required
         />
         <CostInputs list="charges" kinds={['FREIGHT']} costs={charges} currency={currency} />
@@ -93,8 +98,15 @@ export function Comparison({ earlier, currency }: FieldsProps) {
           label={t('purchase.known.priceAlone', { currency })}
           currency={currency}
           value={earlier.priceAlone}
+          {...omitExpected(earlier)}
         />
-        <Input name="comparedAt" day="start" label={t('purchase.fields.quotedOn')} value={earlier.comparedAt} />
+        <Input
+          name="comparedAt"
+          day="start"
+          label={t('purchase.fields.quotedOn')}
+          hint={t('purchase.known.dateHint')}
+          value={earlier.comparedAt}
+        />
       </FieldGroup>
       <EarlierPaper name="comparisonEvidence" of={earlier.comparisonEvidence} label={t('purchase.known.receipt')} />
       <small>{t('purchase.known.proof')}</small>

@@ -3,7 +3,7 @@ import { uniqBy } from 'es-toolkit';
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
-import { Card, Form, Input, MenuForm, Notice } from '../../../components';
+import { Card, Form, Input, MenuForm, Notice, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { bookValue } from '../../../parts/joint-actions/book';
 import { withHeader } from '../../../parts/page-content';
@@ -14,6 +14,7 @@ import { onlyActive } from '../../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadEarlierPurchase, readWholePurchase, type Earlier } from './earlier';
 import { Comparison, Goods, Orders, Price, RareFields, Tiers } from './fields';
+import { linkWithAddedSupplier } from '../add-supplier';
 
 const suppliersDocument = graphql(`
   query SuppliersToBuyFrom($supplier: String) {
@@ -70,7 +71,12 @@ function AddSupplier({ isFirst = false }) {
   const title = t('people.suppliers.add');
   const name = <Input name="name" label={t('common.supplier')} />;
   const form = { mutation: 'registerSupplier', values: bookValue(visit), submit: title, children: name } as const;
-  if (!isFirst) return <MenuForm title={title} {...form} />;
+  if (!isFirst)
+    return (
+      <Row>
+        <MenuForm title={title} {...form} then={linkWithAddedSupplier(visit)} button="plain" />
+      </Row>
+    );
   return (
     <Card title={t('purchase.known.firstSupplier')}>
       <Form {...form} />

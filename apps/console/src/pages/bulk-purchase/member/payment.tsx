@@ -5,7 +5,7 @@ import { InvoiceLinks } from '../invoice-links';
 import type { Parts } from './member.query';
 import { type MemberInvoice, hasBill } from '../outcome.query';
 import { useVisit, useMemberVisit, type Visit } from '../../../visit';
-import { isAboveZero, isZero } from '../../../parts/money/amounts';
+import { isAboveZero, isZero, sum, unlessZero, withoutSign } from '../../../parts/money/amounts';
 import { isPastDueDay } from '../../../parts/money/days-overdue';
 
 interface Props extends Parts {
@@ -56,6 +56,12 @@ function listOpenAmounts({ amount, charge, dueAt }: Allocation) {
   return openParts.map((part) => ({ open: part.open, dueAt: part.dueAt ?? dueAt }));
 }
 
+/** What is left of the member's credit notes. They have neither settled a bill nor been paid out. */
+function sumOpenCredits(bills: readonly Allocation[]) {
+  const credits = bills.flatMap(({ amount, charge }) => (charge && Number(amount.amount) < 0 ? [charge] : []));
+  return unlessZero(sum(credits.map(({ open }) => withoutSign(open))));
+}
+
 /** What the member owes after the costs are shared: the exact amount, the due date, and its invoices. */
 export function Bill({
   firm,
@@ -71,6 +77,8 @@ export function Bill({
   // "All paid" would be misleading after a write-off, or if the bills add up to nothing.
   const wasSettledByPaying = !isWrittenOff && hasBill(bills);
   const settledTitle = wasSettledByPaying ? 'purchase.allPaid' : 'money.empty.payables';
+  const credit = openBills.length === 0 && sumOpenCredits(bills);
+  const titleWithoutDebt = credit ? 'purchase.dueBack' : settledTitle;
   const footer = (
     <>
       <a href={linkAs(firm.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>
@@ -78,7 +86,8 @@ export function Bill({
     </>
   );
   return (
-    <Card title={t(openBills.length > 0 ? 'purchase.toPay' : settledTitle)} footer={footer}>
+    <Card title={t(openBills.length > 0 ? 'purchase.toPay' : titleWithoutDebt)} footer={footer}>
+      {credit && <Figure value={credit} />}
       {openBills.map(({ open, dueAt }) => (
         <Row>
           <Figure value={open} />

@@ -39,7 +39,7 @@ describe('The members on the officers’ page of a purchase', () => {
   it('are listed with all that they still have to pay, also after several invoices', () => {
     const bill = (amount: string, open: string) => ({
       ...{ settled: false, amount: { amount, currency: 'ETB' } },
-      charge: { open: { amount: open, currency: 'ETB' } },
+      charge: { furtherParts: [], open: { amount: open, currency: 'ETB' } },
     });
     const bills = [bill('8000.00', '8000.00'), bill('9000.00', '7000.00')];
     expect(listed('SETTLING', [member('Mill', { ...ordered('200'), allocations: bills })])).toContain('|15,000.00|');

@@ -38,7 +38,11 @@ export function sumUnorderedRequests({ participants, demanded, committed }: Staf
 function calculateAmountDue(member: Participant) {
   if (isBound(member) && member.prepayment?.settled === false) return member.prepayment.amount;
   const openBills = member.allocations.filter(({ settled, amount }) => !settled && isAboveZero(amount));
-  return sumValues(openBills.map(({ charge, amount }) => charge?.open ?? amount));
+  return sumValues(
+    openBills.flatMap(({ charge, amount }) =>
+      charge ? [charge, ...charge.furtherParts].map(({ open }) => open) : [amount],
+    ),
+  );
 }
 
 /** The tone of each status. Rows are sorted in this order, so that members whom an officer has to call come first. */

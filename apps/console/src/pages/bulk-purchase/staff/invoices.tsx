@@ -32,7 +32,7 @@ export function NewInvoice({ purchase }: OfPurchase) {
       <Hidden values={{ supplierId: award?.supplier?.id }} />
       <AgreedTotal of={sum(agreed.map(({ amount }) => amount))} />
       {offerCurrency !== ownCurrency && <Currencies all={[offerCurrency, ownCurrency]} named={currency} />}
-      <Input name="number" label={t('common.invoiceNumber')} />
+      <Input name="number" label={t('common.invoiceNumber')} value={findRejectedNumber(purchase)} />
       <Input name="invoicedAt" day="start" />
       <FieldGroup label={t('purchase.fields.amounts')}>
         <CostInputs list="lines" kinds={['GOODS', 'FREIGHT', 'OTHER']} costs={agreed} currency={currency} />
@@ -47,6 +47,12 @@ export function NewInvoice({ purchase }: OfPurchase) {
       <Input name="evidence" />
     </>
   );
+}
+
+/** If none of the supplier's invoices counts, the last one is usually entered again. */
+function findRejectedNumber(purchase: StaffPurchase): string | undefined {
+  const invoices = purchase.invoices?.filter((invoice) => !invoice.creditsId && isOfAwardedSupplier(purchase, invoice));
+  return invoices?.every(({ voided }) => voided) ? invoices.at(-1)?.number : undefined;
 }
 
 export const isOfAwardedSupplier = ({ award }: StaffPurchase, { supplier }: Invoice): boolean =>

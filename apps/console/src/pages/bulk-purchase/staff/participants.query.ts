@@ -63,6 +63,12 @@ const participantsDocument = graphql(`
               currency
             }
             charge {
+              furtherParts {
+                open {
+                  amount
+                  currency
+                }
+              }
               open {
                 amount
                 currency

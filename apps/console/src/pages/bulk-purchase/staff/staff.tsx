@@ -24,6 +24,7 @@ import { withHeader } from '../../../parts/page-content';
 import { MoveDates } from '../mending/terms';
 import { PurchaseWaiting } from './waiting';
 import { CorrectionStep } from '../known-price/correction-step';
+import { seesCostPage } from './further-cost';
 
 /** The page of a purchase for officers. It shows the current stage, the next step, and each member's answer. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -89,7 +90,7 @@ function Actions({ purchase }: OfPurchase) {
       {membersCanAnswer(purchase) && isCoordinator(visit) && button('answers', t('purchase.onPaper.title'))}
       <GroupMessage purchase={purchase} />
       {maySend(purchase, 'recordHandOut') && showHandOut('hand-out', t('purchase.handOut.title'))}
-      {maySend(purchase, 'recordInvoice') && entry('cost', t('purchase.cost.title'))}
+      {seesCostPage(visit, purchase) && entry('cost', t('purchase.cost.title'))}
       {canBeRepeated && isCoordinator(visit) && showRepeat('repeat', t('purchase.known.again'))}
       {maySend(purchase, 'changeTerms') && entry('terms', t('purchase.editTerms.title'))}
     </>

@@ -89,7 +89,7 @@ function ArticleFields({ round, extras, initial, isCorrection }: FieldsProps) {
           label={t('round.extras.unitPrice', { currency })}
           value={initial.unitPrice ?? undefined}
         />
-        <Input name="taxRate" label={t('round.extras.taxRate')} value={initial.taxRate} size={4} />
+        <Input name="taxRate" label={t('common.taxPercent')} value={initial.taxRate} size={4} />
       </div>
       <div class="inline">
         <PriceInput

@@ -59,7 +59,7 @@ export function ArticleLines({ lines, isCorrection = false, shownCode }: Article
         article: articleColumn({ t }, isCorrection ? undefined : describeAgreed),
         quantity: inputColumn('quantity', t('common.quantity')),
         price: inputColumn('unitPrice', t('common.price')),
-        tax: inputColumn('taxRate', t('round.sum.tax')),
+        tax: inputColumn('taxRate', t('common.taxPercent')),
       }}
     />
   );
@@ -96,7 +96,12 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
         expected={null}
       />
       <Hidden values={{ [`freeLines.${index}.amount.isSigned`]: 'true' }} />
-      <Input name={`freeLines.${index}.taxRate`} label={t('round.sum.tax')} size={4} value={lines[index]?.taxRate} />
+      <Input
+        name={`freeLines.${index}.taxRate`}
+        label={t('common.taxPercent')}
+        size={4}
+        value={lines[index]?.taxRate}
+      />
       <Input name={`freeLines.${index}.borneBy`} options={costBearerOptions} value={lines[index]?.borneBy} />
     </FieldGroup>
   );

@@ -104,8 +104,8 @@ export const ConfirmPurchase = purchaseCommand({
   rules: [
     isUndecided,
     noCorrectionWaits,
-    noWithdrawalWaits,
     noPhoneOrderWaits,
+    noWithdrawalWaits,
     everybodyHasPrepaid,
     everybodyKnowsThePrice,
     isWithinLargestQuantity,

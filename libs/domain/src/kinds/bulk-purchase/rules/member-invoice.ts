@@ -39,7 +39,7 @@ export function memberInvoiceMaker(
 ) {
   const { currency, memberCosts, invoices, deliveries } = purchase;
   const { orderedAt } = requireConfirmation(purchase);
-  const deliveredAt = deliveries.reduce<Instant>((last, delivery) => latest(last, delivery.arrivedAt), orderedAt);
+  const deliveredAt = deliveries.map(({ arrivedAt }) => arrivedAt).max() ?? orderedAt;
   const billsGoods = invoices.some(({ voided, allocationId, lines }, id) => {
     const isShared = allocationId !== undefined || invoiceIds.includes(id);
     const hasGoods = lines.some(({ kind }) => kind === 'GOODS');

@@ -1,15 +1,15 @@
 // After the award, each member commits to a quantity and names the highest landed price that it will pay. A landed
 // price includes freight and all other charges.
-import { accept, quantityToDecimal } from '@jointly/kernel';
+import { accept, daysAfter, latest, quantityToDecimal, type Instant } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
-import { requiresMembership } from '../../../../authority';
+import { isByPhone, requiresMembership, type OnBehalf } from '../../../../authority';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
 import { frozenBaselines } from '../../state/baseline';
 import { amountRefusal, highestCostAlone, highestTotal } from '../../rules/bounds';
 import { estimatedCost } from '../../rules/estimate';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { memberQuantityRefusal } from '../../rules/packs';
-import { prepaymentRequestEvents } from '../../rules/prepayment';
+import { daysToAnswer, prepaymentRequestEvents } from '../../rules/prepayment';
 import { requireAwardedOffer } from '../../rules/pool';
 import { landedTotal } from '../../rules/pricing';
 import { refusal } from '../../refusals';
@@ -27,7 +27,7 @@ import type { ByEnterprise } from '../../../../framework/lookups';
 import type { FieldValues } from '../../../../framework/schemas';
 import { invitationEvents, largestQuantityRefusal } from '../../known-price/rules';
 
-type CommitmentInput = ByEnterprise & FieldValues<typeof commitmentFields>;
+type CommitmentInput = OnBehalf & ByEnterprise & FieldValues<typeof commitmentFields>;
 
 const hasRightUnits: PurchaseRule<CommitmentInput> = (purchase, { data }) =>
   memberQuantityRefusal(purchase, data.quantity, 'quantity') ??
@@ -41,6 +41,15 @@ const keepsItsQuantity: PurchaseRule<CommitmentInput> = ({ thresholdMet, commitm
   thresholdMet === undefined || commitments.get(data.enterpriseId)?.quantity.value === data.quantity.value
     ? undefined
     : refusal('COMMITMENTS_CLOSED');
+
+/** An order by phone was entered before the deadline, so it can be confirmed until the goods are ordered. */
+const wasPhonedInTime = ({ award, confirmation }: Purchase, { ...data }: OnBehalf): boolean =>
+  data.confirmed?.byPhone === true && award?.approvalsOutstanding === 0 && !confirmation;
+
+const unlessPhonedInTime =
+  (rule: PurchaseRule<CommitmentInput>): PurchaseRule<CommitmentInput> =>
+  (purchase, command, known) =>
+    wasPhonedInTime(purchase, command.data) ? undefined : rule(purchase, command, known);
 
 /**
  * Refuses a commitment whose amounts would be too large to calculate with exactly. The check assumes that every invited
@@ -75,10 +84,14 @@ const isWithinLargestQuantity: PurchaseRule<CommitmentInput> = (purchase, { data
 
 /**
  * Whether a good record can free a member from a part of its prepayment. The terms must allow it, and commitments must
- * still be open, since the prepayment is fixed afterwards.
+ * still be open or wait for confirmation, since the prepayment is fixed afterwards.
  */
-const mayWaivePrepayment = ({ terms, thresholdMet }: Purchase): boolean =>
-  terms.prepayment?.waivedForGoodRecord === true && thresholdMet === undefined;
+const mayWaivePrepayment = ({ terms, thresholdMet, words }: Purchase): boolean =>
+  terms.prepayment?.waivedForGoodRecord === true && (thresholdMet === undefined || words.some(isByPhone));
+
+/** A member whose order is confirmed after the deadline still gets time to pay. */
+const findLateDueDate = ({ terms: { prepayment }, thresholdMet }: Purchase, now: Instant) =>
+  prepayment && thresholdMet !== undefined ? latest(prepayment.dueAt, daysAfter(now, daysToAnswer)) : undefined;
 
 /**
  * A commitment binds the member until the purchase is confirmed or fails. A member whose price would exceed its maximum
@@ -100,8 +113,8 @@ export const MakeCommitment = memberPurchaseCommand({
   allowed: [requiresMembership],
   rules: [
     isInvited,
-    commitmentsAreOpen,
-    keepsItsQuantity,
+    unlessPhonedInTime(commitmentsAreOpen),
+    unlessPhonedInTime(keepsItsQuantity),
     isAboutTermsInForce,
     hasRightUnits,
     isWithinBounds,
@@ -112,18 +125,19 @@ export const MakeCommitment = memberPurchaseCommand({
     const { purchaseId, enterpriseId, quantity, consent } = data;
     const withdrawalOfEarlier = { purchaseId, enterpriseId, consent, reason: 'Replaced by another commitment.' };
     const cost = estimatedCost(purchase, enterpriseId, quantity);
+    const isInTime = purchase.thresholdMet === undefined || 'byPhone' in consent;
     const commitment = {
       ...data,
       baselines: frozenBaselines(purchase, enterpriseId, quantity),
       estimatedCost: cost,
-      ...(mayWaivePrepayment(purchase) && waiverFields(cost, purchaseId, now, known)),
+      ...(isInTime && mayWaivePrepayment(purchase) && waiverFields(cost, purchaseId, now, known)),
     };
     const events: BulkPurchaseEvent[] = invitationEvents(purchase, [enterpriseId]);
     if (purchase.commitments.has(enterpriseId)) events.push({ type: 'CommitmentWithdrawn', data: withdrawalOfEarlier });
     events.push({ type: 'CommitmentMade', data: commitment });
     // Once commitments are closed, a member that agrees to a higher price pays the difference with its bill.
-    if (purchase.thresholdMet === undefined)
-      events.push(...prepaymentRequestEvents(purchase, id, enterpriseId, commitment));
+    if (isInTime)
+      events.push(...prepaymentRequestEvents(purchase, id, enterpriseId, commitment, findLateDueDate(purchase, now)));
     return accept(...events);
   },
 });

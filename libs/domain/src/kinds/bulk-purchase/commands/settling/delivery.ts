@@ -4,6 +4,7 @@ import {
   accept,
   Decimal,
   defineIdKind,
+  earliest,
   optional,
   quantityFromDecimal,
   quantitySchema,
@@ -94,6 +95,12 @@ function keptFields(correctedDelivery: Delivery, { data, now, occurredAt }: Comm
   };
 }
 
+/** Officers may call the supplier first, and confirm the purchase when the goods have arrived. */
+function findEarliestArrival(purchase: Purchase) {
+  const { knownPrice, openedAt, terms } = purchase;
+  return knownPrice ? openedAt : earliest(requireConfirmation(purchase).orderedAt, terms.commitmentsCloseAt);
+}
+
 export const RecordDelivery = purchaseCommand({
   type: 'RecordDelivery',
   mayBeRecordedLater: true,
@@ -113,7 +120,7 @@ export const RecordDelivery = purchaseCommand({
   rules: [
     isNotCalledOff,
     isOrdered,
-    isNotBefore((purchase: Purchase) => requireConfirmation(purchase).orderedAt),
+    isNotBefore(findEarliestArrival),
     everyMemberIsRecorded,
     canBeCorrected,
     fitsTheOrder,
