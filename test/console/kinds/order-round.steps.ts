@@ -53,7 +53,7 @@ export async function changeSingleArticles(coordinator: Page, approver: Page): P
   await change('Add an article');
   await coordinator.getByLabel('Price', { exact: true }).fill('3');
   await coordinator.getByLabel('Unit', { exact: true }).fill('500g');
-  for (const [label, value] of Object.entries({ Code: 'Y1', Name: 'Yeast', 'Tax rate': '0', 'Shop price': '12' }))
+  for (const [label, value] of Object.entries({ Code: 'Y1', Name: 'Yeast', 'Tax (%)': '0', 'Shop price': '12' }))
     await coordinator.getByLabel(label).first().fill(value);
   await confirmShopPrice(coordinator, 'Send for approval');
   await change('Spice 0');

@@ -92,7 +92,7 @@ test('A purchase at a known price, with two officers who are members', async () 
     async () => {
       const { bulkPurchase } = await by.treasurer.ask(`{ bulkPurchase(id: "${purchaseId}") { deliveries { id } } }`);
       const count = { deliveryId: bulkPurchase.deliveries[0].id, accepted: kg(200), rejected: kg(0) };
-      await by.treasurer.does('inspectDelivery', { purchaseId, ...count, isCorrection: true });
+      await by.treasurer.does('inspectDelivery', { ...count, isCorrection: true });
       expect(await read(coordinator, address)).toMatch(/association bears 649\.00[^]*credit note/);
       await by.coordinator.does(
         'decide',

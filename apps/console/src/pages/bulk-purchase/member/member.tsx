@@ -12,7 +12,7 @@ import { Ended } from '../ended';
 import { FinalQuantity, getFinalQuantity, isBuyer } from './final-quantity';
 import { memberDocument, type MyPurchase, type Parts } from './member.query';
 import { loadInvoices } from '../outcome.query';
-import { Bill, Prepayment, listPrepaymentTerms } from './payment';
+import { Bill, Prepayment, listPrepaymentTerms, loadCredit } from './payment';
 import { Pool } from './pool';
 import { Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
@@ -48,7 +48,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <Ended purchase={purchase} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <MaximumTooLow {...pageData} />
-      <Bill {...pageData} invoices={invoices} isWrittenOff={isWrittenOff} />
+      <Bill {...pageData} invoices={invoices} credit={await loadCredit(visit, pageData)} isWrittenOff={isWrittenOff} />
       <ChangedBills of={billChanges} />
       {mayAnswer ? <Quantity {...pageData} /> : <FinalQuantity {...pageData} />}
       {isAnswered(visit, pageData) && <AnswerForm {...pageData} />}

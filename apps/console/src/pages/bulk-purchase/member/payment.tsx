@@ -4,9 +4,12 @@ import { Badge, Card, Figure, Row } from '../../../components';
 import { InvoiceLinks } from '../invoice-links';
 import type { Parts } from './member.query';
 import { type MemberInvoice, hasBill } from '../outcome.query';
-import { useVisit, useMemberVisit, type Visit } from '../../../visit';
-import { isAboveZero, isZero, sum, unlessZero, withoutSign } from '../../../parts/money/amounts';
+import { useVisit, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
+import { isAboveZero, isZero, sum } from '../../../parts/money/amounts';
 import { isPastDueDay } from '../../../parts/money/days-overdue';
+import { bookValue } from '../../../parts/joint-actions/book';
+import { loadOpenDebts } from '../../../parts/money/open-debts';
+import type { Money } from '../../../texts/formatter';
 
 interface Props extends Parts {
   /** Whether any of the member's debt was written off. A bill that is settled may then not have been paid. */
@@ -56,10 +59,19 @@ function listOpenAmounts({ amount, charge, dueAt }: Allocation) {
   return openParts.map((part) => ({ open: part.open, dueAt: part.dueAt ?? dueAt }));
 }
 
-/** What is left of the member's credit notes. They have neither settled a bill nor been paid out. */
-function sumOpenCredits(bills: readonly Allocation[]) {
-  const credits = bills.flatMap(({ amount, charge }) => (charge && Number(amount.amount) < 0 ? [charge] : []));
-  return unlessZero(sum(credits.map(({ open }) => withoutSign(open))));
+/** What the member has paid too much after a bill was lowered. The credit is on a payment, which may name no action. */
+export async function loadCredit(visit: MemberVisit, { firm, purchase }: Parts) {
+  const wasLowered = purchase.part?.allocations.some(({ amount }) => Number(amount.amount) < 0);
+  if (!wasLowered) return undefined;
+  const credits = await loadOpenDebts(visit, {
+    partyId: firm.id,
+    inFavourOf: 'PARTY',
+    book: bookValue(visit).book ?? null,
+  });
+  const overpayments = credits.filter(({ action, kind }) =>
+    action ? action.id === purchase.id : kind === 'PAYMENT_IN',
+  );
+  return sum(overpayments.map(({ open }) => open));
 }
 
 /** What the member owes after the costs are shared: the exact amount, the due date, and its invoices. */
@@ -67,8 +79,9 @@ export function Bill({
   firm,
   purchase,
   invoices,
+  credit,
   isWrittenOff,
-}: Props & { readonly invoices: readonly MemberInvoice[] }) {
+}: Props & { readonly invoices: readonly MemberInvoice[]; readonly credit: Money | undefined }) {
   const { t, format, linkAs } = useMemberVisit();
   const bills = purchase.part?.allocations ?? [];
   const openBills = bills.filter(({ settled }) => !settled).flatMap(listOpenAmounts);
@@ -77,7 +90,6 @@ export function Bill({
   // "All paid" would be misleading after a write-off, or if the bills add up to nothing.
   const wasSettledByPaying = !isWrittenOff && hasBill(bills);
   const settledTitle = wasSettledByPaying ? 'purchase.allPaid' : 'money.empty.payables';
-  const credit = openBills.length === 0 && sumOpenCredits(bills);
   const titleWithoutDebt = credit ? 'purchase.dueBack' : settledTitle;
   const footer = (
     <>
@@ -87,7 +99,7 @@ export function Bill({
   );
   return (
     <Card title={t(openBills.length > 0 ? 'purchase.toPay' : titleWithoutDebt)} footer={footer}>
-      {credit && <Figure value={credit} />}
+      {openBills.length === 0 && credit && <Figure value={credit} />}
       {openBills.map(({ open, dueAt }) => (
         <Row>
           <Figure value={open} />

@@ -39,7 +39,7 @@ function PriceFields({ article }: ArticleProps) {
         value={firstTier?.unitPrice}
         required
       />
-      <Input name="article.taxRate" value={article?.taxRate} required />
+      <Input name="article.taxRate" label={t('common.taxPercent')} value={article?.taxRate} required />
       {furtherRows.map((tier, row) => (
         <FieldGroup label={t('purchase.fields.furtherTier')}>
           <Input name={`article.tiers.${row + 1}.from`} label={t('round.oneArticle.from')} value={tier?.from} />
@@ -66,7 +66,11 @@ function PriceFields({ article }: ArticleProps) {
           currency={currency}
           value={article?.deposit}
         />
-        <Input name="article.depositTaxRate" value={article?.depositTaxRate} />
+        <Input
+          name="article.depositTaxRate"
+          label={`${t('change.field.depositTaxRate')} (%)`}
+          value={article?.depositTaxRate}
+        />
       </FieldGroup>
     </>
   );

@@ -101,7 +101,7 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
         <Input {...moneyProps('freeFrom')} label={t('round.terms.freeFrom')} />
         <Input
           name="terms.freightTaxRate"
-          label={t('round.terms.freightTaxRate')}
+          label={`${t('round.terms.freightTaxRate')} (%)`}
           value={terms?.freightTaxRate ?? '0'}
         />
         <Input

@@ -2,16 +2,7 @@
 // This file builds the content of that invoice.
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import {
-  currencyDigits,
-  Decimal,
-  latest,
-  money,
-  orThrow,
-  type EnterpriseId,
-  type Instant,
-  type Money,
-} from '@jointly/kernel';
+import { currencyDigits, Decimal, money, orThrow, type EnterpriseId, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { invoiceTotal, type BilledLine, type MemberInvoice } from '../../../invoices/content';
 import { costKindSchema } from '../events/schemas';
