@@ -7,7 +7,6 @@ import { type MemberInvoice, hasBill } from '../outcome.query';
 import { useVisit, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import { isAboveZero, isZero, sum } from '../../../parts/money/amounts';
 import { isPastDueDay } from '../../../parts/money/days-overdue';
-import { bookValue } from '../../../parts/joint-actions/book';
 import { loadOpenDebts } from '../../../parts/money/open-debts';
 import type { Money } from '../../../texts/formatter';
 
@@ -66,7 +65,7 @@ export async function loadCredit(visit: MemberVisit, { firm, purchase }: Parts) 
   const credits = await loadOpenDebts(visit, {
     partyId: firm.id,
     inFavourOf: 'PARTY',
-    book: bookValue(visit).book ?? null,
+    book: visit.book?.id ?? null,
   });
   const overpayments = credits.filter(({ action, kind }) =>
     action ? action.id === purchase.id : kind === 'PAYMENT_IN',
