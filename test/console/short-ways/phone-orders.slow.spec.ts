@@ -218,17 +218,18 @@ test('Members order, promise, pledge and book by phone', async () => {
     expect(await officer.isRefused('confirmPurchase', { purchaseId: ids.purchases })).toBe('PHONE_ORDERS_WAIT');
     expect(await officer.isRefused('closeFunding', { actionId: ids.campaigns })).toBe('PHONE_ORDERS_WAIT');
     const promise = await enter('sales', { enterpriseId: idOf(0), ...kinds[2].answer });
-    await moveClock(server, '2026-02-10T08:00:00.000Z');
+    await moveClock(server, '2026-01-16T10:00:00.000Z');
     expect(await statusOf(booking)).toBe('LAPSED');
-    for (const { folder, answer } of [kinds[1], kinds[3]])
-      expect((await enter(folder, { enterpriseId: idOf(0), ...answer })).userErrors[0]?.code).toMatch(/_CLOSED$/);
-    for (const entered of waiting) await village.by.treasurer.does('decide', verdict(entered));
     await receivers.told(email, 'Nobody confirmed your answer by phone');
-    // A sale's deadline waits for the decision.
-    await village.by.treasurer.does('decide', verdict(promise));
     expect(await textOf(await open(await signIn(officer), 'equipment'))).toContain(
       '1 answer by phone was not confirmed in time',
     );
+    await moveClock(server, '2026-02-10T08:00:00.000Z');
+    for (const { folder, answer } of [kinds[1], kinds[3]])
+      expect((await enter(folder, { enterpriseId: idOf(0), ...answer })).userErrors[0]?.code).toMatch(/_CLOSED$/);
+    for (const entered of waiting) await village.by.treasurer.does('decide', verdict(entered));
+    // A sale's deadline waits for the decision.
+    await village.by.treasurer.does('decide', verdict(promise));
     await officer.does('confirmPurchase', { purchaseId: ids.purchases });
   });
 

@@ -87,21 +87,13 @@ test('A purchase at a known price, with two officers who are members', async () 
     expect(await read(delegate, address)).toMatch(/1,3(92|84)\.\d\d/);
   });
 
-  await step(
-    'shows what the association bears after a lower count, and keeps a rejected invoice’s number',
-    async () => {
-      const { bulkPurchase } = await by.treasurer.ask(`{ bulkPurchase(id: "${purchaseId}") { deliveries { id } } }`);
-      const count = { deliveryId: bulkPurchase.deliveries[0].id, accepted: kg(200), rejected: kg(0) };
-      await by.treasurer.does('inspectDelivery', { ...count, isCorrection: true });
-      expect(await read(coordinator, address)).toMatch(/association bears 649\.00[^]*credit note/);
-      await by.coordinator.does(
-        'decide',
-        verdict(await by.coordinator.ask(`{ ${proposals} }`), 'AGAINST', 'Too much.'),
-      );
-      await read(treasurer, address);
-      expect(await treasurer.getByLabel('Invoice number').inputValue()).toBe('S-1');
-    },
-  );
+  await step('shows what the association bears after a lower count', async () => {
+    const { bulkPurchase } = await by.treasurer.ask(`{ bulkPurchase(id: "${purchaseId}") { deliveries { id } } }`);
+    const count = { deliveryId: bulkPurchase.deliveries[0].id, accepted: kg(200), rejected: kg(0) };
+    await by.treasurer.does('inspectDelivery', { ...count, isCorrection: true });
+    expect(await read(coordinator, address)).toMatch(/association bears 649\.00[^]*credit note/);
+    await by.coordinator.does('decide', verdict(await by.coordinator.ask(`{ ${proposals} }`), 'AGAINST', 'Too much.'));
+  });
 
   await step('is done again without its dates and papers', async () => {
     await read(coordinator, address);

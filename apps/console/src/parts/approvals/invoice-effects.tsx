@@ -1,17 +1,23 @@
 import { Checks } from '../../components';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { isAboveZero } from '../money/amounts';
 import { getNewValue, type Proposal } from './proposal';
 
-/** Says who pays for an invoice of a purchase once it is approved. */
-export function InvoiceEffects({ of: { kind, purchase, changes } }: { readonly of: Proposal }) {
-  const { t, format } = useVisit();
-  if (kind !== 'INVOICE' || !purchase || !changes) return null;
-  const readAmount = (field: string) => getNewValue(changes, field)[0]?.money;
+function listEffects({ t, format }: Visit, { kind, purchase, changes }: Proposal): string[] {
+  const readAmount = (field: string) => getNewValue(changes ?? [], field)[0]?.money;
   const excess = readAmount('aboveMaximum');
+  const amount = excess && format.money(excess);
+  const advice = t('approval.invoice.askForCredit');
+  if (kind !== 'INVOICE' || !purchase) return amount ? [t('approval.invoice.borne', { amount }), advice] : [];
   const isCreditNote = Boolean(readAmount('creditedTotal'));
   const sentences = [t(isCreditNote ? 'purchase.cost.creditHelp' : 'approval.invoice.billed')];
-  if (excess) sentences.push(t('approval.invoice.excess', { amount: format.money(excess) }));
-  if (!isCreditNote && isAboveZero(readAmount('difference'))) sentences.push(t('approval.invoice.askForCredit'));
-  return <Checks of={sentences.map((text) => ({ text }))} />;
+  if (amount) sentences.push(t('approval.invoice.excess', { amount }));
+  if (!isCreditNote && isAboveZero(readAmount('difference'))) sentences.push(advice);
+  return sentences;
+}
+
+/** Says who pays for an invoice of a purchase, once the invoice or a corrected inspection is approved. */
+export function InvoiceEffects({ of: proposal }: { readonly of: Proposal }) {
+  const sentences = listEffects(useVisit(), proposal);
+  return sentences.length > 0 && <Checks of={sentences.map((text) => ({ text }))} />;
 }
