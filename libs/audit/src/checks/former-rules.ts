@@ -10,9 +10,9 @@ import {
   type EnterpriseState,
   type Round,
 } from '@jointly/domain';
-import { parseStreamId, readSentInput, type JsonObject, type RecordedEvent, type Refusal } from '@jointly/kernel';
+import { parseStreamId, type JsonObject, type RecordedEvent, type Refusal } from '@jointly/kernel';
 import type { History } from '../history';
-import type { EventGroup } from './rights/logged-command';
+import type { LoggedCommand } from './rights/logged-command';
 
 /** Earlier releases gave these refusals in fewer cases, and their logs don't say which release wrote them. */
 const widenedRefusals = `FAVOURS_OWN_FIRM OWN_PAYMENT SAME_ENTERPRISE CONFLICT_OF_INTEREST OFFICER_NEEDED ABOVE_MANDATE
@@ -85,17 +85,19 @@ function wasDoneByBookkeeper({ association, recordedAt, metadata }: RecordedEven
 }
 
 /** Whether the refusal comes from a right that has been narrowed since. */
-export function wasAllowedFormerly({ events: [event], state }: EventGroup, { code }: Refusal, history: History): boolean {
+export function wasAllowedFormerly(
+  { events: [event], state, hasFormerRights }: LoggedCommand,
+  { code }: Refusal,
+  history: History,
+): boolean {
   const { stream, metadata } = event;
-  const isOfEarlierRelease = readSentInput(metadata) === undefined;
-  if (!isOfEarlierRelease) return false;
+  if (!hasFormerRights) return false;
   if (widenedRefusals.includes(code)) return true;
   if (code === 'DECIDED_BY_CONSORTIUM') return wasDoneByBookkeeper(event, history);
   if (code === 'OWN_MATTER')
     return metadata.command !== undefined && commandsOnceOpenToOwnMatter.includes(metadata.command);
   // In earlier releases, a person who corrected a round's receipt after an approved invoice could bill the round too.
-  if (code === 'SAME_PERSON' && metadata.command === 'BillRound')
-    return wasRecountedBy(state, metadata.actor);
+  if (code === 'SAME_PERSON' && metadata.command === 'BillRound') return wasRecountedBy(state, metadata.actor);
   // In earlier releases, the coordinator of one cluster could send commands about the enterprises in that cluster.
   if (code === 'NOT_PERMITTED' && parseStreamId(stream).category === 'enterprise')
     return wasDoneByClusterCoordinator(event, state, history);

@@ -48,12 +48,13 @@ export const anotherPerson = (): Invariant => {
     firstActor === actor ? didBoth(actor, firstType) : undefined,
   );
   const checkProposals = approvedByAnotherPerson();
+  const checkRoles = rolesWait();
   return (event, stateAfter) => {
     const stepFaults = checkSteps(event, stateAfter);
     // This command carries out a step that another person proposed. The event's actor is only the approver, who may
     // have taken the first step.
     const wasProposed = event.metadata.command === 'ApproveOwnFirmChange';
-    return [...(wasProposed ? [] : stepFaults), ...checkProposals(event, stateAfter)];
+    return [...(wasProposed ? [] : stepFaults), ...checkProposals(event, stateAfter), ...checkRoles(event, stateAfter)];
   };
 };
 
@@ -132,3 +133,14 @@ export const inOrder = (): Invariant => {
     return isKnownPrice ? [] : checkOrder(event, stateAfter);
   };
 };
+
+/** The founders' roles take effect at once. Once a role has waited for a second person, each later one must. */
+function rolesWait(): Invariant {
+  const associations = new Set<string>();
+  return ({ type, association, data }) => {
+    if (type !== 'RoleGranted') return [];
+    if (!data['awaitsConfirmation']) return associations.has(association) ? ['the role took effect at once'] : [];
+    associations.add(association);
+    return [];
+  };
+}

@@ -33,3 +33,4 @@ export * from './years';
 export { endOfDueDay, findTimeZone } from './due-day';
 export { canRepeatReliability, getCounting } from './member-record/counting';
 export { billsOfDebt, findOpenDispute } from './state/debts';
+export { isNotOwnAccount } from './commands/account-command';

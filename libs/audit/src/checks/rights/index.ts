@@ -13,6 +13,7 @@ import type { History } from '../../history';
 import { fault, harmless, type Finding, type Remark } from '../check';
 import { withFormerInterests } from '../former-interests';
 import { wasAllowedFormerly } from '../former-rules';
+import { BatchProposals } from './batch-proposals';
 import { areDue } from './deadlines';
 import { rebuildInput } from './input';
 import { commandsByType, type EventGroup, type LoggedCommand } from './logged-command';
@@ -33,6 +34,9 @@ export class Rights {
   /** The latest command or deadline of each association. It is judged once all its events are read. */
   private readonly openGroups = new Map<AssociationId, EventGroup>();
   private readonly unchecked = new Map<AssociationId, { sequence: number; count: number; types: Set<string> }>();
+  /** One note for each association that has commands without ids after its upgrade. */
+  private readonly olderServerNotes = new Map<AssociationId, Finding & Remark>();
+  private readonly batchProposals = new BatchProposals();
   private readonly upgrades = new Upgrades();
   private readonly recentStates: RecentStates;
 
@@ -50,8 +54,9 @@ export class Rights {
   take(sequence: number, event: RecordedEvent): void {
     const { state } = this.history.at(event.stream);
     const group = this.openGroups.get(event.association);
+    const proposedInput = this.batchProposals.take(event);
     if (group) group.events.push(event);
-    else this.openGroups.set(event.association, { sequence, events: [event], state });
+    else this.openGroups.set(event.association, { sequence, events: [event], state, proposedInput });
     this.recentStates.keepBefore(event);
   }
 
@@ -75,7 +80,7 @@ export class Rights {
       const says = `some rights were not checked for ${events} (such as ${examples}), because the rules need data that is hidden or was not recorded`;
       return { association, sequence, ...harmless(says) };
     });
-    return [...findings, ...notes];
+    return [...findings, ...notes, ...this.olderServerNotes.values()];
   }
 
   /** Judges a command or a deadline by the present history. */
@@ -90,12 +95,20 @@ export class Rights {
     if (!commandId || !command) return uncheckable('it names no command');
     const definition = commandsByType.get(command);
     if (!definition) return uncheckable(`this build does not know the command ${command}`);
-    if (this.upgrades.lacksSentInput(event)) return uncheckable('its metadata lacks the ids of its command');
+    const lacksIds = this.upgrades.lacksSentInput(event);
+    if (lacksIds) this.noteOlderServer(group);
+    const hasFormerRights = !lacksIds && !readSentInput(event.metadata);
     try {
-      return this.judgeCommand({ ...group, definition });
+      return this.judgeCommand({ ...group, definition, hasFormerRights });
     } catch (error) {
       return uncheckable((error as Error).message);
     }
+  }
+
+  private noteOlderServer({ sequence, events: [{ association }] }: EventGroup): void {
+    const says =
+      'from here on, some commands lack their ids, and were judged by today’s rules. Ask the operator whether a server of an earlier release was still running';
+    getOrAdd(this.olderServerNotes, association, () => ({ association, sequence, ...harmless(says) }));
   }
 
   private close(group: EventGroup): (Finding & Remark)[] {
@@ -122,7 +135,7 @@ export class Rights {
   }
 
   private stoodInFormerly(command: LoggedCommand): boolean {
-    if (readSentInput(command.events[0].metadata)) return false;
+    if (!command.hasFormerRights) return false;
     const state = withFormerInterests(command.events[0].stream, command.state);
     return isAllowedOn({ ...command, state }, (stream) => {
       const known = this.history.at(stream);

@@ -8,10 +8,14 @@ export interface EventGroup {
   readonly events: [RecordedEvent, ...RecordedEvent[]];
   /** The state of the stream before these events. */
   readonly state: unknown;
+  /** For a decision on a batch: the input that its proposal prescribes. */
+  readonly proposedInput?: JsonObject | undefined;
 }
 
 export interface LoggedCommand extends EventGroup {
   readonly definition: AnyCommandDefinition;
+  /** Whether it may do what only earlier releases allowed. */
+  readonly hasFormerRights: boolean;
 }
 
 export const commandsByType = indexBy(allCommands, 'type');
@@ -21,4 +25,5 @@ export const storesCommand = ({ type }: Pick<RecordedEvent, 'type'>): boolean =>
   type === 'ChangeProposed' || type === 'WordRecorded';
 
 /** Finds the waiting change that an input or an event names. */
-export const findChange = (state: unknown, { changeId }: JsonObject) => (state as HasChanges).changes?.[changeId as string];
+export const findChange = (state: unknown, { changeId }: JsonObject) =>
+  (state as HasChanges).changes?.[changeId as string];

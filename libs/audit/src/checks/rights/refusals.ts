@@ -4,6 +4,7 @@ import { isIdOrFlag, readSentInput, systemActor, type Refusal } from '@jointly/k
 import { storesCommand, type LoggedCommand } from './logged-command';
 import { unknownAnswer, type Replay, type Rule } from './replay';
 import { listServerRules } from './server-rules';
+import { lacksWaitingFlag } from './waiting-flags';
 
 const furtherCodes = `NO_MANDATE EVIDENCE_NEEDED ABOVE_MANDATE DECIDED_BY_CONSORTIUM ALREADY_APPROVED
   ENTERPRISE_ERASED`.split(/\s+/);
@@ -21,14 +22,16 @@ const secondPersonNeeded: Refusal = {
 };
 
 /** These rules refuse a command that took effect at once, although it takes two people or favours its sender's firm. */
-function listWaitingRules({ definition, events }: LoggedCommand): Rule[] {
+function listWaitingRules(logged: LoggedCommand): Rule[] {
+  const { definition, events, hasFormerRights } = logged;
   // Earlier releases let fewer commands wait.
-  if (definition.isStep || !readSentInput(events[0].metadata) || events.some(storesCommand)) return [];
+  if (definition.isStep || hasFormerRights || events.some(storesCommand)) return [];
   const asLogged = withOwnFirmRule({ ...definition, decide: () => ({ events }) });
   return [
     (command, state, known) => (definition.waitsIf?.(state, command, known) ? secondPersonNeeded : undefined),
     (command, state, known) =>
       asLogged.decide(command, state, known).events.some(storesCommand) ? secondPersonNeeded : undefined,
+    (...situation) => (lacksWaitingFlag(logged, situation) ? secondPersonNeeded : undefined),
   ];
 }
 

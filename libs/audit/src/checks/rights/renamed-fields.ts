@@ -1,8 +1,9 @@
 // Where the log has the input fields that a command's events don't state under their own names.
 // A command needs an entry only if a rule that looks at the sender reads such a field.
+import { compact } from 'es-toolkit';
 import { waitingElection } from '@jointly/domain';
 import type { AccountState, ActiveAssociation, Batches, Network, Round, UnconfirmedCommands } from '@jointly/domain';
-import { parseStreamId, readSentInput, type JsonObject } from '@jointly/kernel';
+import { parseStreamId, type JsonObject } from '@jointly/kernel';
 import { findChange, type LoggedCommand } from './logged-command';
 
 /** Finds the value of an input field in one of the command's events. Null means that the input can't have had it. */
@@ -53,9 +54,10 @@ function findEntry({ itemId }: JsonObject, { state }: LoggedCommand) {
   return account.status === 'OPEN' ? account.entered.get(itemId as string) : undefined;
 }
 
-/** The approval of a batch looks up the members that it singles out, and the member of a delegate who stands in. */
-function listSingledOutMembers({ events: [{ metadata }] }: LoggedCommand): string[] {
-  const { memberId } = readSentInput(metadata) ?? ((metadata.lookups?.['input'] ?? {}) as JsonObject);
+/** Earlier releases singled out fewer members. Their approval looked up those, and the member of a stand-in. */
+function listSingledOutMembers({ events: [{ metadata }], hasFormerRights, proposedInput = {} }: LoggedCommand) {
+  if (!hasFormerRights) return proposedInput['favouredIds'] ?? compact([proposedInput['partyId']]);
+  const { memberId } = (metadata.lookups?.['input'] ?? {}) as JsonObject;
   const streams = metadata.authority.map(({ stream }) => parseStreamId(stream));
   return streams.filter(({ category, id }) => category === 'enterprise' && id !== memberId).map(({ id }) => id);
 }

@@ -31,7 +31,7 @@ describe('The audit of a log that was changed and signed again', () => {
     ['a plain member', 'AwardApproved', { actor: competitor.actor }, 'was not allowed'],
     ['the proposer as approver', 'AwardApproved', { actor: coordinator }, 'was not allowed'],
     ['the system in place of a person', 'InvoiceRecorded', { actor: systemActor, lookups: {} }, 'was not allowed'],
-    ['a person in place of the system', 'ItemPosted', { actor: coordinator }, 'was allowed'],
+    ['a person in place of the system', 'ItemPosted', { actor: coordinator }, 'done by the system'],
     ['a posting without a cause', 'ItemPosted', { causationId: bought[0]?.eventId ?? '' }, 'no earlier event'],
     ['a command that can’t write the event', 'RoleGranted', { command: 'LinkIdentity' }, 'can’t write RoleGranted'],
     ['a stranger whose command claims a refusal', 'InvoiceRecorded', { actor: stranger, refusal }, 'was not allowed'],
@@ -39,7 +39,7 @@ describe('The audit of a log that was changed and signed again', () => {
     ['ids that name the forger’s own firm', 'CommitmentMade', ofCompetitor, 'another enterpriseId'],
     ['another party', 'CommitmentMade', { onBehalfOf: memberId(1) }, 'another party'],
     ['a missing id', 'CommitmentMade', { lookups: { sent: { purchaseId } } }, 'lacks the enterpriseId'],
-    ['metadata without ids', 'CommitmentMade', { lookups: {} }, 'lacks the ids'],
+    ['a competitor who removed the ids', 'CommitmentMade', { ...competitor, lookups: {} }, 'was not allowed'],
   ])('finds %s', async (_title, type, changes, words) => {
     expect(await listFaults(forge(bought, type, changes))).toContainEqual(saying(words));
   });
@@ -57,7 +57,7 @@ describe('The audit of a log that was changed and signed again', () => {
     expect(await listFaults(forged)).toEqual([saying('differ in their actor')]);
   });
 
-  it('finds a command that skipped its second person', async () => {
+  it.each(['with', 'without'])('finds a command %s ids that skipped its second person', async (ids) => {
     const { world } = new Story();
     const enterpriseId = memberId(1);
     world.tell(enterpriseStream(testAssociation, enterpriseId), {
@@ -66,7 +66,7 @@ describe('The audit of a log that was changed and signed again', () => {
     });
     const forged = forge(world.log, 'MembershipEnded', {
       command: EndMembership.type,
-      lookups: { sent: { enterpriseId } },
+      lookups: ids === 'with' ? { sent: { enterpriseId } } : {},
     });
     expect(await listFaults(forged)).toEqual([saying('had to wait')]);
   });
@@ -90,14 +90,15 @@ describe('The audit of a log that was changed and signed again', () => {
 describe('The audit of an honest log', () => {
   it.each([
     [1, []],
-    [8, [saying('lacks the ids')]],
-  ])('judges a command without ids %i days after an upgrade', async (dayCount, faults) => {
+    [8, [saying('lack their ids')]],
+  ])('accepts a command without ids %i days after an upgrade', async (dayCount, notes) => {
     const story = new Story();
     const before = asOfEarlierRelease(story.world.log);
     const upgraded = story.does(RegisterSupplier, { name: 'Seed Union' }).events;
     story.world.now = later(story.world.now, days(dayCount));
     const byOlderServer = asOfEarlierRelease(story.does(RegisterSupplier, { name: 'Sack Works' }).events);
-    expect(await listFaults([...before, ...upgraded, ...byOlderServer])).toEqual(faults);
+    const { faults, remarks } = await verified(exported(entriesOf([...before, ...upgraded, ...byOlderServer])));
+    expect([faults, remarks.map(({ says }) => says)]).toEqual([[], notes]);
   });
 
   it('says which rights were not checked because a member is hidden', async () => {

@@ -1,6 +1,6 @@
 // For some commands, the server chooses the actor, and their own rules trust it. An audit can't, so it adds these rules.
 import { personStream, refusal, type PersonState, type PersonLookups } from '@jointly/domain';
-import { lookUpFurther, platform, readSentInput, systemActor, type RecordedEvent } from '@jointly/kernel';
+import { lookUpFurther, platform, systemActor } from '@jointly/kernel';
 import type { LoggedCommand } from './logged-command';
 import type { Rule } from './replay';
 
@@ -23,15 +23,19 @@ const rulesByCommand: Readonly<Record<string, readonly Rule[]>> = {
 };
 
 /** Earlier releases recorded net assets in the name of whoever sent a request that needed them. */
-const mayNoteNetAssets = ({ metadata }: RecordedEvent) =>
+const mayNoteNetAssets = (hasFormerRights: boolean) =>
   onlyBy('the system', ({ actor, association }, _state, known) => {
     if (actor === systemActor) return true;
     const { person } = lookUpFurther<PersonState>(known, { person: personStream(association, actor) });
-    return !readSentInput(metadata) && person?.state.status !== 'ABSENT';
+    return hasFormerRights && person?.state.status !== 'ABSENT';
   });
 
-export function listServerRules({ definition: { type }, events: [event] }: LoggedCommand): readonly Rule[] {
-  if (type === 'NoteNetAssets') return [mayNoteNetAssets(event)];
+export function listServerRules({
+  definition: { type },
+  events: [event],
+  hasFormerRights,
+}: LoggedCommand): readonly Rule[] {
+  if (type === 'NoteNetAssets') return [mayNoteNetAssets(hasFormerRights)];
   if (type === 'SignIn' || type === 'GiveOwnSignInCode')
     return [onlyBy('the person that it is about', ({ actor }) => actor === event.data['personId'])];
   return rulesByCommand[type] ?? [];

@@ -3,7 +3,7 @@
 import { days, getOrAdd, later, readSentInput, systemActor } from '@jointly/kernel';
 import type { AssociationId, Instant, RecordedEvent } from '@jointly/kernel';
 
-/** Servers are upgraded one after the other. For this long, an older one may still write to the log. */
+/** Servers are upgraded one after the other. For this long, the commands of an older one keep their former rights. */
 const longestUpgrade = days(7);
 
 export class Upgrades {
@@ -11,7 +11,7 @@ export class Upgrades {
   private readonly times = new Map<AssociationId, Instant>();
   private hasOlderCommands = false;
 
-  /** Notes the first event of a command, and returns whether it lacks recorded ids that it must have. */
+  /** Notes the first event of a command, and returns whether it lacks recorded ids although the upgrade is over. */
   lacksSentInput({ association, recordedAt, metadata }: RecordedEvent): boolean {
     if (metadata.actor === systemActor) return false;
     if (readSentInput(metadata)) {
