@@ -222,7 +222,7 @@ test('Members order, promise, pledge and book by phone', async () => {
     expect(await statusOf(booking)).toBe('LAPSED');
     await receivers.told(email, 'Nobody confirmed your answer by phone');
     expect(await textOf(await open(await signIn(officer), 'equipment'))).toContain(
-      '1 answer by phone was not confirmed in time',
+      '2 answers by phone were not confirmed in time',
     );
     await moveClock(server, '2026-02-10T08:00:00.000Z');
     for (const { folder, answer } of [kinds[1], kinds[3]])
