@@ -13,13 +13,16 @@
   });
 
   // The box `all.<name>` stands for the boxes `<name>` whose values it lists. It ticks them, and follows their ticks.
+  // The box `allRows` does so for each box that has a field `ifAll.<name>`.
   document.addEventListener('change', ({ target }) => {
     const { form } = target as HTMLInputElement;
-    const boxForAll = form?.querySelector<HTMLInputElement>('[name^="all."]');
+    const boxForAll = form?.querySelector<HTMLInputElement>('[name^="all."], [name="allRows"]');
     if (!form || !boxForAll) return;
     const values = JSON.parse(boxForAll.value) as string[];
-    const boxes = [...form.querySelectorAll('input')].filter(
-      ({ name, value }) => `all.${name}` === boxForAll.name && values.includes(value),
+    const boxes = [...form.querySelectorAll('input')].filter(({ name, value }) =>
+      boxForAll.name === 'allRows'
+        ? form.elements.namedItem(`ifAll.${name}`)
+        : `all.${name}` === boxForAll.name && values.includes(value),
     );
     if (target === boxForAll) for (const box of boxes) box.checked = boxForAll.checked;
     else if (boxes.some((box) => box === target && !box.checked)) boxForAll.checked = false;

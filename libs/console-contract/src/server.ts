@@ -66,8 +66,8 @@ export interface Sent {
    * late, and `nobody` if there is no person who could approve.
    */
   readonly awaitsApproval?: boolean | 'unknown' | 'nobody';
-  /** The id of the first proposal in the answer that waits for a second person. */
-  readonly waitingId?: string | undefined;
+  /** The ids of the proposals in the answer that wait for a second person. */
+  readonly waitingIds?: readonly string[] | undefined;
   /** How many members a list added and changed. */
   readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
 }

@@ -25,8 +25,9 @@ test('One form bills a page of the logbook, and enters nothing while a row is wr
   const field = (row: number, name: string) => coordinator.locator(`[name="uses.${row}.${name}"]`);
   async function fillRow(row: number, day: number) {
     await field(row, 'enterpriseId').selectOption('Presser 0');
-    await field(row, 'startsAt.at').fill(`2026-01-${day}T08:00`);
-    await field(row, 'endsAt.at').fill(`2026-01-${day}T10:00`);
+    await coordinator.locator(`[name="days.${row}"]`).fill(`2026-01-${day}`);
+    await field(row, 'startsAt.at').fill('08:00');
+    await field(row, 'endsAt.at').fill('10:00');
   }
 
   await coordinator.goto(uses);

@@ -85,3 +85,33 @@ describeInBrowser('A press that the group owns, and ten uses', () => {
     },
   );
 });
+
+test('A new press counts the uses of last month’s logbook, and no booking during a downtime', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const [coordinator, treasurer] = await signIn(server, village, [by.coordinator, by.treasurer]);
+  await coordinator.goto(`${server.url}/village/equipment/new`);
+  await coordinator.getByLabel('We own it already').check();
+  await fill(coordinator, { ...press, 'What it cost': '0' });
+  await coordinator.getByLabel('Quote or price list').setInputFiles(receipt);
+  await coordinator.getByRole('button', { name: 'Add equipment' }).click();
+  const [assetId] = /asset_\w+/.exec(coordinator.url())!;
+  await shows(coordinator, coordinator.url(), 'waiting for treasurer');
+  await shows(treasurer, `${server.url}/village/tasks`, /Open “Press”[^]*25\.00\sETB per hour[^]*until it is paid/);
+  await treasurer.getByRole('button', { name: /^Approve/ }).click();
+  expect(await treasurer.getByRole('main').innerText()).toContain('Go on with “Press”');
+
+  const use = { startsAt: '2025-12-20T08:00:00Z', endsAt: '2025-12-20T10:00:00Z' };
+  await by.coordinator.does('recordPastUse', { assetId, enterpriseId: members[0]!.enterpriseId, ...use });
+  const { by: delegate, enterpriseId } = members[1]!;
+  await delegate.does('requestBooking', { assetId, enterpriseId, ...slot(5, '12:00', '14:00') });
+  await moveClock(server, '2026-01-05T13:00:00.000Z');
+  const finances = `${server.url}/village/equipment/${assetId}/finances`;
+  await shows(treasurer, finances, /2 uses[^]*until it is paid/);
+  const downtime = { occurredAt: '2026-01-05T08:50:00Z', expectedEndAt: '2026-01-06T08:00:00Z', cause: 'BREAKDOWN' };
+  await by.coordinator.does('reportDowntime', { assetId, ...downtime });
+  await shows(treasurer, finances, /1 use\b[^]*30\.00[^]*50\.00/);
+  await shows(treasurer, `${server.url}/village/results`, /50\.00[^]*1\s+of 2/);
+});

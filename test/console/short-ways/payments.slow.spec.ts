@@ -39,7 +39,8 @@ async function billMembers({ areOfficersMembers = false, memberCount = 6 } = {})
   ]);
   if (areOfficersMembers)
     for (const [index, officer] of [by.treasurer, by.coordinator].entries()) await appointOfficer(officer, index);
-  return { treasurer, coordinator, delegate, actionPath: `recorded/${entered['recordId']}` };
+  const correction = { ...billed, corrects: entered['recordId'] };
+  return { treasurer, coordinator, delegate, correction, actionPath: `recorded/${entered['recordId']}` };
 }
 
 async function open(page: Page, path: string): Promise<Page> {
@@ -76,10 +77,27 @@ describeInBrowser('Six cash payments', () => {
     const treasurer = await openPhone('treasurer', 'money/receive');
     await tickPayments(treasurer, { ...sheet, isCash: true });
     expect(await read(treasurer)).toContain('Ask Almaz.');
+    expect((await read(treasurer)).includes('For the other rows, ask Delegate of')).toBe(target.forms > 2);
     await approvePayments(await openPhone('coordinator', pages.actionPath));
     if (target.forms > 2) await approvePayments(await openPhone('delegate', 'tasks'));
     expect(await countItems('open: true, inFavourOf: ASSOCIATION')).toBe(0);
     expect(effort.count()).toEqual(target);
+  });
+
+  it.each([true, false])('keep what was typed before "Select all" (script: %s)', async (javaScriptEnabled) => {
+    const { treasurer, coordinator } = await billMembers();
+    const phone = await open(await openPhoneLike(treasurer as HttpPage, { javaScriptEnabled }), 'money/received');
+    await phone.getByLabel(/^Amount.*Presser 2/).fill('40');
+    await phone.getByLabel('Money received into').selectOption('CASH');
+    await phone.getByLabel('Bank statement or cash sheet').setInputFiles(paper);
+    await phone.getByLabel('Select all').check();
+    expect(await phone.getByRole('checkbox', { name: 'Presser 1' }).isChecked()).toBe(javaScriptEnabled);
+    await sendTicked(phone);
+    await phone.locator('#done').waitFor();
+    const approval = await read(await open(coordinator, 'money/confirm'));
+    expect(approval).toMatch(/All paid on[^]*465\.00[^]*in cash/);
+    expect(approval.match(/Recorded by/g)).toHaveLength(1);
+    expect(await coordinator.locator('a[href*="evidence"]').count()).toBe(1);
   });
 });
 
@@ -87,7 +105,7 @@ test('The form to tick payments offers nothing twice, and asks about a payment a
   const { treasurer } = await billMembers();
   await sendTicked(await open(treasurer, 'money/received'));
   expect(await treasurer.getByRole('alert').innerText()).toMatch(/tick/i);
-  await treasurer.getByRole('link', { name: 'Select all' }).click();
+  await treasurer.getByLabel('Select all').check();
   expect(await flawsOf(treasurer)).toEqual([]);
   await enterCash(village.by.coordinator, 0, 85);
   await enterCash(village.by.coordinator, 1, 30);
@@ -138,6 +156,19 @@ test('A bank statement with a payout to the treasurer’s firm is imported whole
   await approvePayments(await open(delegate, 'tasks'));
   expect(await countItems('status: POSTED, kinds: [PAYMENT_OUT]')).toBe(1);
   expect((await jointly(server.directory, ['audit', 'verify', server.directory])).out).toContain('No fault was found');
+});
+
+test('The refunds after a correction are ticked on the form of their joint action', async () => {
+  const { treasurer, coordinator, actionPath, correction } = await billMembers();
+  async function payAll() {
+    await tickPayments(await open(treasurer, actionPath), { isCash: true });
+    await approvePayments(await open(coordinator, actionPath));
+  }
+  await payAll();
+  await village.by.coordinator.doesApproved('recordJointAction', { ...correction, amount: birr(450) });
+  expect(await countItems('open: true, inFavourOf: PARTY')).toBe(6);
+  await payAll();
+  expect(await countItems('open: true')).toBe(0);
 });
 
 test('Cash that comes in covers the cash that the same form pays out', async () => {

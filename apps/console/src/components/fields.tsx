@@ -38,7 +38,17 @@ export interface FieldProps {
   readonly options?: Options;
   /** The text of a first option that chooses nothing. */
   readonly blank?: string | undefined;
-  readonly type?: 'decimal' | 'text' | 'textarea' | 'radio' | 'date' | 'datetime-local' | 'file' | 'tel' | undefined;
+  readonly type?:
+    | 'decimal'
+    | 'text'
+    | 'textarea'
+    | 'radio'
+    | 'date'
+    | 'time'
+    | 'datetime-local'
+    | 'file'
+    | 'tel'
+    | undefined;
   readonly size?: number;
   readonly max?: string;
   readonly maxLength?: number;

@@ -8,7 +8,7 @@ import { readCookie, withCookie } from '../cookies/cookies';
 
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;
-const mostLettersOfNames = 200;
+const mostLettersOfNames = 300;
 
 /** Writes the value of the header `set-cookie`. The cookie is valid only for the pages of this association. */
 function writeCookie({ address }: Visit, text: string, seconds = 60): string {
@@ -41,18 +41,24 @@ function describeApproval({ t }: MemberVisit, form: FormData, awaitsApproval: Aw
   return awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
 }
 
+/** The rows of one form can wait for different people. */
+function describeWhomToAsk({ t }: MemberVisit, form: FormData, approvers: readonly string[]): string {
+  const firstKey = readText(form, 'do') === 'decide' ? 'frame.askFurtherApprover' : 'frame.askApprover';
+  const sentences = approvers.map((names, index) => t(index === 0 ? firstKey : 'frame.askForOtherRows', { names }));
+  return sentences.join(' ').slice(0, mostLettersOfNames);
+}
+
 /** Builds the header that sets the cookie, for the answer to a form that was carried out. */
 export function buildDoneHeader(
   visit: MemberVisit,
   form: FormData,
   awaitsApproval: AwaitsApproval,
-  approvers?: string,
+  approvers: readonly string[] = [],
 ): HeadersInit {
   const outcome = describeOutcome(visit, form, awaitsApproval).slice(0, mostLetters);
   const approval = describeApproval(visit, form, awaitsApproval);
-  const namesApprovers = approvers && awaitsApproval === true && !form.has('notice.saysWhoApproves');
-  const key = readText(form, 'do') === 'decide' ? 'frame.askFurtherApprover' : 'frame.askApprover';
-  const request = namesApprovers && visit.t(key, { names: approvers.slice(0, mostLettersOfNames) });
+  const namesApprovers = awaitsApproval === true && !form.has('notice.saysWhoApproves');
+  const request = namesApprovers && describeWhomToAsk(visit, form, approvers);
   const text = [outcome, approval, request].filter(Boolean).join(' ');
   return { 'set-cookie': writeCookie(visit, text) };
 }

@@ -5,6 +5,7 @@
  *   same.price.unit            names another field, whose value `price.unit` gets
  *   else.reference             is what `reference` gets if the person left it empty
  *   all.personIds              one tick box for many: values of `personIds`, as JSON
+ *   allRows                    one tick box for many rows: `each.payments.3.` gets the value of `ifAll.each.payments.3.`
  *   packed.members             the rows of the list `members`, as JSON
  *   each.payments.3.amount     the field `amount` of row 3. A row is sent only if it is chosen, fifty rows a request
  *   each.payments.3.           chooses row 3, and adds the fields in its value, such as `partyId=…&obligationId=…`.
@@ -92,7 +93,17 @@ export function withAllSelected(form: FormData): FormData {
     form.delete(name);
     for (const tick of ticks) form.append(name, tick);
   }
+  chooseAllRows(form);
   return form;
+}
+
+/** The box itself is removed. So a refused form comes back with its rows ticked, and each can be unticked. */
+function chooseAllRows(form: FormData): void {
+  for (const [name, choice] of fieldsAfter('ifAll.', form)) {
+    if (form.has('allRows')) form.set(name, choice);
+    form.delete(`ifAll.${name}`);
+  }
+  form.delete('allRows');
 }
 
 export function toForm(fields: readonly Field[]): FormData {

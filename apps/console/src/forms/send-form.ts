@@ -30,7 +30,7 @@ export function findDeclaration(
   return takesPart(member) || name === 'signOutEverywhere' ? forms.get(name) : undefined;
 }
 
-export interface Outcome extends Pick<Sent, 'awaitsApproval' | 'waitingId'> {
+export interface Outcome extends Pick<Sent, 'awaitsApproval' | 'waitingIds'> {
   /** Empty if everything was done. */
   readonly reasons: readonly Refusal[];
   /** The secret of a key that the form created. It is shown only once. */
@@ -55,7 +55,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   const savedMutations: string[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
   let hasCreated = false;
-  let waitingId: string | undefined;
+  const waitingIds: string[] = [];
   for (const request of splitIntoRequests(checkedForm)) {
     // A row can name a mutation of its own, which is sent in place of the form's mutation.
     const { mutation } = findDeclaration(sender, request) ?? declaration;
@@ -65,7 +65,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
     if (result.secret) return { reasons, awaitsApproval, secret: result.secret };
     if (result.refused.length === 0) savedMutations.push(mutation);
     hasCreated ||= Boolean(result.createdId);
-    waitingId ??= result.waitingId;
+    waitingIds.push(...(result.waitingIds ?? []));
     completeNextPage(form, result);
     // A form that was not split is its own request, and names a row only by the row's own field `about`.
     const isWholeForm = request === checkedForm;
@@ -74,7 +74,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   }
   const isFullyDone = reasons.length === 0 && !awaitsApproval;
   const sendsFollowUp = isFullyDone && form.has('followUp');
-  if (!sendsFollowUp) return { reasons, awaitsApproval, waitingId, hasCreated, savedMutations };
+  if (!sendsFollowUp) return { reasons, awaitsApproval, waitingIds, hasCreated, savedMutations };
   const followUpOutcome = await sendFollowUp({ ...sender, aboutRepeat: [] }, form);
   return { ...followUpOutcome, hasCreated };
 }

@@ -127,7 +127,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 34,
+  foldVersion: 35,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -62,6 +62,13 @@ export class BookingQueries {
     return this.reader.find('bookings', { enterprise, status: 'BILLED' }, sql`AND "enteredAt" > ${at} LIMIT 100`);
   }
 
+  /** When the earliest use began that was entered from a logbook. Null if there is none. */
+  async startOfLogbooks(): Promise<Instant | null> {
+    const uses = this.reader.from('bookings').where('enteredAt', '>', '');
+    const [row] = await uses.select(sql<Instant | null>`min("usedFrom")`.as('start')).execute();
+    return row?.start ?? null;
+  }
+
   series(id: string): Promise<SeriesDocument | undefined> {
     return this.reader.get('series', id);
   }

@@ -1,4 +1,5 @@
 // The database tables of the read model of shared assets.
+import { isBillForNoUse } from '@jointly/domain';
 import { documents, rows, type Writers } from '@jointly/projections';
 import { listed } from '../documents';
 import type { BlockDocument } from './block-documents';
@@ -25,7 +26,7 @@ export const tables = {
       // When it occupies the asset. This differs from its start and end if the asset was handed over or returned early.
       takenFrom: 'takenFrom',
       takenUntil: 'takenUntil',
-      usedFrom: ({ handOver }) => handOver?.at ?? null,
+      usedFrom: ({ handOver, bill }) => (bill && isBillForNoUse(bill) ? null : (handOver?.at ?? null)),
       usedUntil: (booking) => booking.return?.at ?? null,
       displacedBy: 'displacedBy',
       isDisputed: ({ dispute }) => (dispute && !dispute.upheldAt ? 1 : 0),

@@ -58,9 +58,20 @@ const listWeighings = ({ saleId: actionId, deliveries }: Sale): Participation[] 
 
 function listUses(world: SimulatedWorld): Participation[] {
   const recordings = ['AssetHandedOver', 'UseEntered', 'UseCorrected', 'UseCorrectedFromLogbook'] as const;
-  const events = listEvents(world, ...recordings, 'UseWithdrawn', 'BookingExcused');
+  const events = listEvents(
+    world,
+    ...recordings,
+    'UseConfirmed',
+    'UseWithdrawn',
+    'BookingExcused',
+    'UsageBilled',
+  ).filter(
+    // A bill for no time and no money says that the machine was not used.
+    ({ type, data }) =>
+      type !== 'UsageBilled' || (data.basis !== 'METER' && data.quantity.value === '0' && data.amount.minor === 0),
+  );
   return keepLatest(events, ({ data }) => data.bookingId).flatMap(({ type, data }) => {
-    if (type === 'UseWithdrawn' || type === 'BookingExcused') return [];
+    if (type === 'UseWithdrawn' || type === 'BookingExcused' || type === 'UsageBilled') return [];
     return { actionId: data.assetId, member: data.enterpriseId, at: type === 'AssetHandedOver' ? data.at : data.start };
   });
 }

@@ -67,7 +67,7 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
     return {
       refused: userErrors.map(parsed.placeInForm),
       awaitsApproval: areProposalsUnknown ? 'unknown' : findAwaitedApproval(proposals),
-      waitingId: proposals.filter(isBlocking).find(({ status }) => status === 'OPEN')?.id,
+      waitingIds: proposals.filter(isBlocking).flatMap(({ id, status }) => (status === 'OPEN' ? id : [])),
       createdId,
       secret,
       listed: listed === undefined ? null : { entered: 0, updated: 0, ...listed },

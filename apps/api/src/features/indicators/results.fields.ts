@@ -122,13 +122,15 @@ export const recorded = defineField(resultsShape, 'recorded', {
 });
 
 export const resultsStartAt = defineField(associationShape, 'resultsStartAt', {
-  description: 'The first moment that can have results: its founding, or the day of an older recorded action.',
+  description:
+    'The first moment that can have results: its founding, or the day of an older recorded action or use of a machine.',
   type: instantSchema,
   cost: 50,
   waitsFor,
-  async answer(_viewer, _args, { directory, periods }) {
+  async answer(_viewer, _args, { directory, periods, bookings }) {
     const { foundedAt } = orThrow(await directory.association(), 'the association');
-    return (await periods.recordedDays()).flatMap(({ times }) => times).reduce(earliest, foundedAt);
+    const start = earliest(foundedAt, (await bookings.startOfLogbooks()) ?? foundedAt);
+    return (await periods.recordedDays()).flatMap(({ times }) => times).reduce(earliest, start);
   },
 });
 

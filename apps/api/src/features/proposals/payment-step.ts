@@ -8,6 +8,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
 import { mayEnterOn } from '../accounts/kept-books';
 import { loadRemainders, toAccountKey } from '../accounts/left-to-enter';
+import { refundable } from '../accounts/refundable';
 import { whoMayDecide } from './who-may-decide.fields';
 
 /** The most open items on which an officer's right to enter payments is tried. */
@@ -25,10 +26,20 @@ async function isAskedToEnterPayments(person: Viewer, items: readonly ItemDocume
   return mayEnterOn(associationBook, firstItem.bookId, person, models);
 }
 
+/** Loads the payments for the action's bills that have to be paid back, as after a correction. */
+async function loadRefunds(actionId: string, models: ReadModels): Promise<ItemDocument[]> {
+  const { entries: payments } = await models.accounts.items(wholeList, { open: true, kinds: ['PAYMENT_IN'] });
+  const credits = payments.filter((payment) => payment.settlesId && !payment.actionId);
+  if (credits.length === 0) return [];
+  const billIds = new Set(idsOf((await models.accounts.items(wholeList, { actionId })).entries));
+  const creditsOfAction = credits.filter(({ settlesId }) => billIds.has(settlesId ?? ''));
+  return refundable(creditsOfAction, models);
+}
+
 /** Loads the items whose payment is still to be entered, and the ids of the entries that wait for approval. */
 async function loadPayments(actionId: string, models: ReadModels) {
   const { entries: openItems } = await models.accounts.items(wholeList, { actionId, open: true });
-  const items = openItems.filter(({ isReserved }) => !isReserved);
+  const items = [...openItems, ...(await loadRefunds(actionId, models))].filter(({ isReserved }) => !isReserved);
   if (items.length === 0) return { unpaidItems: [], waitingIds: [] };
   const { entries: waitingEntries } = await models.accounts.items(wholeList, { status: 'ENTERED' });
   const waitingKeys = new Set(waitingEntries.map(toAccountKey));

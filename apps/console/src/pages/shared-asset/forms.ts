@@ -4,6 +4,7 @@ import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice } from '../../parts/prices-alone/questions';
 import { leaveOutUnchangedDay } from './day-field';
+import { addDatesToTimes } from './logbook-form';
 import { showBillOfNewEntry, showBillOfNewTimes } from './new-bill';
 import { askAboutLateRelease, askAboutNewPrices } from './questions';
 import { requireTimeOfLateReturn } from './exchanges';
@@ -56,7 +57,7 @@ export const sharedAssetForms = [
   defineForm('recordHandOver', { unguarded: 'takesStep' }),
   defineForm('recordMeterReading', { unguarded: 'addsEntry' }),
   defineForm('recordPastUse', { unguarded: 'addsEntry', questions: [showBillOfNewEntry] }),
-  defineForm('recordPastUses', { unguarded: 'addsEntry' }),
+  defineForm('recordPastUses', { unguarded: 'addsEntry', checks: [addDatesToTimes] }),
   defineForm('recordReturn', { unguarded: 'takesStep', checks: [requireTimeOfLateReturn] }),
   defineForm('registerAsset', {
     unguarded: 'addsEntry',

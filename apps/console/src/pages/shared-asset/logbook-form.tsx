@@ -1,6 +1,10 @@
 // The form that enters a page of an asset's logbook, with one row for each use.
 import { range } from 'es-toolkit';
-import { FieldGroup, Input, MenuForm } from '../../components';
+import { Field, FieldGroup, Input, MenuForm } from '../../components';
+import type { Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { toForm } from '../../forms/requests';
+import { unclear } from '../../texts/typed';
 import type { Named } from '../../parts/pickers/parties';
 import { useAssetVisit } from './asset-visit';
 import type { AssetProps } from './asset.query';
@@ -8,6 +12,19 @@ import { isKeeper } from './missed';
 import { ZoneNote } from './slot-fields';
 
 const rowCount = 10;
+
+/** Puts each row's date before its two times. */
+export const addDatesToTimes: Check = (typedForm) => {
+  const form = toForm([...typedForm]);
+  for (const index of range(rowCount)) {
+    const path = `days.${index}`;
+    const day = readText(form, path);
+    const timeFields = [`uses.${index}.startsAt.at`, `uses.${index}.endsAt.at`].filter((name) => readText(form, name));
+    if (!day && timeFields.length > 0) return { ...unclear('USE_DAY_MISSING', {}), path };
+    for (const name of timeFields) form.set(name, `${day}T${readText(form, name)}`);
+  }
+  return form;
+};
 
 interface LogbookProps extends AssetProps {
   readonly members: readonly Named[];
@@ -19,8 +36,9 @@ function UseRow({ asset: { meterUnit: unit }, members, index }: LogbookProps & {
   return (
     <FieldGroup label={t('equipment.uses.number', { number: index + 1 })}>
       <Input name={`${row}.enterpriseId`} label={t('common.member')} options={members} blank="–" />
-      <Input name={`${row}.startsAt`} label={t('equipment.booking.from')} />
-      <Input name={`${row}.endsAt`} label={t('equipment.booking.until')} />
+      <Field name={`days.${index}`} type="date" label={t('common.date')} />
+      <Field name={`${row}.startsAt.at`} type="time" label={t('equipment.booking.from')} />
+      <Field name={`${row}.endsAt.at`} type="time" label={t('equipment.booking.until')} />
       {unit && (
         <>
           <Input name={`${row}.firstReading`} label={t('equipment.logbook.firstReading', { unit })} />

@@ -71,12 +71,17 @@ export function PurchaseFields({ asset, suppliers, wrong }: PurchaseProps) {
   const plannedPrice = sum(successfulFundings.map(({ target }) => target));
   const grants = sum(successfulFundings.map(({ granted }) => granted));
   const grantedAmount = wrong ? wrong.granted : grants;
+  const isOwed = !wrong?.isAlreadyOwned && !['ENTERPRISE', 'INSTITUTION'].includes(asset.owner.kind);
   const price = { name: 'price', label: t('equipment.purchasePrice', { currency }), currency };
   return (
     <>
       <OriginField asset={asset} wrong={wrong} />
       {wrong ? (
-        <CorrectedInput {...price} value={invoiceTotal(wrong)} follows={t('funding.follows.price')} />
+        <CorrectedInput
+          {...price}
+          value={invoiceTotal(wrong)}
+          follows={t(isOwed ? 'funding.follows.price' : 'funding.follows.value')}
+        />
       ) : (
         [
           <Input {...price} hint={t('equipment.priceHelp')} value={plannedPrice} />,

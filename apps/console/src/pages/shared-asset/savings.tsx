@@ -32,10 +32,19 @@ export async function loadSavings(visit: MemberVisit, id: string) {
   const results = unlessWithheld(() => data.sharedAsset?.results);
   if (!results) return null;
   const lines = [[t('saving.membersSaved'), results.membersSaved] as const, ...listAssociationLines(t, results)];
-  if (lines.every(([, amount]) => isZero(amount))) return null;
+  const hasEstimate = !isZero(results.softSaved);
+  if (!hasEstimate && lines.every(([, amount]) => isZero(amount))) return null;
   return (
     <Card title={t('results.saved')} note={t('results.periods.all')}>
       <Facts of={lines} total={[t('results.saving'), results.saved]} />
+      {hasEstimate && (
+        <>
+          <Facts of={[[t('results.estimated'), results.softSaved]]} />
+          <small>
+            {t('equipment.estimatedWithoutQuote')} {t('equipment.estimatedUntilPaid')}
+          </small>
+        </>
+      )}
     </Card>
   );
 }

@@ -62,7 +62,7 @@ function PriceFields({ currency, papers }: SetUpProps) {
         name="hireRate.rate"
         currency={currency}
         label={t('equipment.hire.rate', { currency })}
-        hint={t('equipment.setUp.hireHelp')}
+        hint={`${t('equipment.setUp.hireHelp')} ${t('equipment.estimatedUntilPaid')}`}
       />
       <EarlierPaper
         name="comparisonEvidence"

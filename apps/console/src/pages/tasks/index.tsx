@@ -7,6 +7,7 @@ import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 import { OwnEntries } from '../../parts/approvals/own-entries';
 import { entriesPerPage, loadOwnEntries } from '../../parts/approvals/own-entries.query';
 import { ApprovalQueue } from '../../parts/approvals/queue';
+import { loadStepsAfterDecision } from './after-decision';
 import { loadRecordRequests } from './approve-records';
 import { decidedRequests } from './decided';
 import { othersTaskFields, OthersTasks, listOthersTasks } from './of-others';
@@ -71,6 +72,7 @@ async function ownTasksPage(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <Header note={summarise(visit, { approvals, otherTasks: toDos.length, isTruncated })} />
+      {await loadStepsAfterDecision(visit)}
       <ApprovalQueue requests={requests} mostCards={3} subjectOf={({ id }) => findPlace(waiting, id)?.title} />
       {(toDos.length > 0 || approvals.length === 0) && (
         <Card title={approvals.length > 0 && t('tasks.others')} isFlush>

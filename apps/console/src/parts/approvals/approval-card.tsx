@@ -7,6 +7,7 @@ import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
 import { InvoiceEffects } from './invoice-effects';
 import { Changes } from './changes';
+import { isMachineSetUp, MachineSetUp } from './machine-set-up';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
 import type { ApprovalRequest } from './queue';
@@ -58,6 +59,8 @@ const isDearer = (changes: readonly Change[]): boolean =>
 function buildTitle(visit: Visit, proposal: Proposal): { title: string; stated: readonly string[] } {
   const question = getQuestion(proposal);
   const changes = proposal.changes ?? [];
+  const machine = isMachineSetUp(changes) && proposal.asset?.title;
+  if (machine) return { title: visit.t('approval.openMachine', { title: machine }), stated: [] };
   const fieldsByTitleName = titlesByQuestion[question] ?? {};
   const writeNewValue = (field: string) => valuesInWords(visit, field, getNewValue(changes, field));
   for (const [titleName, fields] of Object.entries(fieldsByTitleName)) {
@@ -79,6 +82,12 @@ function isUnchangedTerm({ field }: Change, changes: readonly Change[]): boolean
   if (!field.startsWith('terms.') && !field.startsWith('rules.')) return false;
   const rows = changes.filter((change) => change.field === field);
   return rows.every(({ before, after }) => isEqual(before, after));
+}
+
+/** The page of tasks is told the joint action, so that it can show the next step after the decision. */
+function findNextPage({ address: { pathname } }: Visit, proposal: Proposal): string | undefined {
+  const action = getAction(proposal);
+  return action && pathname.endsWith('/tasks') ? `${pathname}?decidedIn=${action.id}` : undefined;
 }
 
 interface CardProps {
@@ -106,17 +115,17 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;
   const effect = t.optional(`approval.effect.${isLikePaper ? 'WORD' : getQuestion(proposal)}`);
   const unchangedTerms = changes?.filter((change) => isUnchangedTerm(change, changes)) ?? [];
-  // The booking rules of a new machine are folded, so that its prices stand out.
-  const firstRules = changes?.filter(({ field }) => field.startsWith('firstRules.')) ?? [];
-  const shownChanges = changes && difference(changes, [...unchangedTerms, ...firstRules]);
+  const shownChanges = changes && difference(changes, unchangedTerms);
   // Before such a proposal is approved, its joint action's prices are checked for unlikely savings.
   const setsPrices = ['BASELINE', 'AWARD', 'BUDGET'].includes(kind);
   // A delegate who stands in for an officer confirms only the weights.
   const lots = takesPart(visit) && isStaff(visit) ? listSheetLots(changes ?? []) : [];
+  const nextPage = findNextPage(visit, proposal);
   return (
     <Approval
       proposal={proposal}
       title={title}
+      {...(nextPage && { then: nextPage })}
       {...shown}
       aside={
         <>
@@ -146,12 +155,10 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
       )}
       {doubt}
       <Warnings of={{ warnings }} />
-      <Changes of={{ changes: shownChanges }} stated={stated} />
-      {firstRules.length > 0 && (
-        <details>
-          <summary>{t('equipment.bookingRules')}</summary>
-          <Changes of={{ changes: firstRules }} />
-        </details>
+      {changes && isMachineSetUp(changes) ? (
+        <MachineSetUp changes={changes} />
+      ) : (
+        <Changes of={{ changes: shownChanges }} stated={stated} />
       )}
       {unchangedTerms.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}

@@ -15,6 +15,9 @@ const document = graphql(
         mutation
         isCorrection
         mayWithdraw
+        approvers: waitsFor(first: 4) {
+          name
+        }
         proposedAt
         ...ProposalTaskFields
         ...ChangeFields

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { MenuForm, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { useMemberVisit } from '../../visit';
+import { nameSome } from '../tasks/approvers';
 import { getDecisionPath, titleAbout } from '../tasks/proposal-place';
 import { ChangesInBrief } from './changes';
 import { linkToForm } from './form-place';
@@ -51,7 +52,8 @@ interface OwnEntriesProps {
 }
 
 export function OwnEntries({ entries, namesActions = false, older, isFolded }: OwnEntriesProps) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
   if (entries.length === 0) return null;
   const linkToAction = (entry: OwnEntry) => {
     const path = getDecisionPath(entry);
@@ -59,6 +61,8 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
     const hasOwnPage = path.length > 1;
     return hasOwnPage && linkTo(...path);
   };
+  const describeWait = ({ approvers = [] }: OwnEntry) =>
+    approvers.length > 0 && t('ownEntries.waitsFor', { names: nameSome(visit, approvers) });
   const hasOlder = entries.length > entriesPerPage;
   const count = Math.min(entries.length, entriesPerPage);
   return (
@@ -74,7 +78,8 @@ export function OwnEntries({ entries, namesActions = false, older, isFolded }: O
           label: t('tasks.request'),
           value: (entry) => t(`approval.entry.${getQuestion(entry)}`),
           href: (entry) => namesActions && linkToAction(entry),
-          note: (entry) => joinWithCommas(namesActions && titleAbout(entry), format.shortDay(entry.proposedAt)),
+          note: (entry) =>
+            joinWithCommas(namesActions && titleAbout(entry), format.shortDay(entry.proposedAt), describeWait(entry)),
         },
         changes: { label: t('common.details'), cell: (entry) => <Summary entry={entry} />, place: 'full' },
       }}

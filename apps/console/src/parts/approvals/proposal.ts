@@ -43,6 +43,7 @@ export const proposalFields = graphql(
       }
       asset {
         id
+        title
       }
       campaign {
         id

@@ -7,13 +7,21 @@ import type { MemberVisit } from '../../visit';
 import { add } from './amounts';
 
 const document = graphql(`
-  query OpenDebts($actionId: ID, $partyId: ID, $book: ID, $inFavourOf: AccountSide, $after: String) {
+  query OpenDebts(
+    $actionId: ID
+    $partyId: ID
+    $book: ID
+    $inFavourOf: AccountSide
+    $kinds: [AccountItemKind!]
+    $after: String
+  ) {
     accountItems(
       first: 100
       actionId: $actionId
       partyId: $partyId
       book: $book
       inFavourOf: $inFavourOf
+      kinds: $kinds
       open: true
       after: $after
     ) {
@@ -36,6 +44,11 @@ const document = graphql(`
         }
         undoes {
           id
+        }
+        settles {
+          action {
+            id
+          }
         }
         dispute {
           id
@@ -103,6 +116,12 @@ export async function loadOpenDebts({ query, format }: MemberVisit, selection: S
     .flatMap((itemsOfDebt) => chunk(itemsOfDebt, mostBills))
     .flatMap(([first, ...later]) => (first ? toDebt(first, later) : []));
   return sortBy(debts, ['direction', ({ party }) => format.name(party).toLowerCase()]);
+}
+
+/** Loads what was paid for a joint action's bills beyond their present amounts. Such a credit belongs to no action. */
+export async function loadRefunds(visit: MemberVisit, { actionId, ...selection }: Selection): Promise<OpenDebt[]> {
+  const debts = await loadOpenDebts(visit, { ...selection, kinds: ['PAYMENT_IN', 'PAYMENT_OUT'] });
+  return debts.filter(({ action, settles }) => !action && settles?.action?.id === actionId);
 }
 
 /** A grant, the costs of a sale and an erased party's difference have no party. */

@@ -32,7 +32,7 @@ export function periodBefore(visit: Visit, { start, end }: Period): Period {
   return { start: toTimestamp(firstDay.subtract(measureLength(isByMonth ? 'months' : 'days'))), end: start };
 }
 
-/** Results begin on the day of the founding or, if a recorded action is older, with the year of that action. */
+/** Results begin on the day of the founding or, if a recorded action or a use is older, with its year. */
 export function findStartOfResults(
   visit: Visit,
   association: Readonly<Record<'foundedAt' | 'resultsStartAt', string>>,

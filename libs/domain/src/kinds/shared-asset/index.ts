@@ -18,3 +18,4 @@ export { expectedCharge } from './rules/tariffs';
 export { listBillDifferences } from './rules/billing-again';
 export { refusal as assetRefusal } from './refusals';
 export { findConfirmedUse, quoteEntry, type EnteredUse } from './commands/use/kept-booking';
+export { isBillForNoUse } from './rules/billing';

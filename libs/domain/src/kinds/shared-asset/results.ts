@@ -7,6 +7,7 @@ import { tookPart, type ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
 import { classifyBaseline } from './facts/usage';
+import { isBillForNoUse } from './rules/billing';
 import type { Asset } from './state/asset';
 import { calculateBillDifference, usesOfNextInvoice } from './state/uninvoiced';
 
@@ -33,6 +34,7 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   UseWithdrawn: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
 
   UsageBilled: (asset, event) => [
+    ...(isBillForNoUse(event.data) ? [tookNoPart(asset, event.data.bookingId, event.data.enterpriseId)] : []),
     ...comparedUse(asset, event),
     ...(event.data.invoiceAt ? [accruedFact(asset, event.data, event.occurredAt)] : []),
   ],

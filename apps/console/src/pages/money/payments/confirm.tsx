@@ -16,6 +16,7 @@ import { doubtFields, Related } from './doubts';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { getTransferSign, nameChangedAccount } from './transfer';
 import { findActionPage, findPaidSale } from '../ticking/action-page';
+import { findSharedOrigin, OriginOfAll, OriginOfRow, type SharedOrigin } from './origin';
 import { noReference } from './pay';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
@@ -119,6 +120,7 @@ export async function confirm(visit: MemberVisit, actionId?: string): Promise<Pa
   const buyerId = entries.find((entry) => entry.supplier && isPaidIn(entry))?.supplier?.id;
   const nextActionId = actionId ?? (buyerId && keepsBooks(visit) && (await findPaidSale(visit, buyerId)));
   const actionPage = nextActionId ? await findActionPage(visit, nextActionId) : undefined;
+  const shared = findSharedOrigin(visit, entries);
   const title = t('money.confirm.title');
   return withHeader(
     {
@@ -128,6 +130,7 @@ export async function confirm(visit: MemberVisit, actionId?: string): Promise<Pa
     },
     <>
       {proposals.length >= mostListed && <Notice>{t('money.confirm.more')}</Notice>}
+      <OriginOfAll shared={shared} />
       <Table
         name={title}
         title={entries.length > 0 && t('money.toApprove', { count: entries.length })}
@@ -140,7 +143,7 @@ export async function confirm(visit: MemberVisit, actionId?: string): Promise<Pa
           date: (entry) => ({ at: entry.paidAt ?? entry.proposedAt }),
           reference: (entry) => entry.reference,
         }}
-        columns={buildColumns(visit)}
+        columns={buildColumns(visit, shared)}
         menu={(entry) => (
           <RejectForm id={entry.id} title={t('money.confirm.reject')}>
             <div>
@@ -175,17 +178,12 @@ function describeKind({ t }: MemberVisit, entry: Entry): string {
   return t(isPaidOut(entry) ? 'money.entryKinds.PAYMENT_OUT' : 'money.entryKinds.PAYMENT_IN');
 }
 
-function buildColumns(visit: MemberVisit): TableColumns<Entry> {
+function buildColumns(visit: MemberVisit, shared: SharedOrigin): TableColumns<Entry> {
   const { t, format } = visit;
   const note = (entry: Entry) => (
     <>
       <div>{joinWithCommas(describeKind(visit, entry), describeTransfer(visit, entry))}</div>
-      <div>
-        {entry.proposedBy
-          ? t('money.confirm.enteredBy', { name: format.name(entry.proposedBy) })
-          : t('money.confirm.fromOtherBook')}
-      </div>
-      {entry.evidence?.path && <a href={entry.evidence.path}>{t('common.viewPaper')}</a>}
+      <OriginOfRow entry={entry} shared={shared} />
       <Owed entry={entry} />
       {givesCredit(entry) && <RecordInBrief of={entry.enterprise} />}
     </>
@@ -194,7 +192,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Entry> {
     name: { label: t('money.columns.party'), value: (entry) => getPartyName(visit, entry), note },
     changes: {
       label: t('common.details'),
-      cell: (entry) => <Details entry={entry} />,
+      cell: (entry) => <Details entry={entry} isDayStated={Boolean(shared.day)} />,
       place: 'full',
     },
     amount: {
@@ -210,12 +208,13 @@ function buildColumns(visit: MemberVisit): TableColumns<Entry> {
 }
 
 /** Shows the warnings and the entered fields. Warnings are in this column because it has the whole width on a phone. */
-function Details({ entry }: { readonly entry: Entry }) {
+function Details({ entry, isDayStated }: { readonly entry: Entry; readonly isDayStated?: boolean }) {
   const { t, format } = useVisit();
   const { reference, doubts } = entry;
   // These fields are left out here, since the row shows them elsewhere or they say nothing.
   const shownElsewhere = ['party', 'amount', 'kind'];
   if (getKind(entry) === 'TRANSFER') shownElsewhere.push('from', 'to');
+  if (isDayStated) shownElsewhere.push('paidAt');
   if (reference === noReference) shownElsewhere.push('reference');
   if (reference === getEnteredValue(entry, 'reason')) shownElsewhere.push('reason');
   return (

@@ -5,7 +5,7 @@ import { Checkbox, Field, Form, Hidden, Input, Table, type TableColumns } from '
 import { RestsOn } from '../../../components/rests-on';
 import { nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
 import { joinWithCommas } from '../../../texts/join';
-import { useMemberVisit, withParameter, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { isLateToday, noReference, toPartyFields } from '../payments/pay';
 import { TillField } from '../till';
@@ -26,11 +26,18 @@ const pageSize = 200;
 export const describeDebt = ({ t }: MemberVisit, debt: Debt): string =>
   joinWithCommas(
     debt.action?.title ?? debt.purpose ?? debt.reason,
-    debt.invoiceNumber,
+    debt.invoiceNumber && t('approval.invoicePaper', { number: debt.invoiceNumber }),
     debt.note,
     debt.billIds.length === 0 && debt.direction === 'OUT' && t('money.status.refund'),
     debt.dispute && t('money.inDispute'),
   );
+
+/** Money that goes out is always marked, since it stands in one list with money that comes in. */
+function describeWithinAction(visit: MemberVisit, debt: Debt): string {
+  const namesSide = debt.direction === 'OUT' || !debt.invoiceNumber;
+  const side = namesSide && visit.t(`recorded.bills.side.${debt.direction}`);
+  return joinWithCommas(side, describeDebt(visit, { ...debt, action: null }));
+}
 
 export function TickForm(props: Props) {
   const { debts, then } = props;
@@ -46,10 +53,8 @@ export function TickForm(props: Props) {
       cancel={then}
       done={t('money.tick.done')}
     >
-      {!startsTicked(visit, props) && (
-        <p>
-          <a href={withParameter(visit, 'ticked', 'all')}>{t('table.selectAll')}</a>
-        </p>
+      {!startsTicked(visit, props) && debts.some(isUsuallyPaid) && (
+        <Checkbox name="allRows">{t('table.selectAll')}</Checkbox>
       )}
       <Table
         name={t('step.enterPayments.title')}
@@ -98,10 +103,7 @@ function buildColumns(visit: MemberVisit, props: Props): TableColumns<Debt> {
     party: {
       label: t('money.columns.party'),
       cell: (debt) => <Choice debt={debt} book={book} isTicked={startsTicked(visit, props) && isUsuallyPaid(debt)} />,
-      note: (debt) =>
-        actionId
-          ? joinWithCommas(t(`recorded.bills.side.${debt.direction}`), describeDebt(visit, { ...debt, action: null }))
-          : describeDebt(visit, debt),
+      note: (debt) => (actionId ? describeWithinAction(visit, debt) : describeDebt(visit, debt)),
     },
     amount: {
       label: amount,
@@ -140,6 +142,7 @@ function Choice({ debt, book, isTicked }: { readonly debt: Debt; readonly book: 
       <Checkbox name={prefix} value={fields.toString()} checked={isTicked}>
         {about}
       </Checkbox>
+      {isUsuallyPaid(debt) && <Hidden values={{ [`ifAll.${prefix}`]: fields.toString() }} />}
       <Hidden values={{ [`same.${prefix}through`]: `till.${direction}` }} />
     </>
   );

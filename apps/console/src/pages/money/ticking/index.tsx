@@ -2,7 +2,7 @@
 import { Card, EmptyState, Field, Notice } from '../../../components';
 import { findConsortiumId } from '../../../parts/joint-actions/book';
 import { isAboveZero } from '../../../parts/money/amounts';
-import { loadOpenDebts, nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
+import { loadOpenDebts, loadRefunds, nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
 import { withHeader } from '../../../parts/page-content';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, withBookOwnerShown, type Book } from '../book';
@@ -16,7 +16,8 @@ export async function paymentsOfAction(visit: MemberVisit, actionId: string) {
   if (!back) return undefined;
   const consortiumId = findConsortiumId(actionId);
   // A consortium's officers may read only its own book.
-  const debts = await loadOpenDebts(visit, { actionId, book: keepsBooks(visit) ? null : (consortiumId ?? null) });
+  const selection = { actionId, book: keepsBooks(visit) ? null : (consortiumId ?? null) };
+  const debts = [...(await loadOpenDebts(visit, selection)), ...(await loadRefunds(visit, selection))];
   // The founders of a consortium pay into the association's book, so the debts say which book it is.
   const nextDebt = debts.find(isLeftToEnter) ?? debts[0];
   const book = await loadBook(visit, nextDebt ? nextDebt.book?.id : consortiumId);

@@ -11,7 +11,7 @@ import { UnconfirmedNotice } from '../extras/takings';
 import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
 import { nameColumn } from '../../../parts/members/member-column';
-import { WaitingFor } from '../../../parts/tasks/due';
+import { PaymentStep, WaitingFor } from '../../../parts/tasks/due';
 import { HandOutsToConfirm } from './confirmation';
 import { SupplierInvoices } from './supplier-invoices';
 
@@ -141,6 +141,7 @@ export const billingPage: RoundPage = (visit, round) =>
     <>
       <HandOutsToConfirm round={round} />
       <FiguresToAccept round={round} />
+      {round.billing?.isBilled && <PaymentStep of={round} />}
       <BillingCard round={round} />
       <SupplierInvoices round={round} />
     </>,

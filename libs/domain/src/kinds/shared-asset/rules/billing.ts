@@ -148,7 +148,7 @@ function calculateBill(asset: Asset, booking: Booking): Bill {
   const interval = meterInterval(asset, booking);
   const baselines = baselineCosts(asset, booking);
   const otherFields = { ...ifSet({ interval }), baselines };
-  if (!tariff || booking.excused) {
+  if (!tariff || booking.excused || (tariff.basis !== 'METER' && wasDownThroughout(asset, booking))) {
     const amount = { minor: 0, currency: asset.currency };
     return { quantity: hours(billedMinutes(asset, booking)), minimumApplied: false, amount, ...otherFields };
   }
@@ -160,6 +160,16 @@ function calculateBill(asset: Asset, booking: Booking): Bill {
     ...otherFields,
   };
 }
+
+/** Such a booking costs nothing, even with a minimum charge or a price by the booking. */
+function wasDownThroughout(asset: Asset, booking: Booking): boolean {
+  const use = { start: requireUsage(booking).handedOverAt, end: requireReturnTime(booking) };
+  return billedMinutes(asset, booking) === 0 && countDowntimeMinutes(asset, booking, use) > 0;
+}
+
+/** Whether a bill is for no time and no money, as after a downtime or an excuse. Its booking then counts as no use. */
+export const isBillForNoUse = ({ basis, quantity, amount }: Pick<Bill, 'basis' | 'quantity' | 'amount'>): boolean =>
+  basis !== 'METER' && Number(quantity.value) === 0 && amount.minor === 0;
 
 function billedQuantity(basis: 'HOUR' | 'METER' | 'BOOKING', asset: Asset, booking: Booking): Quantity {
   if (basis === 'HOUR') return hours(billedMinutes(asset, booking));
@@ -209,8 +219,11 @@ const requireMeterUnit = ({ meterUnit }: Asset): string => orThrow(meterUnit, 't
  * hand-over. A baseline that gives an impossible amount is left out, so that the bill is not delayed.
  */
 export function baselineCosts(asset: Asset, booking: Booking): Bill['baselines'] {
+  const { handedOverAt } = requireUsage(booking);
+  // A use before the commissioning gets the baselines of that moment, as it gets the tariff.
+  const comparedAt = latest(handedOverAt, asset.commissionedAt ?? handedOverAt);
   return (['HIRE_RATE', 'OWN_OWNERSHIP'] as const).flatMap((basis) => {
-    const baseline = verifiedBaseline(asset, basis, requireUsage(booking).handedOverAt);
+    const baseline = verifiedBaseline(asset, basis, comparedAt);
     if (!baseline) return [];
     const quantity = comparedQuantity(baseline, asset, booking);
     if (!quantity) return [];

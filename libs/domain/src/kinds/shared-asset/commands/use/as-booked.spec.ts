@@ -1,6 +1,6 @@
 import { instant, neutral } from '@jointly/kernel';
 import { AssetStory, custodian, etb, january, memberId, monday } from '../../../../testing';
-import { ExcuseBooking } from '..';
+import { ExcuseBooking, ReportDowntime } from '..';
 
 describe('An asset whose booked time is billed', () => {
   const asBooked = () => new AssetStory({ rules: { isBilledAsBooked: true } });
@@ -26,6 +26,18 @@ describe('An asset whose booked time is billed', () => {
     story.at(monday('15:00')).does(ExcuseBooking, { ...story.naming(bookingId), reason: 'Ill' }, custodian);
     expect(story.booking(bookingId)!.bill!.amount).toEqual(etb(0));
   });
+
+  it.each([{}, { minimumCharge: etb(50) }, { basis: 'BOOKING' as const }])(
+    'bills nothing during a downtime that is entered late, with the tariff %j',
+    (tariff) => {
+      const story = new AssetStory({ rules: { isBilledAsBooked: true }, tariff });
+      story.book(1, monday('10:00'), monday('12:00'));
+      story
+        .at(monday('15:00'))
+        .does(ReportDowntime, { expectedEndAt: monday('20:00'), cause: 'BREAKDOWN' }, custodian, monday('09:30'));
+      expect(story.owes(memberId(1))).toBe(0);
+    },
+  );
 
   it('still needs a hand-over if the price is by the meter', () => {
     const story = new AssetStory({ rules: { isBilledAsBooked: true }, meterUnit: 'km', tariff: { basis: 'METER' } });
