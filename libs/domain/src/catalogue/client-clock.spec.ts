@@ -80,6 +80,7 @@ describe('A time in a command that must not lie in the future', () => {
       'RecordInvoice.invoicedAt',
       'RecordPastUse.endsAt',
       'RecordRoundInvoice.invoicedAt',
+      'RecordSaleDeliveries.weighedAt',
       'RecordSaleDelivery.weighedAt',
       'RecordTraining.heldAt',
       'RecordTwinningResult.happenedAt',

@@ -96,6 +96,6 @@ it('A command whose description says that it takes two people needs a second per
   expect(typesOf(alone)).toEqual(Object.values(otherwiseByTwo).flat().sort());
 });
 
-it('A command described as needing one person awaits no approval, except RecordOffer and ReportCampaignSales', () => {
-  expect(typesOf(saying(onePerson).filter(proposes))).toEqual(['RecordOffer', 'ReportCampaignSales']);
+it('A command described as needing one person awaits no approval, except three whose figures are checked later', () => {
+  expect(typesOf(saying(onePerson).filter(proposes))).toEqual(['NoteGatePrices', 'RecordOffer', 'ReportCampaignSales']);
 });

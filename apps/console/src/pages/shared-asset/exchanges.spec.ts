@@ -24,19 +24,13 @@ function renderWithForms(visit: MemberVisit, body: ComponentChildren): string {
   return html + links.map((link) => render(new URL(link, visit.address))).join('');
 }
 
-it.each([
-  ['UTC', true],
-  ['Africa/Addis_Ababa', false],
-])(
-  'The form for a return asks for its time only if the asset has the association’s time zone (asset in %s)',
-  (timeZone, can) => {
-    const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
-    const toDo = [{ command: 'recordReturn', subject }];
-    const children = h(NextExchange, { asset: { id: 'asset_1', meterUnit: null, timeZone } as Asset, toDo });
-    const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
-    expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
-  },
-);
+it.each(['UTC', 'Africa/Addis_Ababa'])('The form for a return asks for its time (asset in %s)', (timeZone) => {
+  const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
+  const toDo = [{ command: 'recordReturn', subject }];
+  const children = h(NextExchange, { asset: { id: 'asset_1', meterUnit: null, timeZone } as Asset, toDo });
+  const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
+  expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, true]);
+});
 
 it.each([
   [30, true],

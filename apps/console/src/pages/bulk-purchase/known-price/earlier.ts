@@ -40,7 +40,9 @@ const purchaseDocument = graphql(
           maximumUnitPrice {
             amount
           }
-          supplierMemberId
+          supplierMember {
+            id
+          }
         }
         confirmation {
           quantity {
@@ -114,7 +116,7 @@ function readFigures(purchase: Purchase) {
     clusterId: purchase.cluster?.id,
     item,
     supplier: offer?.supplier,
-    supplierMemberId: knownPrice?.supplierMemberId ?? undefined,
+    supplierMemberId: knownPrice?.supplierMember?.id,
     tiers: prices?.tiers,
     charges: prices?.charges,
     payment: offer?.payment,
