@@ -2586,7 +2586,7 @@ export type introspection_types = {
       'maximumQuantity': { name: 'maximumQuantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'maximumUnitPrice': { name: 'maximumUnitPrice'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
       'rejectionReason': { name: 'rejectionReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
-      'supplierMemberId': { name: 'supplierMemberId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } }; }; };
+      'supplierMember': { name: 'supplierMember'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } }; }; };
     'LandedPrice': { kind: 'OBJECT'; name: 'LandedPrice'; fields: { 'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'unitPrice': { name: 'unitPrice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; }; } }; }; };
     'LawRule': { kind: 'OBJECT'; name: 'LawRule'; fields: { 'clause': { name: 'clause'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
