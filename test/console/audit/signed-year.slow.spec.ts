@@ -115,8 +115,8 @@ describe('That auditor, once the year is closed,', () => {
     for (const contents of [exported, readFileSync(file, 'utf8')]) {
       const { code, out } = await audit('verify', contents, ...permit);
       expect(out).toContain('Statement no. 1 for 2027-01-01 to 2027-12-31');
-      expect(out).toContain('expense:bank_fees 0.00 12.34 12.34 0.00 0.00 agrees');
-      expect(out).toContain('Saved 0.00 60.00 60.00 0.00 0.00 agrees');
+      expect(out).toContain('Expenses, Bank fees 0.00 12.34 12.34 0.00 0.00 agrees');
+      expect(out).toContain('Saved by acting together 0.00 60.00 60.00 0.00 0.00 agrees');
       expect(out).not.toMatch(/525\.18|Wrong/);
       expect(code).toBe(0);
     }
@@ -152,7 +152,7 @@ describe('That auditor, once the year is closed,', () => {
       'verify',
       exported.replace(line, exportLine(log, { is: 'event', entry: hideEntry(entry) })),
     );
-    expect(out).toMatch(/bank_fees 0.00 12.34 0.00 0.00 0.00 DIFFERS[^]*it is a late entry that the permit covers/);
+    expect(out).toMatch(/Bank fees 0.00 12.34 0.00 0.00 0.00 DIFFERS[^]*it is a late entry that the permit covers/);
     expect(code).toBe(2);
   });
 
@@ -202,7 +202,7 @@ describe('An auditor with another permit', () => {
     await invite('all@donor', {});
     expect(await audit('verify', await download('all@donor'))).toEqual({
       code: 0,
-      out: expect.stringContaining('expense:rent 40.00 40.00 888.88 888.88 agrees'),
+      out: expect.stringContaining('Rent and utilities 40.00 40.00 888.88 888.88 agrees'),
     });
   });
 });
@@ -245,7 +245,7 @@ describe('A short year that ends in January', () => {
     await close(end);
     await invite('short@donor', { start: middleYear.end, end, coversLateEntries: true });
     const { code, out } = await audit('verify', await download('short@donor'));
-    expect(out).toMatch(/2028-01-01 to 2028-01-31[^]*bank_fees 0.00 48.21 48.21/);
+    expect(out).toMatch(/2028-01-01 to 2028-01-31[^]*Bank fees 0.00 48.21 48.21/);
     expect(code).toBe(0);
   });
 });

@@ -157,7 +157,7 @@ test('No total shows a lone member’s amount to a rival, and no auditor reads p
       );
       expect([hasIncompleteSums, Number(programmeStrategy.targets[0].achieved) === 0]).toEqual([isTold, isTold]);
       const open = await signedIn(server, readers[who]);
-      for (const path of ['all', clusterId, `${clusterId}/report`]) {
+      for (const path of ['all', 'all?download=csv', clusterId, `${clusterId}/report`]) {
         const text = await (await open(`/village/clusters/${path}`)).text();
         expect([who, path, text.includes('These figures leave out')]).toEqual([who, path, isTold]);
       }

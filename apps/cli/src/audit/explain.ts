@@ -15,7 +15,8 @@ interface Options {
   readonly json?: true;
 }
 
-const advice = 'Check its id, and the time. An export from the browser has no names.';
+const advice =
+  'Check its id, and the time. An export from the browser has no names. A member’s id begins with “enterprise_”. It ends the address of the member’s page under Audit, Savings, and `audit verify --json` lists the ids of a period.';
 
 /** Prints the savings or another figure of an enterprise, with the events that it follows from. */
 export async function explain(path: string, enterprise: string, { figure, to, json }: Options): Promise<void> {

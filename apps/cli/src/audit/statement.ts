@@ -1,32 +1,27 @@
 // Prints closed statements beside their recomputation, line by line.
-import { capitalize, compact } from 'es-toolkit';
+import { compact } from 'es-toolkit';
 import {
   isAgreeing,
   listStatementDays,
   type ComparedLine,
   type RecomputedStatement,
+  type StatementTitles,
   type Verdict,
 } from '@jointly/audit';
 import { formatMoney, money, platform } from '@jointly/kernel';
+import { nameStatementRow, translatorFor } from '@jointly/languages';
 
-const labels = {
-  TOTAL: 'total',
-  SURPLUS: 'surplus of the year',
-  MEMBERS_SAVED: 'Members saved',
-  GAIN_OR_LOSS: 'The association’s gain or loss',
-  UNCOUNTED: 'Taken in, but no saving',
-  SAVED: 'Saved',
-  SOFT_SAVED: 'Saved against estimated prices',
-  REDUCED_BY_MEDIATORS: 'Taken off bills by mediators',
-  CASH_IN_BOOKS: 'Cash in the books at the count',
-};
-
-function formatLabel({ part, name, group, categoryAccount, actionId }: ComparedLine): string {
-  const subject = name === 'ACCOUNTS' ? (categoryAccount ?? group) : labels[name];
-  return compact([part !== 'notes' && capitalize(part), subject, actionId]).join(', ');
+function nameLine(line: ComparedLine, statement: RecomputedStatement, titles: StatementTitles): string {
+  const t = translatorFor('en');
+  const { part, name, group = '', categoryAccount = null } = line;
+  const row = { group, categoryAccount, ...titles.find(statement, line) };
+  const subject = name === 'ACCOUNTS' ? nameStatementRow(t, part, row) : t(`recompute.line.${name}`);
+  return part === 'notes' ? subject : `${t(`recompute.part.${part}`)}, ${subject}`;
 }
 
-function formatTable({ lines, currency }: RecomputedStatement): string[] {
+function formatTable(statement: RecomputedStatement, statementTitles: StatementTitles): string[] {
+  const { lines, currency } = statement;
+  const formatLabel = (line: ComparedLine) => nameLine(line, statement, statementTitles);
   const hasPrevious = lines.some((line) => line.previousSigned || line.previousRecomputed);
   const columns = compact([
     lines.some(({ given }) => given) && (['As given', 'given'] as const),
@@ -46,12 +41,16 @@ function formatTable({ lines, currency }: RecomputedStatement): string[] {
   return [formatRow(currency, titles), ...rows];
 }
 
-function* statementInWords(statement: RecomputedStatement, hasHiddenEvents: boolean): Generator<string> {
+function* statementInWords(
+  statement: RecomputedStatement,
+  titles: StatementTitles,
+  hasHiddenEvents: boolean,
+): Generator<string> {
   const { book, number, reopenedAt, agrees, givenEventCount } = statement;
   const { from, until, day } = listStatementDays(statement);
   yield `Statement no. ${number} for ${from} to ${until} (book: ${book}), closed on ${day}:`;
   if (reopenedAt) yield '  The year was reopened since, so this statement no longer applies.';
-  yield* formatTable(statement);
+  yield* formatTable(statement, titles);
   yield agrees
     ? '  Every line of the signed statement follows from the events.'
     : '  The signed statement does NOT follow from the events.';
@@ -60,12 +59,12 @@ function* statementInWords(statement: RecomputedStatement, hasHiddenEvents: bool
     yield '  The server stated what hidden events add, such as opening balances, and how they split a party’s balance into debts and credit. Compare “As given”, if shown, with last year’s statement.';
   if (hasHiddenEvents) yield '  The year before has only its closing balances, unless your permit covers it too.';
   if (givenEventCount > 0)
-    yield `  The server also stated the effect on savings of late events that follow hidden ones: ${givenEventCount}.`;
+    yield `  For ${givenEventCount} of the entries made after the year’s end, the effect on savings was taken from the server, since it depends on entries outside your permit.`;
 }
 
-export function statementsInWords({ statements, associations }: Verdict): string[] {
+export function statementsInWords({ statements, associations }: Verdict, titles: StatementTitles): string[] {
   const hasHiddenEvents = associations.some(({ association, hidden }) => association !== platform && hidden > 0);
-  if (statements) return statements.flatMap((statement) => [...statementInWords(statement, hasHiddenEvents)]);
+  if (statements) return statements.flatMap((statement) => [...statementInWords(statement, titles, hasHiddenEvents)]);
   if (!hasHiddenEvents) return [];
   return [
     'No closed statement was recomputed, and a signed one may have other figures. For that, export after the closing, with a permit that covers the whole year, all joint actions and late entries.',

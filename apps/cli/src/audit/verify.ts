@@ -14,6 +14,7 @@ import {
   readCheckpoint,
   readKept,
   selectReportedPeriod,
+  StatementTitles,
   UntrustedNote,
   Verification,
   type Finding,
@@ -58,8 +59,10 @@ export async function verify(path: string, options: Options): Promise<void> {
   // Only an export also contains figures that the server showed, which can be compared.
   const verification = new Verification(allChecks(isExport, permit), keptCheckpoints, key);
   const papers = new Papers();
+  const titles = new StatementTitles();
   for await (const input of source('Verifying')) {
     await verification.take(input);
+    titles.take(input);
     if (folder !== undefined) papers.take(input);
   }
   const verdict = verification.verdict();
@@ -73,7 +76,7 @@ export async function verify(path: string, options: Options): Promise<void> {
   if (!isWrong && looksCutOff) throw new Failure(describeCutOffExport(path));
   const lines = json
     ? [JSON.stringify({ holds: !isWrong, ...verdict, ...ifSet({ papers: papersInFolder }) })]
-    : [...verdictInWords(verdict, isExport, key), ...papersInWords(papersInFolder)];
+    : [...verdictInWords(verdict, titles, isExport, key), ...papersInWords(papersInFolder)];
   for (const line of lines) console.log(line);
   if (isWrong) process.exitCode = exitCodeForFaults;
 }
@@ -148,11 +151,16 @@ function* papersInWords(papers: Awaited<ReturnType<Papers['in']>> | undefined): 
   for (const path of papers.unknown) yield `Wrong: no event names ${path}. It was changed, or is another paper.`;
 }
 
-function* verdictInWords(verdict: Verdict, isExport: boolean, key?: NoteKey): Generator<string> {
+function* verdictInWords(
+  verdict: Verdict,
+  titles: StatementTitles,
+  isExport: boolean,
+  key?: NoteKey,
+): Generator<string> {
   const { associations, faults, faultsInAll, remarks, unmet, figures, otherLogIds = [] } = verdict;
   for (const verified of associations) yield* associationInWords(verified);
   if (key) for (const logId of otherLogIds) yield* otherIdInWords(logId, key);
-  yield* statementsInWords(verdict);
+  yield* statementsInWords(verdict, titles);
   const period = selectReportedPeriod(verdict);
   if (period) yield* periodInWords(period);
   for (const remark of remarks) yield `Note: ${describeFinding(remark)}`;

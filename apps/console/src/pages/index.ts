@@ -61,6 +61,7 @@ import { recordSummary } from './records/summary';
 import { assetSummary } from './shared-asset/summary';
 import { withPhoneOrders } from './phone-orders';
 import { phoneOrderForms } from './phone-orders/forms';
+import { withCutOffNotice } from './audit/cut-off-notice';
 
 /** The audit pages show a past joint action by its summary. Each key is the prefix of the ids of one kind. */
 const audit = auditPages({
@@ -78,7 +79,7 @@ const audit = auditPages({
 const consortia: Page = (visit, ...path) => {
   const [id, tab] = path;
   if (tab === 'money' && id !== 'new') return books(visit, id);
-  return withEdit(consortium)(visit, ...path);
+  return withEdit(withCutOffNotice(consortium))(visit, ...path);
 };
 
 /** All pages of an association, by the first part of their path. `withEdit` adds "Edit" and the list of edits. */
@@ -96,10 +97,10 @@ export const pages: Readonly<Record<string, Page>> = {
   campaigns: withPhoneOrders('campaigns', withEdit(campaign)),
   recorded: recordedActions,
   clusters,
-  marks: withEdit(marks),
+  marks: withEdit(withCutOffNotice(marks)),
   money,
   disputes: dispute,
-  equipment: withPhoneOrders('equipment', withEdit(equipment)),
+  equipment: withPhoneOrders('equipment', withEdit(withCutOffNotice(equipment))),
   why, // how a saving was calculated
   // Saved links to suppliers and networks begin with `people`.
   people: route({ networks, suppliers: (visit) => suppliers(visit, 'suppliers') }, people),

@@ -2,3 +2,4 @@
 export { LateEntries } from './late-entries';
 export { isAgreeing, listStatementDays, type ComparedLine, type RecomputedStatement } from './lines';
 export { readExportFigures, recomputeStatement } from './server';
+export { StatementTitles } from './titles';

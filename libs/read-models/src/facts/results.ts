@@ -24,7 +24,7 @@ import {
   type Instant,
   type ResultFact,
 } from '@jointly/kernel';
-import { allOf, type Reader } from '../reader';
+import { allOf, jsonList, type Reader } from '../reader';
 import type { facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
 import { cacheVersion, everyMember, stockFacts, type ResultTimes } from './result-tables';
@@ -35,6 +35,8 @@ type Subject = Pick<Scope, 'action' | 'enterprise'>;
 interface KnowledgeLimit {
   readonly asOf?: Instant | undefined;
   readonly upTo?: number | undefined;
+  /** The numbers of events after `asOf` whose amounts count too. */
+  readonly lateSequences?: readonly number[];
 }
 
 type Times = KnowledgeLimit & Pick<LineOptions, 'version'> & { readonly period?: Period | undefined };
@@ -143,7 +145,7 @@ export class ResultQueries {
   ): Promise<(readonly ResultLine[])[]> {
     const knowledgeLimit = { ...requestedLimit, ...this.limit };
     const periodStart = period?.from ?? beforeAllTimes;
-    const knownUntil = knowledgeLimit.asOf ?? afterAllTimes;
+    const knownUntil = knowledgeLimit.lateSequences?.length ? afterAllTimes : (knowledgeLimit.asOf ?? afterAllTimes);
     const timeCondition = sql`AND "lastAt" >= ${periodStart} AND since <= ${knownUntil}`;
     const actions = await this.reader.find('resultTimes', { actionId }, timeCondition);
     const now = await this.judgedAt(knowledgeLimit);
@@ -207,13 +209,14 @@ export class ResultQueries {
 
   private async resultFacts(
     filter: { actionId: string } | { enterprise: string[] },
-    { asOf, upTo }: KnowledgeLimit,
+    { asOf, upTo, lateSequences = [] }: KnowledgeLimit,
   ): Promise<ResultFact[]> {
+    const isKnown = asOf && sql`("asOf" <= ${asOf} OR sequence IN ${jsonList(lateSequences)})`;
     const place = sql<number>`rowid`;
     const query = this.reader
       .from('resultFacts', filter)
       .select(['body', place.as('place')])
-      .where(allOf([asOf && sql`"asOf" <= ${asOf}`, upTo !== undefined && sql`sequence <= ${upTo}`]))
+      .where(allOf([isKnown, upTo !== undefined && sql`sequence <= ${upTo}`]))
       .orderBy(place)
       .limit(pageSize);
     const storedFacts: ResultFact[] = [];

@@ -9,34 +9,60 @@ import { ActionInMemory, disputes, history, proposals, wholeList } from '@jointl
 import { listLateSequences, withLateEvents } from '../rights/late-entries';
 import { isLasting } from '../rights/sight';
 import { eventAt } from './event-at';
+import { filterAsync } from './filter-async';
 import { foldEvents } from './past-models';
+
+/** The numbers of the events of one lasting joint action and its disputes. */
+interface EventsOfAction {
+  readonly id: string;
+  readonly inPeriod: readonly number[];
+  readonly late: readonly number[];
+}
+
+async function listEventsOf(id: string, scope: VisibleScope, models: ReadModels): Promise<EventsOfAction> {
+  const disputeIds = idsOf(await models.disputes.disputes({ action: id }));
+  const inPeriod = await flatMapAsync([id, ...disputeIds], async (owner) => {
+    const { entries } = await models.history.events.find({ owner, end: scope.end }, wholeList);
+    return [...entries];
+  });
+  return { id, inPeriod, late: await listLateOf(id, disputeIds, scope, models) };
+}
 
 async function foldLastingActions(scope: VisibleScope, models: ReadModels) {
   await models.status.waitFor([history.name, disputes.name], await models.head(), 2_000);
   const { events } = models.history;
-  const actionIds = idsOf(await events.titled()).filter(isLasting);
-  const disputeIds = idsOf(await flatMapAsync(actionIds, (action) => models.disputes.disputes({ action })));
-  const owners = [...actionIds, ...disputeIds];
+  const actions = await mapAsync(idsOf(await events.titled()).filter(isLasting), (id) =>
+    listEventsOf(id, scope, models),
+  );
   // The read model of consortia also has the association's rule packs.
-  const filters = [...owners.map((owner) => ({ owner, end: scope.end })), { type: ['RulePackWritten'] }];
-  const inPeriod = await flatMapAsync(filters, async (filter) => [...(await events.find(filter, wholeList)).entries]);
-  const late = await listLateOf(actionIds, disputeIds, scope, models);
-  const fold = (sequences: readonly number[]) =>
-    foldEvents(
+  const { entries: rulePacks } = await events.find({ type: ['RulePackWritten'] }, wholeList);
+  const fold = (folded: readonly EventsOfAction[]) => {
+    const sequences = [...rulePacks, ...folded.flatMap(({ inPeriod, late }) => [...inPeriod, ...late])];
+    return foldEvents(
       sequences.toSorted((first, second) => first - second),
       models,
       new ActionInMemory([disputes, proposals]),
     );
-  // A late entry can build on a hidden event of the next year. Late entries are then only in the history and the books.
-  return fold([...inPeriod, ...late]).catch(() => fold(inPeriod));
+  };
+  const whole = await fold(actions).catch(() => undefined);
+  if (whole) return { ...whole, incompleteIds: [] };
+  // A late entry builds on a hidden event of the next year. Only its own joint action is shown without late entries.
+  const incomplete = await filterAsync(actions, (action) =>
+    fold([action]).then(
+      () => false,
+      () => true,
+    ),
+  );
+  const foldable = actions.map((action) => (incomplete.includes(action) ? { ...action, late: [] } : action));
+  return { ...(await fold(foldable)), incompleteIds: idsOf(incomplete) };
 }
 
-/** Lists the late entries of these joint actions and disputes. A late decision brings its dispute up to that point. */
-async function listLateOf(actionIds: string[], disputeIds: string[], scope: VisibleScope, models: ReadModels) {
+/** Lists the late entries of a joint action and its disputes. A late decision brings its dispute up to that point. */
+async function listLateOf(actionId: string, disputeIds: string[], scope: VisibleScope, models: ReadModels) {
   const lateSequences = listLateSequences(scope);
   const ofActions = lateSequences.filter((sequence) => {
     const { category, id } = parseStreamId(eventAt(sequence, models).event.stream);
-    return category !== 'account' && category !== 'financialYears' && actionIds.includes(id);
+    return category !== 'account' && category !== 'financialYears' && id === actionId;
   });
   const ofDisputes = await flatMapAsync(disputeIds, async (owner) => {
     const { entries } = await models.history.events.find({ owner, start: scope.end }, wholeList);
@@ -49,7 +75,7 @@ async function listLateOf(actionIds: string[], disputeIds: string[], scope: Visi
 /** Each association keeps a fold for as long as an auditor works with it. A further late entry needs a new one. */
 const getFoldCache = oncePerState(
   (models: ReadModels) =>
-    new LRUCache<string, Awaited<ReturnType<typeof foldEvents>>, VisibleScope>({
+    new LRUCache<string, Awaited<ReturnType<typeof foldLastingActions>>, VisibleScope>({
       max: 4,
       ttl: 30 * 60_000,
       ttlAutopurge: true,
@@ -87,8 +113,13 @@ function mixSharedModels(past: ReadModels, today: ReadModels) {
   };
 }
 
+export interface AuditedModels extends ReadModels {
+  /** The lasting joint actions that lack the late entries which the permit covers. */
+  readonly incompleteActionIds?: readonly string[];
+}
+
 /** Returns read models whose lasting joint actions have only the events that the permit covers, and earlier ones. */
-export async function modelsUntil(permitted: VisibleScope, models: ReadModels): Promise<ReadModels> {
+export async function modelsUntil(permitted: VisibleScope, models: ReadModels): Promise<AuditedModels> {
   const scope = await withLateEvents(permitted, models);
   const key = [scope.start, scope.end, ...listLateSequences(scope)].join(' ');
   const folded = await getFoldCache(models).forceFetch(key, { context: scope });
@@ -100,6 +131,7 @@ export async function modelsUntil(permitted: VisibleScope, models: ReadModels): 
     bookings,
     consortia,
     qualityMarks,
+    incompleteActionIds: folded.incompleteIds,
     ...mixSharedModels(past, models),
     async load<State>(...[stream, position]: Parameters<ReadModels['load']>) {
       const { category, id } = parseStreamId(stream);

@@ -5,6 +5,7 @@ import { LRUCache } from 'lru-cache';
 import { LateEntries, type VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet, oncePerState } from '@jointly/kernel';
+import type { Viewer } from './viewer';
 
 /** Each search holds the states of an association's accounts and joint actions, so only a few are kept. */
 const getSearches = oncePerState(
@@ -31,3 +32,7 @@ export async function withLateEvents(scope: VisibleScope, { association, log }: 
 
 export const listLateSequences = ({ lateEvents }: VisibleScope): number[] =>
   [...(lateEvents?.values() ?? [])].map(({ sequence }) => sequence);
+
+/** Returns the scope of the viewer's permit with its late events. It is looked up once for a request. */
+export const loadPermittedScope = (viewer: Viewer, models: ReadModels): Promise<VisibleScope> =>
+  viewer.once(withLateEvents, '', () => withLateEvents(viewer.permit?.scope ?? {}, models));

@@ -12,7 +12,7 @@ import { loadEnterprise } from '../queries/states';
 import { actionStream } from './permit';
 import type { Viewer } from './viewer';
 import { eventAt } from '../queries/event-at';
-import { withLateEvents } from './late-entries';
+import { loadPermittedScope } from './late-entries';
 import { isLasting } from './sight';
 
 type Document = Readonly<Record<string, unknown>>;
@@ -39,11 +39,11 @@ function findActionId({ association }: Viewer, document: object): string | undef
 
 /** `since` is the number of a document's first event. A late entry that the permit covers counts as in the period. */
 async function isMadeAfterPeriod(viewer: Viewer, { since }: Document, models: ReadModels): Promise<boolean> {
-  const { permit, auditedUntil } = viewer;
-  if (!permit || !auditedUntil || typeof since !== 'number') return false;
+  const { auditedUntil } = viewer;
+  if (!auditedUntil || typeof since !== 'number') return false;
   const { recordedAt, eventId } = eventAt(since, models).event;
   if (recordedAt < auditedUntil) return false;
-  const { lateEvents } = await viewer.once(withLateEvents, '', () => withLateEvents(permit.scope, models));
+  const { lateEvents } = await loadPermittedScope(viewer, models);
   return !lateEvents?.has(eventId);
 }
 

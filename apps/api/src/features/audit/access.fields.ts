@@ -5,6 +5,7 @@ import { described, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { findVisibleScope, isFull } from '../../core/rights/inspect';
+import type { AuditedModels } from '../../core/queries/audited-models';
 
 export const accessShape = defineDocument('AuditAccess', 'How much of the log the viewer may read.', {
   isFull: described(Type.Boolean(), 'Whether it covers all joint actions and all times.'),
@@ -12,6 +13,10 @@ export const accessShape = defineDocument('AuditAccess', 'How much of the log th
   start: nullable(instantSchema, 'It covers records from this time on. Null for all since the founding.'),
   end: nullable(instantSchema, 'It covers records before this time. Null for all until now.'),
   coversLateEntries: described(Type.Boolean(), 'Whether it also covers later entries that belong to its period.'),
+  incompleteActionIds: described(
+    Type.Array(Type.String()),
+    'The shared assets, consortia and quality marks that are shown without their late entries, since one of these builds on a hidden event. `savingTrace` has them.',
+  ),
   actionCount: nullable(Type.Integer(), 'The number of joint actions that it names. Null if it covers all.'),
   expiresAt: nullable(instantSchema, 'When the permit ends. Null for coordinators and treasurers.'),
 });
@@ -21,7 +26,7 @@ export const access = defineField('Query', 'auditAccess', {
     'How much of the log the viewer may read. Null unless they are a coordinator, a treasurer or an auditor.',
   type: accessShape,
   waitsFor: [],
-  async answer(viewer) {
+  async answer(viewer, _args, { incompleteActionIds = [] }: AuditedModels) {
     const scope = findVisibleScope(viewer);
     if (!scope) return null;
     const isRecorded = !viewer.isCoordinatorOrTreasurer;
@@ -33,6 +38,7 @@ export const access = defineField('Query', 'auditAccess', {
       isFull: isFull(scope),
       isRecorded,
       coversLateEntries: scope.coversLateEntries === true,
+      incompleteActionIds: incompleteActionIds.filter((id) => scope.actions?.includes(id) ?? true),
       actionCount: scope.actions?.length,
       expiresAt,
     };

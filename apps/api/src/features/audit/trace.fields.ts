@@ -2,10 +2,17 @@
 // action's saving is split by member. For one joint action, the events and papers behind the saving are listed too.
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { flatMapAsync, mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
+import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { calculateSaving, savingsFigures, type SavingLine } from '@jointly/indicators';
+import {
+  calculateSaving,
+  FoldInParts,
+  folds,
+  savingsFigures,
+  type SavingLine,
+  type SavingsState,
+} from '@jointly/indicators';
 import {
   type Instant,
   addMoney,
@@ -31,6 +38,7 @@ import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
 import { tracedResultFields, traceResults } from './traced-results';
 import { isLasting } from '../../core/rights/sight';
+import { listLateSequences, loadPermittedScope } from '../../core/rights/late-entries';
 
 /** A realised saving of the joint action or the member with this id. */
 type Realised = Pick<SavingLine, 'basis' | 'class' | 'baselineCost' | 'jointCost'> & { readonly id: string };
@@ -49,25 +57,21 @@ async function readRealised(subject: Scope, { indicators }: ReadModels): Promise
       ),
     );
   }
-  const savingLines = Object.values(await indicators.state('savings', subject));
-  return savingLines
-    .filter(({ stage }) => stage === 'REALISED')
-    .map((line) => ({ ...line, id: subject.action ? line.enterprise : line.action.id }));
+  return listRealised(await indicators.state('savings', subject), subject);
 }
 
-/** Reads what each member had realised in one joint action by a time. */
-async function readRealisedUntil(
-  end: Instant,
-  subject: Scope,
-  { indicators, results }: ReadModels,
-): Promise<Realised[]> {
-  const members = uniq((await results.lines(subject)).flatMap(({ enterprise }) => enterprise ?? []));
-  return flatMapAsync(members, async (enterprise) => {
-    const { figure } = await indicators.savings({ ...subject, enterprise }, end);
-    return figure.flatMap(({ realised, ...comparison }) =>
-      realised ? { ...comparison, ...realised, id: enterprise } : [],
-    );
-  });
+const listRealised = (savings: SavingsState, subject: Scope): Realised[] =>
+  Object.values(savings)
+    .filter(({ stage }) => stage === 'REALISED')
+    .map((line) => ({ ...line, id: subject.action ? line.enterprise : line.action.id }));
+
+/** Reads what each member had realised in one joint action by a time, with the late entries that the permit covers. */
+async function readRealisedUntil(end: Instant, subject: Scope, { scope, models }: VisibleLog): Promise<Realised[]> {
+  const lateSequences = new Set(listLateSequences(scope));
+  const savings = new FoldInParts(folds.savings);
+  for await (const page of models.indicators.facts(subject))
+    for (const fact of page) if (fact.recordedAt <= end || lateSequences.has(fact.since)) savings.take(fact);
+  return listRealised(savings.state, subject);
 }
 
 /** Groups the savings that may be added up, called a "comparison": those with the same basis, class and currency. */
@@ -172,11 +176,15 @@ export const savingTrace = defineField('Query', 'savingTrace', {
       : inspectAll(viewer, look, models));
     // A joint action that touches the permit's period is read whole. Only a lasting one is cut off at the period's end.
     const end = actionId && isLasting(actionId) ? permitEnd : undefined;
-    const results = end ? models.results.knownAt({ asOf: end }) : models.results;
-    const log = { scope: ifSet({ actions, end }), models: { ...models, results } };
+    const { lateEvents } = end ? await loadPermittedScope(viewer, models) : {};
+    const scope = ifSet({ actions, end, lateEvents });
+    const results = end
+      ? models.results.knownAt({ asOf: end, lateSequences: listLateSequences(scope) })
+      : models.results;
+    const log = { scope, models: { ...models, results } };
     const action = actionId ? await requireAction(viewer, actionId, models) : undefined;
     const subject = ifSet({ action: action?.id, enterprise: (enterpriseId || null) as EnterpriseId | null });
-    const realised = await (end ? readRealisedUntil(end, subject, models) : readRealised(subject, models));
+    const realised = await (end ? readRealisedUntil(end, subject, log) : readRealised(subject, models));
     return {
       within: action && { id: action.id, name: action.title },
       ...(await traceResults(subject, log)),
@@ -217,9 +225,10 @@ async function findSources(action: TitledDocument, forMember: string | null, log
     hasPaper: true,
   };
   const filters = { ...mapValues(typesOfStep, (type) => ({ type })), OTHER: otherPapers };
+  const late = { sequences: listLateSequences(log.scope), end: undefined };
   const sources = await mapAsync(Object.entries<EventFilter>(filters), async ([step, filter]) => {
     const { entries, hasNextPage: hasMore } = await log.models.history.events.find(
-      { owner: action.id, forMember, end: log.scope.end, ...filter },
+      { owner: action.id, forMember, end: log.scope.end, late, ...filter },
       { first: maxSources, backward: true },
     );
     // The approved terms of a round have both the prices alone and the supplier's prices.

@@ -2,7 +2,6 @@
 import { Type } from '@sinclair/typebox';
 import { orderBy, pick } from 'es-toolkit';
 import { addUpLists, resultRowShape, type ResultLine } from '@jointly/indicators';
-import type { ReadModels } from '@jointly/installation';
 import { described, groupBy, idsOf } from '@jointly/kernel';
 import { defineDocument, type Scope } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
@@ -45,13 +44,17 @@ export const tracedResultFields = {
 const associationsKey = '';
 
 /** Groups the result lines by joint action or, within one, by member. */
-async function readParts(subject: Scope, { results }: ReadModels): Promise<ReadonlyMap<string, readonly ResultLine[]>> {
+async function readParts(
+  subject: Scope,
+  { scope: { end }, models: { results } }: VisibleLog,
+): Promise<ReadonlyMap<string, readonly ResultLine[]>> {
   const isWholeAssociation = !subject.action && !subject.enterprise;
   if (isWholeAssociation) {
     const linesOfEachAction = await results.linesByAction();
     return new Map(linesOfEachAction.map((lines) => [lines[0]?.action.id ?? associationsKey, lines]));
   }
-  const lines = await results.lines(subject);
+  // One late entry can have rows of both years.
+  const lines = (await results.lines(subject)).filter(({ at }) => !end || at < end);
   if (subject.action) return groupBy(lines, ({ enterprise }) => enterprise ?? associationsKey);
   return groupBy(lines, ({ action }) => action.id);
 }
@@ -60,7 +63,7 @@ async function readParts(subject: Scope, { results }: ReadModels): Promise<Reado
 export async function traceResults(subject: Scope, { scope, models }: VisibleLog) {
   const { currency } = await requireAssociation(models);
   const addUp = (lists: readonly (readonly ResultLine[])[]) => pick(addUpLists(lists, currency), amountNames);
-  const byPart = await readParts(subject, models);
+  const byPart = await readParts(subject, { scope, models });
   const sums = [...byPart]
     .map(([id, lines]) => ({ id, sum: addUp([lines]) }))
     .filter(({ id }) => id !== associationsKey)

@@ -10,6 +10,7 @@ import { JointAction } from '../../core/graphql/types/interfaces';
 import { defineQuery } from '../../core/queries/query';
 import { requireAssociation } from '../../core/queries/states';
 import { isLasting } from '../../core/rights/sight';
+import { listLateSequences, loadPermittedScope } from '../../core/rights/late-entries';
 
 const headingSchema = enumSchema('ResultHeading', 'A field of `ResultAccount` that adds up account items.', {
   BILLED: 'A bill, or a contribution to a campaign.',
@@ -66,7 +67,9 @@ export const billChanges = defineField(JointAction, 'billChanges', {
   async answer(viewer, { id, enterpriseId }, models) {
     if (!(await viewer.sees(enterpriseId))) return null;
     const isCutOff = viewer.isAuditing && isLasting(id) && !(await viewer.actsFor(enterpriseId));
-    const known = isCutOff ? { asOf: viewer.auditedUntil } : {};
+    const known = isCutOff
+      ? { asOf: viewer.auditedUntil, lateSequences: listLateSequences(await loadPermittedScope(viewer, models)) }
+      : {};
     const { items, changesByDisputes } = await models.results.account(enterpriseId as EnterpriseId, known);
     const { currency } = await requireAssociation(models);
     const writtenOffMinor = sumBy([...items.values()], (item) => (item.action.id === id ? Math.max(0, item.lost) : 0));

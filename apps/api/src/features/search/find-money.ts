@@ -13,6 +13,7 @@ import type { Hit } from './hits';
 import { loadMoneyEntries, type MoneyEntry } from './money-index';
 import { rank, rankTerm, type Term } from './terms';
 import { isLasting } from '../../core/rights/sight';
+import { listLateSequences, loadPermittedScope } from '../../core/rights/late-entries';
 
 const maxWaitMs = 2_000;
 
@@ -64,6 +65,7 @@ async function findVisiblePeriod(viewer: Viewer, { group, placeId }: MoneyEntry)
 export async function findMoney(viewer: Viewer, terms: readonly Term[], parties: readonly Party[], models: ReadModels) {
   const matches = findMatches(await waitForEntries(models, parties), terms, parties);
   const ownEnterprises = new Set<string>(await viewer.ownEnterprises());
+  const lateSequences = new Set(listLateSequences(await loadPermittedScope(viewer, models)));
   // The viewer's rights are looked up once for each place.
   const byPlace = groupBy(matches, ({ entry }) => entry.placeId ?? '');
   const hits = await mapAsync([...byPlace.values()], async (matchesInPlace) => {
@@ -71,7 +73,9 @@ export async function findMoney(viewer: Viewer, terms: readonly Term[], parties:
     if (!firstMatch) return [];
     const period = await findVisiblePeriod(viewer, firstMatch.entry);
     return matchesInPlace.flatMap(({ entry: { id, group, partyId, datedAt, since }, rank }): Hit[] => {
-      const isInVisiblePeriod = period !== undefined && isWithin(period, datedAt);
+      // Account items go by their accounting dates alone, as in the books.
+      const isLateInvoice = group === 'MEMBER_INVOICES' && lateSequences.has(since);
+      const isInVisiblePeriod = period !== undefined && (isWithin(period, datedAt) || isLateInvoice);
       const isOwn = ownEnterprises.has(partyId);
       if (!isInVisiblePeriod && !isOwn) return [];
       return [{ group, subjectId: id, isSeenAsMember: !isInVisiblePeriod, rank, since }];

@@ -178,3 +178,9 @@ export const uses = ({ sections }: MemberVisit, page: Section['page']): boolean 
 
 /** Whether the viewer's audit permit is limited. All entries have the same `limits`, so the first entry is read. */
 export const hasLimitedPermit = ({ sections }: MemberVisit): boolean => Boolean(sections?.[0]?.limits);
+
+/** The period of an auditor's permit, once it has ended. Machines, consortia and marks are shown as they were then. */
+export function findAuditedPeriod(visit: MemberVisit) {
+  const { start, end } = visit.sections?.[0]?.limits || {};
+  return end && end <= visit.format.now && isOnlyAuditor(visit) ? { start, end } : undefined;
+}

@@ -33,6 +33,8 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   readonly download?: DownloadName | false;
   /** The values for those columns of the downloaded file that the table lacks, or shows in another way. */
   readonly fileCells?: FileCells<Row>;
+  /** Rows that follow the list in the downloaded file. Only for a list that is loaded at once. */
+  readonly fileNotes?: readonly (readonly string[])[];
   /** The unit, such as "kg", if a heading of the downloaded file names one. */
   readonly fileUnit?: string;
   /** The page that gives the file, if it is not this one. */

@@ -13,7 +13,7 @@ import type { List, TableProps } from './list';
  * @throws at once if the table has no value for a column, so that the specs of the page notice it
  */
 export function prepareSheet<Row>(download: DownloadName, props: TableProps<Row>, list: List<Row>, visit: MemberVisit) {
-  const { columns, fileCells, fileUnit: unit = '' } = props;
+  const { columns, fileCells, fileNotes = [], fileUnit: unit = '' } = props;
   const declaredColumns = downloadColumns[download].map((name) => {
     const value = fileCells?.[name] ?? list.columns.find((column) => column.name === name)?.value;
     const isHidden = name in columns && !columns[name];
@@ -32,7 +32,7 @@ export function prepareSheet<Row>(download: DownloadName, props: TableProps<Row>
     return {
       name: list.name,
       head: fileColumns.map(({ name, currency }) => writeHeading(visit.t, download, name, { currency, unit })),
-      rows: toCells(list.matching),
+      rows: [...toCells(list.matching), ...fileNotes],
       later: laterBatches && mapBatches(laterBatches, toCells),
     };
   };

@@ -1,11 +1,11 @@
 // Shows the fields of an event or of a past state, and what one event changed in them.
 // The API sends a list as several fields of the same name, one for each row. Their values are the cells of that row.
+import { groupName } from '@jointly/languages';
 import type { ResultOf } from 'gql.tada';
 import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { groupName } from '../../parts/money/group-name';
 import {
   getLabel,
   groupByField,

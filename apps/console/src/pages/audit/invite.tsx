@@ -1,4 +1,4 @@
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { Card, Checkbox, FieldGroup, Form, Input, Stack, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -35,6 +35,24 @@ const document = graphql(`
     }
   }
 `);
+
+const yearsDocument = graphql(`
+  query YearsToAudit {
+    financialYears {
+      startsAt
+      endsAt
+      status
+    }
+  }
+`);
+
+type Year = ResultRow<typeof yearsDocument, 'financialYears'>;
+
+/** Finds the latest closed year, or else the last one that has ended. An association in its first year has none. */
+async function findYearToAudit({ query }: AuditVisit): Promise<Year | undefined> {
+  const years = (await query(yearsDocument)).financialYears ?? [];
+  return years.find(({ status }) => status === 'CLOSED') ?? years.find(({ status }) => status === 'OPEN');
+}
 
 /**
  * The form that gives an auditor a permit to read the log. The auditor is a new person or, with `?known`, somebody whom
@@ -78,7 +96,7 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
               <Input name="person.phone" type="tel" label={t('people.phone')} size={20} />
             </>
           )}
-          <ScopeFields actions={actions} />
+          <ScopeFields actions={actions} year={await findYearToAudit(visit)} />
         </Form>
       </Card>
     </>,
@@ -95,7 +113,7 @@ async function loadKnownPeople(visit: AuditVisit): Promise<Record<string, string
   return visit.format.namesById(people);
 }
 
-function ScopeFields({ actions }: { readonly actions: Subjects['actions'] }) {
+function ScopeFields({ actions, year }: { readonly actions: Subjects['actions']; readonly year: Year | undefined }) {
   const { t, refused: refusedSubmission } = useVisit();
   return (
     <>
@@ -108,8 +126,8 @@ function ScopeFields({ actions }: { readonly actions: Subjects['actions'] }) {
       />
       <Input name="end" day="end" label={t('audit.invite.until')} required />
       <FieldGroup label={t('audit.invite.period')}>
-        <Input name="scope.start" day="start" label={t('audit.permit.from')} />
-        <Input name="scope.end" day="end" label={t('audit.permit.to')} />
+        <Input name="scope.start" day="start" label={t('audit.permit.from')} value={year?.startsAt} />
+        <Input name="scope.end" day="end" label={t('audit.permit.to')} value={year?.endsAt} />
       </FieldGroup>
       <Checkbox name="scope.coversLateEntries" checked>
         {t('audit.invite.lateEntries')}

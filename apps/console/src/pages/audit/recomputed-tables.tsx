@@ -1,11 +1,10 @@
 // These tables put each figure that was recomputed from the log beside the one that the server shows (`shown`).
 // A figure is an amount or a count. It is about one `party` or, without a party, about the whole association.
+import { groupName, type NameIn } from '@jointly/languages';
 import { camelCase } from 'es-toolkit';
-import type { NameIn } from '@jointly/languages';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Table } from '../../components';
 import { isZero } from '../../parts/money/amounts';
-import { groupName } from '../../parts/money/group-name';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
 export const periodDocument = graphql(`

@@ -115,6 +115,7 @@ export const replay: AuditPage = async (visit) => {
           <ReplayForm access={access} subjects={subjects} subject={subject} day={shownDay} />
         </Card>
         <OpeningNotice access={access} of={subject} />
+        <Notice>{t('audit.replay.withoutLateEntries')}</Notice>
         {content}
       </>,
     );

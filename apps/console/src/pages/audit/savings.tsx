@@ -133,7 +133,13 @@ export const savings: AuditPage = async (visit, ...path) => {
   const body = (
     <>
       {trace.within && <Breadcrumbs action={trace.within} trace={trace} isOfMember={enterpriseId !== null} />}
-      {isPermitForPeriod && <Notice>{t('audit.savings.whole')}</Notice>}
+      {isPermitForPeriod && (
+        <Notice>
+          {t('audit.savings.whole')}{' '}
+          {access.end &&
+            t(access.coversLateEntries ? 'audit.cutOff.withLateEntries' : 'audit.savings.withoutLateEntries')}
+        </Notice>
+      )}
       {hasNoSavings && (
         <Card isFlush>
           <EmptyState icon="chart" title={t('audit.savings.none')}>

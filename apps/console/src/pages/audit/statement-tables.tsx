@@ -1,8 +1,8 @@
 // These tables put each line of a signed statement beside the amount that follows from the log.
+import { nameStatementRow } from '@jointly/languages';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Notice, Table } from '../../components';
 import { isZero, subtract } from '../../parts/money/amounts';
-import { nameStatementRow } from '../../parts/money/group-name';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
 export const statementDocument = graphql(`
@@ -98,6 +98,7 @@ export function StatementTables({ of: { agrees, closedAt, reopenedAt, lines } }:
             <Table
               id={part}
               title={t(`recompute.part.${part}`)}
+              note={part === 'notes' && t('recompute.savingsAndIncome')}
               rows={rows}
               pageSize={Infinity}
               columns={buildColumns(visit, rows)}

@@ -1,6 +1,6 @@
 // What the pages of one book share: whose it is, the header and the tabs.
 // A book is a set of accounts. The association has one, and so has each consortium.
-import type { Key } from '@jointly/languages';
+import { categoryName, type Key } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
 import { withQuery } from '../../address/with-query';
 import { graphql } from '../../api/graphql';
@@ -8,7 +8,6 @@ import { BookShown, LinkButton, MenuLink, Notice, PageHeader, Tabs } from '../..
 import { hasLimitedPermit } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { speakingOfConsortium } from '../../parts/joint-actions/book';
-import { categoryName } from '../../parts/money/group-name';
 import { keepsBooks, useMemberVisit, VisitContext, type MemberVisit } from '../../visit';
 
 const document = graphql(`

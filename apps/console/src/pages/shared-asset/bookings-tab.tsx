@@ -16,6 +16,7 @@ import { ChooseMember, findChosenMember, loadMembersToBookFor, WaitingOnPaper } 
 import { Prices } from './prices';
 import { RecurringBooking } from './recurring';
 import { comingRuns } from './runs';
+import { findAuditedPeriod } from '../../components/shell/sections';
 
 interface TabOptions {
   readonly data: AssetData;
@@ -59,7 +60,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
     <>
       {await comingRuns(visit, asset)}
       {!asset.retiredAt && isCoordinator(visit) && <ChooseMember members={members} />}
-      {!asset.retiredAt && (
+      {!asset.retiredAt && !findAuditedPeriod(visit) && (
         <Days asset={asset} from={from} later={later} firm={chosenMember ?? firm} isOnPaper={booksForOtherMember} />
       )}
       {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}

@@ -77,6 +77,7 @@ export const statementDocument = graphql(
 export type Statement = NonNullable<ResultField<typeof statementDocument, 'sharedAsset'>['statement']> & {
   /** Whether the asset was in service for long enough to compare its income with its costs. */
   readonly isSettled: boolean;
+  readonly periodName: string;
 };
 
 export const costsDocument = graphql(

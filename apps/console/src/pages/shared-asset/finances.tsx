@@ -3,7 +3,7 @@ import { Temporal } from 'temporal-polyfill';
 import { days, Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { Card, Columns, Facts, Notice, present, Stack, Stat, Stats } from '../../components';
-import { shift } from '../../texts/moments';
+import { lastMomentBefore, shift } from '../../texts/moments';
 import type { StatProps } from '../../components/figures';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { WithSupplierSearch } from '../../parts/pickers/find-supplier';
@@ -16,6 +16,7 @@ import { loadSavings } from './savings';
 import { loadSuppliersForOfficer } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
+import { findAuditedPeriod } from '../../components/shell/sections';
 
 /**
  * An asset counts as settled once it has been in service for this long. Before that, few costs are entered and
@@ -32,21 +33,31 @@ const highestRecovery = 3;
 /** The price that would cover the costs is shown only after at least this many uses. */
 const fewestUsesForBreakEven = 5;
 
+const nameDays = ({ t, format }: Visit, start: string, end: string): string =>
+  t('print.period', { from: format.dayAndYear(start), until: format.dayAndYear(lastMomentBefore(end)) });
+
 /**
  * Loads the statement for the twelve months up to and including `asOf`. The API refuses that period to people who may
- * not see each single use. After a failure, the last twelve full calendar months are loaded instead.
+ * not see each single use. After a failure, the last twelve full calendar months are loaded instead. An auditor gets
+ * the permit's period, or its last twelve months if it is longer.
  */
-export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asOf: string = visit.format.now) {
+export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asOf?: string) {
+  const audited = asOf ? undefined : findAuditedPeriod(visit);
   const loadYearUntil = async (end: Temporal.ZonedDateTime) => {
-    const period = { start: end.subtract({ years: 1 }).toInstant().toString(), end: end.toInstant().toString() };
+    const yearBefore = end.subtract({ years: 1 }).toInstant().toString();
+    const start = audited?.start && audited.start > yearBefore ? audited.start : yearBefore;
+    const period = { start, end: end.toInstant().toString() };
     const { sharedAsset } = await visit.query(statementDocument, { id, ...period });
     const { statement, commissionedAt } = sharedAsset ?? {};
     if (!statement) return statement;
     const isSettled = Boolean(commissionedAt && shift(commissionedAt, settlingTime) <= statement.end);
-    return { ...statement, isSettled };
+    const periodName = audited ? nameDays(visit, start, period.end) : visit.t('equipment.figures.period');
+    return { ...statement, isSettled, periodName };
   };
   // A period does not include its end, so it ends one millisecond after `asOf`.
-  const periodEnd = Temporal.Instant.from(shift(asOf, 1)).toZonedDateTimeISO(visit.format.timeZone);
+  const periodEnd = Temporal.Instant.from(audited?.end ?? shift(asOf ?? visit.format.now, 1)).toZonedDateTimeISO(
+    visit.format.timeZone,
+  );
   const loadFullMonths = () => {
     const startOfMonth = periodEnd.with({ day: 1 }).startOfDay();
     return loadYearUntil(startOfMonth);
@@ -54,7 +65,10 @@ export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asO
   return loadYearUntil(periodEnd).catch(loadFullMonths);
 }
 
-export function listStatementFigures({ t, format }: Visit, { uses, utilisation, costRecovery, isSettled }: Statement) {
+export function listStatementFigures(
+  { t, format }: Visit,
+  { uses, utilisation, costRecovery, isSettled, periodName }: Statement,
+) {
   const formatHours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
   const { income, cost, recovery, result } = costRecovery;
   const amount = format.money(withoutSign(result));
@@ -67,10 +81,9 @@ export function listStatementFigures({ t, format }: Visit, { uses, utilisation, 
       unit: t('equipment.figures.ofHours', { hours: formatHours(utilisation.availableHours) }),
       note: t('equipment.figures.uses', { uses }),
     },
-    { label: t('equipment.figures.income'), value: income, note: t('equipment.figures.period') },
+    { label: t('equipment.figures.income'), value: income, note: periodName },
     { label: t('equipment.figures.cost'), value: cost, note: t('equipment.figures.withDepreciation') },
-    !hasRatio &&
-      !isZero(result) && { label: t('equipment.figures.result'), value: result, note: t('equipment.figures.period') },
+    !hasRatio && !isZero(result) && { label: t('equipment.figures.result'), value: result, note: periodName },
     hasRatio && {
       label: t('equipment.figures.recovery'),
       value: format.wholePercent(recovery, 'floor'),
@@ -120,7 +133,7 @@ async function incomeAndCosts(visit: MemberVisit, asset: Asset) {
       <Figures statement={statement} />
       <Columns hasAside>
         <Stack>
-          <Card title={t('equipment.figures.statement')} note={t('equipment.figures.period')}>
+          <Card title={t('equipment.figures.statement')} note={statement.periodName}>
             <Facts of={listNonZeroLines(incomeLines)} total={[t('equipment.figures.income'), sums.income]} />
             <Facts of={listNonZeroLines(costLines)} total={[t('equipment.figures.cost'), sums.cost]} />
             {!isZero(sums.depreciation) && <small>{t('equipment.figures.depreciationNote')}</small>}

@@ -1,10 +1,10 @@
 // The form that sets the account numbers for the journal. Each group of accounts, such as the bank, has one number.
+import { groupName } from '@jointly/languages';
 import { graphql } from '../../../api/graphql';
 import { Card, Form, Hidden, Input } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { groupName } from '../../../parts/money/group-name';
 import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`

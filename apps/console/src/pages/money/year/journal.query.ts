@@ -1,4 +1,5 @@
 // Loads the journal of a period, and names its accounts and entries.
+import { groupName } from '@jointly/languages';
 import type { ResultOf } from 'gql.tada';
 import { beginList, withoutRepeats } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
@@ -9,7 +10,6 @@ import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
 import { entryName } from '../../../parts/money/entry-name';
 import { getTexts } from '../payments/payments';
-import { groupName } from '../../../parts/money/group-name';
 
 const accountFields = graphql(`
   fragment AccountAmountFields on AccountAmount {

@@ -1,8 +1,7 @@
 // Arranges an annual statement in parts with labelled lines and totals, for the page, the paper and the download.
-import type { NameIn } from '@jointly/languages';
+import { nameStatementRow, type NameIn } from '@jointly/languages';
 import { sumValues } from '../../../components/table/columns';
 import { subtract, isZero, negate } from '../../../parts/money/amounts';
-import { nameStatementRow } from '../../../parts/money/group-name';
 import type { Money } from '../../../texts/formatter';
 import type { Visit } from '../../../visit';
 import type { Statement } from './statement.query';

@@ -11,7 +11,7 @@ import { mayPlan, type Named } from '../header';
 import { indicators as computed } from '../target-fields';
 import { describeBasis, formatFigure, getTargetName } from '../targets';
 import { FieldRows } from '../text-rows';
-import { hasIncompleteSums, IncompleteSums } from '../incomplete-sums';
+import { hasIncompleteSums, IncompleteSums, listNoticeRows } from '../incomplete-sums';
 import { ProgrammeHeader } from './header';
 
 const document = graphql(`
@@ -132,10 +132,11 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
     return targets.map((target) => `${getTargetName(visit, target)}: ${describeProgress(visit, target)}`);
   };
   const title = t('programme.all.title');
+  const isIncomplete = await hasIncompleteSums(visit);
   const body = (
     <>
       <ProgrammeHeader />
-      {(await hasIncompleteSums(visit)) && <IncompleteSums />}
+      {isIncomplete && <IncompleteSums />}
       {(strategy ?? mayPlan(visit)) && (
         <Card
           title={strategy?.title ?? t('programme.all.strategy')}
@@ -149,6 +150,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
         name={title}
         rows={allClusters}
         download="clusters"
+        fileNotes={listNoticeRows(visit, isIncomplete)}
         columns={{
           name: {
             label: t('common.cluster'),

@@ -1,4 +1,4 @@
-import type { Translate } from '@jointly/languages';
+import type { Translate } from './translator';
 
 /** What a group of accounts is called. Those of income and expenses have the names of their categories. */
 export function groupName(t: Translate, group: string): string {

@@ -1,0 +1,52 @@
+// Collects what joint actions and categories were called at each closing, as far as an export shows it.
+import { attempt } from 'es-toolkit';
+import { associationBook } from '@jointly/domain';
+import { parseStreamId, type StoredEvent } from '@jointly/kernel';
+import type { ShownFigure } from '../figures/figures';
+import type { AuditInput } from '../input';
+import { readPeriod } from '../period/line';
+import { openedStates } from '../period/opening';
+import type { ComparedLine, RecomputedStatement } from './lines';
+
+export class StatementTitles {
+  /** By the id of a joint action, or by a book and an account. */
+  private readonly titles = new Map<string, string>();
+  private readonly titlesByClosing = new Map<number, ReadonlyMap<string, string>>();
+
+  take(input: AuditInput): void {
+    // The checks report a line that can't be read.
+    attempt(() => {
+      if (input.is === 'shown') this.takeOpening(input);
+      if (input.is === 'event' && input.entry.event) this.takeEvent(input.entry.event, input.entry.sequence);
+    });
+  }
+
+  /** A joint action whose title is hidden is named by its id. */
+  find({ book, sequence }: RecomputedStatement, { actionId, categoryAccount }: ComparedLine) {
+    const titles = this.titlesByClosing.get(sequence);
+    return {
+      actionTitle: actionId ? (titles?.get(actionId) ?? actionId) : null,
+      categoryName: titles?.get(`${book} ${categoryAccount}`) ?? null,
+    };
+  }
+
+  private takeOpening(line: ShownFigure): void {
+    const period = readPeriod(line);
+    if (!period) return;
+    for (const { stream, state } of openedStates(period.opening))
+      this.note(parseStreamId(stream).id, (state as { readonly title?: string }).title);
+  }
+
+  private takeEvent({ type, stream, data }: Pick<StoredEvent, 'type' | 'stream' | 'data'>, sequence: number): void {
+    const { title, name, account, book = associationBook } = data as Partial<Record<string, string>>;
+    const { id } = parseStreamId(stream);
+    if (type === 'TitleCorrected' || !this.titles.has(id)) this.note(id, title);
+    if (type === 'CategorySet') this.note(`${book} ${account}`, name);
+    if (type === 'YearClosed') this.titlesByClosing.set(sequence, new Map(this.titles));
+  }
+
+  /** Control characters are removed, since a terminal would obey them. */
+  private note(key: string, title: string | undefined): void {
+    if (title) this.titles.set(key, title.replace(/\p{Cc}/gu, ' '));
+  }
+}
