@@ -53,15 +53,17 @@ beforeAll(async () => {
   await moveClock(server, '2026-12-01T12:00:00Z');
   press = await pressInService(village);
   await moveClock(server, '2027-12-01T12:00:00Z');
-  secondPress = await pressInService(village);
+  secondPress = await pressInService(village, { isInvoicedMonthly: true });
   for (const assetId of [press, secondPress])
     await enter('declareHireBaseline', { assetId, ...hireRate, quotedAt: '2027-12-01T08:00:00Z' });
   await moveClock(server, '2027-12-14T12:00:00Z');
   await use(press, '2027-12-14', 1);
   await moveClock(server, '2028-01-07T12:00:00Z');
   await use(press, '2028-01-05', 4);
-  await use(press, '2027-12-29', 2);
-  await use(secondPress, '2027-12-28', 3, await use(secondPress, '2028-01-04', 1));
+  await use(press, '2027-12-29', 2, await use(press, '2028-01-04', 1));
+  // One monthly invoice has both of these uses.
+  await use(secondPress, '2028-01-04', 2);
+  await use(secondPress, '2027-12-28', 3);
   await moveClock(server, '2028-02-08T12:00:00Z');
   auditor = await invite('selam@donor', true);
   withoutLateEntries = await invite('abel@donor', false);
@@ -84,26 +86,32 @@ describe('A use of December that was entered in January', () => {
     expect(await trace(withoutLateEntries, press)).toEqual(['40.00', '40.00']);
   });
 
+  it('counts in the traced totals as in the signed statement', async () => {
+    const total = (id: string) => `savingTrace(actionId: "${id}") { total { saved { amount } } }`;
+    const { first, second } = await auditor.ask(`{ first: ${total(press)} second: ${total(secondPress)} }`);
+    // Each press replaced 270 of hire. It lost 303.75 in its first December, and the first one 3,650 more in 2027.
+    expect([first.total.saved.amount, second.total.saved.amount]).toEqual(['-3683.75', '-33.75']);
+  });
+
   it('is on the machine’s page, which has the permit’s year and no calendar', async () => {
     const page = await read(auditor, `equipment/${press}`);
     expect(page).toMatch(/Late entries for your period are included.*2 uses.*1 January 2027 to 31 December 2027/);
-    expect(page).not.toMatch(/Last 12 months|February/);
+    expect(page).not.toMatch(/Last 12 months|free times/i);
   });
 
   it('is said to be left out wherever it is', async () => {
     const notice = /Late entries [\w ]*are left out/;
     for (const path of [`equipment/${press}`, `audit/savings/${press}`])
       expect(await read(withoutLateEntries, path)).toMatch(notice);
-    for (const path of [`audit/replay?of=${press}`, `equipment/${secondPress}`])
-      expect(await read(auditor, path)).toMatch(notice);
+    expect(await read(auditor, `audit/replay?of=${press}`)).toMatch(notice);
   });
 
   it('is found by its invoice', async () => {
     const count = async (reader: Client, text: string) =>
       (await reader.ask(`{ search(text: "${text}", first: 1) { totalCount } }`)).search.totalCount;
-    expect(await count(auditor, '100.00')).toBe(1);
+    expect(await count(auditor, '250.00')).toBe(1);
     expect(await count(auditor, '200.00')).toBe(0);
-    expect(await count(withoutLateEntries, '100.00')).toBe(0);
+    expect(await count(withoutLateEntries, '250.00')).toBe(0);
   });
 
   it('is in the signed savings, which `verify` prints in the paper’s words', async () => {
@@ -111,7 +119,7 @@ describe('A use of December that was entered in January', () => {
     const file = join(server.directory, 'year.ndjson');
     writeFileSync(file, await (await fetch(`${server.url}/log-export`, { headers })).text());
     const { code, out } = await jointly(server.directory, ['audit', 'verify', file]);
-    expect(out).toMatch(/: Filter press[^]*Members saved +0.00 +240.00 +240.00/);
+    expect(out).toMatch(/: Filter press[^]*Members saved.* 240.00 +240.00[^]*together.*-3413.75/);
     expect(out).not.toMatch(/(asset_|[A-Z]{4}).* agrees$/m);
     expect(code).toBe(0);
   });

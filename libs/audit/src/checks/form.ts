@@ -1,5 +1,6 @@
 // Checks the format and the ids of events.
 import { Type } from '@sinclair/typebox';
+import { range } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
 import {
   checkOf,
@@ -49,6 +50,15 @@ interface LastEvent {
   readonly commandId: string | undefined;
   /** The event's number within its command, or NaN if that is unknown. */
   readonly index: number;
+  readonly isHidden: boolean;
+  readonly recordedAt: string;
+  /** How many events right before it in its stream were recorded at the same time. */
+  readonly sameTimeCount: number;
+}
+
+/** One command can enter things of two years. An export may then hide its first events, and show the others. */
+function findIndexAfterHidden({ eventId: id, metadata: { commandId } }: StoredEvent, highestIndex: number): number {
+  return range(highestIndex + 1).find((index) => commandId && eventId(commandId, index) === id) ?? 0;
 }
 
 /**
@@ -57,15 +67,17 @@ interface LastEvent {
  */
 export function ids(): Check {
   const lastByStream = new Map<StreamId, LastEvent>();
-  return ({ event, place: { stream, revision } }) => {
+  return ({ event, place: { stream, revision, recordedAt } }) => {
     const commandId = event?.metadata.commandId;
     const previousEvent = lastByStream.get(stream);
     // After an event that was changed or removed, the event's number within its command is unknown.
     const followsWithoutGap = revision === (previousEvent?.revision ?? -1) + 1;
     const isSameCommand = previousEvent !== undefined && previousEvent.commandId === commandId;
-    const indexWithoutGap = isSameCommand ? previousEvent.index + 1 : 0;
+    const sameTimeCount = previousEvent?.recordedAt === recordedAt ? previousEvent.sameTimeCount + 1 : 0;
+    const firstIndex = event && previousEvent?.isHidden ? findIndexAfterHidden(event, sameTimeCount) : 0;
+    const indexWithoutGap = isSameCommand ? previousEvent.index + 1 : firstIndex;
     const index = followsWithoutGap ? indexWithoutGap : NaN;
-    lastByStream.set(stream, { commandId, index, revision });
+    lastByStream.set(stream, { commandId, index, revision, isHidden: !event, recordedAt, sameTimeCount });
     if (!event || Number.isNaN(index)) return [];
     const expectedId = commandId ? eventId(commandId, index) : idOfDeadline(event);
     if (event.eventId === expectedId) return [];

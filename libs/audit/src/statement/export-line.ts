@@ -13,6 +13,8 @@ export const statementsFormula = 1;
 export interface ShownStatement extends SignedStatement {
   /** What the hidden events add to the statement. Only the export of a period has it. */
   readonly given?: StatementSums;
+  /** What its rows' joint actions and categories were called. Only the export of a period has it. */
+  readonly titles?: Readonly<Record<string, string>>;
 }
 
 /** Builds the line. It follows the first event and the opening values, so a reader has it before the postings. */

@@ -11,7 +11,7 @@ import {
 import type { BothYears, Sections, SignedStatement } from './signed';
 import { addSums, noSums, type Amounts, type ColumnSums, type StatementSums } from './sums';
 
-const sectionNames = ['income', 'expenses', 'assets', 'liabilities', 'funds'] as const;
+export const sectionNames = ['income', 'expenses', 'assets', 'liabilities', 'funds'] as const;
 const savingNames = ['MEMBERS_SAVED', 'GAIN_OR_LOSS', 'UNCOUNTED', 'SAVED', 'SOFT_SAVED'] as const;
 const noteNames = [...savingNames, 'REDUCED_BY_MEDIATORS', 'CASH_IN_BOOKS'] as const;
 const partOrder = [...sectionNames, 'notes'] as const;

@@ -10,6 +10,7 @@ import { compareStatement } from './lines';
 import { StatementReplay } from './replay';
 import type { SignedStatement } from './signed';
 import { subtractSums } from './sums';
+import { StatementTitles } from './titles';
 
 /** Recomputes a statement from all events until its closing. Nothing is taken as given. */
 export async function recomputeStatement(source: LogSource, statement: SignedStatement, pause?: Pause) {
@@ -29,13 +30,19 @@ interface ExportRequest {
 async function addGivenSums(source: LogSource, { scope, statements, pause }: ExportRequest, opening: Opening) {
   const ofAllEvents = new StatementReplay(statements);
   const ofShownEvents = new StatementReplay(statements, opening);
+  const titles = new StatementTitles();
   const completed: ShownStatement[] = [];
   for await (const entry of entriesUpTo(statements.at(-1)?.sequence ?? 0, source, pause)) {
+    titles.take({ is: 'event', entry });
     ofAllEvents.take(entry);
     ofShownEvents.take(limitToScope(entry, scope));
     const statement = statements.find(({ sequence }) => sequence === entry.sequence);
     if (!statement) continue;
-    completed.push({ ...statement, given: subtractSums(ofAllEvents.sum(statement), ofShownEvents.sum(statement)) });
+    completed.push({
+      ...statement,
+      titles: titles.listFor(statement),
+      given: subtractSums(ofAllEvents.sum(statement), ofShownEvents.sum(statement)),
+    });
   }
   return completed;
 }

@@ -4,9 +4,9 @@ import { associationBook } from '@jointly/domain';
 import { parseStreamId, type StoredEvent } from '@jointly/kernel';
 import type { ShownFigure } from '../figures/figures';
 import type { AuditInput } from '../input';
-import { readPeriod } from '../period/line';
-import { openedStates } from '../period/opening';
-import type { ComparedLine, RecomputedStatement } from './lines';
+import { statementsFigure, type ShownStatement } from './export-line';
+import { sectionNames, type ComparedLine, type RecomputedStatement } from './lines';
+import type { SignedStatement } from './signed';
 
 export class StatementTitles {
   /** By the id of a joint action, or by a book and an account. */
@@ -16,7 +16,7 @@ export class StatementTitles {
   take(input: AuditInput): void {
     // The checks report a line that can't be read.
     attempt(() => {
-      if (input.is === 'shown') this.takeOpening(input);
+      if (input.is === 'shown') this.takeGiven(input);
       if (input.is === 'event' && input.entry.event) this.takeEvent(input.entry.event, input.entry.sequence);
     });
   }
@@ -30,11 +30,17 @@ export class StatementTitles {
     };
   }
 
-  private takeOpening(line: ShownFigure): void {
-    const period = readPeriod(line);
-    if (!period) return;
-    for (const { stream, state } of openedStates(period.opening))
-      this.note(parseStreamId(stream).id, (state as { readonly title?: string }).title);
+  /** Lists the titles of a statement's rows as they are now. A server states them, since earlier events are hidden. */
+  listFor({ book, figures }: SignedStatement): Record<string, string> {
+    const rows = sectionNames.flatMap((name) => figures[name].rows);
+    const keys = rows.flatMap(({ actionId, categoryAccount }) => [actionId, `${book} ${categoryAccount}`]);
+    return Object.fromEntries([...this.titles].filter(([key]) => keys.includes(key)));
+  }
+
+  private takeGiven({ figure, value = '' }: ShownFigure): void {
+    if (figure !== statementsFigure) return;
+    for (const { titles = {} } of (JSON.parse(value) as ShownStatement[]).toReversed())
+      for (const [key, title] of Object.entries(titles)) this.note(key, title);
   }
 
   private takeEvent({ type, stream, data }: Pick<StoredEvent, 'type' | 'stream' | 'data'>, sequence: number): void {

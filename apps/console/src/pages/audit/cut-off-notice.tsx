@@ -4,7 +4,8 @@ import { Notice } from '../../components';
 import { findAuditedPeriod } from '../../components/shell/sections';
 import type { Page } from '../../page';
 import { lastMomentBefore } from '../../texts/moments';
-import type { MemberVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
+import type { Access } from './frame';
 
 const document = graphql(`
   query LateEntriesShown {
@@ -37,3 +38,15 @@ export const withCutOffNotice =
     if (!content || !id || !period) return content;
     return { ...content, body: [await loadNotice(visit, id, period.end), content.body] };
   };
+
+/** Says what the trace of a saving counts under a permit for a period. */
+export function TraceNotice({ access: { start, end, coversLateEntries } }: { readonly access: Access }) {
+  const { t } = useVisit();
+  if (!start && !end) return null;
+  return (
+    <Notice>
+      {t('audit.savings.whole')}{' '}
+      {end && t(coversLateEntries ? 'audit.cutOff.withLateEntries' : 'audit.savings.withoutLateEntries')}
+    </Notice>
+  );
+}

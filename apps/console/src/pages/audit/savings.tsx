@@ -1,19 +1,9 @@
 // Traces a saving to its evidence in three levels. The association's saving consists of joint actions, and the saving
 // of a joint action consists of members. A member's saving leads to the entries and papers behind it.
 import { graphql, type ResultField } from '../../api/graphql';
-import {
-  Card,
-  EmptyState,
-  Notice,
-  Figure,
-  LinkButton,
-  Stack,
-  Table,
-  Task,
-  TaskCard,
-  type Column,
-} from '../../components';
+import { Card, EmptyState, Figure, LinkButton, Stack, Table, Task, TaskCard, type Column } from '../../components';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { TraceNotice } from './cut-off-notice';
 import { EntryList } from './entry-list';
 import { entryFields } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
@@ -127,19 +117,12 @@ export const savings: AuditPage = async (visit, ...path) => {
     return inAuditFrame(visit, { tab: 'savings' }, await listPermittedActions(visit));
   const { savingTrace: trace } = await visit.query(document, { actionId, enterpriseId });
   if (!trace) return undefined;
-  const isPermitForPeriod = Boolean(access.start ?? access.end);
   const hasNoSavings = trace.totals.length === 0 && trace.parts.length === 0;
   if (hasNoSavings && (await isAnyUnknown(visit, enterpriseId))) return undefined;
   const body = (
     <>
       {trace.within && <Breadcrumbs action={trace.within} trace={trace} isOfMember={enterpriseId !== null} />}
-      {isPermitForPeriod && (
-        <Notice>
-          {t('audit.savings.whole')}{' '}
-          {access.end &&
-            t(access.coversLateEntries ? 'audit.cutOff.withLateEntries' : 'audit.savings.withoutLateEntries')}
-        </Notice>
-      )}
+      <TraceNotice access={access} />
       {hasNoSavings && (
         <Card isFlush>
           <EmptyState icon="chart" title={t('audit.savings.none')}>
