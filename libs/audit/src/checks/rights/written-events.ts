@@ -26,9 +26,12 @@ function listPossibleEvents({ definition, events, state }: LoggedCommand, input:
   return isApproved ? [...approvals, ...ownEvents, ...listEventsOf(findChange(state, input)?.command)] : approvals;
 }
 
+/** A command that opens a joint action can also propose its first step. Both need the same role. */
+const firstSteps: Readonly<Record<string, string>> = { RegisterAsset: 'CommissionAsset' };
+
 /** Any command may have to wait. It then stores itself, and may replace an earlier proposal of its sender. */
 function isOwnProposal({ type, data, metadata }: RecordedEvent, state: unknown): boolean {
-  if (type === 'ChangeProposed') return data['command'] === metadata.command;
+  if (type === 'ChangeProposed') return data['command'] === (firstSteps[metadata.command] ?? metadata.command);
   return type === 'ChangeRejected' && findChange(state, data)?.by === metadata.actor;
 }
 
