@@ -11,6 +11,7 @@ it.each(Object.entries(tours))(
       new ComparisonQueries(open(facts)).ofPeriod({
         period: { periodStartsAt: null, periodEndsAt: null },
         knowledge: {},
+        overdue: { asOf: world.now, bills: [] },
         now: daysAfter(world.now, 60),
         mandates: [],
         loadMemberships: async () => [],

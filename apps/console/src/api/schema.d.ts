@@ -2856,6 +2856,12 @@ export type introspection_types = {
       'got': { name: 'got'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'member': { name: 'member'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; } };
       'unbilled': { name: 'unbilled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'MemberBillingTotal': { kind: 'OBJECT'; name: 'MemberBillingTotal'; fields: { 'billed': { name: 'billed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'got': { name: 'got'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'isMarked': { name: 'isMarked'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'member': { name: 'member'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; } };
+      'overdue': { name: 'overdue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'unbilled': { name: 'unbilled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'MemberImport': { kind: 'OBJECT'; name: 'MemberImport'; fields: { 'done': { name: 'done'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'entered': { name: 'entered'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
@@ -5051,7 +5057,7 @@ export type introspection_types = {
       'gaps': { name: 'gaps'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BillingGap'; ofType: null; }; }; }; } };
       'isComplete': { name: 'isComplete'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'markedCount': { name: 'markedCount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
-      'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MemberBilling'; ofType: null; }; }; }; } };
+      'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MemberBillingTotal'; ofType: null; }; }; }; } };
       'officerPrices': { name: 'officerPrices'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'OfficerPrice'; ofType: null; }; }; }; } }; }; };
     'ReviewGroup': { name: 'ReviewGroup'; enumValues: 'ADVANCE' | 'BILL_PAYMENT' | 'BILL_REDUCED' | 'BORNE' | 'CASH_COUNT' | 'CREDIT' | 'DISMISSED_NOTICE' | 'EXCHANGE_LOSS' | 'EXPENSE' | 'FREE_LINES' | 'MORE_TAKEN' | 'MOVED' | 'OPENING' | 'OTHER' | 'OWN_PRICE' | 'PAY_OUT' | 'PURCHASE' | 'RECEIPT_REVERSED' | 'REVERSAL' | 'SET_OFF' | 'SHORTFALL' | 'SMALL_DIFFERENCE' | 'TRANSFER_OUT' | 'WRITE_DOWN' | 'WRITE_OFF'; };
     'ReviewKind': { name: 'ReviewKind'; enumValues: 'CREDIT' | 'EXPENSE' | 'FREE_LINES' | 'MORE_TAKEN' | 'OTHER' | 'OWN_PRICE' | 'PURCHASE' | 'REVERSAL' | 'SHORTFALL' | 'WRITE_OFF'; };

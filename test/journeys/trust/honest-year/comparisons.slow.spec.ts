@@ -18,7 +18,8 @@ const newYear = '2026-12-31T21:00:00Z';
 
 async function compare(reader: Client = officers.village.by.treasurer) {
   const { auditAccess } = await reader.ask(`{ auditAccess { reviewComparisons { markedCount
-    members { member { name } got { amount } unbilled { amount } } gaps { kind mark unbilled { amount } }
+    members { member { name } got { amount } unbilled { amount } overdue { amount } isMarked }
+    gaps { kind mark unbilled { amount } }
     officerPrices { kind isMarked member { name } advantage { amount } } baselines { kind isMarked saving { amount } } } } }`);
   return auditAccess?.reviewComparisons;
 }
@@ -82,6 +83,19 @@ test('The comparisons mark nothing in an honest year of eight members, and mark 
   const { server, village } = officers;
   const { roundId, total } = await playHonestYear();
   await officers.goTo(12, 31);
+  await step('marks the overdue bills of officers’ firms only, until they are paid', async () => {
+    const { members, markedCount } = await compare();
+    const findRow = (place: number) =>
+      members.find(({ member }: { member: { name: string } }) => member.name === `Presser ${place}`);
+    expect(markedCount).toBe(2);
+    expect(findRow(7)).toMatchObject({ overdue: { amount: '1400.00' }, isMarked: false });
+    for (const place of [0, 1]) {
+      const { overdue, isMarked } = findRow(place);
+      expect(isMarked).toBe(true);
+      const firm = { kind: 'MEMBER', id: officers.firm(place).enterpriseId };
+      await officers.pay(firm, Number(overdue.amount), day(12, 30), { evidence: paper(`Slip ${place}`) });
+    }
+  });
   const honestYear = await compare();
 
   await step('lists last week’s goods and this month’s use without a mark', async () => {

@@ -20,6 +20,16 @@ const memberShape = defineDocument('MemberBilling', 'What one enterprise got, be
   ...billingFields,
 });
 
+const totalShape = defineDocument('MemberBillingTotal', 'What one enterprise got, was billed, and has left unpaid.', {
+  member,
+  ...billingFields,
+  overdue: described(
+    moneySchema,
+    'What is overdue at the period’s end, also of older bills. Disputed bills are left out.',
+  ),
+  isMarked: described(Type.Boolean(), 'Whether it is an officer’s firm with a bill that is over 30 days overdue.'),
+});
+
 const gapShape = defineDocument('BillingGap', 'What was not billed in one joint action or one period of dues.', {
   action,
   kind,
@@ -34,9 +44,12 @@ const priceShape = defineDocument('OfficerPrice', 'What an officer’s firm paid
   member,
   action: nullable(subjectShape, 'The joint action, or the run of dues. Null for goods of several actions.'),
   kind,
-  article: nullable(Type.String(), 'The name of the goods in rounds and purchases. Null elsewhere.'),
+  article: nullable(
+    Type.String(),
+    'The name of the goods in rounds and purchases. Null elsewhere, and for a whole basket.',
+  ),
   quantity: described(quantityValueSchema, 'How many units the firm got or sold.'),
-  unit: nullable(Type.String(), 'Such as kg or h. Null for a stand and for dues.'),
+  unit: nullable(Type.String(), 'Such as kg or h. Null for a stand, for dues and for a whole basket.'),
   price: described(unitPriceSchema, 'The firm’s average price, after disputes and write-offs.'),
   othersPrice: described(unitPriceSchema, 'The median price of members without an officer, in the same actions.'),
   advantage: described(moneySchema, 'What the difference is worth to the firm. Negative if it did worse.'),
@@ -53,11 +66,14 @@ const baselineShape = defineDocument('BaselineCheck', 'Baselines of a joint acti
 });
 
 export const comparisonsShape = defineDocument('ReviewComparisons', 'The comparisons of a period, for all books.', {
-  members: described(Type.Array(memberShape), 'Each enterprise that got something, the most unbilled first.'),
+  members: described(
+    Type.Array(totalShape),
+    'Each enterprise that got something or is overdue, the marked ones first.',
+  ),
   gaps: described(Type.Array(gapShape), 'Where bills are missing or short, the marked ones first.'),
   officerPrices: described(Type.Array(priceShape), 'The prices of officers’ firms, the marked ones first.'),
   baselines: described(Type.Array(baselineShape), 'The baselines of all kinds of actions, the marked ones first.'),
-  markedCount: described(Type.Integer(), 'How many gaps, prices and baselines have a mark.'),
+  markedCount: described(Type.Integer(), 'How many members, gaps, prices and baselines have a mark.'),
   isComplete: described(
     Type.Boolean(),
     'False if a list was cut at 3,000 rows, or if the period has so much that only its latest actions were read.',

@@ -3,7 +3,7 @@ import { ArgsType } from '@nestjs/graphql';
 import { mapValues, pick } from 'es-toolkit';
 import { pricePerUnit } from '@jointly/domain';
 import { Decimal, money, type Currency, type Instant } from '@jointly/kernel';
-import { consortia, directory, facts, history } from '@jointly/read-models';
+import { accounts, consortia, directory, facts, history } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
@@ -14,6 +14,7 @@ import { comparisonsShape } from './comparison-shapes';
 import { loadComparisons } from './load-comparisons';
 
 type Comparisons = Awaited<ReturnType<typeof loadComparisons>>;
+type MemberSums = Comparisons['gaps'][number]['members'][number];
 
 interface Wording {
   readonly names: Names;
@@ -37,9 +38,15 @@ const toSubject = (id: string, { names }: Wording, title?: string) => ({ id, nam
 const toMoney = <Name extends string>(amounts: Record<Name, number>, { currency }: Wording) =>
   mapValues(amounts, (minor) => money(minor, currency));
 
-const showMember = ({ enterprise, ...amounts }: Comparisons['members'][number], wording: Wording) => ({
+const showMember = ({ enterprise, got, billed, unbilled }: MemberSums, wording: Wording) => ({
   member: toSubject(enterprise, wording),
-  ...toMoney(amounts, wording),
+  ...toMoney({ got, billed, unbilled }, wording),
+});
+
+const showTotal = (row: Comparisons['members'][number], wording: Wording) => ({
+  ...showMember(row, wording),
+  overdue: money(row.overdue, wording.currency),
+  isMarked: row.isMarked,
 });
 
 const showGap = (gap: Comparisons['gaps'][number], wording: Wording) => ({
@@ -77,7 +84,7 @@ export const reviewComparisons = defineField(accessShape, 'reviewComparisons', {
   type: comparisonsShape,
   args: ComparisonArgs,
   cost: 1_000,
-  waitsFor: [facts, directory, consortia, history],
+  waitsFor: [accounts, facts, directory, consortia, history],
   async answer(viewer, args, models) {
     const { isComplete, ...lists } = await loadComparisons(viewer, args, models);
     const { members, gaps, officerPrices, baselines } = lists;
@@ -85,11 +92,11 @@ export const reviewComparisons = defineField(accessShape, 'reviewComparisons', {
     // All that is named took place in the permit's period, also if it was entered later.
     const wording = { currency, names: await loadNames(lists, {}, models) };
     return {
-      members: members.slice(0, mostRows).map((row) => showMember(row, wording)),
+      members: members.slice(0, mostRows).map((row) => showTotal(row, wording)),
       gaps: gaps.slice(0, mostRows).map((row) => showGap(row, wording)),
       officerPrices: officerPrices.slice(0, mostRows).map((row) => showPrice(row, wording)),
       baselines: baselines.slice(0, mostRows).map((row) => showBaseline(row, wording)),
-      markedCount: [...gaps, ...officerPrices, ...baselines].filter(({ isMarked }) => isMarked).length,
+      markedCount: [...members, ...gaps, ...officerPrices, ...baselines].filter(({ isMarked }) => isMarked).length,
       isComplete: isComplete && Object.values(lists).every(({ length }) => length <= mostRows),
     };
   },

@@ -1,11 +1,12 @@
 // Loads the comparisons of the review, as far as the viewer's permit covers them.
-import { associationBook } from '@jointly/domain';
+import { associationBook, momentBefore } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { earliest, latest } from '@jointly/kernel';
-import { wholeList, type BookMembership } from '@jointly/read-models';
+import { earliest, later, latest, type Instant } from '@jointly/kernel';
+import { standingAt, wholeList, type BookMembership } from '@jointly/read-models';
 import { findVisibleScope } from '../../core/rights/inspect';
 import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
 import type { Viewer } from '../../core/rights/viewer';
+import { toStoredBook } from '../accounts/book.args';
 import { withinPermit } from '../accounts/book-rights';
 import { LoadedEvents } from '../audit/log-entries';
 import type { RequestedPeriod } from './load-review';
@@ -29,10 +30,30 @@ async function findKnowledge(viewer: Viewer, models: ReadModels) {
   return { knowledge: { end: scope.end, lateSequences }, now: earliest(now, latest(lastAt, scope.end)) };
 }
 
+const mostOpenItems = 20_000;
+
+/** Loads members' overdue bills in all books. Like `debtsByAge`, it goes by accounting dates. */
+async function loadOverdue(periodEndsAt: Instant | null, { accounts, consortia, clock }: ReadModels) {
+  const asOf = periodEndsAt ? earliest(momentBefore(periodEndsAt), clock.now()) : clock.now();
+  const dueClock = await accounts.dueClock(asOf);
+  const consortiumIds = (await consortia.consortia(wholeList)).entries.map(({ id }) => id);
+  const bills = [];
+  for (const book of [associationBook, ...consortiumIds]) {
+    const items = await accounts.yearsOfBook(toStoredBook(book)).openBefore(later(asOf, 1), mostOpenItems);
+    const debts = items.filter((item) => item.inFavourOf === 'ASSOCIATION' && standingAt(item, dueClock) === 'OVERDUE');
+    for (const { partyId, actionId, dueAt, open } of debts)
+      if (dueAt && partyId.startsWith('enterprise_'))
+        bills.push({ book, enterprise: partyId, actionId: actionId ?? book, dueAt, minor: open.minor });
+  }
+  return { asOf, bills };
+}
+
 /** @throws Fault FORBIDDEN */
 export async function loadComparisons(viewer: Viewer, requestedPeriod: RequestedPeriod, models: ReadModels) {
+  const period = await withinPermit(viewer, requestedPeriod);
   return models.comparisons.ofPeriod({
-    period: await withinPermit(viewer, requestedPeriod),
+    period,
+    overdue: await loadOverdue(period.periodEndsAt, models),
     ...(await findKnowledge(viewer, models)),
     mandates: await models.directory.mandates(),
     loadMemberships: (book) => loadMemberships(book, models),

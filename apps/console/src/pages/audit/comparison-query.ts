@@ -13,6 +13,11 @@ const document = graphql(`
           member {
             name
           }
+          isMarked
+          overdue {
+            amount
+            currency
+          }
           got {
             amount
             currency

@@ -1,13 +1,16 @@
 // The tables of the review that show money which never came in, and baselines that are far from the price paid.
-import { Alert, Badge, Table, type TableColumns } from '../../components';
+import { Alert, Badge, Notice, Table, type TableColumns } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Comparisons } from './comparison-query';
 
-type ListName = 'members' | 'gaps' | 'officerPrices' | 'baselines';
+const listNames = ['members', 'gaps', 'officerPrices', 'baselines'] as const;
+type ListName = (typeof listNames)[number];
 type Row<Name extends ListName> = Comparisons[Name][number];
 
 const rowsPerPage = 10;
+
+const hasMark = (row: Row<ListName>): boolean => ('mark' in row ? row.mark !== null : row.isMarked);
 
 function markColumn<Marked>(
   { t }: MemberVisit,
@@ -32,6 +35,8 @@ const billingColumns = ({ t }: MemberVisit) =>
 const memberColumns = (visit: MemberVisit): TableColumns<Row<'members'>> => ({
   member: { label: visit.t('common.member'), value: ({ member }) => visit.format.name(member) },
   ...billingColumns(visit),
+  overdue: { label: visit.t('money.show.overdue'), value: 'overdue', place: 'brief' },
+  mark: markColumn<Row<'members'>>(visit, ({ isMarked }) => (isMarked ? visit.t('review.compared.unpaid') : null)),
 });
 
 function nameMembers({ t, format }: MemberVisit, { members, memberCount }: Row<'gaps'>): string {
@@ -49,7 +54,11 @@ function gapColumns(visit: MemberVisit): TableColumns<Row<'gaps'>> {
     what: {
       label: t('audit.history.what'),
       value: (gap) => nameAction(visit, gap),
-      note: (gap) => nameMembers(visit, gap),
+      note: (gap) =>
+        joinWithDots(
+          nameMembers(visit, gap),
+          gap.kind === 'USE' && gap.mark === 'BILLED_IN_PART' && t('review.compared.bookedTime'),
+        ),
     },
     date: {
       label: t('common.date'),
@@ -101,18 +110,47 @@ function baselineColumns(visit: MemberVisit): TableColumns<Row<'baselines'>> {
   };
 }
 
+/** Counts the marks, and links to the tables that have them. */
+export function ComparisonNotice({ of: comparisons }: { readonly of: Comparisons }) {
+  const { t } = useMemberVisit();
+  if (comparisons.markedCount === 0) return null;
+  const markedLists = listNames.filter((name) => comparisons[name].some(hasMark));
+  return (
+    <Notice>
+      {t('review.compared.help', { count: comparisons.markedCount })}{' '}
+      {markedLists.map((name, index) => (
+        <>
+          {index > 0 && ' · '}
+          <a href={`#${name}Marked`}>{t(`review.compared.titles.${name}`)}</a>
+        </>
+      ))}
+    </Notice>
+  );
+}
+
+/** Shows the marked rows, and below them the whole tables, folded. */
 export function ComparisonTables({ of: comparisons }: { readonly of: Comparisons }) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { members, gaps, officerPrices, baselines } = comparisons;
   const frame = (id: ListName) =>
-    ({ id, title: t(`review.compared.titles.${id}`), pageSize: rowsPerPage, empty: false }) as const;
-  const foldIfUnmarked = (rows: readonly { isMarked: boolean }[]) =>
-    !rows.some(({ isMarked }) => isMarked) && t('review.compared.noMark');
+    ({
+      id,
+      title: t(`review.compared.titles.${id}`),
+      pageSize: rowsPerPage,
+      empty: false,
+      outcome: t(comparisons[id].some(hasMark) ? 'review.show.all' : 'review.compared.noMark'),
+    }) as const;
   return (
     <>
-      {!comparisons.isComplete && <Alert>{t('review.compared.tooMany')}</Alert>}
-      <Table {...frame('members')} rows={members} columns={memberColumns(visit)} download="reviewMembers" />
+      <MarkedComparisons of={comparisons} />
+      <Table
+        {...frame('members')}
+        note={t('review.compared.laterBills')}
+        rows={members}
+        columns={memberColumns(visit)}
+        download="reviewMembers"
+      />
       <Table
         {...frame('gaps')}
         rows={gaps}
@@ -122,7 +160,7 @@ export function ComparisonTables({ of: comparisons }: { readonly of: Comparisons
       />
       <Table
         {...frame('officerPrices')}
-        outcome={foldIfUnmarked(officerPrices)}
+
         rows={officerPrices}
         columns={priceColumns(visit)}
         download="reviewPrices"
@@ -130,7 +168,7 @@ export function ComparisonTables({ of: comparisons }: { readonly of: Comparisons
       />
       <Table
         {...frame('baselines')}
-        outcome={foldIfUnmarked(baselines)}
+
         rows={baselines}
         columns={baselineColumns(visit)}
         download="reviewBaselines"
@@ -139,33 +177,30 @@ export function ComparisonTables({ of: comparisons }: { readonly of: Comparisons
   );
 }
 
-/** Shows only the marked rows, for the printed report. */
-export function MarkedComparisons({ of: comparisons }: { readonly of: Comparisons }) {
+/** Shows only the marked rows. */
+export function MarkedComparisons({
+  of: comparisons,
+  isPrinted,
+}: {
+  readonly of: Comparisons;
+  readonly isPrinted?: boolean;
+}) {
   const visit = useMemberVisit();
-  const { gaps, officerPrices, baselines } = comparisons;
-  function print<Marked>(name: ListName, rows: readonly Marked[], columns: TableColumns<Marked>) {
+  const { members, gaps, officerPrices, baselines } = comparisons;
+  function show<Marked>(name: ListName, rows: readonly Marked[], columns: TableColumns<Marked>) {
     const title = visit.t(`review.compared.titles.${name}`);
+    const card = { id: `${name}Marked`, title: joinWithDots(title, visit.t('review.show.marked')) };
+    if (!isPrinted) return <Table {...card} rows={rows} columns={columns} pageSize={rowsPerPage} empty={false} />;
     const table = <Table id={name} name={title} rows={rows} columns={columns} pageSize={Infinity} isBare />;
     return rows.length > 0 && [<h3>{title}</h3>, table];
   }
   return (
     <>
       {!comparisons.isComplete && <Alert>{visit.t('review.compared.tooMany')}</Alert>}
-      {print(
-        'gaps',
-        gaps.filter(({ mark }) => mark),
-        gapColumns(visit),
-      )}
-      {print(
-        'officerPrices',
-        officerPrices.filter(({ isMarked }) => isMarked),
-        priceColumns(visit),
-      )}
-      {print(
-        'baselines',
-        baselines.filter(({ isMarked }) => isMarked),
-        baselineColumns(visit),
-      )}
+      {show('members', members.filter(hasMark), memberColumns(visit))}
+      {show('gaps', gaps.filter(hasMark), gapColumns(visit))}
+      {show('officerPrices', officerPrices.filter(hasMark), priceColumns(visit))}
+      {show('baselines', baselines.filter(hasMark), baselineColumns(visit))}
     </>
   );
 }

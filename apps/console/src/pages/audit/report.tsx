@@ -170,7 +170,7 @@ async function loadMoneySection(visit: AuditVisit, start: string, end: string) {
         empty={false}
         isBare
       />
-      <MarkedComparisons of={comparisons} />
+      <MarkedComparisons isPrinted of={comparisons} />
     </>
   );
 }

@@ -54,6 +54,7 @@ type Detail = MarkedLine['markDetails'][number];
 
 function describeDetail({ t, format }: AuditVisit, detail: Detail): string {
   const { mark, subject, comparedAt, amount, difference, enterprise, limit, usualPercent } = detail;
+  if (mark.endsWith('_REUSED') && !detail.earlier) return t('review.unusualFee');
   const formatPrice = (price: Detail['priceAfter']) => (price ? `${format.price(price)} ${price.currency}` : '');
   // Each mark's sentence uses only some of these values. The others are filled with blanks.
   const sentence = t(`review.saw.${mark}`, {

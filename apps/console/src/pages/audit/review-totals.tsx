@@ -4,6 +4,7 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { Withheld } from '../../api/withheld';
 import { Alert, Badge, Table } from '../../components';
 import { unlessZero } from '../../parts/money/amounts';
+import { joinWithDots } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
@@ -61,13 +62,25 @@ export async function loadTotals(visit: MemberVisit, period: Record<'start' | 'e
 /** Returns the key by which the address selects a part, in its parameter `show`. */
 export const keyOfPart = ({ group, routine }: Part): string => (routine ?? group ?? '').toLowerCase();
 
-export const nameOfPart = ({ t }: MemberVisit, { group, routine }: Part): string =>
-  routine ? t(`review.routines.${routine}`) : t(`review.groups.${group ?? 'OTHER'}`);
+/** Downloads have a name of their own for depreciation, which programs may rely on. */
+export const nameOfGroup = ({ t, address }: MemberVisit, group: Part['group']): string =>
+  group === 'WRITE_DOWN' && !address.searchParams.has('download')
+    ? t('review.depreciation')
+    : t(`review.groups.${group ?? 'OTHER'}`);
 
-/** Links to the lines of one part, for the same days. */
-function linkToPart({ address }: MemberVisit, part: Part): string {
+export const nameOfPart = (visit: MemberVisit, { group, routine }: Part): string =>
+  routine ? visit.t(`review.routines.${routine}`) : nameOfGroup(visit, group);
+
+function describePart({ t }: MemberVisit, { group, routine, markedCount: count, amount, moneyOut }: Part): string {
+  const mayHaveReceipts = (routine === 'OWN_PAYMENT' || group === 'OTHER') && amount.amount !== moneyOut.amount;
+  const status = routine ? t('review.routine') : count > 0 && t('review.markedCount', { count });
+  return joinWithDots(status, mayHaveReceipts && t('review.withReceipts'));
+}
+
+/** Links to the lines of one part or to the marked ones, for the same days. */
+export function linkToLines({ address }: MemberVisit, show: string): string {
   const days = [...address.searchParams].filter(([name]) => name === 'from' || name === 'until');
-  return `?${new URLSearchParams([...days, ['show', keyOfPart(part)]])}`;
+  return `?${new URLSearchParams([...days, ['show', show]])}#entries`;
 }
 
 export function ReviewTotals({ of: totals, isPrinted = false }: { readonly of: Totals; readonly isPrinted?: boolean }) {
@@ -90,9 +103,8 @@ export function ReviewTotals({ of: totals, isPrinted = false }: { readonly of: T
           name: {
             label: t('audit.history.what'),
             value: (part) => nameOfPart(visit, part),
-            ...(!isPrinted && { href: (part: Part) => linkToPart(visit, part) }),
-            note: ({ routine, markedCount: count }) =>
-              routine ? t('review.routine') : count > 0 && t('review.markedCount', { count }),
+            ...(!isPrinted && { href: (part: Part) => linkToLines(visit, keyOfPart(part)) }),
+            note: (part) => describePart(visit, part),
           },
           count: { label: t('review.count'), value: 'count', place: 'brief' },
           amount: { label: t('common.amount'), value: 'amount', place: 'key' },

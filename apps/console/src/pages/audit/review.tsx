@@ -8,7 +8,7 @@ import { PeriodForm, readPeriod, type UsualDays } from '../../parts/pickers/peri
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { loadComparisons } from './comparison-query';
-import { ComparisonTables } from './comparisons';
+import { ComparisonNotice, ComparisonTables } from './comparisons';
 import {
   describeActor,
   describeDecisions,
@@ -20,7 +20,7 @@ import {
 } from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 import { describeMarks, markColumn, markFields } from './review-marks';
-import { keyOfPart, loadTotals, nameOfPart, ReviewTotals, type Part } from './review-totals';
+import { keyOfPart, linkToLines, loadTotals, nameOfGroup, nameOfPart, ReviewTotals, type Part } from './review-totals';
 
 const document = graphql(
   `
@@ -122,28 +122,31 @@ export const review: AuditPage = async (visit) => {
   const rows = await loadLongList(visit, ({ first, after }) =>
     loadReview(visit, chooseLines(visit, part), first, after),
   );
+  const count = sumBy(totals.parts, ({ markedCount }) => markedCount);
   return inAuditFrame(
     visit,
     { tab: 'review' },
     <>
-      <Notice>{t('review.help', { count: sumBy(totals.parts, ({ markedCount }) => markedCount) })}</Notice>
-      {comparisons && comparisons.markedCount > 0 && (
-        <Notice>{t('review.compared.help', { count: comparisons.markedCount })}</Notice>
-      )}
+      <Notice>
+        {t('review.help', { count })} {count > 0 && <a href={linkToLines(visit, 'marked')}>{t('review.showMarked')}</a>}
+      </Notice>
+      {comparisons && <ComparisonNotice of={comparisons} />}
       <PeriodForm usual={getUsualDays(visit)} />
       <ReviewTotals of={totals} />
       {comparisons && <ComparisonTables of={comparisons} />}
-      <Table
-        title={part ? nameOfPart(visit, part) : t('review.lines')}
-        rows={rows}
-        columns={reviewColumns(visit)}
-        filters={{
-          ...t.labels('review.show', ['all', 'marked']),
-          ...(part && { [keyOfPart(part)]: nameOfPart(visit, part) }),
-        }}
-        download="review"
-        fileCells={buildFileCells(visit)}
-      />
+      <div id="entries">
+        <Table
+          title={part ? nameOfPart(visit, part) : t('review.lines')}
+          rows={rows}
+          columns={reviewColumns(visit)}
+          filters={{
+            ...t.labels('review.show', ['all', 'marked']),
+            ...(part && { [keyOfPart(part)]: nameOfPart(visit, part) }),
+          }}
+          download="review"
+          fileCells={buildFileCells(visit)}
+        />
+      </div>
     </>,
   );
 };
@@ -194,7 +197,7 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
     what: {
       label: t('audit.history.what'),
       value: ({ group, purpose, isReversed }) =>
-        joinWithDots(t(`review.groups.${group}`), purpose, isReversed && t('money.status.reversed')),
+        joinWithDots(nameOfGroup(visit, group), purpose, isReversed && t('money.status.reversed')),
       href: ({ entry }) => linkToEntry(visit, entry.sequence),
       note: (line) => describeLine(visit, line),
     },

@@ -23,6 +23,7 @@ async function marksOf(story: Pick<Story, 'world' | 'members'>, dayCount = 60, p
     comparisons.ofPeriod({
       period: { periodStartsAt: null, periodEndsAt: null },
       knowledge: {},
+      overdue: { asOf: story.world.now, bills: [] },
       now: daysAfter(story.world.now, dayCount),
       mandates: [{ personId, enterpriseId: story.members[0], start: lastYearEnd } as MandateDocument],
       loadMemberships: async (book) =>
@@ -99,6 +100,21 @@ describe('The comparison of a machine', () => {
     story.handsOver(story.book(1, ...twoHours(6)), january(6, '07:00'));
     expect(await marksOf(story, 7)).toEqual([]);
     expect(await marksOf(story)).toEqual(['USE NOT_BILLED 400']);
+  });
+
+  it.each([
+    ['marks an officer’s firm that often pays one of ten booked hours', [1, 1, 1], ['USE BILLED_IN_PART 5400']],
+    ['accepts one early return', [1], []],
+    ['accepts early returns that others have too', [1, 1, 2], []],
+  ])('%s', async (_title, users, marks) => {
+    const story = new AssetStory();
+    for (const [index, member] of users.entries()) {
+      const at = (time: string) => january(6 + index, time);
+      const bookingId = story.book(member, at('07:00'), at('17:00'));
+      story.handsOver(bookingId, at('07:00'));
+      story.takesBack(bookingId, at('08:00'));
+    }
+    expect(await marksOf(story)).toEqual(marks);
   });
 
   it('waits for a monthly invoice, and marks one that never comes', async () => {
@@ -235,6 +251,15 @@ describe('The comparison of a round', () => {
     expect(await marksOf(story)).toEqual(['GOODS BILLED_IN_PART 6']);
     billAccepting(story);
     expect(await marksOf(story)).toEqual(['GOODS favour 14']);
+  });
+
+  it('gives a written-off basket one mark for all its articles', async () => {
+    const story = new RoundStory().agreed([article('MILK', '10'), article('SALT', '5')]).opened();
+    const basket = { MILK: 50, SALT: 20 };
+    story.closedWith(basket, basket).ordered().received().billed();
+    story.world.now = daysAfter(story.world.now, 60);
+    story.writeOff(memberId(1), Object.keys(story.openOn(memberId(1)))[0]!);
+    expect(await marksOf(story)).toEqual(['GOODS favour 600']);
   });
 
   it('marks a price alone of three times the price', async () => {

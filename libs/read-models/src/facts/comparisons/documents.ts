@@ -33,6 +33,15 @@ export interface BilledSupply extends Supply {
   readonly paidShare: number;
 }
 
+/** What a member still owed of an overdue bill at the end of a period. */
+export interface OverdueBill {
+  readonly book: string;
+  readonly enterprise: string;
+  readonly actionId: string;
+  readonly dueAt: Instant;
+  readonly minor: number;
+}
+
 /** A time in which an enterprise was a member of the association, or of the consortium that has this book. */
 export interface BookMembership {
   readonly book: string;

@@ -6,7 +6,8 @@ import type { MandateDocument } from '../../parties/documents';
 import type { BilledSupply } from './documents';
 import type { Noted, Offices } from './notes/note';
 
-type OfficerTest = (supply: BilledSupply) => boolean;
+type Dealing = Pick<BilledSupply, 'enterprise' | 'book' | 'actionId' | 'at' | 'enteredAt'>;
+export type OfficerTest = (dealing: Dealing) => boolean;
 
 /** A firm is an officer's if one acted for it when it got the thing, or when that was entered. */
 export function createOfficerTest(
@@ -19,7 +20,7 @@ export function createOfficerTest(
   );
   const mandatesByFirm = groupBy(ofOfficers, ({ enterpriseId }): string => enterpriseId);
   const officesByScope = groupBy(offices, ({ scope }) => scope);
-  function isOfficersAt({ enterprise, book, actionId }: BilledSupply, at: Instant): boolean {
+  function isOfficersAt({ enterprise, book, actionId }: Dealing, at: Instant): boolean {
     const lasts = (end?: Instant | null) => !end || at < end;
     const listHolders = (scope: string) =>
       officesByScope.get(scope)?.findLast(({ enteredAt }) => enteredAt <= at)?.holders ?? [];
@@ -75,9 +76,16 @@ function compareOneThing(prices: readonly Price[]) {
 }
 type ComparedPrice = ReturnType<typeof compareOneThing>[number];
 
+/** A write-off or a dispute lowers all articles of a bill at once. They share one row, and so one mark. */
+const isOfLoweredBasket = ({ supply, isMarked }: ComparedPrice): boolean =>
+  isMarked && supply.paidShare < 1 - tolerance && supply.lines.length > 1;
+
 /** An article has one row for all rounds. Marked prices get rows of their own, so that no average hides them. */
-const toRowKey = ({ supply, name, unit, isMarked }: ComparedPrice): string =>
-  JSON.stringify([supply.enterprise, supply.kind, name, unit, isMarked, (isMarked || !name) && supply.actionId]);
+function toRowKey(price: ComparedPrice): string {
+  const { supply, name, unit, isMarked } = price;
+  if (isOfLoweredBasket(price)) return `${supply.enterprise} ${supply.actionId}`;
+  return JSON.stringify([supply.enterprise, supply.kind, name, unit, isMarked, (isMarked || !name) && supply.actionId]);
+}
 
 function toRow(prices: readonly ComparedPrice[]) {
   const { supply, name, unit, isMarked } = orThrow(prices[0], 'a price of the row');
@@ -86,7 +94,8 @@ function toRow(prices: readonly ComparedPrice[]) {
   const sum = (field: 'quantity' | 'paid' | 'usual') => sumBy(prices, (price) => price[field]);
   const figures = { quantity: sum('quantity'), paid: sum('paid'), usual: sum('usual') };
   const advantage = Math.round(kind === 'SALE' ? figures.paid - figures.usual : figures.usual - figures.paid);
-  return { enterprise, kind, actionId, title, name, unit, isMarked, advantage, ...figures };
+  const row = { enterprise, kind, actionId, title, name, unit, isMarked, advantage, ...figures };
+  return prices.some(isOfLoweredBasket) ? { ...row, name: undefined, unit: undefined, quantity: 1 } : row;
 }
 
 export function compareOfficerPrices(supplies: readonly BilledSupply[], isOfOfficer: OfficerTest) {

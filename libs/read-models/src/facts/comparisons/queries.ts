@@ -9,11 +9,13 @@ import type { Reader } from '../../reader';
 import type { facts } from '../projection';
 import { checkBaselines } from './baselines';
 import { compareBilling } from './billing';
+import { valueAtBookedTime } from './booked-time';
 import type { BilledSupply, BookMembership } from './documents';
 import { findReclassified, groupRuns, listDues } from './dues';
 import { KnownRows, type Knowledge } from './known-rows';
 import { subjects, type DuesRun, type Offices, type Reclassification, type Supply } from './notes/note';
 import { compareOfficerPrices, createOfficerTest } from './officer-prices';
+import { addOverdue, type Overdue } from './overdue';
 import { listSupplies } from './supplies';
 
 interface Request {
@@ -21,6 +23,7 @@ interface Request {
   readonly knowledge: Knowledge;
   /** The time at which it is judged whether a bill is late. */
   readonly now: Instant;
+  readonly overdue: Overdue;
   readonly mandates: readonly MandateDocument[];
   readonly loadMemberships: (book: string) => Promise<readonly BookMembership[]>;
 }
@@ -35,8 +38,10 @@ export class ComparisonQueries {
     const actions = await readActions(rows, request);
     const supplies = [...dues, ...actions.flatMap((action) => action.supplies)];
     const baselines = actions.flatMap((action) => action.baselines);
+    const { members, gaps } = compareBilling(valueAtBookedTime(supplies, isOfOfficer), request.now);
     return {
-      ...compareBilling(supplies, request.now),
+      members: addOverdue(members, request.overdue, isOfOfficer),
+      gaps,
       officerPrices: compareOfficerPrices(supplies, isOfOfficer),
       baselines: orderBy(baselines, ['isMarked', 'saving'], ['desc', 'desc']),
       isComplete: !rows.isExhausted,

@@ -6,7 +6,7 @@ import { defineDocument, type DocumentOf } from '../../document';
 
 const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a look. None is an accusation.', {
   NO_PAPER: 'An expense or a shortfall has no paper.',
-  PAPER_REUSED: 'An earlier bill or payment has the same paper.',
+  PAPER_REUSED: 'An earlier bill or payment has the same paper, or an unusual bank fee shares its statement.',
   REFERENCE_REUSED: 'An earlier bill or payment has the same reference.',
   BACKDATED: 'It is dated more than 60 days before its entry.',
   BEFORE_DUE: 'It was written off before it was due.',

@@ -127,6 +127,15 @@ function toRepeat({ mark, entry }: Use, earlier: Entry, findRoutine: Excuse, uns
   return { sequence: entry.sequence, mark, ...details, routine: findRoutine(entry, earlier) };
 }
 
+/**
+ * A statement excuses no unusual fee, even if that fee was entered first. The mark names none of the later entries,
+ * since they may lie outside an auditor's permit.
+ */
+function markFirstFee([first]: readonly Use[], routines: Routines): Repeat[] {
+  if (!first || !routines.isUnusualFee(first.entry)) return [];
+  return [{ sequence: first.entry.sequence, mark: first.mark, routine: undefined }];
+}
+
 /** Returns the repeats among the entries. `Routines` decides which of them are harmless, such as the monthly rent. */
 export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[] {
   // The parts of an invoice for several rounds count as one entry.
@@ -142,10 +151,12 @@ export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[]
     const citingEntries = usesWithSameKey.map(({ entry }) => entry);
     const citingBills = (billsByCitation.get(cited) ?? []).map(({ entry }) => entry);
     const findRoutine = routines.among(citingEntries, citingBills);
-    return usesWithSameKey.flatMap((use, index) => {
+    const repeats = usesWithSameKey.flatMap((use, index) => {
       if (!use.mayRepeat) return [];
       const earlier = usesWithSameKey.slice(0, index).findLast((candidate) => isRepeat(use, candidate));
       return earlier ? toRepeat(use, earlier.entry, findRoutine, unseal) : [];
     });
+    const isStatement = repeats.some(({ routine }) => routine === 'SAME_STATEMENT');
+    return isStatement ? [...markFirstFee(usesWithSameKey, routines), ...repeats] : repeats;
   });
 }

@@ -89,6 +89,13 @@ describe('In the audit review, a month’s bank statement', () => {
     expect((await verdictsIn(story)).at(-1)).toBe('SAME_STATEMENT');
   });
 
+  it.each([0, 1, 2])('does not excuse a fee of 80 times the usual one after %i other fees', async (place) => {
+    const { story, cites } = withStatement();
+    for (const birr of [15, 12].toSpliced(place, 0, 1_200)) cites('BANK_FEES', birr);
+    const marked = (await review(story)).filter(({ marks }) => marks.length > 0);
+    expect(marked).toMatchObject([{ amount: etb(1_200), marks: ['PAPER_REUSED'] }]);
+  });
+
   it.each([
     ['the same fee again', 0, 'BANK_FEES', 15, {}],
     ['a fee far above the usual one', 1, 'BANK_FEES', 4_000, {}],

@@ -115,6 +115,10 @@ export class Routines {
     };
   }
 
+  isUnusualFee(entry: Entry): boolean {
+    return hasAccount(bankChargeAccounts, entry) && !this.isUsual(entry);
+  }
+
   /** Whether the entry can be a further row of the bank statement that the earlier entries cite. */
   private fitsStatement(entry: Entry, citingEntries: readonly Entry[]): boolean {
     const [first = entry] = citingEntries;

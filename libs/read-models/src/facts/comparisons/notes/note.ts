@@ -21,6 +21,8 @@ export interface Supply {
   readonly at: Instant;
   /** What it should cost. Zero if no price is known. */
   readonly worth: number;
+  /** For a machine that is paid by the hour: what the booked time would cost. */
+  readonly bookedWorth?: number;
   readonly billed: number;
   readonly lines: readonly SupplyLine[];
   /** Whether some of it is on no bill. */

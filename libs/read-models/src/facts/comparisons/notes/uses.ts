@@ -30,7 +30,8 @@ function noteStart(asset: Asset, use: Data<'AssetHandedOver' | 'UseEntered'>, at
   const hours = { value: ((Date.parse(end) - Date.parse(start)) / millisecondsPerHour).toFixed(2), unit: 'h' };
   const worth = tariff?.basis === 'HOUR' ? amountAt(tariff.member, hours).minor : (tariff?.minimumCharge?.minor ?? 0);
   const billBy = daysAfter(end, daysToBill.known);
-  return { id, part: id, kind: 'USE', enterprise, at, worth, billBy, isWithdrawn: false, ...unbilled };
+  const booked = tariff?.basis === 'HOUR' && { bookedWorth: worth };
+  return { id, part: id, kind: 'USE', enterprise, at, worth, billBy, isWithdrawn: false, ...booked, ...unbilled };
 }
 
 /** Guests and the owner have terms of their own, and a minimum charge is no price for a unit. These are not compared. */
