@@ -190,8 +190,10 @@ test('The comparisons mark nothing in an honest year of eight members, and mark 
     }
     expect(await flawsOf(page)).toEqual([]);
     const files: string[] = [];
-    for (const table of ['members', 'gaps', 'officerPrices', 'baselines'])
+    for (const table of ['members', 'gaps', 'officerPrices', 'baselines']) {
+      await page.locator(`#${table} summary`).first().click();
       files.push((await download(page, 'CSV', page.locator(`#${table}`))).text);
+    }
     expect(files.join()).toMatch(/Presser 7.*900\.00,No bill,Presser 1.*900\.00,Better price.*Unusually large/s);
   });
 });
