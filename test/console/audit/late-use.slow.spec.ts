@@ -6,7 +6,7 @@ import { jointly } from '../../support/harness/command-line';
 import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { middleYear } from '../../support/scenes/three-years';
-import { birr, found, giveRole, type Village } from '../../support/scenes/village';
+import { birr, evidence, found, giveRole, type Village } from '../../support/scenes/village';
 import { hireRate, pressInService } from '../../support/scenes/workshop';
 
 let server: SpawnedServer;
@@ -123,4 +123,13 @@ describe('A use of December that was entered in January', () => {
     expect(out).not.toMatch(/(asset_|[A-Z]{4}).* agrees$/m);
     expect(code).toBe(0);
   });
+});
+
+test('A late entry that builds on a hidden one is left out only of its own machine’s page, which says so', async () => {
+  await enter('reopenYear', { yearEndsAt: middleYear.end, reason: 'A cost has the wrong date.' });
+  const cost = { assetId: secondPress, category: 'ENERGY', variable: true, amount: birr(25), evidence };
+  const { costId } = await enter('recordAssetCost', cost, 'costId');
+  await enter('recordAssetCost', { ...cost, corrects: costId, occurredAt: '2027-12-20T08:00:00Z' });
+  expect(await read(auditor, `equipment/${press}`)).toMatch(/are included.*2 uses/);
+  expect(await read(auditor, `equipment/${secondPress}`)).toMatch(/left out here.*See the savings with late entries/);
 });
