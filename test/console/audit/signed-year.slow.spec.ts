@@ -220,7 +220,7 @@ describe('A write-off in January of a bill for December’s goods', () => {
     const review = await read(page, 'review');
     for (const amount of ['12.34', '70.00']) expect(review).toContain(amount);
     expect(review).not.toMatch(/43\.21|555\.55|85\.95/);
-    expect(await read(pageWithoutOption, 'review')).not.toContain('70.00');
+    expect(await read(pageWithoutOption, 'review')).toContain('or credited Expense 3 60.23 60.23 Money out');
   });
 
   it('lowers the recomputed and the explained saving', async () => {

@@ -137,6 +137,7 @@ async function incomeAndCosts(visit: MemberVisit, asset: Asset) {
             <Facts of={listNonZeroLines(incomeLines)} total={[t('equipment.figures.income'), sums.income]} />
             <Facts of={listNonZeroLines(costLines)} total={[t('equipment.figures.cost'), sums.cost]} />
             {!isZero(sums.depreciation) && <small>{t('equipment.figures.depreciationNote')}</small>}
+            {findAuditedPeriod(visit) && <small>{t('recompute.savingsAndIncome')}</small>}
           </Card>
           <Retirement asset={asset} statement={statement} />
           <WithSupplierSearch of={suppliers} forms={['recordAssetCost']}>
