@@ -50,7 +50,7 @@ async function sendAside(sender: Sender, form: FormData): Promise<Received | und
   if (!declaration) return undefined;
   const { reasons } = await sendForm(sender, aside, declaration);
   if (reasons.length === 0) return undefined;
-  return { form, reasons: reasons.map((reason) => ({ ...reason, path: reason.path && `aside.${reason.path}` })) };
+  return { form, reasons: reasons.map((reason) => ({ ...reason, path: reason.path ? `aside.${reason.path}` : null })) };
 }
 
 async function mergeAndSend(

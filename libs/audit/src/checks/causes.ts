@@ -1,7 +1,14 @@
 // The system needs no role and no second person, so a forger could name it as the actor of a posting. But the system
 // changes an account only because of an earlier event. This checks that there is such an event, and that it is used once.
 import { allAggregates, allProcesses } from '@jointly/domain';
-import { indexBy, systemActor, type AssociationId, type Command, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import {
+  indexBy,
+  systemActor,
+  type AssociationId,
+  type Command,
+  type RecordedEvent,
+  type StreamId,
+} from '@jointly/kernel';
 import { fault, type Remark } from './check';
 
 const accountCommands = indexBy(

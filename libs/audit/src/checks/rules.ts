@@ -6,11 +6,7 @@ import {
   translateToResultFacts,
   type ActiveAssociation,
 } from '@jointly/domain';
-import {
-  getOrAdd,
-  type AssociationId,
-  type RecordedEvent,
-} from '@jointly/kernel';
+import { getOrAdd, type AssociationId, type RecordedEvent } from '@jointly/kernel';
 import { hashFigure, Figures, findFormulaVersion, toHashedForm, type ShownFigure } from '../figures/figures';
 import { History } from '../history';
 import { Causes } from './causes';

@@ -1,6 +1,14 @@
 // Tests add people, roles and members to a log without a decision. An audit needs the commands behind these events.
 import { pickBy } from 'es-toolkit';
-import { eventId, isIdOrFlag, type JsonObject, systemActor, type EventMetadata, type PersonId, type RecordedEvent } from '@jointly/kernel';
+import {
+  eventId,
+  isIdOrFlag,
+  type JsonObject,
+  systemActor,
+  type EventMetadata,
+  type PersonId,
+  type RecordedEvent,
+} from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
 
 /** Events that a test adds name this command. */

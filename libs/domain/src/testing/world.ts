@@ -148,7 +148,9 @@ export class World {
     if (malformed) return { refusal: malformed, events: [] };
     const stream = definition.stream(command);
     const passed = this.passDeadlines(stream);
-    const { events, refusal, lookups, authority } = decideOn(definition, command, (lookedUpStream) => this.load(lookedUpStream));
+    const { events, refusal, lookups, authority } = decideOn(definition, command, (lookedUpStream) =>
+      this.load(lookedUpStream),
+    );
     const { actor, signInBy, onBehalfOf, id, occurredAt, cause } = command;
     const causation = cause && { causationId: cause.eventId };
     const party = onBehalfOf !== undefined && { onBehalfOf };

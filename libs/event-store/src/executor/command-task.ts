@@ -103,7 +103,12 @@ export class CommandTask implements Task<Answer> {
     }
 
     const [decidedCommand, decision] = result;
-    pending.addDecision(decidedCommand, this.input, this.known, withSentInput(this.definition, decidedCommand, decision));
+    pending.addDecision(
+      decidedCommand,
+      this.input,
+      this.known,
+      withSentInput(this.definition, decidedCommand, decision),
+    );
     return {
       revision: pending.revision,
       repeated: false,

@@ -14,7 +14,9 @@ export const isIdOrFlag = (schema: TSchema | undefined): boolean =>
 export function withSentInput({ input }: AnyCommandDefinition, { actor, data }: Command, decision: Decision): Decision {
   const [firstEvent, ...laterEvents] = decision.events;
   if (!firstEvent || actor === systemActor) return decision;
-  const fields = Object.entries(data).filter(([name, value]) => value !== undefined && isIdOrFlag(input.properties[name]));
+  const fields = Object.entries(data).filter(
+    ([name, value]) => value !== undefined && isIdOrFlag(input.properties[name]),
+  );
   const lookups = { ...decision.lookups, sent: Object.fromEntries(fields) };
   return { ...decision, events: [{ ...firstEvent, lookups }, ...laterEvents] };
 }

@@ -8,5 +8,6 @@ export { isStandingTie, TieQueries, type Tie } from './ties';
 export { IndicatorQueries, type Scope } from './queries';
 export * from './periods';
 export { ResultQueries } from './results';
-export { billingMarkSchema, supplyKindSchema, type BookMembership } from './comparisons/documents';
+export { supplyKindSchema } from './comparisons/supply-kind';
+export { billingMarkSchema, type BookMembership } from './comparisons/documents';
 export { ComparisonQueries } from './comparisons/queries';

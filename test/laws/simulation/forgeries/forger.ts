@@ -53,7 +53,7 @@ export class Forger extends Rights {
     this.attempts.ways.add(way);
     for (const event of group.events) {
       const proposal = lookUp(allProposals.opened, event);
-      if (proposal) this.proposers.set(proposal.id, (proposal.proposedById ?? actor) as PersonId);
+      if (proposal) this.proposers.set(proposal.id, proposal.proposedById ?? actor);
     }
     return [];
   }
@@ -83,7 +83,9 @@ export class Forger extends Rights {
       'by a former officer': { actor: formerOfficer },
       ...(proposer && { 'by its proposer': { actor: proposer } }),
       ...(metadata.actor !== systemActor && { 'by the system': { actor: systemActor, lookups } }),
-      ...(metadata.command !== 'LinkIdentity' && { 'as LinkIdentity': { command: 'LinkIdentity', actor: plainMember } }),
+      ...(metadata.command !== 'LinkIdentity' && {
+        'as LinkIdentity': { command: 'LinkIdentity', actor: plainMember },
+      }),
       ...(sent &&
         required.some((field) => field.endsWith('Id') && field in sent) && {
           'with no ids': { lookups: { ...lookups, sent: {} } },
@@ -93,7 +95,9 @@ export class Forger extends Rights {
   }
 
   private findProposer(events: readonly RecordedEvent[]): PersonId | undefined {
-    const approvals = events.flatMap((event) => lookUp(allProposals.approved, event) ?? confirmedPaperCommandId(event) ?? []);
+    const approvals = events.flatMap(
+      (event) => lookUp(allProposals.approved, event) ?? confirmedPaperCommandId(event) ?? [],
+    );
     const ids = approvals.map((approval) => (typeof approval === 'string' ? approval : approval.partly));
     return this.proposers.get(ids[0]);
   }
@@ -103,7 +107,8 @@ export class Forger extends Rights {
     const add = (stream: StreamId, ...events: DomainEvent[]) => {
       for (const event of events) this.states.add(cast.happened(stream, 0, event, {}, start));
     };
-    for (const person of [plainMember, formerOfficer]) add(personStream(association, person), cast.personRegistered(person));
+    for (const person of [plainMember, formerOfficer])
+      add(personStream(association, person), cast.personRegistered(person));
     const enterpriseId = 'enterprise_plain' as EnterpriseId;
     add(
       enterpriseStream(association, enterpriseId),

@@ -12,7 +12,10 @@ const defaults: Readonly<Record<string, unknown>> = { reason: 'It was a mistake.
 /** A required field that the line leaves out is taken from the latest event that has it. The first person who may sends. */
 function send(world: cast.World, line: Line): void {
   const [type, input = {}, sender] = typeof line === 'string' ? [line] : line;
-  const definition = orThrow(allCommands.find((command) => command.type === type), type);
+  const definition = orThrow(
+    allCommands.find((command) => command.type === type),
+    type,
+  );
   const findLatest = (field: string) => defaults[field] ?? world.log.findLast(({ data }) => field in data)?.data[field];
   const latestValues = Object.fromEntries((definition.input.required ?? []).map((field) => [field, findLatest(field)]));
   const refusals = new Set<string>();
@@ -30,4 +33,9 @@ export function playLines({ world }: { readonly world: cast.World }, ...lines: r
 }
 
 /** Proposes a change twice. It is rejected the first time, and approved the second. */
-export const bothWays = (type: string, input: object = {}): Line[] => [[type, input], `Reject${type}`, [type, input], `Approve${type}`];
+export const bothWays = (type: string, input: object = {}): Line[] => [
+  [type, input],
+  `Reject${type}`,
+  [type, input],
+  `Approve${type}`,
+];

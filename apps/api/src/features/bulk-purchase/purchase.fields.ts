@@ -40,7 +40,7 @@ import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
 import { loadPurchase } from '../../core/queries/states';
-import { isCompetingOfficer } from '../indicators/withheld-actions';
+import { isCompetingOfficer } from '../programme/withheld-actions';
 
 const waitsFor = [bulkPurchases];
 

@@ -175,7 +175,7 @@ async function findExpectedAnswer(
     const hasValidDemand = demand && demand.termsVersion >= answersCountFrom;
     return hasValidDemand ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
   }
-  if (!commitment || (await isOutpriced(id, enterpriseId as EnterpriseId, search)))
+  if (!commitment || (await isOutpriced(id, enterpriseId, search)))
     return { definition: MakeCommitment, dueAt: commitmentsCloseAt };
   const areCommitmentsOpen = search.models.clock.now() < commitmentsCloseAt;
   if (areCommitmentsOpen) return undefined;

@@ -22,7 +22,7 @@ import { defineQuery } from '../../core/queries/query';
 import { listClusterActions } from '../programme/cluster-actions';
 import { limitToPermit, permittedMoment, requireScope, visibleFigure } from './permitted-scope';
 import { ScopeArgs } from './scope.args';
-import { listWithheldActions, withoutWithheld } from './withheld-actions';
+import { listWithheldActions, withoutWithheld } from '../programme/withheld-actions';
 
 const waitsFor = [facts, directory, ...jointActions.waitsFor];
 

@@ -11,7 +11,7 @@ import { requireAssociation } from '../../core/queries/states';
 import { participation } from './indicators.fields';
 import { limitToPermit, requireScope, visibleFigure } from './permitted-scope';
 import { SubjectArgs } from './scope.args';
-import { withoutWithheld } from './withheld-actions';
+import { withoutWithheld } from '../programme/withheld-actions';
 
 const maxMonths = 36;
 

@@ -26,7 +26,7 @@ import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
 import { CodeArgs, OfBookPageArgs, PriceListsArgs } from './round.args';
 import { loadAgreement, loadArticles, loadPriceList, pageOfAll, seesAgreements } from './reading';
 import { defineArticleList } from './article-list';
-import { listWithheldActions } from '../indicators/withheld-actions';
+import { listWithheldActions } from '../programme/withheld-actions';
 
 const waitsFor = [orderRounds];
 const emptyPage = pageToConnection({ entries: [], hasNextPage: false });

@@ -17,7 +17,7 @@ import { chooseReportPeriod, type ReportPeriod } from './report-period';
 import { membersOverTime, ties } from './tie.fields';
 import { trainedUntil } from './training.fields';
 import { requireCluster, findClusterScope } from './cluster-actions';
-import { withoutWithheld } from '../indicators/withheld-actions';
+import { withoutWithheld } from './withheld-actions';
 
 const countSchema = Type.Integer();
 

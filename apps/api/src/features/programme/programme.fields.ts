@@ -21,7 +21,7 @@ import { smallestGroup } from './training.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
-import { withoutWithheld } from '../indicators/withheld-actions';
+import { withoutWithheld } from './withheld-actions';
 
 /** The fields that say on how many firms a total of firms' reports rests. */
 export const basisFields = {

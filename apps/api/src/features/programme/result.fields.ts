@@ -12,7 +12,7 @@ import { targetResults } from './programme.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod, readLinesUntil, readTies, type ReportPeriod } from './report-period';
 import { listClusterActions } from './cluster-actions';
-import { listWithheldActions } from '../indicators/withheld-actions';
+import { listWithheldActions } from './withheld-actions';
 
 const resultShape = defineDocument('ActionResult', 'What came of a joint action in a period.', {
   actionId: described(idSchema, 'The joint action.'),

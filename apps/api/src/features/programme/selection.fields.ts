@@ -18,7 +18,7 @@ import { sumBy } from 'es-toolkit';
 import { Decimal, described, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { withoutWithheld } from '../indicators/withheld-actions';
+import { withoutWithheld } from './withheld-actions';
 import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
 import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';

@@ -23,7 +23,7 @@ import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
 import { listMembersDuring, withEarlierAdmissions } from '../../core/queries/members-during';
 import { smallestGroup } from './training.fields';
-import { listWithheldActions } from '../indicators/withheld-actions';
+import { listWithheldActions } from './withheld-actions';
 
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
   start: described(instantSchema, 'The first moment of the three months, which is included.'),

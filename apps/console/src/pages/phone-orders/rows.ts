@@ -21,8 +21,7 @@ const mostRows = 100;
 const emptyRows = (first: number): GridRow[] =>
   range(first, first + rowsAtOnce).map((index) => ({ path: `rows.${index}` }));
 
-export const isStanding = ({ proposal }: Order): boolean =>
-  proposal?.status === 'OPEN' || proposal?.status === 'ACCEPTED';
+const isStanding = ({ proposal }: Order): boolean => proposal?.status === 'OPEN' || proposal?.status === 'ACCEPTED';
 
 const hasOrder = ({ orders }: Sheet, memberId: string | undefined): boolean =>
   orders.some((order) => order.enterprise?.id === memberId && isStanding(order));

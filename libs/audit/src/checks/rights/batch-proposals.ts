@@ -12,7 +12,7 @@ export class BatchProposals {
     if (!stream.startsWith('batch-')) return undefined;
     const proposal = lookUp(allProposals.opened, event);
     if (!proposal) return this.inputs.get(`${stream} ${(data['reversalId'] ?? data['batchId']) as string}`);
-    this.inputs.set(`${stream} ${proposal.id}`, proposal.data as JsonObject);
+    this.inputs.set(`${stream} ${proposal.id}`, proposal.data);
     return undefined;
   }
 }

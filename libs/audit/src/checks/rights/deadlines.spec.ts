@@ -16,7 +16,11 @@ function acceptsDisplacement(isDown: boolean): boolean {
   const place = events.findIndex(({ type }) => type === 'BookingMissed');
   const history = new History();
   for (const event of events.slice(0, place)) history.add(event);
-  return areDue({ sequence: place, events: [{ ...events[place]!, type: 'BookingDisplaced' }], state: history.at(story.stream).state });
+  return areDue({
+    sequence: place,
+    events: [{ ...events[place]!, type: 'BookingDisplaced' }],
+    state: history.at(story.stream).state,
+  });
 }
 
 it('The audit accepts that an earlier release displaced a no-show booking only if the asset was out of service', () => {

@@ -35,7 +35,10 @@ function findLookedUpIds({ definition, events: [{ data, metadata }] }: LoggedCom
   const streams = metadata.authority.map(({ stream }) => parseStreamId(stream));
   const listIds = (wanted: string) => streams.filter(({ category }) => category === wanted).map(({ id }) => id);
   const subjectId = ((data['said'] ?? data) as JsonObject)['enterpriseId'];
-  const inputOfStandIn = pickBy((metadata.lookups?.['input'] ?? {}) as JsonObject, (value) => typeof value === 'string');
+  const inputOfStandIn = pickBy(
+    (metadata.lookups?.['input'] ?? {}) as JsonObject,
+    (value) => typeof value === 'string',
+  );
   return {
     memberId: listIds('enterprise').find((id) => id !== subjectId),
     ...(definition.input.required?.includes('personId') && { personId: listIds('person')[0] }),
@@ -48,12 +51,15 @@ function findLookedUpIds({ definition, events: [{ data, metadata }] }: LoggedCom
 export function rebuildInput(command: LoggedCommand): JsonObject {
   const { properties, required = [] } = command.definition.input;
   const sent = readSentInput(command.events[0].metadata);
-  const fallbacks: Record<string, unknown> = { ...(!sent && findLookedUpIds(command)), book: findBookOfStream(command) };
+  const fallbacks: Record<string, unknown> = {
+    ...(!sent && findLookedUpIds(command)),
+    book: findBookOfStream(command),
+  };
   const input: Record<string, unknown> = {};
   for (const [field, schema] of Object.entries(properties)) {
     const [statedValue] = listStatedValues(command, field);
     const value = typeof statedValue === 'boolean' ? statedValue : (sent?.[field] ?? statedValue ?? fallbacks[field]);
-    const isWithheld = value === undefined && schema['isPersonal'] && required.includes(field);
+    const isWithheld = value === undefined && Boolean(schema['isPersonal']) && required.includes(field);
     if (isWithheld || isSealed(value)) input[field] = erasedText;
     else if (value !== undefined && value !== null) input[field] = value;
   }

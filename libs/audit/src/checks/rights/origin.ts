@@ -1,5 +1,13 @@
 // Checks that the metadata of a command's events agrees with the events, with their stream, and with itself.
-import { isIdOrFlag, parseStreamId, readSentInput, systemActor, type CommandId, type EventMetadata, type JsonObject } from '@jointly/kernel';
+import {
+  isIdOrFlag,
+  parseStreamId,
+  readSentInput,
+  systemActor,
+  type CommandId,
+  type EventMetadata,
+  type JsonObject,
+} from '@jointly/kernel';
 import { findContradictedField } from './input';
 import type { EventGroup, LoggedCommand } from './logged-command';
 import { unknownAnswer, type Replay } from './replay';
@@ -19,7 +27,8 @@ function isInWrongStream({ definition, events: [event] }: LoggedCommand, replay:
   if (replay.stream === unknownAnswer) return !isBySystem;
   if (parseStreamId(replay.stream).category !== parseStreamId(stream).category) return true;
   // A new stream is named after the id of its command, which gives no rights.
-  const isNamedAfterCommand = definition.stream({ ...replay.command, id: eventId as string as CommandId }) !== replay.stream;
+  const isNamedAfterCommand =
+    definition.stream({ ...replay.command, id: eventId as string as CommandId }) !== replay.stream;
   return !isBySystem && !(revision === 0 && isNamedAfterCommand);
 }
 

@@ -31,7 +31,7 @@ const firstSteps: Readonly<Record<string, string>> = { RegisterAsset: 'Commissio
 
 /** Any command may have to wait. It then stores itself, and may replace an earlier proposal of its sender. */
 function isOwnProposal({ type, data, metadata }: RecordedEvent, state: unknown): boolean {
-  if (type === 'ChangeProposed') return data['command'] === (firstSteps[metadata.command] ?? metadata.command);
+  if (type === 'ChangeProposed') return data['command'] === (firstSteps[metadata.command ?? ''] ?? metadata.command);
   return type === 'ChangeRejected' && findChange(state, data)?.by === metadata.actor;
 }
 

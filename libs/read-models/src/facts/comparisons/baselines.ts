@@ -3,7 +3,7 @@
 import { sumBy } from 'es-toolkit';
 import type { ResultLine } from '@jointly/indicators';
 import { campaignSales } from '@jointly/kernel';
-import type { SupplyKind } from './documents';
+import type { SupplyKind } from './supply-kind';
 
 interface Amounts {
   readonly alone: number;

@@ -3,16 +3,6 @@ import type { Static } from '@sinclair/typebox';
 import { enumSchema, type Instant } from '@jointly/kernel';
 import type { Supply } from './notes/note';
 
-export const supplyKindSchema = enumSchema('SupplyKind', 'What a member got.', {
-  GOODS: 'Goods of a purchase or an order round.',
-  USE: 'The use of a shared asset.',
-  RUN: 'A place in a joint run.',
-  STAND: 'A place in a campaign, such as a stand at a fair.',
-  DUES: 'Membership in a period for which dues or a levy were charged.',
-  SALE: 'The proceeds of a sale.',
-});
-export type SupplyKind = Static<typeof supplyKindSchema>;
-
 export const billingMarkSchema = enumSchema('BillingMark', 'Why a missing bill deserves a look.', {
   NOT_BILLED: 'There is no bill, or it was taken back and not raised again.',
   BILLED_IN_PART: 'Some goods are on no bill, or the bill is well below their worth.',

@@ -13,6 +13,7 @@ import { foundedAt, members, timeZone } from '../../founding';
 import { recordKinds } from '../../moves/record-statements';
 import { Play } from '../../play';
 import { requireSame, type Law } from '../law';
+import { listRemarksOfAudit } from '../verdict';
 import { asRecord } from './as-record';
 import { anyCase, carrierId, type Case, type Way } from './cases';
 import { longWay } from './long-way';
@@ -57,6 +58,7 @@ export async function requireSameByEachWay(papers: Case, isPaid: boolean): Promi
   for (const [name, way] of Object.entries(listOtherWays(isPaid))) {
     if (!way[papers.kind]) continue;
     const play = finish(enter(way, papers), isPaid);
+    requireSame(`The audit ${name}`, { remarks: await listRemarksOfAudit(play.world.log) }, { remarks: [] }, play);
     requireSame(`The figures ${name}, against the long way`, await readFigures(play), expected, play);
   }
 }

@@ -1,10 +1,10 @@
 // What the fold notes for the comparisons of the auditor's review. Notes are only added, so a query can leave out
 // those that were recorded after a permit's end. Amounts are in minor units.
 import type { Instant } from '@jointly/kernel';
-import type { SupplyKind } from '../documents';
+import type { SupplyKind } from '../supply-kind';
 
 /** A quantity on a bill, with its amount. Lines of one action with the same `code` and unit are for the same thing. */
-export interface SupplyLine {
+interface SupplyLine {
   readonly code?: string;
   readonly name?: string;
   readonly quantity: number;
