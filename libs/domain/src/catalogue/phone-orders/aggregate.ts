@@ -49,7 +49,7 @@ export function withPhoneOrders(aggregate: AnyAggregate): AnyAggregate {
   return {
     ...aggregate,
     commands: [...aggregate.commands.map(endingOrders), ...phoneCommands],
-    evolve: (state, event) => withOwnAnswers(aggregate.evolve(state, event) as State, event),
+    evolve: (state, event) => withOwnAnswers(aggregate.evolve(state, event) as AnsweredAction, event),
     deadlines: (state: State) => [...(aggregate.deadlines?.(state) ?? []), ...listBookingDeadlines(state.words)],
     passDeadline: (state: State, deadline, now) =>
       state.words?.has(deadline.name)
