@@ -34,6 +34,24 @@ describe('Closed statements and explained savings', () => {
     await expect(checkLaws(history, playLate(history, 4 * seed))).resolves.toBeUndefined();
   });
 
+  it.each(['plainly', 'after a rejection', 'without approval'] as const)(
+    'follow from the events if a change is proposed on an account in a consortium’s book, %s',
+    async (manner) => {
+      const history: History = {
+        seed: 0,
+        steps: [
+          ['machine of a consortium', 'a member uses it', 0, 'plainly'],
+          ['payments', 'a payment with a receipt is not found', 0, manner],
+          ['payments', 'most debts are paid', 0, 'plainly'],
+        ],
+      };
+      const play = playHistory(history);
+      const inConsortiumsBook = play.world.log.filter(({ stream }) => /^account-\w+\.consortium_/.test(stream));
+      expect(inConsortiumsBook.map(({ type }) => type)).toContain('ChangeProposed');
+      await checkLaws(history, play);
+    },
+  );
+
   it.each([['resultsVersion'], ['resultsVersion showsResults isGross']])(
     'follow from the events if an earlier release closed the year without %s',
     async (fields) => {

@@ -1,13 +1,6 @@
-import {
-  associationBook,
-  balancesOfYear,
-  feeLines,
-  getAccountingDate,
-  isChangeByDispute,
-  localTime,
-} from '@jointly/domain';
+import { balancesOfYear, feeLines, getAccountingDate, isChangeByDispute, localTime } from '@jointly/domain';
 import type { AccountEvent, Balances, EntryLine } from '@jointly/domain';
-import { addTo, ifSet, instant, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { addTo, ifSet, instant, parseStreamId, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { Debts } from './debts';
 import { isBeforeCut, type Column, type Cut, type SignedStatement } from './signed';
 import type { ColumnSums } from './sums';
@@ -22,9 +15,12 @@ interface Posting {
 const sumAccount = (name: string, lines: readonly EntryLine[]): number =>
   sumMinor(lines.filter(({ account }) => account === name));
 
-/** The book of an event about accounts or years. */
-export const readBookId = ({ data }: Pick<RecordedEvent, 'data'>): string =>
-  (data['book'] as string | undefined) ?? associationBook;
+/**
+ * The book of an event about accounts, batches or years. It is read from the stream, because the events of a waiting
+ * change have no field `book`. The stream's id is `<book>`, or `<book>-<party>` for an account.
+ */
+export const readBookId = ({ stream }: Pick<RecordedEvent, 'stream'>): string =>
+  parseStreamId(stream).id.replace(/-.*/, '');
 
 /** Collects the postings of one book, and adds them up for a statement. */
 export class ReplayedBook {

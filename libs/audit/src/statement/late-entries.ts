@@ -29,7 +29,7 @@ interface LaterEvent {
 
 function findBook({ stream, data }: RecordedEvent): string {
   const { category, id } = parseStreamId(stream);
-  if (['account', 'financialYears', 'batch'].includes(category)) return readBookId({ data });
+  if (['account', 'financialYears', 'batch'].includes(category)) return readBookId({ stream });
   const { action } = data as { readonly action?: { readonly id: string } };
   return bookOf(action?.id ?? id);
 }
