@@ -128,6 +128,7 @@ describe('If both officers are members, a change of a billed record', () => {
       'hides an officer’s smaller row behind a lower price',
       { amount: etb(200), ...rows(took(10), took(200), took(100)) },
     ],
+    ['moves one cent from an officer to another member', rows(took(300), took(199.99), took(100.01))],
     ['removes an officer’s row', { rows: rows({}, took(200), took(100)).rows.slice(1) }],
   ])('needs a delegate if it %s', (_title, changes) => {
     const story = smallAssociation().records(billed);

@@ -64,7 +64,7 @@ function gainsByCorrection(member: EnterpriseId, change: RecordChange): boolean 
   const { before, after, currency } = change;
   if (!before) return false;
   const gains = listDebtChanges(change).filter(({ party, minor }) => party.kind === 'MEMBER' && minor < 0);
-  if (!gains.some(({ party, minor }) => party.id === member && minor < -rounding)) return false;
+  if (!gains.some(({ party }) => party.id === member)) return false;
   if (after && !isEqual(rowsOf(member, before), rowsOf(member, after))) return true;
   const gainingIds = new Set(gains.map(({ party }) => party.id));
   const shares = calculateRecordShares(before, currency).filter(({ amount }) => amount.minor > 0);
