@@ -67,11 +67,20 @@ function nameBilledThing({ whose, action, against, document, itemId, debtId }: A
 const isTakenOver = ({ itemId, document }: AccountItem, bills: readonly AccountItem[]): boolean =>
   bills.some((bill) => bill.continues?.billId === itemId && bill.document !== document);
 
+/** A bill that voids a credit note has the note's number, but is owed for the credited invoice. */
+const voidsCreditNote = ({ world }: Play, { itemId }: AccountItem): boolean =>
+  world.log.some(
+    ({ type, data }) =>
+      type === 'MemberCostAllocated' && data['undoes'] !== undefined && itemId.startsWith(data['chargeId'] as string),
+  );
+
 /** The account says which bills form a debt. Those for the same thing must form one. */
 function checkDebtIds(play: Play): void {
   const bills = listItems(play.world).filter((item) => countsForTrust(item) && item.left > 0 && nameBilledThing(item));
   const currentBills = bills.filter((bill) => !isTakenOver(bill, bills));
-  for (const [thing, billsOfThing] of Object.entries(groupBy(currentBills, (bill) => nameBilledThing(bill)!))) {
+  // An invoice that was first typed as a credit note has that note's number too.
+  const nameDebt = (bill: AccountItem) => `${nameBilledThing(bill)}${voidsCreditNote(play, bill) ? ', voided' : ''}`;
+  for (const [thing, billsOfThing] of Object.entries(groupBy(currentBills, nameDebt))) {
     const count = uniq(billsOfThing.map(({ debtId, itemId }) => debtId ?? itemId)).length;
     requireSame(`The debts of ${thing}`, { count }, { count: 1 }, play);
   }

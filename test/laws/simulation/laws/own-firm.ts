@@ -55,9 +55,9 @@ function listBridgeIds(events: readonly RecordedEvent[]): string[] {
 
 function sumAddedDebt(events: readonly RecordedEvent[], firm: string): number {
   const bridgeIds = listBridgeIds(events);
-  return sumAmounts(
-    listMemberPostings(events).filter(({ party, itemId }) => party.id === firm && !bridgeIds.includes(itemId)),
-  );
+  // Returning a bridge that mediators have cut takes several postings, whose ids are numbered.
+  const isOfBridge = (itemId: string) => bridgeIds.some((id) => itemId.startsWith(id));
+  return sumAmounts(listMemberPostings(events).filter(({ party, itemId }) => party.id === firm && !isOfBridge(itemId)));
 }
 
 /** Finds the events that take a missed delivery or booking off the firm's record. */
