@@ -65,15 +65,6 @@ export function tryOut(
 }
 
 /**
- * Whether the members share the gain: at least two members gain, and they are the majority of the members concerned.
- * For example, when one member takes more goods, all the others pay less.
- */
-export function isShared(effects: Effects): boolean {
-  const gainerCount = [...effects.values()].filter(({ isGain }) => isGain).length;
-  return gainerCount > 1 && gainerCount > effects.size - gainerCount;
-}
-
-/**
  * Whether the posting credits a machine's owner with its part of a charge for using the machine, and is no reversal.
  * This credit does not count as a gain. Otherwise the return of a machine would wait for an approval, and so would the
  * next user. The member that used the machine sees its bill and can dispute it.

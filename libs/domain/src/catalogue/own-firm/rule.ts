@@ -20,9 +20,10 @@ import { absoluteAmount } from '../../framework/proposals';
 import { findSubjectOfText } from '../../framework/proposed-changes';
 import { refusal } from '../../framework/refusals';
 import { enterpriseStream } from '../../framework/streams';
+import { isShared } from '../../joint-action/shared-gain';
 import { actsFor, everMandated, type EnterpriseState } from '../../party-states/enterprise/state';
 import { describeAccounts } from './accounts';
-import { isShared, tryOut, type Effect, type Effects } from './gains';
+import { tryOut, type Effect, type Effects } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './waiting';
 

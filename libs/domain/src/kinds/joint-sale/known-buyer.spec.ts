@@ -10,6 +10,7 @@ import {
   officers,
   paper,
   SaleStory,
+  secondTreasurer,
   treasurer,
   verifier,
 } from '../../testing';
@@ -51,6 +52,28 @@ describe('The deadline for promises', () => {
     moveBy(2);
     story.promises(1, 10);
     expect(story.wait(2).sale.proposed?.estimatedValue.minor).toBe(2600);
+  });
+});
+
+describe('If an officer who sells confirms the buyer’s payment, the proceeds', () => {
+  function sell(weights: Record<number, number>) {
+    const story = new KnownBuyerStory().actsFor(1, secondTreasurer).contracted();
+    story.sheet(weights);
+    story.accepts(100);
+    return story.buyerPays();
+  }
+
+  it('wait for another officer if only her firm gains', () => {
+    const story = sell({ 1: 100, 2: 0, 3: 0 });
+    expect(story.credits).toEqual([0, 0, 0, 0, 0]);
+    expect(listSaleSteps(story.sale, story.world.now)).toContain('shareSaleProceeds');
+    story.shares();
+    expect(story.credits).toEqual([260, 0, 0, 0, 0]);
+  });
+
+  it('are shared at once if another member gains too, or gains alone', () => {
+    expect(sell({ 1: 50, 2: 50, 3: 0 }).credits).toEqual([130, 130, 0, 0, 0]);
+    expect(sell({ 1: 0, 2: 100, 3: 0 }).credits).toEqual([0, 260, 0, 0, 0]);
   });
 });
 

@@ -32,7 +32,7 @@ import { listBuyerAccounts, listUnsettledLots, type BuyerAccounts } from '../uns
 import { saleCommand } from './sale-command';
 import { withItemStatus } from '../open-items';
 import { isGainProven } from '../proof';
-import { findInterested } from '../sellers';
+import { findInterested, singlesOutOfficersFirm } from '../sellers';
 import { askForPriceCheck, sellsNothing } from './price-check';
 import { takeBackShares } from '../taken-back';
 
@@ -132,11 +132,15 @@ export const decideSharing = shareSaleProceeds.decide;
 
 export const ShareSaleProceeds = needsSecondPerson(shareSaleProceeds, (_sale, { data }) => data.partPayments);
 
-/** A large cost or a price that only one person has seen needs a second person, who then shares the proceeds. */
+/**
+ * A large cost or a price that only one person has seen needs a second person, who then shares the proceeds. So does a
+ * gain that singles out an officer's firm, since that officer may have confirmed the buyer's payment.
+ */
 function needsPerson(sale: Sale, command: Command<unknown>, known: AssociationLookups): boolean {
   const recorders = [...sale.costs.values(), ...(sale.replacedCosts ?? [])].flatMap(({ by }) => by ?? []);
   const hasUnseenCosts = recorders.some((actor) => costsAreSeenByAnother(sale, { ...command, actor }, known));
-  return hasUnseenCosts || (sale.gateCorrection !== undefined && !isGainProven(sale));
+  const hasUnseenPrices = sale.gateCorrection !== undefined && !isGainProven(sale);
+  return hasUnseenCosts || hasUnseenPrices || singlesOutOfficersFirm(sale, command.now, known);
 }
 
 /** Repeating it changes nothing. */
