@@ -77,7 +77,8 @@ test('With 20 members, callers are typed by name, and a mistake costs no other r
 
   await step('A second funding begins without the calls of the first', async () => {
     const { coordinator } = village.by;
-    await moveClock(server, '2026-02-11T08:00:00Z');
+    // The first funding waits seven days beyond its deadline for the calls.
+    await moveClock(server, '2026-02-19T08:00:00Z');
     await coordinator.does('openFunding', {
       actionId: ids.campaigns,
       target: birr(3),
