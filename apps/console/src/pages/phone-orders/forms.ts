@@ -56,7 +56,7 @@ const prepareRows: Check = async (typed, visit) => {
 
 export const phoneOrderForms = [
   defineForm('recordPhoneOrders', {
-    unguarded: 'statesChoice',
+    unguarded: 'addsEntry',
     checks: [prepareRows],
     questions: [askAboutPhonePromises],
   }),

@@ -73,10 +73,12 @@ function withDispute(
 /** An event with `creates` can be the first of its stream, and then opens the account. */
 export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   ItemEntered: { creates: withWaitingEntry },
-  ItemPartlyApproved: ({ entered, ...account }, { data: { itemId }, metadata }) => ({
-    ...account,
-    entered: entered.set(itemId, { ...getOrThrow(entered, itemId), firstApprovedBy: metadata.actor }),
-  }),
+  ItemPartlyApproved: (account, { data: { itemId }, metadata }) => {
+    const entry = account.entered.get(itemId);
+    // An auditor's opening values lack the entries that waited when the period began.
+    if (!entry) return account;
+    return { ...account, entered: account.entered.set(itemId, { ...entry, firstApprovedBy: metadata.actor }) };
+  },
   ItemPosted: { creates: withRecordedPosting },
   // An entry can reserve credit, which is free again once the entry is rejected.
   ItemRejected: ({ entered, rejected, ...account }, { data: { itemId, ...effects } }) =>
