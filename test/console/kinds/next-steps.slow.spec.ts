@@ -63,7 +63,7 @@ test('People can finish a sale, a fair and a machine using only the forms that t
       void (await play(
         await startSale('Benches'),
         'CLOSED',
-        { ...sale, 'registerSupplier name': 'Buyer {number}' },
+        { ...sale, 'registerSupplier name': 'Buyer {number}', 'deliveries.0.quantity': '10' },
         true,
       )),
   );

@@ -1,6 +1,7 @@
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { question } from '../../forms/questions';
+import { unclear } from '../../texts/typed';
 import { toForm } from '../../forms/requests';
 
 /** The choice for a cost that is a commission. The API takes such a cost without a supplier. */
@@ -19,6 +20,8 @@ export const requireWholeRows: Check = (form) => {
     const emptyField = fields.find((field) => !isFilled(field));
     if (emptyField) return question('SHEET_ROW_INCOMPLETE', '', {}, emptyField);
   }
+  const weightFields = [...form.keys()].filter((name) => name.endsWith('.quantity.value'));
+  if (!weightFields.some(isFilled)) return unclear('NO_QUANTITY', {});
   const sheetFields = [...form].filter(([name]) => !name.startsWith('aside.'));
   return toForm(sheetFields.filter(([name, value]) => !name.endsWith('.supplierId') || value !== ownCommission));
 };
