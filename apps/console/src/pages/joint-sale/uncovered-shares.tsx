@@ -17,5 +17,5 @@ export function UncoveredShares({ sale }: OfSale) {
   const advances = sum(listDeliveries(sale).map(({ advance }) => advance));
   if (unsettledLots.length === 0 || credited.lte(received.plus(advances))) return null;
   const amount = format.money({ amount: credited.minus(received).toFixed(), currency });
-  return <Notice tone="bad">{t('sale.shares.uncovered', { amount })}</Notice>;
+  return <Notice tone="bad">{t('sale.uncoveredShares', { amount })}</Notice>;
 }
