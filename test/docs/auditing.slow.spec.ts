@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { invariants } from '@jointly/audit';
 import { openSqliteEventStore } from '@jointly/event-store';
 import { allEvents, associationStream, personStream } from '@jointly/domain';
-import { paper, PurchaseStory, testAssociation, roleGranted } from '@jointly/domain/testing';
+import { paper, PurchaseStory, testAssociation, roleGranted, withGivenCommands } from '@jointly/domain/testing';
 import {
   days,
   eventId,
@@ -38,14 +38,23 @@ async function record(log: readonly RecordedEvent[], dataDir: string): Promise<v
   const { seal } = createSealer(keys.store, keys.secrets);
   const store = await openSqliteEventStore({ directory: join(dataDir, 'log'), clock: 'controlled' });
   const ofCommand = new Map<string, number>();
-  for (const event of log) {
+  const newIds = new Map<string, string>();
+  for (const event of withGivenCommands(log)) {
     const { type, stream, revision, metadata } = event;
     const definition = allEvents.find((candidate) => candidate.type === type)!;
     const at = ofCommand.get(`${stream} ${metadata.commandId ?? ''}`) ?? 0;
     ofCommand.set(`${stream} ${metadata.commandId ?? ''}`, at + 1);
     const id = metadata.commandId ? eventId(metadata.commandId, at) : event.eventId;
     const data = seal(definition, backed(event.data), { stream, eventId: id });
-    const stored = { ...event, eventId: id, schemaVersion: definition.version, data };
+    newIds.set(event.eventId, id);
+    const causationId = newIds.get(metadata.causationId) ?? metadata.causationId;
+    const stored = {
+      ...event,
+      metadata: { ...metadata, causationId },
+      eventId: id,
+      schemaVersion: definition.version,
+      data,
+    };
     await store.append({ stream, expected: revision - 1, events: [stored] });
   }
   await store.close();
