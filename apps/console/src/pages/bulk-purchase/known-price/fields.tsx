@@ -121,12 +121,23 @@ export function Orders({ earlier, currency }: FieldsProps) {
   const { t, format } = useVisit();
   const { commitmentsCloseAt: closesAt = '' } = earlier;
   const deadline = closesAt > format.now ? { value: closesAt } : { text: format.fieldInDays(usualDaysToOrder) };
-  const quantity = { unitFrom: 'item.unit', expected: null };
   return (
     <>
       <FieldGroup label={t('purchase.known.quantity')}>
-        <Input name="minimumQuantity" label={t('purchase.known.least')} value={earlier.minimumQuantity} {...quantity} />
-        <Input name="maximumQuantity" label={t('purchase.known.most')} value={earlier.maximumQuantity} {...quantity} />
+        <Input
+          name="minimumQuantity"
+          label={t('purchase.known.least')}
+          value={earlier.minimumQuantity}
+          unitFrom="item.unit"
+          expected={null}
+        />
+        <Input
+          name="maximumQuantity"
+          label={t('purchase.known.most')}
+          value={earlier.maximumQuantity}
+          unitFrom="item.unit"
+          expected={null}
+        />
       </FieldGroup>
       <Input
         name="maximumUnitPrice"
