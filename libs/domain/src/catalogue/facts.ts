@@ -63,6 +63,7 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
     'ClusterReadinessLapsed',
     'ClusterDutyAgreed',
     'ClusterDutySettled',
+    'ClusterActivityMarked',
     'ClusterBodySeated',
     'ClusterMinutesRecorded',
     'ClusterMinutesVoided',

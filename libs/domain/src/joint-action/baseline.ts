@@ -38,9 +38,9 @@ export const newBaselineId = defineIdKind('baseline');
 
 /** The time in this field must be in the past. */
 export const isPast =
-  <Name extends string>(field: Name): ActionRule<unknown, { readonly [Each in Name]: Instant }> =>
+  <Name extends string>(field: Name): ActionRule<unknown, { readonly [Each in Name]?: Instant }> =>
   (_action, { data, now }) =>
-    data[field] <= now ? undefined : refusal('OCCURRED_IN_THE_FUTURE', { field });
+    (data[field] ?? now) <= now ? undefined : refusal('OCCURRED_IN_THE_FUTURE', { field });
 
 /** A price for comparison must have been quoted or paid already. A forecast does not count. */
 export const isQuotedAlready = isPast('quotedAt');

@@ -94,6 +94,7 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
     const reportersField = (reporters.length > 0 || cluster.reporters) && { reporters };
     return { ...cluster, plans, activities: activities.map(({ name }) => name), ...reportersField };
   },
+  ClusterActivityMarked: unchanged,
   ClusterReadinessStated: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.add(toReadinessKey(data)) }),
   ClusterReadinessWithdrawn: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(toReadinessKey(data)) }),
   ClusterReadinessLapsed: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.delete(toReadinessKey(data)) }),

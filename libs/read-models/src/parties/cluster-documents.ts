@@ -1,7 +1,8 @@
 // What the directory stores about clusters, and the API shows. Functions such as `seatsWith` take the schema to use for
 // text that may name people. They get `sealedText` here, since the stored text is encrypted.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import {
+  type activityStatusSchema,
   clusterStageSchema,
   dutyOutcomeSchema,
   dutyWith,
@@ -122,6 +123,12 @@ export interface ClusterDocument extends ListedDocumentOf<typeof clusterShape> {
   readonly proposedEvidence?: ClusterDocument['stageEvidence'];
   /** The members that said that they would take part in an activity of the plan. */
   readonly ready: readonly { readonly activity: string; readonly enterpriseId: EnterpriseId }[];
+  /** What became of the plan's activities, in the order of recording. Absent until the first one is marked. */
+  readonly activityMarks?: readonly {
+    readonly activity: string;
+    readonly status: Static<typeof activityStatusSchema>;
+    readonly happenedAt: Instant;
+  }[];
   /** What was reported and not voided, in the order of reporting. */
   readonly figures: readonly ClusterFigure[];
 }

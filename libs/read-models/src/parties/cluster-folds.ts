@@ -83,6 +83,12 @@ export const clusterFolds: FoldsInto<
       const { clusterId: _, ...plan } = dataWithSealPlaces(event);
       return { plans: [...plans, { ...plan, adoptedAt: event.occurredAt }] };
     },
+    ClusterActivityMarked: ({ data: { activity, status, happenedAt } }, { activityMarks = [] }) => {
+      // A mark that repeats the activity's status corrects the time of the mark before it.
+      const previous = activityMarks.findLast((mark) => mark.activity === activity);
+      const keptMarks = activityMarks.filter((mark) => mark !== previous || mark.status !== status);
+      return { activityMarks: [...keptMarks, { activity, status, happenedAt }] };
+    },
     ClusterFigureReported: (event, { figures }) => {
       const { clusterId: _, figureId: id, ...figure } = dataWithSealPlaces(event);
       return { figures: [...figures, { id, ...figure }] };

@@ -76,6 +76,7 @@ export const selling: Area = {
   RecordClusterMinutes: by('RecordClusterMinutes.corrects', 'VoidClusterMinutes'),
   VoidClusterMinutes: by('RecordClusterMinutes'),
   AgreeOnDuty: by('AgreeOnDuty.dutyId', 'SettleDuty'),
+  MarkClusterActivity: sentAgain(),
   SettleDuty: sentAgain(),
   ReportClusterFigure: by('ReportClusterFigure.corrects', 'VoidClusterFigure'),
   VoidClusterFigure: by('ReportClusterFigure'),

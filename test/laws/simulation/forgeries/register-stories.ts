@@ -98,6 +98,7 @@ function cluster() {
     ['AdoptClusterPlan', { vision: 'Export', endsAt: nextYear, activities, objectives: [], targets: [] }],
     ['StateReadiness', { ...member, activity: 'Joint press' }],
     'WithdrawReadiness',
+    ['MarkClusterActivity', { activity: 'Joint press', status: 'DONE' }],
     ['ChangeClusterStage', { stage: 'UNDERPERFORMING', evidence: cast.paper }],
     ['RejectClusterStage', {}, hawi],
     ['ChangeClusterStage', { stage: 'UNDERPERFORMING', evidence: cast.paper }],

@@ -8,10 +8,11 @@ import { IsInt, Min } from 'class-validator';
 import { orderBy } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
-import { Decimal, nullable, optional, quantityValueSchema } from '@jointly/kernel';
+import { Decimal, described, earliest, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { clusterFigureShape, clusterShape, defineDocument, directory, facts } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
+import { requireAssociation } from '../../core/queries/states';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
@@ -21,6 +22,7 @@ import { smallestGroup } from './training.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
+import { judgeTarget, standingSchema } from './target-standing';
 import { withoutWithheld } from './withheld-actions';
 
 /** The fields that say on how many firms a total of firms' reports rests. */
@@ -40,6 +42,12 @@ const targetResultShape = defineDocument('TargetResult', 'A target beside the fi
     quantityValueSchema,
     'The latest figure, or the one at the end of the period or of this version of the plan. `SAVED`, `TAKING_PART` and `KEPT` are `saved`, `participants` and `kept` of `results`. Null if there is none.',
   ),
+  baseline: nullable(quantityValueSchema, 'What was `achieved` when the plan started. Null if there was no figure.'),
+  expected: described(
+    quantityValueSchema,
+    'Where `achieved` would be on a straight line from `baseline` to the goal. For a figure that is reported at intervals, it applies to the end of the last interval.',
+  ),
+  standing: described(standingSchema, 'How `achieved` compares with the goal and with `expected`.'),
   first: nullable(
     quantityValueSchema,
     'What was `reached` when the plan or the period started. Null if there was no figure.',
@@ -117,15 +125,25 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const loadFigures = seesTotals ? figuresAt : loadCoarseFigures;
     const figuresAtStart = await loadFigures(cluster, scope, models, { end: from, isAsRecorded });
     const figuresAtEnd = await loadFigures(cluster, scope, models, { end: until, isAsRecorded });
+    const baselines = start
+      ? await loadFigures(cluster, scope, models, { end: plan.startsAt, isAsRecorded })
+      : figuresAtStart;
+    const { timeZone } = await requireAssociation(models);
+    const at = earliest(until ?? models.clock.now(), models.clock.now());
     return plan.targets.map((target) => {
+      const measured = {
+        ...target,
+        baseline: baselines.achieved(target).value,
+        achieved: figuresAtEnd.achieved(target).value,
+      };
       const { value: _, ...basis } = figuresAtEnd.reached(target);
       return {
-        ...target,
+        ...measured,
+        ...judgeTarget(measured, plan, { at, timeZone }),
         ...basis,
         first: figuresAtStart.reached(target).value,
         atStart: figuresAtStart.achieved(target).value,
         reached: figuresAtEnd.reached(target).value,
-        achieved: figuresAtEnd.achieved(target).value,
       };
     });
   },

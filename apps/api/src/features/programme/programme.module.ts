@@ -4,6 +4,7 @@ import { directory } from '@jointly/read-models';
 import { RegisterCommands } from '../../core/commands/register-commands';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterTasks } from '../joint-actions/to-do.queries';
+import * as activityFields from './activity.fields';
 import { firmReportMutations } from './firm-report.mutations';
 import * as firmReportFields from './firm-report.fields';
 import * as monthFields from './month.fields';
@@ -25,6 +26,7 @@ import * as trainingFields from './training.fields';
     ...trainingMutations,
     ...firmReportMutations,
     ...collectFields(
+      activityFields,
       firmReportFields,
       monthFields,
       programmeFields,

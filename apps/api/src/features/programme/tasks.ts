@@ -1,41 +1,16 @@
 // The tasks of a programme: the diagnostic study of each chosen cluster, the figures that somebody has to report for a
 // cluster's targets, and the yearly reports of firms.
-import { calendarLater, localTime, maxClusters, RecordClusterStudy, ReportFirmFigures } from '@jointly/domain';
+import { localTime, maxClusters, RecordClusterStudy, ReportFirmFigures } from '@jointly/domain';
 import { daysAfter, earliest, later, latest, orThrow, type Instant } from '@jointly/kernel';
 import type { ClusterDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/rights/viewer';
 import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch, type ToDo } from '../joint-actions/tasks';
 import { isReportedByFirms } from './figures';
+import { findLastPeriod, type Now, type Plan } from './reporting-periods';
 import { loadProgramme } from './selection.fields';
 
-const monthsPerPeriod = { MONTH: 1, QUARTER: 3, HALF_YEAR: 6, YEAR: 12 } as const;
 const daysToReport = 30;
-
-type Plan = ClusterDocument['plans'][number];
-
-interface Now {
-  readonly at: Instant;
-  readonly timeZone: string;
-}
-
-/**
- * Finds the last reporting period that has ended. Periods are `months` long, and follow each other from the start of
- * the plan. Returns undefined if the first period has not ended yet.
- */
-function findLastPeriod({ startsAt, endsAt }: Plan, months: number, { at, timeZone }: Now) {
-  const end = earliest(endsAt, at);
-  const localStart = localTime(startsAt, timeZone);
-  const localEnd = localTime(end, timeZone);
-  const endOfPeriod = (periods: number) => calendarLater(startsAt, { months: periods * months }, timeZone);
-  const elapsedMonths = (localEnd.year - localStart.year) * 12 + localEnd.month - localStart.month;
-  const periodsByMonths = Math.floor(elapsedMonths / months);
-  // Counting whole months ignores the day, so the last of these periods may not be over yet.
-  const finishedPeriods = endOfPeriod(periodsByMonths) > end ? periodsByMonths - 1 : periodsByMonths;
-  return finishedPeriods > 0
-    ? { from: endOfPeriod(finishedPeriods - 1), until: endOfPeriod(finishedPeriods) }
-    : undefined;
-}
 
 /**
  * Finds since when a target has had its present reporter and interval. That is when the first version of the plan with
@@ -62,7 +37,7 @@ function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: Clust
     const isEnteredByHand = !indicator;
     // `every` is the interval between two reports. A target without one needs no regular report.
     if (!isReporter || !isEnteredByHand || !every) continue;
-    const period = findLastPeriod(plan, monthsPerPeriod[every], now);
+    const period = findLastPeriod(plan, every, now);
     if (!period) continue;
     const isReported = figures.some((figure) => figure.name === name && figure.countedAt > period.from);
     if (isReported) continue;

@@ -10,6 +10,7 @@ export const programmeForms = [
   defineForm('changeClusterStage', { unguarded: 'statesChoice' }),
   defineForm('correctTraining'),
   defineForm('markCandidate'),
+  defineForm('markClusterActivity', { unguarded: 'statesChoice' }),
   defineForm('publishFirmTotals', { unguarded: 'takesStep' }),
   defineForm('recordClusterMinutes', { unguarded: 'addsEntry', checks: [citeEarlierPaper] }),
   defineForm('recordClusterStudy'),

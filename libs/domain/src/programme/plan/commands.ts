@@ -3,10 +3,11 @@ import { accept, defineIdKind, optional, described, recordAs, type PersonId, typ
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../joint-action/baseline';
+import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
 import { clusterCommand, correctionReason, correctsField, correctsRecorded, isRecorded } from '../commands';
 import { definePeopleCheck, type PeopleLookups } from '../people';
-import { figureFields, planFields } from './events';
+import { activityStatusSchema, figureFields, planFields, readinessFields } from './events';
 import type { Cluster, ClusterEvent } from '../state';
 import { studyFields } from './study';
 
@@ -41,6 +42,26 @@ export const AdoptClusterPlan = clusterCommand({
   rules: [reportersCheck.areKnown],
   decide: ({ occurredAt, data }, { plans }, _known: PeopleLookups) =>
     accept({ type: 'ClusterPlanAdopted', data: { startsAt: occurredAt, ...data, version: plans + 1 } }),
+});
+
+export const isPlannedActivity = (
+  { activities }: Cluster,
+  { data }: { readonly data: { readonly activity: string } },
+) => (activities.includes(data.activity) ? undefined : noSuch('activity', 'activity'));
+
+export const MarkClusterActivity = clusterCommand({
+  type: 'MarkClusterActivity',
+  description:
+    'A coordinator, a development agent or the commission marks an activity of the plan as done, dropped or open again. The mark also applies to the activity of this name in later versions of the plan. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
+  fields: {
+    ...readinessFields,
+    status: described(activityStatusSchema, 'What became of it. Send the same status again to correct its time.'),
+    happenedAt: optional(instantSchema, 'Since when it has had this status. Absent for now.'),
+  },
+  allowed: plannersOnly,
+  rules: [isPlannedActivity, isPast('happenedAt')],
+  decide: ({ occurredAt, data }) =>
+    accept({ type: 'ClusterActivityMarked', data: { happenedAt: occurredAt, ...data } }),
 });
 
 /** The id of the figure that this command reports. */

@@ -174,3 +174,15 @@ export const ClusterReadinessLapsed = defineEvent(
   'A member that would have taken part in an activity left the association.',
   { clusterId: idSchema, enterpriseId: enterpriseIdSchema, ...readinessFields },
 );
+
+export const activityStatusSchema = enumSchema('ActivityStatus', 'What became of an activity of a cluster’s plan.', {
+  OPEN: 'It is still to be done.',
+  DONE: 'It was carried out.',
+  DROPPED: 'It will not be carried out.',
+});
+
+export const ClusterActivityMarked = defineEvent(
+  'ClusterActivityMarked',
+  'An activity of a cluster’s plan was marked as done, dropped or open again.',
+  { clusterId: idSchema, ...readinessFields, status: activityStatusSchema, happenedAt: instantSchema },
+);

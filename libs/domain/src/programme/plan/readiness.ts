@@ -1,8 +1,8 @@
 // Members say what they would take part in, before anything binds them.
 import { accept } from '@jointly/kernel';
 import { requiresMembership } from '../../authority';
-import { noSuch } from '../../framework/refusals';
 import { leaverClusterCommand, memberClusterCommand } from '../commands';
+import { isPlannedActivity } from './commands';
 import { readinessFields } from './events';
 import { toReadinessKey } from '../state';
 
@@ -14,9 +14,7 @@ export const StateReadiness = memberClusterCommand({
   mandate: 'COMMIT',
   fields: readinessFields,
   allowed: [requiresMembership],
-  rules: [
-    ({ activities }, { data }) => (activities.includes(data.activity) ? undefined : noSuch('activity', 'activity')),
-  ],
+  rules: [isPlannedActivity],
   decide: ({ data }, { ready }) =>
     ready.has(toReadinessKey(data)) ? accept() : accept({ type: 'ClusterReadinessStated', data }),
 });

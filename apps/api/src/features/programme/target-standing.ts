@@ -1,0 +1,68 @@
+// Says whether a target is behind. Its figure is compared with a straight line from the plan's start to the goal.
+import type { Static } from '@sinclair/typebox';
+import { clamp } from 'es-toolkit';
+import { localTime } from '@jointly/domain';
+import { Decimal, enumSchema, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { isReportedByFirms } from './figures';
+import { findLastPeriod, type Now, type Plan } from './reporting-periods';
+
+export const standingSchema = enumSchema('TargetStanding', 'How a target stands against its plan.', {
+  REACHED: 'The figure has reached the goal.',
+  ON_TRACK: 'The goal is not reached yet, and the figure is not behind.',
+  BEHIND: 'The figure misses `expected` by more than a tenth of the way to the goal, or the plan ended below the goal.',
+  UNKNOWN: 'There is no figure, or the viewer may not see it.',
+});
+
+/** The share of the way to the goal by which a figure may miss the line. */
+const tolerance = 0.1;
+
+interface MeasuredTarget extends Pick<Plan['targets'][number], 'indicator' | 'every' | 'value'> {
+  readonly baseline: string | null;
+  readonly achieved: string | null;
+}
+
+interface Judgement {
+  readonly expected: string;
+  readonly standing: Static<typeof standingSchema>;
+}
+
+/** A figure that is reported at intervals can't be newer than the end of the last interval. */
+function findLastMeasurement({ indicator, every }: MeasuredTarget, plan: Plan, now: Now): Instant {
+  if (isReportedByFirms(indicator))
+    return instant(localTime(now.at, now.timeZone).with({ month: 1, day: 1 }).startOfDay().epochMilliseconds);
+  if (indicator || !every) return now.at;
+  return findLastPeriod(plan, every, now)?.until ?? plan.startsAt;
+}
+
+function computeElapsedShare(target: MeasuredTarget, plan: Plan, now: Now): number {
+  if (now.at >= plan.endsAt) return 1;
+  if (now.at <= plan.startsAt) return 0;
+  const elapsed = millisecondsBetween(plan.startsAt, findLastMeasurement(target, plan, now));
+  return clamp(elapsed / millisecondsBetween(plan.startsAt, plan.endsAt), 0, 1);
+}
+
+/**
+ * Only a figure that people report can have a goal below its start, such as waste. For a computed one, more is always
+ * better. The share of obligations kept does not grow from zero, so without a baseline its goal applies at once.
+ */
+function findStartOfLine({ indicator, baseline, value }: MeasuredTarget): Decimal {
+  const start = new Decimal(baseline ?? (indicator === 'KEPT' ? value : 0));
+  return indicator ? Decimal.min(start, value) : start;
+}
+
+export function judgeTarget(target: MeasuredTarget, plan: Plan, now: Now): Judgement {
+  const { achieved, value: goal } = target;
+  const start = findStartOfLine(target);
+  const way = new Decimal(goal).minus(start);
+  const lineAt = (share: number) => start.plus(way.times(share));
+  const elapsed = computeElapsedShare(target, plan, now);
+  const expected = lineAt(elapsed)
+    .toDecimalPlaces(target.indicator ? 0 : 2)
+    .toFixed();
+  if (achieved === null) return { expected, standing: 'UNKNOWN' };
+  const misses = (mark: Decimal) => (way.lt(0) ? mark.lt(achieved) : mark.gt(achieved));
+  if (!misses(lineAt(1))) return { expected, standing: 'REACHED' };
+  // `expected` is rounded, so that nobody is behind by a fraction of a member.
+  const isBehind = elapsed === 1 || (misses(lineAt(elapsed - tolerance)) && misses(new Decimal(expected)));
+  return { expected, standing: isBehind ? 'BEHIND' : 'ON_TRACK' };
+}
