@@ -385,6 +385,7 @@ const SelectionMarkInput: Fields = [
   { name: 'mark', type: 'Int', isRequired: true },
   { name: 'source', type: 'String', isRequired: true },
 ];
+const ActivityStatus = ['DONE', 'DROPPED', 'OPEN'];
 const GradePriceInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
   { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
@@ -1462,6 +1463,12 @@ export const forms = {
   markCandidate: [
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'marks', type: 'SelectionMarkInput', isList: true, defaultValue: '[]', fields: SelectionMarkInput },
+  ] as Fields,
+  markClusterActivity: [
+    { name: 'activity', type: 'String', isRequired: true },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'happenedAt', type: 'DateTime' },
+    { name: 'status', type: 'ActivityStatus', isRequired: true, codes: ActivityStatus },
   ] as Fields,
   moveBidDeadline: [
     { name: 'closesAt', type: 'DateTime', isRequired: true },

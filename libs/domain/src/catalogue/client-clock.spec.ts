@@ -73,6 +73,7 @@ describe('A time in a command that must not lie in the future', () => {
       'EnterIncomeOrExpense.paidAt',
       'EnterPayment.paidAt',
       'EnterTransfer.datedAt',
+      'MarkClusterActivity.happenedAt',
       'NoteGatePrices.notedAt',
       'ProposeOpeningList.datedAt',
       'ProposeSupplyTerms.pricesAlone.quotedAt',
