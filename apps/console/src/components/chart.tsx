@@ -1,7 +1,8 @@
-// Draws charts by month as SVG, and offers the same figures as a table. Horizontal positions are shares of the width,
+// Draws charts over time as SVG, and offers the same figures as a table. Horizontal positions are shares of the width,
 // so that text keeps its size on any screen. Vertical positions are pixels from the top.
 import type { ComponentChildren } from 'preact';
 import { lastMomentBefore } from '../texts/moments';
+import { nameQuarter } from './quarter-name';
 import { useVisit, type Visit } from '../visit';
 import { toPercent } from './figures';
 import { classes, Icon } from './icon';
@@ -10,6 +11,8 @@ interface ChartProps {
   /** What the chart shows, with the unit, such as "Saved (KES)". */
   readonly label: string;
   readonly months: readonly { readonly endsAt: string }[];
+  /** Set if the entries of `months` stand for other periods. */
+  readonly by?: 'day' | 'quarter' | 'year';
   /** One for each month; null where nothing is known. */
   readonly values: readonly (number | null)[];
   /** What the table says instead of the values, such as "16 of 20". */
@@ -39,13 +42,16 @@ export function chooseTicks(values: readonly number[]): number[] {
   return Array.from({ length: lastLine - firstLine + 1 }, (_, index) => (firstLine + index) * step);
 }
 
-/** Returns the label of each month, such as "Feb". With more than twelve months it has the year too: "Feb 2026". */
-const monthNames = ({ format }: Visit, months: ChartProps['months']): string[] =>
+/** Returns the label of each period, such as "Feb". With more than twelve months it has the year too: "Feb 2026". */
+const namePeriods = (visit: Visit, { months, by }: ChartProps): string[] =>
   months.map(({ endsAt }) => {
+    const { format } = visit;
     const at = lastMomentBefore(endsAt);
-    if (months.length <= 12) return format.month(at);
     const year = format.field(at).slice(0, 4);
-    return `${format.month(at)} ${year}`;
+    if (by === 'day') return format.dayAndYear(at);
+    if (by === 'quarter') return nameQuarter(visit, at);
+    if (by === 'year') return year;
+    return months.length <= 12 ? format.month(at) : `${format.month(at)} ${year}`;
   });
 
 interface Scale {
@@ -59,33 +65,42 @@ interface Scale {
 const topMargin = 10;
 const bottomMargin = 24;
 
-/** Draws the grid, the labels and the table. `draw` adds the bars or the line. */
-function Frame({ draw, ...chart }: ChartProps & { readonly draw: (scale: Scale) => ComponentChildren }) {
-  const { label, months, values, isShare, isSmall } = chart;
+interface FrameProps extends ChartProps {
+  /** Adds the bars or the line. In a chart by day, it also labels the horizontal axis. */
+  readonly draw: (scale: Scale) => ComponentChildren;
+  /** A further value that the vertical axis has to reach. */
+  readonly reaches?: number;
+}
+
+/** Draws the grid, the labels and the table. */
+function Frame({ draw, reaches = 0, ...chart }: FrameProps) {
+  const { label, months, by, values, isShare, isSmall } = chart;
   const visit = useVisit();
   const { t, format } = visit;
   const write = (value: number) => format.number(value, isShare ? { style: 'percent', maximumFractionDigits: 0 } : {});
-  const ticks = isShare ? [0, 0.5, 1] : chooseTicks(values.map((value) => value ?? 0));
+  const ticks = isShare ? [0, 0.5, 1] : chooseTicks([reaches, ...values.map((value) => value ?? 0)]);
   const low = Math.min(...ticks);
   const high = Math.max(...ticks);
   const height = isSmall ? 104 : 208;
   const plotHeight = height - topMargin - bottomMargin;
   const y = (value: number) => Math.round(topMargin + ((high - value) / (high - low)) * plotHeight);
   const x = (index: number) => (index + 0.5) / months.length;
+  const writeTick = (tick: number) =>
+    isSmall && high >= 1e6 ? format.number(tick, { notation: 'compact' }) : write(tick);
   // The class `slim` or `broad` fits the margin to the longest label of the vertical axis.
-  const digits = Math.max(...ticks.map((tick) => write(tick).length));
+  const digits = Math.max(...ticks.map((tick) => writeTick(tick).length));
   return (
     <figure class={classes('chart', digits <= 4 && 'slim', digits > 9 && 'broad')}>
-      <svg height={height} role="img" aria-label={t('results.byMonth', { what: label })}>
+      <svg height={height} role="img" aria-label={t(by ? 'chart.overTime' : 'results.byMonth', { what: label })}>
         {ticks.map((tick) => (
           <>
             <line class={tick === 0 ? 'axis' : 'grid'} x2="100%" y1={y(tick)} y2={y(tick)} />
             <text x="-6" y={y(tick) + 4} text-anchor="end">
-              {write(tick)}
+              {writeTick(tick)}
             </text>
           </>
         ))}
-        <Labels labels={monthNames(visit, months)} x={x} y={height - 4} />
+        {by !== 'day' && <Labels labels={namePeriods(visit, chart)} x={x} y={height - 4} />}
         {draw({ x, y, height })}
       </svg>
       <AsTable {...chart} write={write} />
@@ -120,9 +135,10 @@ function Labels({ labels, x, y }: Pick<Scale, 'x'> & { readonly labels: readonly
   });
 }
 
-function AsTable({ label, months, values, texts, write }: ChartProps & { readonly write: (value: number) => string }) {
+function AsTable({ write, ...chart }: ChartProps & { readonly write: (value: number) => string }) {
   const visit = useVisit();
-  const names = monthNames(visit, months);
+  const { label, by, values, texts } = chart;
+  const names = namePeriods(visit, chart);
   return (
     <details class="figures">
       <summary class="disclose">
@@ -132,7 +148,7 @@ function AsTable({ label, months, values, texts, write }: ChartProps & { readonl
       <table>
         <thead>
           <tr>
-            <th scope="col">{visit.t('results.month')}</th>
+            <th scope="col">{visit.t(by ? `chart.by.${by}` : 'results.month')}</th>
             <th scope="col" class="num">
               {label}
             </th>
@@ -151,15 +167,19 @@ function AsTable({ label, months, values, texts, write }: ChartProps & { readonl
   );
 }
 
-/** Gold columns, for what was pooled or saved. With `isUnfinished`, the last one is dashed. */
-export function BarChart({ isUnfinished, ...chart }: ChartProps & { isUnfinished?: boolean }) {
+/** Columns. They are gold, for what was pooled or saved, unless `isPlain` is set. With `isUnfinished`, the last one is dashed. */
+export function BarChart({
+  isUnfinished,
+  isPlain,
+  ...chart
+}: ChartProps & { isUnfinished?: boolean; isPlain?: boolean }) {
   const { values } = chart;
   // A bar fills 65% of its month's column, but at most 12% of the chart.
   const width = Math.min(0.65 / values.length, 0.12);
   const draw = ({ x, y }: Scale) =>
     values.map((value, index) => (
       <rect
-        class={classes('bar', isUnfinished && index === values.length - 1 && 'partial')}
+        class={classes('bar', isPlain && 'plain', isUnfinished && index === values.length - 1 && 'partial')}
         x={toPercent(x(index) - width / 2)}
         width={toPercent(width)}
         y={y(Math.max(value ?? 0, 0))}
@@ -170,19 +190,45 @@ export function BarChart({ isUnfinished, ...chart }: ChartProps & { isUnfinished
   return <Frame {...chart} draw={draw} />;
 }
 
-export function LineChart(chart: ChartProps) {
-  const draw = ({ x, y, height }: Scale) => {
-    const points = chart.values.flatMap((value, index) => (value === null ? [] : [{ left: x(index), top: y(value) }]));
-    const path = points.map(({ left, top }) => `${(left * 100).toFixed(1)},${top}`).join(' ');
-    const last = points.at(-1);
-    return (
-      <>
-        <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none">
-          <polyline class="line" points={path} />
-        </svg>
-        {last && <circle class="dot" cx={toPercent(last.left)} cy={last.top} r="3.5" />}
-      </>
-    );
-  };
-  return <Frame {...chart} draw={draw} />;
+function drawLine(values: ChartProps['values'], { x, y, height }: Scale) {
+  const points = values.flatMap((value, index) => (value === null ? [] : [{ left: x(index), top: y(value) }]));
+  const path = points.map(({ left, top }) => `${(left * 100).toFixed(1)},${top}`).join(' ');
+  const last = points.at(-1);
+  return (
+    <>
+      <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none">
+        <polyline class="line" points={path} />
+      </svg>
+      {last && <circle class="dot" cx={toPercent(last.left)} cy={last.top} r="3.5" />}
+    </>
+  );
+}
+
+export const LineChart = (chart: ChartProps) => <Frame {...chart} draw={(scale) => drawLine(chart.values, scale)} />;
+
+interface GoalChartProps extends ChartProps {
+  readonly start: { readonly at: string; readonly value: number };
+  readonly goal: GoalChartProps['start'];
+}
+
+/** The figures so far, beside a dashed line from the start to the goal. Distances are true to the time between them. */
+export function GoalChart({ start, goal, ...chart }: GoalChartProps) {
+  const { format } = useVisit();
+  const moments = chart.months.map(({ endsAt }) => endsAt);
+  const end = moments.findLast((at) => at > goal.at) ?? goal.at;
+  const sinceStart = (at: string) => Math.max(Date.parse(at) - Date.parse(start.at), 0);
+  const place = (at = start.at) => sinceStart(at) / (sinceStart(end) || 1);
+  const nameMonth = (at: string) => `${format.month(at)} ${format.field(at).slice(0, 4)}`;
+  const draw = ({ y, height }: Scale) => (
+    <>
+      <text y={height - 4}>{nameMonth(start.at)}</text>
+      <text x="100%" y={height - 4} text-anchor="end">
+        {nameMonth(lastMomentBefore(end))}
+      </text>
+      <line class="planned" y1={y(start.value)} x2={toPercent(place(goal.at))} y2={y(goal.value)} />
+      <circle class="goal" cx={toPercent(place(goal.at))} cy={y(goal.value)} r="4" />
+      {drawLine(chart.values, { x: (index) => place(moments[index]), y, height })}
+    </>
+  );
+  return <Frame {...chart} by="day" reaches={goal.value} draw={draw} />;
 }

@@ -1,7 +1,7 @@
 // What pages are composed of. See docs/writing-a-page.md.
 export * from './approval';
 export * from './button';
-export { BarChart, LineChart } from './chart';
+export { BarChart, GoalChart, LineChart } from './chart';
 export * from './choices';
 export { Download, DownloadMenu } from './download';
 export { Expected, type GivenFigure } from './expected';
@@ -24,3 +24,4 @@ export type { Column, FileCells, TableColumns } from './table/columns';
 export { loadLongList, loadPage, rowsPerForm } from './table/state';
 export { Table } from './table/table';
 export * from './saving-bar';
+export * from './quarter-name';

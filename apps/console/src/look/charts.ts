@@ -27,6 +27,9 @@ export const charts = `
 .chart .grid { stroke: var(--line) }
 .chart .axis { stroke: var(--field) }
 .chart .bar { fill: var(--gold); stroke: var(--gold-rim); stroke-width: .75 }
+.chart .bar.plain { fill: var(--plot); stroke: none }
+.chart .planned { stroke: var(--soft); stroke-dasharray: 4 3 }
+.chart .goal { fill: var(--card); stroke: var(--ink); stroke-width: 1.5 }
 .chart .partial { fill: var(--gold-bg); stroke-dasharray: 3 2 }
 .chart .line { fill: none; stroke: var(--plot); stroke-width: 2; stroke-linejoin: round; vector-effect: non-scaling-stroke }
 .chart .dot { fill: var(--plot) }
