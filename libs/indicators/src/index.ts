@@ -39,7 +39,7 @@ export type { ResultLine } from './results/line';
 export * from './results/lines';
 export * from './results/row-shape';
 export * from './results/rows';
-export { addUpLists } from './results/sums';
+export { addUpLists, ResultSums } from './results/sums';
 export { placeKey, standingKey, StandingFacts } from './results/standing-facts';
 export { compareBills, locateBill } from './results/saved/comparisons';
 export { isFundingForUpkeep } from './results/saved/funders';

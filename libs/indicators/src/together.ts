@@ -10,7 +10,7 @@ import { linesByEnd } from './results/rows';
 import { addUpLists, ResultSums } from './results/sums';
 
 /** Returns the ratio of k out of n as a percentage with one decimal, or null if n is 0. */
-const inPercent = ({ k, n }: Ratio): Decimal | null =>
+export const inPercent = ({ k, n }: Ratio): Decimal | null =>
   n === 0 ? null : new Decimal(k).times(100).div(n).toDecimalPlaces(1);
 
 /**

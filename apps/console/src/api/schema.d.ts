@@ -2,6 +2,8 @@
 /* prettier-ignore */
 
 export type introspection_types = {
+    'AbsentMember': { kind: 'OBJECT'; name: 'AbsentMember'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'lastActiveAt': { name: 'lastActiveAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
     'AbsorbExcessCostInput': { kind: 'INPUT_OBJECT'; name: 'AbsorbExcessCostInput'; isOneOf: false; inputFields: [{ name: 'asLoss'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'purchaseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
     'AbsorbExcessCostPayload': { kind: 'OBJECT'; name: 'AbsorbExcessCostPayload'; fields: { 'bulkPurchase': { name: 'bulkPurchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
       'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -1212,11 +1214,14 @@ export type introspection_types = {
       'firmReports': { name: 'firmReports'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FirmReport'; ofType: null; }; }; }; } };
       'firmTotals': { name: 'firmTotals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FirmTotals'; ofType: null; }; }; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'inactivity': { name: 'inactivity'; type: { kind: 'OBJECT'; name: 'ClusterInactivity'; ofType: null; } };
+      'isFollowed': { name: 'isFollowed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'minutes': { name: 'minutes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterMinutes'; ofType: null; }; }; }; } };
       'months': { name: 'months'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterMonth'; ofType: null; }; }; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'plans': { name: 'plans'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterPlan'; ofType: null; }; }; }; } };
       'proposedStage': { name: 'proposedStage'; type: { kind: 'ENUM'; name: 'ClusterStage'; ofType: null; } };
+      'quarters': { name: 'quarters'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterQuarter'; ofType: null; }; }; } };
       'readiness': { name: 'readiness'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Readiness'; ofType: null; }; }; }; } };
       'results': { name: 'results'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ActionResult'; ofType: null; }; }; } };
       'sector': { name: 'sector'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -1228,7 +1233,8 @@ export type introspection_types = {
       'territory': { name: 'territory'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'ties': { name: 'ties'; type: { kind: 'OBJECT'; name: 'Ties'; ofType: null; } };
       'trainings': { name: 'trainings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Training'; ofType: null; }; }; }; } };
-      'twins': { name: 'twins'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TwinCluster'; ofType: null; }; }; }; } }; }; };
+      'twins': { name: 'twins'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TwinCluster'; ofType: null; }; }; }; } };
+      'visibleUntil': { name: 'visibleUntil'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
     'ClusterActivity': { kind: 'OBJECT'; name: 'ClusterActivity'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; }; }; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -1253,6 +1259,10 @@ export type introspection_types = {
       'method': { name: 'method'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } }; }; };
+    'ClusterInactivity': { kind: 'OBJECT'; name: 'ClusterInactivity'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AbsentMember'; ofType: null; }; }; }; } };
+      'neverTookPart': { name: 'neverTookPart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'stopped': { name: 'stopped'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ClusterIndicator': { name: 'ClusterIndicator'; enumValues: 'DIAGNOSTICS' | 'EQUAL_PAY' | 'EXPORTS' | 'JOBS' | 'JOBS_OF_WOMEN' | 'JOBS_OF_YOUNG' | 'JOINT_ACTIONS' | 'JOINT_VENTURES' | 'KEPT' | 'NO_CHILD_LABOUR' | 'PEOPLE_TRAINED' | 'PLANS' | 'RECYCLING' | 'SAFETY' | 'SAFE_CHEMICALS' | 'SALES' | 'SAVED' | 'SAVING_ENERGY' | 'SAVING_WATER' | 'SOCIAL_INSURANCE' | 'TAKING_PART' | 'TRADED' | 'TRAINED' | 'WRITTEN_CONTRACTS'; };
     'ClusterMinutes': { kind: 'OBJECT'; name: 'ClusterMinutes'; fields: { 'body': { name: 'body'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ClusterBody'; ofType: null; }; } };
       'decided': { name: 'decided'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -1288,6 +1298,14 @@ export type introspection_types = {
       'targets': { name: 'targets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterTarget'; ofType: null; }; }; }; } };
       'version': { name: 'version'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'vision': { name: 'vision'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
+    'ClusterQuarter': { kind: 'OBJECT'; name: 'ClusterQuarter'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'isOver': { name: 'isOver'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'kept': { name: 'kept'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
+      'participants': { name: 'participants'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
+      'participantsSoFar': { name: 'participantsSoFar'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
+      'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'ClusterSeat': { kind: 'OBJECT'; name: 'ClusterSeat'; fields: { 'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'stakeholder': { name: 'stakeholder'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Stakeholder'; ofType: null; }; } }; }; };
     'ClusterSeatInput': { kind: 'INPUT_OBJECT'; name: 'ClusterSeatInput'; isOneOf: false; inputFields: [{ name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'stakeholder'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Stakeholder'; ofType: null; }; }; defaultValue: null }]; };

@@ -39,6 +39,14 @@ export class EventQueries {
     return mapPage(rows, ({ sequence }) => sequence);
   }
 
+  /** The number, type, owner and time of each event, in no particular order. */
+  outlines(filter: EventFilter) {
+    return this.matching(filter)
+      .select(['sequence', 'type', 'owner', 'at'])
+      .$castTo<{ sequence: number; type: string; owner: string; at: Instant }>()
+      .execute();
+  }
+
   async count(filter: EventFilter): Promise<number> {
     const countQuery = canUseCounts(filter)
       ? this.counts(filter).select(sql<number>`total(count)`.as('count'))

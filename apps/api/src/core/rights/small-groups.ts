@@ -8,6 +8,9 @@ import { facts } from '@jointly/read-models';
 /** With two members, each could calculate the other's part from its own. */
 const minMembers = 3;
 
+/** Whether a count is about one or two members. */
+export const isFew = (members: number): boolean => members > 0 && members < minMembers;
+
 /** Whether a total has at least three members, and at least two besides the reader's own enterprises. */
 export const isLargeGroup = (members: readonly string[], own: readonly string[]): boolean =>
   members.length >= minMembers && members.filter((member) => !own.includes(member)).length > 1;

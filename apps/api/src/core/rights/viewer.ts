@@ -258,6 +258,11 @@ export class Viewer {
     return this.seesMembers || this.holds('COMMISSION', 'CDA', 'VERIFIER', 'INSPECTOR', 'AWARD_COMMITTEE');
   }
 
+  /** Whether they may see by name who acts together, and who takes no part. */
+  get seesNetworkNames(): boolean {
+    return this.seesMembers || (this.rules.networkNames === 'AGENTS_TOO' && this.holds('CDA'));
+  }
+
   /** Whether they have a valid mandate of the enterprise, of any scope. */
   async actsFor(enterprise: string): Promise<boolean> {
     const { state } = await this.models.load<EnterpriseState>(enterpriseStream(this.association, enterprise));

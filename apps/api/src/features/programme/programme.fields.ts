@@ -16,6 +16,8 @@ import { requireAssociation } from '../../core/queries/states';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
+import { visibleFiguresAt } from './agency';
+import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
 import { figuresAt } from './figures';
 import { countMembersBehind } from './recorded-actions';
 import { smallestGroup } from './training.fields';
@@ -97,7 +99,7 @@ async function loadCoarseFigures(...[cluster, scope, models, period]: Parameters
 }
 
 export const targetResults = defineField(clusterShape, 'targets', {
-  description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. Null for others who may not see totals.`,
+  description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. The role PROGRAMME gets the figures at the end of finished quarters, with the savings and commitments of its \`quarters\`. Null for others who may not see totals.`,
   type: [targetResultShape],
   nullable: true,
   args: TargetsArgs,
@@ -105,10 +107,10 @@ export const targetResults = defineField(clusterShape, 'targets', {
   // `facts` holds what `indicators` and `ties` read.
   waitsFor: [facts, directory, ...jointActions.waitsFor],
   async answer(viewer, { id, version, ...period }, models): Promise<TargetResult[] | null> {
-    const { seesTotals } = viewer;
-    if (!seesTotals && (await viewer.ownEnterprises()).length === 0) return null;
+    const isFollower = followsCluster(viewer);
+    if (!isFollower && (await viewer.ownEnterprises()).length === 0) return null;
     // Members can't choose a period. The figures at two close moments would reveal what one member did in between.
-    const { start, end, isAsRecorded } = chooseReportPeriod(seesTotals ? period : {});
+    const { start, end, isAsRecorded } = chooseReportPeriod(isFollower ? period : {});
     const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
     const planIndex = cluster.plans.findLastIndex((candidate) => {
@@ -122,14 +124,15 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const from = start ?? plan.startsAt;
     // Without an end and without a later plan, the figures are those of now.
     const until = end ?? nextPlan?.adoptedAt;
-    const loadFigures = seesTotals ? figuresAt : loadCoarseFigures;
+    const loadFigures = isFollower ? visibleFiguresAt.bind(undefined, viewer) : loadCoarseFigures;
     const figuresAtStart = await loadFigures(cluster, scope, models, { end: from, isAsRecorded });
     const figuresAtEnd = await loadFigures(cluster, scope, models, { end: until, isAsRecorded });
     const baselines = start
       ? await loadFigures(cluster, scope, models, { end: plan.startsAt, isAsRecorded })
       : figuresAtStart;
     const { timeZone } = await requireAssociation(models);
-    const at = earliest(until ?? models.clock.now(), models.clock.now());
+    const now = models.clock.now();
+    const at = seesOnlyQuarters(viewer) ? await lastQuarterEnd(models, until) : earliest(until ?? now, now);
     return plan.targets.map((target) => {
       const measured = {
         ...target,

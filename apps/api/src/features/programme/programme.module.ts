@@ -7,9 +7,11 @@ import { RegisterTasks } from '../joint-actions/to-do.queries';
 import * as activityFields from './activity.fields';
 import { firmReportMutations } from './firm-report.mutations';
 import * as firmReportFields from './firm-report.fields';
+import * as inactiveFields from './inactive.fields';
 import * as monthFields from './month.fields';
 import { programmeMutations, returns } from './programme.mutations';
 import * as programmeFields from './programme.fields';
+import * as quarterFields from './quarter.fields';
 import * as readinessFields from './readiness.fields';
 import * as resultFields from './result.fields';
 import * as selectionFields from './selection.fields';
@@ -28,8 +30,10 @@ import * as trainingFields from './training.fields';
     ...collectFields(
       activityFields,
       firmReportFields,
+      inactiveFields,
       monthFields,
       programmeFields,
+      quarterFields,
       readinessFields,
       resultFields,
       selectionFields,

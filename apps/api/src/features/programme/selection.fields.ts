@@ -19,7 +19,9 @@ import { Decimal, described, nullable, optional, quantityValueSchema } from '@jo
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { withoutWithheld } from './withheld-actions';
-import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
+import { visibleFiguresAt } from './agency';
+import type { ClusterFigures, FindFigure } from './figures';
+import { followsCluster } from './quarters';
 import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';
 
@@ -85,7 +87,7 @@ export const selection = defineField('Query', 'clusterSelection', {
   waitsFor: [],
   async answer(viewer, _args, models) {
     // A role that is limited to some clusters does not show how the others do.
-    if (!viewer.seesTotals && !viewer.holds('PROGRAMME')) return null;
+    if (!followsCluster(viewer)) return null;
     const programme = await loadProgramme(models);
     const { criteria, decision } = programme;
     // `withSealPlaces` notes at each encrypted field which event it comes from, so that the field can be decrypted.
@@ -115,13 +117,13 @@ function sumOverClusters(target: Parameters<FindFigure>[0], clusters: readonly C
 
 export const strategy = defineField('Query', 'programmeStrategy', {
   description:
-    'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters.',
+    'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters. The role PROGRAMME gets the sums of its `Cluster.targets`.',
   type: strategyShape,
   cost: 10_000,
   waitsFor: targetResults.waitsFor,
   async answer(viewer, _args, models): Promise<Static<typeof strategyShape> | null> {
     const { strategy: adoptedStrategy } = await loadProgramme(models);
-    if (!adoptedStrategy || !viewer.seesTotals) return null;
+    if (!adoptedStrategy || !followsCluster(viewer)) return null;
     const { entries } = await models.directory.clusters({ first: maxClusters });
     // A strategy that names no clusters covers all of them.
     const coveredClusters =
@@ -130,7 +132,7 @@ export const strategy = defineField('Query', 'programmeStrategy', {
     const figures: ClusterFigures[] = [];
     for (const cluster of coveredClusters) {
       const scope = await withoutWithheld(viewer, await findClusterScope(viewer, cluster.id, models), models);
-      figures.push(await figuresAt(cluster, scope, models, { end }));
+      figures.push(await visibleFiguresAt(viewer, cluster, scope, models, { end }));
     }
     const targets = adoptedStrategy.targets.map((target) => ({ ...target, ...sumOverClusters(target, figures) }));
     return { ...adoptedStrategy, targets };

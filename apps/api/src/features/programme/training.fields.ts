@@ -12,9 +12,11 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { sortBy, uniq } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
+import { isFew } from '../../core/rights/small-groups';
 import type { Viewer } from '../../core/rights/viewer';
 import { hasEnded } from '../parties/has-ended';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
+import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
 
 /** The smallest group about which a figure is shown. A figure about fewer could reveal the details of one of them. */
 export const smallestGroup = 3;
@@ -75,21 +77,25 @@ export const trainings = defineField(clusterShape, 'trainings', {
 });
 
 export const attendance = defineField(clusterShape, 'attendance', {
-  description: `How many came to its trainings and visits in a period. ${nullIfHidden}`,
+  description: `How many came to its trainings and visits in a period. ${nullIfHidden} The role PROGRAMME gets finished quarters, and null for one or two attendees.`,
   type: attendanceShape,
   nullable: true,
   args: SomePeriodArgs,
   cost: 100,
   waitsFor: [directory],
-  async answer(viewer, { id, start, end }, models): Promise<Attendance | null> {
-    if (!viewer.seesTotals) return null;
+  async answer(viewer, { id, ...period }, models): Promise<Attendance | null> {
+    if (!followsCluster(viewer)) return null;
+    const isAgency = seesOnlyQuarters(viewer);
+    const start = isAgency && period.start ? await lastQuarterEnd(models, period.start) : period.start;
+    const end = isAgency ? await lastQuarterEnd(models, period.end ?? undefined) : period.end;
     const heldTrainings = await models.directory.trainings(id);
     const countAttendance = await loadAttendanceCounter(viewer, heldTrainings, models);
     const isInPeriod = ({ heldAt }: TrainingDocument): boolean => {
       if (start && heldAt < start) return false;
       return end ? heldAt < end : true;
     };
-    return countAttendance(heldTrainings.filter(isInPeriod));
+    const counts = countAttendance(heldTrainings.filter(isInPeriod));
+    return isAgency && isFew(counts.members + counts.guests) ? null : counts;
   },
 });
 

@@ -9,7 +9,7 @@ import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisi
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
 import { ClusterHeader, mayPlan, type ChosenCluster } from './header';
-import { describeBasis } from './targets';
+import { describeBasis } from '../../parts/programme/target-texts';
 import { readChoice } from '../../address/parameters';
 
 const headcounts = ['jobs', 'women', 'young'] as const;

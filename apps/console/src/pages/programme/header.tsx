@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { LinkButton, Menu, PageHeader, Tabs } from '../../components';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { EditLink } from '../../parts/texts/editable';
+import { QuarterRule } from '../../parts/programme/quarter-rule';
 import { IncompleteSums } from './incomplete-sums';
 
 export interface Named {
@@ -14,6 +15,10 @@ export interface ChosenCluster extends Named {
   readonly others: readonly Named[];
   /** Whether the viewer has a role over all clusters. */
   readonly seesAll: boolean;
+  /** Whether the viewer sees its totals, at least by quarter. */
+  readonly isFollowed: boolean;
+  /** For the agency: the end of the last finished quarter. */
+  readonly visibleUntil: string | null;
   readonly hasIncompleteSums: boolean;
 }
 
@@ -45,8 +50,8 @@ export function ClusterHeader({ cluster: chosen, seesTotals, badge, actions }: H
     },
     { href: linkTo('clusters', id, 'organisation'), label: t('programme.tabs.organisation') },
     { href: linkTo('clusters', id, 'firms'), label: t('programme.firms.title') },
-    seesTotals && { href: linkTo('clusters', id, 'cycle'), label: t('programme.cycle.title') },
-    seesTotals && { href: linkTo('clusters', id, 'report'), label: t('programme.report.title') },
+    chosen.isFollowed && { href: linkTo('clusters', id, 'cycle'), label: t('programme.cycle.title') },
+    chosen.isFollowed && { href: linkTo('clusters', id, 'report'), label: t('programme.report.title') },
   ];
   const switcher = others.length > 0 && (
     <Menu label={t('programme.otherClusters')}>
@@ -68,6 +73,7 @@ export function ClusterHeader({ cluster: chosen, seesTotals, badge, actions }: H
       />
       <Tabs label={t('programme.title')} tabs={tabs} />
       {hasIncompleteSums && <IncompleteSums />}
+      <QuarterRule until={chosen.visibleUntil} />
     </>
   );
 }

@@ -34,8 +34,7 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
     plan?.activities.flatMap((activity) => activity.actions) ?? [],
     (action) => action.id,
   );
-  // `declined` is null for viewers who may not see totals of all members. They get rounded figures.
-  const isRounded = cluster.declined === null;
+  const isRounded = !cluster.isFollowed;
   const planStep = isPlanner && (
     <MenuStep name="adoptClusterPlan" title={formTitle} button={plan ? 'plain' : 'primary'} fit={people && Infinity}>
       <Card>

@@ -14,6 +14,8 @@ export const clustersDocument = graphql(`
       nodes {
         id
         name
+        isFollowed
+        visibleUntil
       }
     }
   }
@@ -85,6 +87,7 @@ export const programmeDocument = graphql(
     query Programme($id: ID!, $version: Int, $supplier: String) {
       cluster(id: $id) {
         id
+        isFollowed
         stage
         stageEvidence {
           path

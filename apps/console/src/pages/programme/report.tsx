@@ -13,7 +13,7 @@ import { totalsFields } from './firms.query';
 import { ClusterHeader, type ChosenCluster } from './header';
 import { listNoticeRows } from './incomplete-sums';
 import { planFields, trainingFields } from './query';
-import { describeBasis, formatFigure, getTargetName } from './targets';
+import { describeBasis, formatFigure, getTargetName } from '../../parts/programme/target-texts';
 import { describeAttendance } from './training';
 import type { Sheet } from '../../downloads/sheet';
 import { listHeadings } from '../../downloads/columns';

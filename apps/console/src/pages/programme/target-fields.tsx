@@ -7,7 +7,8 @@ import { useVisit, useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import { practices } from './firms';
 import type { Plan, Target } from './query';
-import { levels, getUnit } from './targets';
+import { getUnit } from '../../parts/programme/target-texts';
+import { levels } from './targets';
 import { withEmptyRows } from './text-rows';
 
 /**

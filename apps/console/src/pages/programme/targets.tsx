@@ -1,10 +1,10 @@
 // Shows how far a cluster has come towards the targets of its plan. A target with an `indicator` is computed by
 // Jointly, and people report the others. `first` is a target's figure when the plan started, `reached` is its latest
 // figure, and `value` is the figure to reach.
-import { orThrow } from '@jointly/kernel';
 import { Card, Meter } from '../../components';
-import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { useMemberVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
+import { describeBasis, formatFigure, getTargetName } from '../../parts/programme/target-texts';
 import type { Cluster, Target } from './query';
 
 interface TargetsProps {
@@ -13,29 +13,6 @@ interface TargetsProps {
   readonly results: Cluster['targets'];
   /** Whether the savings and the share of obligations kept are rounded down, as they are for ordinary members. */
   readonly isRounded: boolean;
-}
-
-const moneyIndicators: readonly Target['indicator'][] = ['SAVED', 'SALES', 'EXPORTS'];
-
-export const getTargetName = ({ t }: MemberVisit, { indicator, name }: Pick<Target, 'indicator' | 'name'>): string =>
-  indicator ? t(`programme.indicators.${indicator}`) : name;
-
-/** The unit of a computed figure, to be written after it. */
-export function getUnit({ who }: MemberVisit, indicator: Target['indicator']): string {
-  if (moneyIndicators.includes(indicator)) return ` ${who.association?.currency}`;
-  return indicator === 'KEPT' ? ' %' : '';
-}
-
-/** A target's figure with its unit. */
-export function formatFigure(visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string {
-  const maximumFractionDigits = moneyIndicators.includes(indicator) ? 0 : 6;
-  return `${visit.format.number(value, { maximumFractionDigits })}${getUnit(visit, indicator)}`;
-}
-
-/** Says on how many firms a total of their reports rests: "from 3 of 49 firms". */
-export function describeBasis({ t }: Visit, { firms, members }: { firms?: number | null; members?: number | null }) {
-  if (!firms) return undefined;
-  return t('programme.firms.basis', { firms, members: orThrow(members, 'the number of firms that could report') });
 }
 
 /** The levels of a plan, the highest first. */

@@ -9,7 +9,7 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join';
 import { mayPlan, type Named } from '../header';
 import { indicators as computed } from '../target-fields';
-import { describeBasis, formatFigure, getTargetName } from '../targets';
+import { describeBasis, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
 import { FieldRows } from '../text-rows';
 import { hasIncompleteSums, IncompleteSums, listNoticeRows } from '../incomplete-sums';
 import { ProgrammeHeader } from './header';

@@ -1,0 +1,71 @@
+// The agency has the role PROGRAMME. It sees a cluster's figures for finished quarters and at least three members.
+import { sumBy } from 'es-toolkit';
+import type { ClusterIndicator } from '@jointly/domain';
+import { inPercent, ratio, type Ratio } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { Decimal, moneyToDecimal, type Instant, type Money } from '@jointly/kernel';
+import { isFew } from '../../core/rights/small-groups';
+import type { Viewer } from '../../core/rights/viewer';
+import { findKept, findSaved, readQuarters } from './cluster-quarters';
+import { figuresAt, type ClusterFigures, type FindFigure } from './figures';
+import { lastQuarterEnd, seesOnlyQuarters } from './quarters';
+
+interface ShownQuarter {
+  readonly until: Instant;
+  readonly saved: Money | null;
+  readonly kept: Ratio | null;
+}
+
+async function readShownQuarters(viewer: Viewer, clusterId: string, models: ReadModels): Promise<ShownQuarter[]> {
+  const shownQuarters: ShownQuarter[] = [];
+  for (const quarter of await readQuarters(viewer, clusterId, models)) {
+    const saved = await findSaved(viewer, quarter, models);
+    shownQuarters.push({ until: quarter.until, saved, kept: await findKept(viewer, quarter, models) });
+  }
+  return shownQuarters;
+}
+
+function addUpSaved(quarters: readonly ShownQuarter[]): string | null {
+  const amounts = quarters.flatMap(({ saved }) => (saved ? moneyToDecimal(saved) : []));
+  return amounts.length > 0 ? Decimal.sum(...amounts).toFixed() : null;
+}
+
+function addUpKept(quarters: readonly ShownQuarter[]): string | null {
+  const addUp = (part: 'k' | 'n') => sumBy(quarters, ({ kept }) => kept?.[part] ?? 0);
+  return inPercent(ratio(addUp('k'), addUp('n')))?.toFixed() ?? null;
+}
+
+type Limit = (indicator: ClusterIndicator | undefined, quarterEnd: Instant, value: string | null) => string | null;
+
+/**
+ * Returns a function that turns a figure at a quarter's end into what the viewer may see. The agency's running totals
+ * add up only the quarters that it may see. Otherwise the difference of two totals would reveal a withheld quarter.
+ */
+export async function limitFigures(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Limit> {
+  if (!seesOnlyQuarters(viewer)) return (_indicator, _quarterEnd, value) => value;
+  const quarters = await viewer.once(readShownQuarters, clusterId, () => readShownQuarters(viewer, clusterId, models));
+  return (indicator, quarterEnd, value) => {
+    const quartersSoFar = quarters.filter(({ until }) => until <= quarterEnd);
+    if (indicator === 'SAVED') return addUpSaved(quartersSoFar) ?? (value === '0' ? value : null);
+    if (indicator === 'KEPT') return addUpKept(quartersSoFar);
+    const countsMembers = indicator === 'TAKING_PART' || indicator === 'TRADED';
+    return countsMembers && isFew(Number(value)) ? null : value;
+  };
+}
+
+/** Like `figuresAt`, but the agency gets the figures of the last finished quarter, within its limits. */
+export async function visibleFiguresAt(
+  viewer: Viewer,
+  ...[cluster, scope, models, period]: Parameters<typeof figuresAt>
+): Promise<ClusterFigures> {
+  if (!seesOnlyQuarters(viewer)) return figuresAt(cluster, scope, models, period);
+  const end = await lastQuarterEnd(models, period.end);
+  const { achieved } = await figuresAt(cluster, scope, models, { end });
+  const limit = await limitFigures(viewer, cluster.id, models);
+  const findFigure: FindFigure = (target) => {
+    const figure = achieved(target);
+    return { ...figure, value: limit(target.indicator, end, figure.value) };
+  };
+  // Two ways of counting would differ by single entries.
+  return { reached: findFigure, achieved: findFigure };
+}

@@ -1,0 +1,57 @@
+// A cluster's savings, participation and kept commitments by quarter, as far as a viewer may see them.
+import { uniq } from 'es-toolkit';
+import { addUpResults, linesByEnd, type Period, type Ratio, type ResultLine } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { earliest, money, orThrow, type Money } from '@jointly/kernel';
+import { requireAssociation } from '../../core/queries/states';
+import { exposesMember } from '../../core/rights/small-groups';
+import type { Viewer } from '../../core/rights/viewer';
+import { findClusterScope } from './cluster-actions';
+import { listQuartersSince } from './quarters';
+import { readShownSavings } from './recorded-savings';
+import { listSavings, sumOfLargeGroup } from './saving-groups';
+import { withoutWithheld } from './withheld-actions';
+
+export interface Quarter extends Period {
+  readonly clusterId: string;
+  readonly isOver: boolean;
+  readonly lines: readonly ResultLine[];
+}
+
+/** Reads all quarters since the founding or an earlier result. Only those who see totals get the running one. */
+export async function readQuarters(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Quarter[]> {
+  const { foundedAt } = orThrow(await models.directory.association(), 'the association');
+  const scope = await withoutWithheld(viewer, await findClusterScope(viewer, clusterId, models), models);
+  const lines = await models.results.lines(scope);
+  const periods = await listQuartersSince(lines.map(({ at }) => at).reduce(earliest, foundedAt), models);
+  const ends = periods.map(({ until }) => until);
+  const linesByQuarter = linesByEnd(lines, ends);
+  const now = models.clock.now();
+  return periods
+    .map(({ from, until }) => ({
+      clusterId,
+      from,
+      until,
+      isOver: until <= now,
+      lines: linesByQuarter.get(until) ?? [],
+    }))
+    .filter(({ isOver }) => isOver || viewer.seesTotals);
+}
+
+/** Those who see totals get what was saved in the quarter, as in their reports. The agency gets what was recorded. */
+export async function findSaved(viewer: Viewer, quarter: Quarter, models: ReadModels): Promise<Money | null> {
+  if (!quarter.isOver) return null;
+  const { currency } = await requireAssociation(models);
+  const own = await viewer.ownEnterprises();
+  const minor = viewer.seesTotals
+    ? sumOfLargeGroup(listSavings(quarter.lines, currency), own)
+    : ((await readShownSavings(quarter, own, models)).get(quarter.clusterId) ?? null);
+  return minor === null ? null : money(minor, currency);
+}
+
+export async function findKept(viewer: Viewer, { lines }: Quarter, models: ReadModels): Promise<Ratio | null> {
+  const { currency } = await requireAssociation(models);
+  const members = uniq(lines.filter(({ amounts }) => amounts.due).flatMap(({ enterprise }) => enterprise ?? []));
+  const isWithheld = !viewer.seesTotals && exposesMember(members, await viewer.ownEnterprises());
+  return isWithheld ? null : addUpResults(lines, currency).kept;
+}

@@ -1,0 +1,91 @@
+// A cluster quarter by quarter, for its development agent and the agency.
+import { Int } from '@nestjs/graphql';
+import { Type, type Static } from '@sinclair/typebox';
+import { Max, Min } from 'class-validator';
+import { instantSchema } from '@jointly/domain';
+import { ratioShape, ResultSums, type Ratio } from '@jointly/indicators';
+import { described, moneySchema, nullable } from '@jointly/kernel';
+import { clusterShape, defineDocument } from '@jointly/read-models';
+import { OptionalArg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { listMembersDuring } from '../../core/queries/members-during';
+import { requireAssociation } from '../../core/queries/states';
+import { isFew } from '../../core/rights/small-groups';
+import { listEnterprises } from '../indicators/result-sheet';
+import { findKept, findSaved, readQuarters } from './cluster-quarters';
+import { targetResults } from './programme.fields';
+import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
+
+const nullIfFew = 'For the role PROGRAMME, null if it is about one or two members.';
+
+const quarterShape = defineDocument('ClusterQuarter', 'What a cluster’s members did together in a calendar quarter.', {
+  start: described(instantSchema, 'The first moment of the three months, which is included.'),
+  end: described(instantSchema, 'Its end, exclusive.'),
+  isOver: described(Type.Boolean(), 'False for the running quarter, which the role PROGRAMME does not get.'),
+  actions: described(Type.Integer(), 'The joint actions in which members did something.'),
+  participants: nullable(ratioShape, `The members that did something, as in \`ResultRow.participants\`. ${nullIfFew}`),
+  participantsSoFar: nullable(ratioShape, `The same since the first quarter of the list. ${nullIfFew}`),
+  kept: nullable(ratioShape, `The commitments that were met in full and on time, of those due. ${nullIfFew}`),
+  saved: nullable(
+    moneySchema,
+    'The quarter’s `saved` in `results`. Null until it is over, and if fewer than three members saved. The role PROGRAMME gets what was recorded in the quarter, and null also if subtracting it from `quarterTotals` would leave fewer than three members.',
+  ),
+});
+
+class QuartersArgs {
+  @OptionalArg(Int, 'How many quarters, 40 at most. Absent for 8.')
+  @Min(1, { message: 'must be 1 or more' })
+  @Max(40, { message: 'must be 40 or less' })
+  last?: number | null;
+}
+
+export const quarters = defineField(clusterShape, 'quarters', {
+  description:
+    'Its latest quarters, the earliest first. Null unless the viewer may see its totals or has the role PROGRAMME.',
+  type: [quarterShape],
+  nullable: true,
+  args: QuartersArgs,
+  cost: 2_000,
+  waitsFor: targetResults.waitsFor,
+  async answer(viewer, { id, last }, models) {
+    if (!followsCluster(viewer)) return null;
+    const { currency } = await requireAssociation(models);
+    const enterprises = await listEnterprises({ clusterId: id }, models);
+    const unlessFew = (members: Ratio) => (seesOnlyQuarters(viewer) && isFew(members.k) ? null : members);
+    const sumsSoFar = new ResultSums();
+    const rows: Static<typeof quarterShape>[] = [];
+    for (const quarter of (await readQuarters(viewer, id, models)).slice(-(last ?? 8))) {
+      const { from, until, isOver, lines } = quarter;
+      const sums = new ResultSums().add(lines);
+      const { actions, participants } = sums.row(currency, listMembersDuring(enterprises, quarter));
+      const membersSoFar = listMembersDuring(enterprises, { from: rows[0]?.start ?? from, until });
+      rows.push({
+        start: from,
+        end: until,
+        isOver,
+        actions,
+        participants: unlessFew(participants),
+        participantsSoFar: unlessFew(sumsSoFar.include(sums).row(currency, membersSoFar).participants),
+        kept: await findKept(viewer, quarter, models),
+        saved: await findSaved(viewer, quarter, models),
+      });
+    }
+    return rows;
+  },
+});
+
+export const visibleUntil = defineField(clusterShape, 'visibleUntil', {
+  description:
+    'For a viewer who sees its figures only through the role PROGRAMME: the end of the last finished quarter. Null for others.',
+  type: instantSchema,
+  nullable: true,
+  waitsFor: [],
+  answer: async (viewer, _args, models) => (seesOnlyQuarters(viewer) ? lastQuarterEnd(models) : null),
+});
+
+export const isFollowed = defineField(clusterShape, 'isFollowed', {
+  description: 'Whether a role of the viewer covers this cluster and shows its totals, at least by quarter.',
+  type: Type.Boolean(),
+  waitsFor: [],
+  answer: async (viewer) => followsCluster(viewer),
+});

@@ -1,0 +1,51 @@
+// The savings that were recorded in a finished quarter. They never change, so asking twice reveals nothing: a
+// correction counts in the quarter in which it is made.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { flatMapAsync, sortBy } from 'es-toolkit';
+import { maxClusters } from '@jointly/domain';
+import type { Period } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { groupBy, idsOf, type Instant } from '@jointly/kernel';
+import { facts, history } from '@jointly/read-models';
+import { eventAt } from '../../core/queries/event-at';
+import { requireAssociation } from '../../core/queries/states';
+import { chooseShownSums, listSavings } from './saving-groups';
+
+/** Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. */
+export function readRecordedSavings({ from, until }: Period, models: ReadModels) {
+  async function readKnownAt(asOf: Instant, sign: number) {
+    await nextTurn();
+    const { currency } = await requireAssociation(models);
+    const lines = (await models.results.linesByAction(undefined, { asOf, period: { from, until } })).flat();
+    return [...groupBy(lines, ({ action }) => action.id)].flatMap(([actionId, actionLines]) =>
+      listSavings(actionLines, currency).map(({ member, minor }) => ({ actionId, member, minor: sign * minor })),
+    );
+  }
+  const read = async () => [...(await readKnownAt(until, 1)), ...(await readKnownAt(from, -1))];
+  return models.cache.answer(facts.name, `recordedSavings ${from}`, read);
+}
+
+/** Reads when each joint action was opened in a cluster or moved to one, the earliest first. */
+async function readPlacements(models: ReadModels) {
+  const { entries } = await models.directory.clusters({ first: maxClusters });
+  const placements = await flatMapAsync(idsOf(entries), async (clusterId) => {
+    const events = await models.history.events.outlines({ about: clusterId });
+    const isMoveAway = ({ type, sequence }: (typeof events)[number]) =>
+      type === 'ClusterCorrected' && eventAt(sequence, models).event.data['clusterId'] !== clusterId;
+    return events.filter((event) => !isMoveAway(event)).map((event) => ({ ...event, clusterId }));
+  });
+  return groupBy(sortBy(placements, ['sequence']), ({ owner }) => owner);
+}
+
+/**
+ * Returns the quarter's savings of the clusters that may be shown. A joint action counts where it was at the quarter's
+ * end. Otherwise moving it later would reveal its saving.
+ */
+export async function readShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
+  const placements = await models.cache.answer(history.name, 'placements', () => readPlacements(models));
+  const savingsByCluster = groupBy(
+    await readRecordedSavings(quarter, models),
+    ({ actionId }) => placements.get(actionId)?.findLast(({ at }) => at <= quarter.until)?.clusterId ?? '',
+  );
+  return chooseShownSums(savingsByCluster, own);
+}

@@ -1,0 +1,54 @@
+// Decides which sums of savings can be shown without giving one member's saving away.
+import { sortBy, sumBy } from 'es-toolkit';
+import { addUpResults, type ResultLine } from '@jointly/indicators';
+import { groupBy, type Currency } from '@jointly/kernel';
+import { isLargeGroup } from '../../core/rights/small-groups';
+
+export interface Saving {
+  /** Empty for the association's own gain or loss. */
+  readonly member: string;
+  readonly minor: number;
+}
+
+export const listSavings = (lines: readonly ResultLine[], currency: Currency): Saving[] =>
+  [...groupBy(lines, ({ enterprise }) => enterprise ?? '')].map(([member, memberLines]) => ({
+    member,
+    minor: addUpResults(memberLines, currency).saved.minor,
+  }));
+
+const addUp = (savings: readonly Saving[]): number => sumBy(savings, ({ minor }) => minor);
+
+/** Lists those with a part in the sum. A member whose savings add up to zero hides nobody else in it. */
+const listSavers = (savings: readonly Saving[]): string[] =>
+  [...groupBy(savings, ({ member }) => member)].filter(([, parts]) => addUp(parts) !== 0).map(([member]) => member);
+
+/**
+ * Adds savings up. Returns null if fewer than three members have a part in the sum.
+ * @param own the reader's enterprises, whose savings the reader could subtract
+ */
+export function sumOfLargeGroup(savings: readonly Saving[], own: readonly string[]): number | null {
+  const members = listSavers(savings).filter((member) => member !== '');
+  return isLargeGroup(members, own) ? addUp(savings) : null;
+}
+
+/**
+ * Returns the sums of the clusters that can be shown beside the sum of all. A reader can subtract the shown sums from
+ * that. So the smallest clusters are withheld too, until the rest is nothing or belongs to three members.
+ * @param savingsByCluster has the savings outside of any cluster under the empty key
+ */
+export function chooseShownSums(savingsByCluster: ReadonlyMap<string, readonly Saving[]>, own: readonly string[]) {
+  const shownSums = new Map<string, number>();
+  for (const [clusterId, savings] of sortBy(
+    [...savingsByCluster],
+    [([, all]) => listSavers(all).length, ([id]) => id],
+  )) {
+    const sum = sumOfLargeGroup(savings, own);
+    if (clusterId !== '' && sum !== null) shownSums.set(clusterId, sum);
+  }
+  for (const smallestClusterId of shownSums.keys()) {
+    const rest = [...savingsByCluster].flatMap(([clusterId, savings]) => (shownSums.has(clusterId) ? [] : savings));
+    if (listSavers(rest).length === 0 || sumOfLargeGroup(rest, own) !== null) break;
+    shownSums.delete(smallestClusterId);
+  }
+  return shownSums;
+}

@@ -1,0 +1,32 @@
+// Writes the names and figures of a cluster's targets.
+import { orThrow } from '@jointly/kernel';
+import type { graphql } from '../../api/graphql';
+import type { MemberVisit, Visit } from '../../visit';
+
+interface Target {
+  readonly name: string;
+  readonly indicator: ReturnType<typeof graphql.scalar<'ClusterIndicator'>> | null;
+}
+
+const moneyIndicators: readonly Target['indicator'][] = ['SAVED', 'SALES', 'EXPORTS'];
+
+export const getTargetName = ({ t }: MemberVisit, { indicator, name }: Target): string =>
+  indicator ? t(`programme.indicators.${indicator}`) : name;
+
+/** The unit of a computed figure, to be written after it. */
+export function getUnit({ who }: MemberVisit, indicator: Target['indicator']): string {
+  if (moneyIndicators.includes(indicator)) return ` ${who.association?.currency}`;
+  return indicator === 'KEPT' ? ' %' : '';
+}
+
+/** A target's figure with its unit. */
+export function formatFigure(visit: MemberVisit, { indicator }: Pick<Target, 'indicator'>, value: string): string {
+  const maximumFractionDigits = moneyIndicators.includes(indicator) ? 0 : 6;
+  return `${visit.format.number(value, { maximumFractionDigits })}${getUnit(visit, indicator)}`;
+}
+
+/** Says on how many firms a total of their reports rests: "from 3 of 49 firms". */
+export function describeBasis({ t }: Visit, { firms, members }: { firms?: number | null; members?: number | null }) {
+  if (!firms) return undefined;
+  return t('programme.firms.basis', { firms, members: orThrow(members, 'the number of firms that could report') });
+}
