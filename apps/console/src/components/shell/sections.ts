@@ -2,7 +2,15 @@
 import type { Answer, Server } from '@jointly/console-contract';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unavailableBy } from '../../api/unavailable';
-import { hasRole, isOnlyAuditor, keepsBooks, mayAudit, seesMoney, type MemberVisit } from '../../visit';
+import {
+  followsClusters,
+  hasRole,
+  isOnlyAuditor,
+  keepsBooks,
+  mayAudit,
+  seesMoney,
+  type MemberVisit,
+} from '../../visit';
 import type { Section } from './section';
 
 /**
@@ -123,7 +131,12 @@ const entries: readonly Entry[] = [
   { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: getsMoneyEntry },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
   { page: 'disputes', icon: 'warning', group: 'association', isFor: isMediator },
-  { page: 'results', icon: 'chart', group: 'association', isFor: keepsBooks },
+  {
+    page: 'results',
+    icon: 'chart',
+    group: 'association',
+    isFor: (visit) => keepsBooks(visit) || followsClusters(visit),
+  },
   { page: 'clusters', icon: 'flag', group: 'association' },
   { page: 'audit', icon: 'search', group: 'association', isFor: mayAudit },
   { page: 'people', icon: 'settings', group: 'association', isFor: hasRole },
@@ -153,6 +166,12 @@ function isUnused(visit: MemberVisit, page: string, lists: Lists): boolean | und
 const hasAnyAction = (lists: Lists): boolean =>
   entries.some(({ page, group }) => group === 'actions' && page !== 'recorded' && lists[page]?.nodes.length);
 
+/** An agent or the agency without a firm works with results and plans, so these come first. */
+function chooseGroup(visit: MemberVisit, { page, group }: Entry): Section['group'] {
+  const isOwnWork = followsClusters(visit) && !visit.firm && (page === 'results' || page === 'clusters');
+  return isOwnWork ? 'start' : group;
+}
+
 /** The entries of the navigation for this viewer. Only those that are among `pages` are offered. */
 export async function sectionsFor(visit: MemberVisit, server: Server, pages: readonly string[]): Promise<Section[]> {
   const isAuditor = Boolean(visit.who.me?.roles.includes('AUDITOR'));
@@ -169,7 +188,14 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
     if (!pages.includes(page) || isListWithheld) return false;
     return isFor ? isFor(visit, auditsBooks) : true;
   };
-  return entries.filter(isOffered).map((entry) => ({ ...entry, limits, isUnused: isUnused(visit, entry.page, lists) }));
+  return entries
+    .filter(isOffered)
+    .map((entry) => ({
+      ...entry,
+      group: chooseGroup(visit, entry),
+      limits,
+      isUnused: isUnused(visit, entry.page, lists),
+    }));
 }
 
 /** Whether the association has begun to use a feature, such as `sales`. Until then, other pages don't mention it. */

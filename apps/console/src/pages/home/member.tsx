@@ -4,13 +4,14 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Figure, LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
-import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
+import { followsClusters, useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
 import { worthFields, WorthInBrief } from '../../parts/results/worth';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
+import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
@@ -66,7 +67,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
   const props = { firm, data };
   const hasHistory = record && (record.entries.length > 0 || record.actions > 0);
   return withHeader(
-    { title: firm.name, note: format.weekday(format.now), isNarrow: true },
+    { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
       <FirstSteps steps={firstSteps} />
       <OwnTasks toDos={[...toDos, ...listGoodsToCollect(visit, props)]} />
@@ -85,6 +86,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
           <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
         </RecordCard>
       )}
+      {followsClusters(visit) && (await loadClusters(visit))}
       <Row>
         <LinkButton href={visit.linkTo('records')} look="quiet">
           {visit.t('record.association.title')}

@@ -6,13 +6,14 @@ import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithDots } from '../../texts/join';
-import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { followsClusters, isAgency, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadAchievements } from './achievements';
+import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
@@ -44,6 +45,7 @@ type RunningAction = ResultRow<typeof document, 'running'>;
 const maxNextRounds = 3;
 
 export async function overview(visit: MemberVisit): Promise<PageContent> {
+  if (followsClusters(visit)) return agentsOverview(visit);
   const { t, format, who, linkTo } = visit;
   const [data, { toDos }, firstSteps, achievements, rounds, backup] = await Promise.all([
     visit.query(document, { keepsBooks: keepsBooks(visit) }),
@@ -74,6 +76,28 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
         {rounds && <NextRounds all={rounds.next.slice(0, maxNextRounds)} />}
       </Stack>
       {data.bookSummary && <Money of={data.bookSummary} />}
+    </>,
+  );
+}
+
+/** The home of a development agent or the agency is about their clusters. */
+async function agentsOverview(visit: MemberVisit): Promise<PageContent> {
+  const { t, format, who, linkTo } = visit;
+  const [data, { toDos }, clusters] = await Promise.all([
+    visit.query(document, { keepsBooks: false }),
+    loadOwnTasks(visit),
+    loadClusters(visit),
+  ]);
+  const running = unlessWithheld(() => data.running?.nodes) ?? [];
+  const sideBySide = isAgency(visit) && (
+    <LinkButton href={linkTo('clusters', 'all')}>{t('programme.all.sideBySide')}</LinkButton>
+  );
+  return withHeader(
+    { title: who.association?.name ?? '', note: format.weekday(format.now), actions: sideBySide },
+    <>
+      {toDos.length > 0 && <OwnTasks toDos={toDos} />}
+      {clusters}
+      {running.length > 0 && <RunningNow actions={running} />}
     </>,
   );
 }

@@ -3,7 +3,7 @@ import { LinkButton, Menu, PageHeader, Tabs } from '../../components';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { EditLink } from '../../parts/texts/editable';
 import { QuarterRule } from '../../parts/programme/quarter-rule';
-import { IncompleteSums } from './incomplete-sums';
+import { IncompleteSums } from '../../parts/programme/incomplete-sums';
 
 export interface Named {
   readonly id: string;

@@ -1,7 +1,6 @@
 // Tells an officer with a firm that the figures leave out the joint actions of one or two members.
 import { graphql } from '../../api/graphql';
-import { Notice } from '../../components';
-import { useVisit, type MemberVisit } from '../../visit';
+import type { MemberVisit } from '../../visit';
 
 const document = graphql(`
   query IncompleteSums($clusterId: ID) {
@@ -12,8 +11,6 @@ const document = graphql(`
 export const hasIncompleteSums = async ({ query }: MemberVisit, clusterId: string | null = null) =>
   Boolean((await query(document, { clusterId })).hasIncompleteSums);
 
-export const IncompleteSums = () => <Notice tone="wait">{useVisit().t('programme.incompleteSums')}</Notice>;
-
-/** The same notice as the last row of a download. */
+/** The notice as the last row of a download. */
 export const listNoticeRows = ({ t }: MemberVisit, isIncomplete: boolean) =>
   isIncomplete ? [[t('programme.incompleteSums')]] : [];

@@ -6,7 +6,7 @@ import type { Page } from '../../page';
 import { openFormByParameter } from '../../parts/corrections/former-address';
 import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { loadPeople } from '../../parts/pickers/parties';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { followsClusters, isAgency, isCoordinator, type MemberVisit } from '../../visit';
 import { overviewPage } from './all/overview';
 import { selectionPage } from './all/selection';
 import { Bodies } from './bodies';
@@ -30,13 +30,15 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
   const allClusters = listing.clusters?.nodes ?? [];
   if (clusterId === 'all') return part === 'selection' ? selectionPage(visit, allClusters) : overviewPage(visit);
 
-  const cluster = clusterId === undefined ? allClusters[0] : allClusters.find(({ id }) => id === clusterId);
+  const followed = allClusters.filter(({ isFollowed }) => isFollowed);
+  const offered = followsClusters(visit) && !visit.firm && followed.length > 0 ? followed : allClusters;
+  const cluster = clusterId === undefined ? offered[0] : allClusters.find(({ id }) => id === clusterId);
   if (!cluster) return undefined;
   const chosenCluster: ChosenCluster = {
     ...cluster,
-    others: allClusters.filter((candidate) => candidate !== cluster),
+    others: offered.filter((candidate) => candidate !== cluster),
     // `clusterSelection` is null unless the viewer has a role over all clusters.
-    seesAll: listing.clusterSelection !== null,
+    seesAll: listing.clusterSelection !== null || isAgency(visit),
     hasIncompleteSums: await hasIncompleteSums(visit, cluster.id),
   };
   if (part === 'firms') return firmsPage(visit, chosenCluster);

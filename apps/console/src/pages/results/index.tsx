@@ -10,7 +10,8 @@ import { Headline } from '../../parts/results/headline';
 import { findStartOfResults, lastTwelveMonths, periodBefore, type Period } from '../../parts/results/months';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { followsClusters, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import { resultsByQuarter } from './by-quarter';
 import { loadDetails } from './details';
 import { loadDownloads } from './downloads';
 import { Choice, chosenPeriod, kinds } from './period';
@@ -27,6 +28,7 @@ const noFirm = undefined;
  */
 export const results: Page = async (visit, part) => {
   const { t, address, who, linkAs } = visit;
+  if (followsClusters(visit) && !part) return resultsByQuarter(visit);
   if (!keepsBooks(visit)) return undefined;
   const choices = await visit.query(choicesDocument);
   const startOfResults = findStartOfResults(visit, orThrow(choices.association, 'the association'));

@@ -212,6 +212,14 @@ function AppointmentForms({ data, former }: AppointProps) {
     <>
       <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
       <Input name="predecessorId" label={t('people.officers.predecessor')} options={roleHolderOptions} blank="–" />
+      {uses(visit, 'clusters') && (
+        <Input
+          name="clusterIds.0"
+          label={t('people.officers.onlyCluster')}
+          options={clusters}
+          value={visit.draft?.values.get('clusterIds')}
+        />
+      )}
     </>
   );
   return (
@@ -228,14 +236,6 @@ function AppointmentForms({ data, former }: AppointProps) {
           >
             <Input name="personId" label={t('people.officers.person')} options={personOptions} required />
             {roleFields}
-            {uses(visit, 'clusters') && (
-              <Input
-                name="clusterIds.0"
-                label={t('people.officers.onlyCluster')}
-                options={clusters}
-                value={visit.draft?.values.get('clusterIds')}
-              />
-            )}
             <Input
               name="actionIds.0"
               label={t('people.officers.onlyAction')}

@@ -113,8 +113,8 @@ function ProvenParts({ of: { total } }: Pick<Props, 'of'>) {
   return <Facts of={lines.map(([name, amount]) => [name, format.exact(amount)] as const)} />;
 }
 
-const describeRatio = ({ t }: Visit, ratio: Props['of']['total']['kept']): string =>
-  ratio.n ? t('results.share', ratio) : '–';
+export const describeRatio = ({ t }: Visit, ratio: Props['of']['total']['kept'] | null): string =>
+  ratio?.n ? t('results.share', ratio) : '–';
 
 function ParticipationStat({ of: results, before, href }: Props) {
   const visit = useVisit();

@@ -3,15 +3,17 @@
 // and `reached` is the figure so far.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
-import { Card, CheckboxList, Facts, Input, MenuForm, Table } from '../../../components';
+import { Badge, Card, CheckboxList, Facts, Input, MenuForm, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { isAgency, useMemberVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join';
 import { mayPlan, type Named } from '../header';
 import { indicators as computed } from '../target-fields';
 import { describeBasis, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
 import { FieldRows } from '../text-rows';
-import { hasIncompleteSums, IncompleteSums, listNoticeRows } from '../incomplete-sums';
+import { hasIncompleteSums, listNoticeRows } from '../incomplete-sums';
+import { IncompleteSums } from '../../../parts/programme/incomplete-sums';
+import { QuarterRule } from '../../../parts/programme/quarter-rule';
 import { ProgrammeHeader } from './header';
 
 const document = graphql(`
@@ -41,6 +43,8 @@ const document = graphql(`
         id
         name
         stage
+        isFollowed
+        visibleUntil
         study {
           studiedAt
           weaknesses
@@ -55,6 +59,7 @@ const targetsDocument = graphql(`
   query TargetsOfCluster($id: ID!) {
     cluster(id: $id) {
       targets {
+        standing
         name
         indicator
         value
@@ -119,9 +124,9 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
   const { t, format, linkTo, query } = visit;
   const { clusterSelection, programmeStrategy: strategy, clusters } = await query(document);
   // `clusterSelection` is queried only as a test of rights. It is null unless the viewer has a role over all clusters.
-  if (!clusterSelection) return undefined;
-  const allClusters = clusters?.nodes ?? [];
-  const targetsByCluster = new Map<string, readonly Target[]>();
+  if (!clusterSelection && !isAgency(visit)) return undefined;
+  const allClusters = clusters?.nodes.filter(({ isFollowed }) => isFollowed) ?? [];
+  const targetsByCluster = new Map<string, readonly (Target & { readonly standing: string })[]>();
   for (const { id } of allClusters.slice(0, mostClustersWithTargets)) {
     const { cluster } = await query(targetsDocument, { id });
     targetsByCluster.set(id, cluster?.targets ?? []);
@@ -131,13 +136,15 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
     if (!targets) return [t('programme.all.onItsPage')];
     return targets.map((target) => `${getTargetName(visit, target)}: ${describeProgress(visit, target)}`);
   };
+  const behindBadge = <Badge tone="bad">{t('agent.behind.badge')}</Badge>;
   const title = t('programme.all.title');
   const isIncomplete = await hasIncompleteSums(visit);
   const body = (
     <>
-      <ProgrammeHeader />
+      <ProgrammeHeader isLimited={!clusterSelection} />
+      <QuarterRule until={allClusters[0]?.visibleUntil} />
       {isIncomplete && <IncompleteSums />}
-      {(strategy ?? mayPlan(visit)) && (
+      {clusterSelection && (strategy ?? mayPlan(visit)) && (
         <Card
           title={strategy?.title ?? t('programme.all.strategy')}
           note={strategy ? t('programme.deadline', { day: format.lastDay(strategy.endsAt) }) : t('programme.all.about')}
@@ -171,7 +178,12 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
           targets: {
             label: t('programme.all.targets'),
             value: ({ id }) => describeTargets(id).join(' · '),
-            cell: ({ id }) => describeTargets(id).map((line) => <div>{line}</div>),
+            cell: ({ id }) =>
+              describeTargets(id).map((line, index) => (
+                <div>
+                  {line} {targetsByCluster.get(id)?.[index]?.standing === 'BEHIND' && behindBadge}
+                </div>
+              )),
             place: 'full',
           },
         }}

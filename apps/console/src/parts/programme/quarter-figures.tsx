@@ -1,0 +1,123 @@
+// A cluster's savings, participation and kept commitments over some quarters. A null figure is withheld.
+import { Decimal } from 'decimal.js';
+import { sumBy } from 'es-toolkit';
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { BarChart, Card, EmptyState, LineChart, nameQuarter, Stat, Stats } from '../../components';
+import { countDecimals } from '../../texts/decimals';
+import { useVisit } from '../../visit';
+import { describeRatio } from '../results/headline';
+
+export const quarterFields = graphql(`
+  fragment QuarterFigures on ClusterQuarter {
+    start
+    end
+    isOver
+    actions
+    saved {
+      amount
+      currency
+    }
+    participants {
+      k
+      n
+    }
+    participantsSoFar {
+      k
+      n
+    }
+    kept {
+      k
+      n
+    }
+  }
+`);
+
+export type Quarter = ResultOf<typeof quarterFields>;
+
+interface Props {
+  readonly quarters: readonly Quarter[];
+  /** The page to which the figures lead. */
+  readonly href?: string;
+}
+
+export const hasFigures = (quarters: readonly Quarter[]): boolean =>
+  quarters.some(({ actions, saved, kept }) => actions > 0 || saved || kept?.n);
+
+export function QuarterFigures(props: Props) {
+  const visit = useVisit();
+  const { t } = visit;
+  const [first] = props.quarters;
+  if (!first || !hasFigures(props.quarters))
+    return (
+      <Card>
+        <EmptyState icon="chart" title={t('quarters.empty')}>
+          {t(props.quarters.some(({ isOver }) => !isOver) ? 'quarters.emptyHelp' : 'quarters.savedHelp')}
+        </EmptyState>
+      </Card>
+    );
+  const note = t('quarters.since', { quarter: nameQuarter(visit, first.start) });
+  return (
+    <Stats isLarge>
+      <Saved {...props} note={note} />
+      <Participation {...props} note={note} />
+      <Kept {...props} note={note} />
+    </Stats>
+  );
+}
+
+type StatProps = Props & { readonly note: string };
+
+const buildAxis = (quarters: readonly Quarter[]) =>
+  ({ months: quarters.map(({ end }) => ({ endsAt: end })), by: 'quarter', isSmall: true }) as const;
+
+function addUpSaved(quarters: readonly Quarter[]) {
+  const savings = quarters.flatMap(({ saved }) => saved ?? []);
+  const [first] = savings;
+  if (!first) return undefined;
+  const sum = Decimal.sum(...savings.map(({ amount }) => amount));
+  return { ...first, amount: sum.toFixed(countDecimals(first.amount)) };
+}
+
+function Saved({ quarters, ...stat }: StatProps) {
+  const { t } = useVisit();
+  const total = addUpSaved(quarters);
+  const values = quarters.map(({ saved }) => saved && Number(saved.amount));
+  return (
+    <Stat {...stat} label={t('results.saved')} value={total ?? '–'} isSaved>
+      {total && values.length > 1 && (
+        <BarChart label={`${t('results.saving')} (${total.currency})`} values={values} {...buildAxis(quarters)} />
+      )}
+      <small>{t('quarters.savedHelp')}</small>
+    </Stat>
+  );
+}
+
+function Participation({ quarters, ...stat }: StatProps) {
+  const { t } = useVisit();
+  const total = quarters.at(-1)?.participantsSoFar;
+  const values = quarters.map(({ participants }) => participants?.k ?? null);
+  const unit = total && t('home.tookPart', { all: total.n });
+  return (
+    <Stat {...stat} label={t('home.participation')} value={total?.k ?? '–'} unit={unit}>
+      {values.length > 1 && <LineChart label={t('results.takenPart')} values={values} {...buildAxis(quarters)} />}
+      <small>{t('results.tookPartHelp')}</small>
+    </Stat>
+  );
+}
+
+function Kept({ quarters, ...stat }: StatProps) {
+  const visit = useVisit();
+  const { t } = visit;
+  const label = t('results.trust.kept');
+  const due = sumBy(quarters, ({ kept }) => kept?.n ?? 0);
+  const met = sumBy(quarters, ({ kept }) => kept?.k ?? 0);
+  const values = quarters.map(({ kept }) => (kept?.n ? kept.k / kept.n : null));
+  const texts = quarters.map(({ kept }) => describeRatio(visit, kept));
+  return (
+    <Stat {...stat} label={label} value={due ? met : '–'} unit={due > 0 && t('home.commitmentsKept', { all: due })}>
+      {due > 0 && values.length > 1 && <LineChart {...{ label, values, texts }} {...buildAxis(quarters)} isShare />}
+      <small>{t('results.trust.help')}</small>
+    </Stat>
+  );
+}
