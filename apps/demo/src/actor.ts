@@ -1,6 +1,7 @@
 // People who use the API in the demonstration.
+import { setTimeout as pause } from 'node:timers/promises';
 import { orThrow } from '@jointly/kernel';
-import { Failure, GraphQLClient, type Payload } from '@jointly/terminal';
+import { Failure, GraphQLClient, isCaughtUp, type Payload } from '@jointly/terminal';
 import { takeUnsentPapers } from './evidence';
 
 type Input = Readonly<Record<string, unknown>>;
@@ -94,7 +95,9 @@ export class Actor {
   }
 
   /** Sends a query, and returns all of its root fields. @throws Failure */
-  ask<Data>(document: string, variables: Input = {}): Promise<Data> {
+  async ask<Data>(document: string, variables: Input = {}): Promise<Data> {
+    // The consistency token covers only this person's own mutations, but the story builds on what others just did.
+    while (!(await isCaughtUp(this.url))) await pause(10);
     return this.client.query(document, variables);
   }
 }
