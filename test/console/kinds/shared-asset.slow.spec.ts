@@ -157,6 +157,8 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     const thursday = await openTime(second, /Thursday.*All day/);
     await thursday.getByLabel('Until').selectOption('11 January, 18:00');
     await thursday.getByRole('button', { name: /^Book for/ }).click();
+    await second.getByLabel('Yes, book at this price').check();
+    await second.getByRole('button', { name: /^Book for/ }).click();
     await second.getByText('0:00 – 11 January, 18:00').waitFor();
   });
 

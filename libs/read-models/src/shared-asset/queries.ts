@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import type { Period } from '@jointly/indicators';
-import { freeSlots, freeSpans, type Schedule, type Slot, periodEnd, withBlock } from '@jointly/domain';
+import { freeSlots, freeSpans, type Schedule, type Slot, periodEnd, withBlock, withPauses } from '@jointly/domain';
 import { latest, ifSet, type Instant, type PersonId } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import type { Page, PageRequest } from '../paging';
@@ -88,7 +88,8 @@ export class SharedAssetQueries {
     if (!isInService || asset.maintenancePlan?.due) return undefined;
     const { rules, timeZone, downtime, dueBackAt } = asset;
     const { now } = search;
-    const takenTimes = await takenTime(this.reader, questionAbout(details, search, now));
+    const { start: from, end: until } = withPauses({ start: search.from, end: search.until }, rules);
+    const takenTimes = await takenTime(this.reader, questionAbout(details, { from, until }, now));
     // An overdue asset is not offered for the rest of the day.
     const isOverdue = dueBackAt !== null && dueBackAt < now;
     const overdueBlock = { id, of: 'BOOKING', start: now, end: periodEnd('DAY', now, timeZone) } as const;

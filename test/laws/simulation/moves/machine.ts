@@ -30,7 +30,8 @@ function open(play: Play): string {
         { owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } },
       ]);
   const fee = ownership.owner.kind === 'ENTERPRISE' && { associationFee: '0.1' };
-  const rules = { ...easyRules, ...fee, ...play.dice.maybe({ isInvoicedMonthly: true }) };
+  const pause = play.dice.maybe({ pauseMinutes: 30, canBeKeptOvernight: true });
+  const rules = { ...easyRules, ...fee, ...pause, ...play.dice.maybe({ isInvoicedMonthly: true }) };
   const press = { clusterId: oilCluster, title: 'Press', kind: 'EQUIPMENT', meterUnit: 'h' } as const;
   const registration = { ...press, ...ownership, custodians: [custodian], rules };
   return created(play.officer(domain.RegisterAsset, registration), 'assetId');

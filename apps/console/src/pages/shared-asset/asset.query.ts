@@ -71,7 +71,7 @@ const pastFields = graphql(`
 `);
 
 /**
- * Queries an asset with its calendar for two weeks, and what a member booked and saved. Each day has its whole `span`,
+ * Queries an asset with three weeks of its calendar, and what a member booked and saved. Each day has its whole `span`,
  * the times at which the asset is `open`, and the times that are still `free`. The variables `firm` and `actor` are
  * both the id of the viewer's enterprise. If the page is shown for no enterprise, `actor` is null. `firm` can't be
  * null, so it then gets a placeholder, and `isMember` skips the field that uses it.
@@ -85,6 +85,7 @@ export const assetDocument = graphql(
       $weekAgo: DateTime!
       $day: Date!
       $dayAfterWeek: Date!
+      $dayInThirdWeek: Date!
       $isMember: Boolean!
     ) {
       me {
@@ -218,6 +219,8 @@ export const assetDocument = graphql(
             start
             end
           }
+          canBeKeptOvernight
+          pauseMinutes
           minimumMinutes
           maximumMinutes
           horizonDays
@@ -253,6 +256,9 @@ export const assetDocument = graphql(
           ...WeekFields
         }
         weekAfter: week(date: $dayAfterWeek) {
+          ...WeekFields
+        }
+        thirdWeek: week(date: $dayInThirdWeek) {
           ...WeekFields
         }
       }

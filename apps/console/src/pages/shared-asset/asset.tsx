@@ -53,6 +53,7 @@ export async function asset(memberVisit: MemberVisit, id: string, tab?: string):
     id,
     day: memberVisit.format.field(shownWeekStart),
     dayAfterWeek: memberVisit.format.field(weeksFromNow(weeksAhead + 1)),
+    dayInThirdWeek: memberVisit.format.field(weeksFromNow(weeksAhead + 2)),
     weekAgo: weeksFromNow(-1),
     // The query requires `firm` but uses it only if `isMember` is true. So "-" is a placeholder.
     firm: firm?.id ?? '-',

@@ -26,7 +26,7 @@ it.each([
       cutOffAt: start,
     };
     const rules = { minimumMinutes: 60, maximumMinutes: 600 };
-    const calendar = { week: { days: [] }, weekAfter: { days: [] }, downtime: null };
+    const calendar = { week: { days: [] }, weekAfter: { days: [] }, thirdWeek: { days: [] }, downtime: null };
     const asset = { id: 'asset_1', title: 'Press', timeZone: 'UTC', rules, ...calendar } as unknown as Asset;
 
     const children = h(Booked, { asset, toDo: [], bookings: [booking as unknown as Booking] });

@@ -3,6 +3,7 @@ import { Form, Input, MenuForm, SignedPaperInput } from '../../components';
 import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
+import { isClosedAt } from './calendar';
 import { buildChoice } from './hours';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
@@ -119,13 +120,15 @@ export function OfficerEntries({ asset, booking }: BookingProps) {
 }
 
 /** The form that shortens a booking. It is left out if the rules allow no shorter part. */
-function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
+function Shorten({ asset, booking }: BookingProps) {
   const { t, format } = useAssetVisit();
   // The shorter part has to begin and to end within the booking.
-  const choice = buildChoice(booking, booking, rules, timeZone);
-  const starts = choice?.starts.filter((start) => start >= format.now) ?? [];
-  if (!choice || starts.length === 0) return null;
-  const hasSomethingToChoose = starts.length > 1 || choice.ends.length > 1;
+  const choice = buildChoice(booking, [booking], asset.rules, asset.timeZone);
+  const isPossible = (time: string) => time === booking.start || time === booking.end || !isClosedAt(asset, time);
+  const starts = choice?.starts.filter((start) => start >= format.now && isPossible(start)) ?? [];
+  const ends = choice?.ends.filter(isPossible) ?? [];
+  if (starts.length === 0) return null;
+  const hasSomethingToChoose = starts.length > 1 || ends.length > 1;
   if (!hasSomethingToChoose) return null;
   // The change replaces this booking with a new one, so the purpose has to be sent again. The form that moves a booking
   // has the same mutation, and `change` tells the two forms apart.
@@ -137,7 +140,7 @@ function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
       values={values}
       submit={t('equipment.booking.submitShorter')}
     >
-      <Times of={{ starts, ends: choice.ends }} end={booking.end} />
+      <Times of={{ starts, ends }} end={booking.end} />
     </MenuForm>
   );
 }

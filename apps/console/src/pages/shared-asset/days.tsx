@@ -14,9 +14,10 @@ import {
 import { joinWithDots } from '../../texts/join';
 import { withParameter, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
+import { listCalendarDays, listFreeEndSlots, listOpenEndSlots } from './calendar';
 import { isOverdue } from './downtime';
-import { buildChoice, joinAdjacentSlots, type Choice, type Slot } from './hours';
-import { memberRateInWords } from './tariff';
+import { buildChoice, type Choice, type Slot } from './hours';
+import { describePriceAt } from './booking-price';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 
@@ -36,19 +37,17 @@ interface ShownDay {
  * days are missing.
  */
 function listDays(visit: MemberVisit, asset: Asset, from: string): ShownDay[] {
-  const daysAhead = [...asset.week.days, ...asset.weekAfter.days].filter(({ span }) => span.end > from);
-  // A booking can go on into the next day, so free times of several days are joined.
-  const freeTimes = joinAdjacentSlots(daysAhead.flatMap((day) => day.free));
+  const daysAhead = listCalendarDays(asset).filter(({ span }) => span.end > from);
   // Nobody can book later than this.
   const horizon = visit.format.daysAfter(visit.format.now, asset.rules.horizonDays);
   const listedDays: ShownDay[] = [];
   for (const day of daysAhead.slice(0, shownDayCount)) {
-    const freeChoices = listChoices(day.free, freeTimes, asset);
+    const freeChoices = listChoices(day.free, listFreeEndSlots, asset);
     if (freeChoices.length > 0) {
       listedDays.push({ day, choices: freeChoices });
       continue;
     }
-    const waitingChoices = listChoices(listOpenTimesAfter(visit.format.now, day), day.open, asset);
+    const waitingChoices = listChoices(listOpenTimesAfter(visit.format.now, day), listOpenEndSlots, asset);
     const whyFull = findWhyFull(asset, day, visit.format.now);
     const hasWaitingList = whyFull && waitingChoices.length > 0 && day.span.start < horizon;
     if (hasWaitingList) listedDays.push({ day, choices: waitingChoices, whyFull });
@@ -156,16 +155,9 @@ function describeTime({ t, format }: MemberVisit, { day, whyFull }: ShownDay, ch
 
 const isAllDay = ({ start, end }: Slot, { span }: Day): boolean => start === span.start && end === span.end;
 
-/**
- * Lists a choice for each of the `startSlots`. A booking begins in the start slot, and has to end within the one of the
- * `longSlots` that contains the start slot. A long slot can reach into later days.
- */
-const listChoices = (startSlots: readonly Slot[], longSlots: readonly Slot[], { rules, timeZone }: Asset): Choice[] =>
-  startSlots.flatMap((startSlot) => {
-    const longSlot = longSlots.find(({ start, end }) => start <= startSlot.start && startSlot.end <= end);
-    const choice = longSlot && buildChoice(startSlot, longSlot, rules, timeZone);
-    return choice ? [choice] : [];
-  });
+/** Lists a choice for each of the `startSlots`. `listEnds` finds the times in which its bookings can end. */
+const listChoices = (startSlots: readonly Slot[], listEnds: typeof listFreeEndSlots, asset: Asset): Choice[] =>
+  startSlots.flatMap((slot) => buildChoice(slot, listEnds(asset, slot.start), asset.rules, asset.timeZone) ?? []);
 
 const quarterHour = 15 * 60_000;
 
@@ -201,7 +193,7 @@ function BookingForm({ asset, shownDays, firm, isOnPaper }: BookingProps) {
   return (
     <MenuForm
       title={format.weekday(choice.start)}
-      note={joinWithDots(describeTime(visit, shownDay, choice), memberRateInWords(visit, asset))}
+      note={joinWithDots(describeTime(visit, shownDay, choice), describePriceAt(visit, asset, choice.start))}
       row={row}
       mutation="requestBooking"
       values={values}

@@ -3,44 +3,37 @@ import { shift } from '../../texts/moments';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
-import { joinAdjacentSlots, listHours, type Slot } from './hours';
+import { listCalendarDays, listOpenEndSlots } from './calendar';
+import { clipSlots, listHours, type Slot } from './hours';
 
 /**
- * Finds the period into which a booking can be extended. Returns undefined if there is none. The period is computed
- * from the opening hours and the calendar's entries. The API's free times can't be used, since they leave out the rest
- * of the day once a return is late.
+ * Lists the ends to which a booking can be extended. They follow from the opening hours and the calendar's entries. The
+ * API's free times can't be used, since they leave out the rest of the day once a return is late.
  */
-function findTimeAfter(asset: Asset, booking: Slot, now: string): Slot | undefined {
-  const { week, weekAfter, rules, downtime, maintenancePlan } = asset;
+function listLaterEnds(asset: Asset, booking: Slot, now: string): string[] {
+  const { rules, downtime, maintenancePlan, timeZone } = asset;
   const isDowntimeOverdue = downtime !== null && downtime.expectedEndAt <= now;
-  if (maintenancePlan?.due || isDowntimeOverdue) return undefined;
-  const days = [...week.days, ...weekAfter.days];
-  const openTimes = joinAdjacentSlots(days.flatMap((day) => day.open));
-  const openTime = openTimes.find(({ start, end }) => start <= booking.end && booking.end < end);
-  if (!openTime) return undefined;
-  const laterEntries = days.flatMap(({ entries }) => entries).filter(({ end }) => end > booking.end);
-  const latestAllowedEnd = shift(booking.start, rules.maximumMinutes * 60_000);
-  // The time ends at the earliest of the closing time, the longest booking, and the next entry in the calendar.
-  let end = openTime.end;
-  for (const limit of [latestAllowedEnd, ...laterEntries.map(({ start }) => start)]) {
-    if (limit < end) end = limit;
-  }
+  if (maintenancePlan?.due || isDowntimeOverdue) return [];
+  const pause = (rules.pauseMinutes ?? 0) * 60_000;
+  const nextStarts = listCalendarDays(asset)
+    .flatMap(({ entries }) => entries)
+    .filter(({ end }) => end > booking.end)
+    .map((entry) => shift(entry.start, entry.of === 'BOOKING' || entry.of === 'RUN' ? -pause : 0));
+  const [end = now] = [shift(booking.start, rules.maximumMinutes * 60_000), ...nextStarts].sort();
   const start = booking.end > now ? booking.end : now;
-  return start < end ? { start, end } : undefined;
+  const slots = clipSlots(listOpenEndSlots(asset, booking.end), { start, end });
+  return slots.flatMap((slot) => listHours(slot, timeZone)).filter((time) => time > start);
 }
 
 /** The form that extends a booking. Where bookings need approval, it requests the adjoining time as a new booking. */
 export function Extend({ asset, booking }: AssetProps & { readonly booking: Booking }) {
   const { t, format } = useAssetVisit();
-  const availablePeriod = findTimeAfter(asset, booking, format.now);
   const needsApproval = asset.rules.approval === 'REQUIRED';
-  // The adjoining booking would begin at this booking's end, which must not lie in the past.
-  const isTooLateToRequest = needsApproval && booking.end < format.now;
-  if (!availablePeriod || booking.overdueAt || isTooLateToRequest) return null;
+  // The adjoining booking would begin at this booking's end, which must not lie in the past or in a pause.
+  const canAdjoin = booking.end >= format.now && !asset.rules.pauseMinutes;
+  if (booking.overdueAt || (needsApproval && !canAdjoin)) return null;
   const earliestEnd = shift(booking.end, needsApproval ? asset.rules.minimumMinutes * 60_000 : 0);
-  const ends = listHours(availablePeriod, asset.timeZone).filter(
-    (end) => end > availablePeriod.start && end >= earliestEnd,
-  );
+  const ends = listLaterEnds(asset, booking, format.now).filter((end) => end >= earliestEnd);
   if (ends.length === 0) return null;
   const newBookingValues = { assetId: asset.id, enterpriseId: booking.enterprise?.id, start: booking.end };
   return (

@@ -3,6 +3,7 @@ import { defineForm } from '../../forms/define-form';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice } from '../../parts/prices-alone/questions';
+import { askAboutPriceOvernight } from './booking-price';
 import { leaveOutUnchangedDay } from './day-field';
 import { addDatesToTimes } from './logbook-form';
 import { showBillOfNewEntry, showBillOfNewTimes } from './new-bill';
@@ -19,7 +20,7 @@ export const sharedAssetForms = [
   defineForm('cancelMaintenance', { unguarded: 'takesStep' }),
   defineForm('cancelRun', { unguarded: 'takesStep' }),
   defineForm('changeAccessRules'),
-  defineForm('changeBooking', { questions: [askAboutLateRelease] }),
+  defineForm('changeBooking', { questions: [askAboutLateRelease, askAboutPriceOvernight] }),
   defineForm('commissionAsset', { unguarded: 'takesStep', checks: setUpChecks, questions: [askAboutSetUpPrices] }),
   defineForm('completeMaintenance', { unguarded: 'addsEntry' }),
   defineForm('completeRun', { unguarded: 'takesStep' }),
@@ -38,7 +39,7 @@ export const sharedAssetForms = [
   defineForm('disputeUse', { unguarded: 'addsEntry' }),
   defineForm('endDowntime', { unguarded: 'takesStep' }),
   defineForm('excuseBooking', { unguarded: 'takesStep' }),
-  defineForm('extendBooking', { unguarded: 'takesStep' }),
+  defineForm('extendBooking', { unguarded: 'takesStep', questions: [askAboutPriceOvernight] }),
   defineForm('issueShare', { unguarded: 'addsEntry' }),
   defineForm('joinRun', { isOfferedWhileAllowed: true, questions: [showCorrection] }),
   defineForm('leaveRun', { unguarded: 'takesStep' }),
@@ -68,8 +69,8 @@ export const sharedAssetForms = [
   defineForm('reportBreakdown', { unguarded: 'addsEntry' }),
   defineForm('reportDamage', { unguarded: 'addsEntry' }),
   defineForm('reportDowntime', { unguarded: 'addsEntry' }),
-  defineForm('requestBooking', { unguarded: 'addsEntry' }),
-  defineForm('requestRecurringBooking', { unguarded: 'addsEntry' }),
+  defineForm('requestBooking', { unguarded: 'addsEntry', questions: [askAboutPriceOvernight] }),
+  defineForm('requestRecurringBooking', { unguarded: 'addsEntry', questions: [askAboutPriceOvernight] }),
   defineForm('retireAsset', { unguarded: 'takesStep' }),
   defineForm('scheduleMaintenance', { unguarded: 'addsEntry' }),
   defineForm('scheduleRun', { unguarded: 'addsEntry' }),

@@ -1,4 +1,4 @@
-import { buildChoice, listHours, joinAdjacentSlots } from './hours';
+import { buildChoice, listHours, listEndSlots } from './hours';
 
 const addis = 'Africa/Addis_Ababa';
 /** A time of a January day in Addis Ababa, which is three hours ahead of UTC. */
@@ -23,16 +23,16 @@ describe('The start and end times that the booking form offers', () => {
 
   it('reach into later days if the asset stays free', () => {
     const days = [5, 6, 7].map((day) => ({ start: at(day, '00:00'), end: at(day + 1, '00:00') }));
-    const [whole] = joinAdjacentSlots(days);
-    const { starts, ends } = buildChoice(days[0]!, whole!, limits, addis)!;
+    const endSlots = listEndSlots(at(5, '00:00'), days, () => false);
+    const { starts, ends } = buildChoice(days[0]!, endSlots, limits, addis)!;
     expect([starts.length, starts.at(-1)]).toEqual([24, at(5, '23:00')]);
     expect([ends.length, ends[0], ends.at(-1)]).toEqual([72, at(5, '01:00'), at(8, '00:00')]);
   });
 
   it('allow no booking that is longer or shorter than the rules say', () => {
     const free = { start: at(5, '08:00'), end: at(5, '12:00') };
-    const { starts, ends } = buildChoice(free, free, { minimumMinutes: 120, maximumMinutes: 120 }, addis)!;
+    const { starts, ends } = buildChoice(free, [free], { minimumMinutes: 120, maximumMinutes: 120 }, addis)!;
     expect([starts.at(-1), ends[0]]).toEqual([at(5, '10:00'), at(5, '10:00')]);
-    expect(buildChoice(free, free, { ...limits, minimumMinutes: 300 }, addis)).toBeUndefined();
+    expect(buildChoice(free, [free], { ...limits, minimumMinutes: 300 }, addis)).toBeUndefined();
   });
 });

@@ -1,4 +1,5 @@
 // Computes the start and end times that the booking forms of a shared asset offer. All times are ISO texts.
+import { uniq } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 
 export interface Slot {
@@ -23,15 +24,27 @@ export function listHours({ start, end }: Slot, timeZone: string): string[] {
 
 const minutesBetween = (from: string, until: string): number => (Date.parse(until) - Date.parse(from)) / 60_000;
 
-/** Joins periods that follow each other without a gap, such as the free times of two days. */
-export function joinAdjacentSlots(slots: readonly Slot[]): Slot[] {
-  const spans: Slot[] = [];
-  for (const slot of slots) {
-    const last = spans.at(-1);
-    if (last?.end === slot.start) spans[spans.length - 1] = { start: last.start, end: slot.end };
-    else spans.push(slot);
+/** The parts of the slots that lie within a period. */
+export const clipSlots = (slots: readonly Slot[], within: Slot): Slot[] =>
+  slots
+    .map(({ start, end }) => ({
+      start: start > within.start ? start : within.start,
+      end: end < within.end ? end : within.end,
+    }))
+    .filter(({ start, end }) => start < end);
+
+/**
+ * Lists those of the slots in which a booking can end if it runs at `from`. They follow each other without a gap,
+ * except for the gaps that `canSpan` allows, such as a night.
+ */
+export function listEndSlots(from: string, slots: readonly Slot[], canSpan: (gap: Slot) => boolean): Slot[] {
+  const endSlots: Slot[] = [];
+  for (const slot of slots.filter(({ end }) => end > from)) {
+    const gap = { start: endSlots.at(-1)?.end ?? from, end: slot.start };
+    if (gap.start < gap.end && !canSpan(gap)) break;
+    endSlots.push(slot);
   }
-  return spans;
+  return endSlots;
 }
 
 export interface Limits {
@@ -48,25 +61,23 @@ export interface Choice extends Slot {
 
 /**
  * Builds the times to choose from for a booking that begins in `startSlot`, such as one day's free time. The booking
- * ends in `enclosingSlot`, which contains `startSlot` and can reach into later days. Returns undefined if the shortest
- * booking that the rules allow does not fit.
+ * ends in one of the `endSlots`, which can lie on later days. Returns undefined if the shortest booking that the rules
+ * allow does not fit.
  */
 export function buildChoice(
   startSlot: Slot,
-  enclosingSlot: Slot,
+  endSlots: readonly Slot[],
   limits: Limits,
   timeZone: string,
 ): Choice | undefined {
-  const { minimumMinutes, maximumMinutes } = limits;
+  const isAllowed = (start: string, end: string) =>
+    minutesBetween(start, end) >= limits.minimumMinutes && minutesBetween(start, end) <= limits.maximumMinutes;
+  const possibleEnds = endSlots
+    .filter(({ start }) => minutesBetween(startSlot.end, start) <= limits.maximumMinutes)
+    .flatMap((slot) => listHours(slot, timeZone));
   const starts = listHours(startSlot, timeZone)
     .slice(0, -1)
-    .filter((start) => minutesBetween(start, enclosingSlot.end) >= minimumMinutes);
-  const first = starts[0];
-  const last = starts.at(-1);
-  if (first === undefined || last === undefined) return undefined;
-  // An end is offered if it is late enough for the first start, and early enough for the last start.
-  const ends = listHours({ start: first, end: enclosingSlot.end }, timeZone).filter(
-    (end) => minutesBetween(first, end) >= minimumMinutes && minutesBetween(last, end) <= maximumMinutes,
-  );
+    .filter((start) => possibleEnds.some((end) => isAllowed(start, end)));
+  const ends = uniq(possibleEnds).filter((end) => starts.some((start) => isAllowed(start, end)));
   return ends.length > 0 ? { ...startSlot, starts, ends } : undefined;
 }

@@ -30,7 +30,7 @@ const plausibleYear = /^(19|2\d)\d\d-/;
 /**
  * Reads a time that was chosen or typed. It returns null for an invalid one, which is refused when the form is saved.
  */
-function readTime(form: FormData, name: string, { format }: Pick<MemberVisit, 'format'>): string | null {
+export function readTime(form: FormData, name: string, { format }: Pick<MemberVisit, 'format'>): string | null {
   const typed = readText(form, `${name}.at`);
   const text = typed ? format.moment(typed, 'at') : readText(form, name);
   if (typeof text !== 'string' || !plausibleYear.test(text) || Number.isNaN(Date.parse(text))) return null;

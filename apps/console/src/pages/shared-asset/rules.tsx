@@ -8,7 +8,7 @@ import type { Asset } from './asset.query';
 type Rules = Asset['rules'];
 
 const weekdays = ['MO', 'TU', 'WE', 'TH', 'FR', 'SA', 'SU'] as const;
-const yesOrNoRules = ['nonMembers', 'isBilledAsBooked', 'isInvoicedMonthly'] as const;
+const yesOrNoRules = ['canBeKeptOvernight', 'nonMembers', 'isBilledAsBooked', 'isInvoicedMonthly'] as const;
 const workingHours = { start: '08:00', end: '18:00' };
 
 /**
@@ -19,6 +19,8 @@ export const usualRules: Rules = {
   approval: 'NONE',
   nonMembers: false,
   openingHours: weekdays.slice(0, 6).map((weekday) => ({ weekday, ...workingHours })),
+  canBeKeptOvernight: true,
+  pauseMinutes: null,
   minimumMinutes: 60,
   maximumMinutes: 3 * 24 * 60,
   horizonDays: 90,
@@ -41,6 +43,7 @@ export function buildHiddenRuleValues({ quota, ...flatRules }: Rules): Record<st
   const rulesWithFields = [
     'openingHours',
     'maximumMinutes',
+    'pauseMinutes',
     'approval',
     'cutOffHours',
     'horizonDays',
@@ -105,6 +108,13 @@ export function RulesFields({ rules }: { readonly rules: Rules }) {
         value={`${rules.maximumMinutes}`}
         options={Object.fromEntries(longestHourChoices.map((count) => [count * 60, format.hours(count)]))}
       />
+      <Input
+        name="rules.pauseMinutes"
+        label={t('change.field.pauseMinutes')}
+        hint={t('equipment.pauseHelp')}
+        value={rules.pauseMinutes ?? undefined}
+        inputMode="numeric"
+      />
       <Input name="rules.horizonDays" label={t('equipment.horizon')} value={rules.horizonDays} inputMode="numeric" />
       <Input name="rules.cutOffHours" label={t('equipment.cutOff')} value={rules.cutOffHours} inputMode="numeric" />
       <Input
@@ -140,6 +150,7 @@ export function RuleFacts({ rules }: { readonly rules: Rules }) {
       of={[
         [t('equipment.openingDays'), openings.length > 0 ? openings : t('equipment.booking.allDay')],
         [t('equipment.longestBooking'), format.hours(rules.maximumMinutes / 60)],
+        [t('change.field.pauseMinutes'), rules.pauseMinutes],
         [t('equipment.horizon'), rules.horizonDays],
         [t('equipment.cutOff'), rules.cutOffHours],
         [t('equipment.approval'), t(`equipment.approvals.${rules.approval}`)],

@@ -5,6 +5,7 @@ export * from './commands';
 export * from './events';
 export { periodEnd, weekText } from './rules/local-time';
 export { openings } from './rules/opening-hours';
+export { withPauses } from './rules/pause';
 export { currentUse } from './state/bookings';
 export * from './state/phase';
 export * from './events/schemas';

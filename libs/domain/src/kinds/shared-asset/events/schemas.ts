@@ -95,6 +95,14 @@ export const accessRulesSchema = named(
       'Whether enterprises that are not members may book, at the price for others.',
     ),
     openingHours: described(listSchema(openingSchema, 50), 'When it can be used. Empty for all hours.'),
+    canBeKeptOvernight: optional(
+      Type.Boolean(),
+      'Whether opening hours limit only fetching and returning. The hours between are booked and billed like any other.',
+    ),
+    pauseMinutes: optional(
+      integerBetween(0, 10_080),
+      'The minutes that stay free between two bookings or joint runs, such as for cleaning. Nobody pays for them.',
+    ),
     minimumMinutes: described(minutes, 'The shortest booking, in minutes.'),
     maximumMinutes: described(minutes, 'The longest booking, in minutes.'),
     horizonDays: described(integerBetween(1, 1_096), 'How many days ahead of its start a booking can be made.'),

@@ -7,8 +7,9 @@ import type { Asset, Booking } from '../state/asset';
 import { bookingIds, firstHandOver, minutesOf } from '../state/bookings';
 import { blocksWithin, overlap } from '../state/calendar';
 import { quotaRefusal, quotaTerms } from './booking-terms';
-import { isOpen } from './opening-hours';
-import { isOnTheMinute, isTaken, unavailableRefusal } from './slots';
+import { isOpen, isOpenAt } from './opening-hours';
+import { listObstacles } from './pause';
+import { isOnTheMinute, unavailableRefusal } from './slots';
 import { expectedCharge } from './tariffs';
 
 type Extended = RecordedSharedAssetEvent<'BookingExtended'>['data'];
@@ -44,8 +45,9 @@ export function extensionRefusal(asset: Asset, booking: Booking, end: Instant, n
   if (minutesOf({ start: booking.start, end }) > rules.maximumMinutes)
     return refusal('TOO_LONG', { most: `${rules.maximumMinutes} minutes` });
   if (isTooLate(asset, booking, now)) return refusal('RETURN_IS_LATE');
-  if (!isOpen(asset, addedTime)) return refusal('OUTSIDE_OPENING_HOURS', { timeZone, field: 'end' });
-  if (isTaken(asset, addedTime)) return refusal('NOT_FREE_FOR_LONGER');
+  const canBeReturned = rules.canBeKeptOvernight ? isOpenAt(asset, end) : isOpen(asset, addedTime);
+  if (!canBeReturned) return refusal('OUTSIDE_OPENING_HOURS', { timeZone, field: 'end' });
+  if (listObstacles(asset, addedTime).some(({ id }) => id !== booking.bookingId)) return refusal('NOT_FREE_FOR_LONGER');
   return unavailableRefusal(asset, now) ?? quotaRefusal(asset, booking.enterpriseId, addedTime);
 }
 

@@ -1,13 +1,21 @@
 // When an asset is open, by its opening hours and its time zone.
 import { Temporal } from 'temporal-polyfill';
 import { sortBy } from 'es-toolkit';
-import { earliest, groupBy, instant, latest } from '@jointly/kernel';
+import { earliest, groupBy, instant, later, latest, type Instant } from '@jointly/kernel';
 import { localTime } from '../../../parts/time-zone';
 import { instantOf, weekdayOf } from './local-time';
 import type { Opening, Slot } from '../events/schemas';
 import type { Asset } from '../state/asset';
 
 type OpenAt = Pick<Asset, 'rules' | 'timeZone'>;
+
+/** Whether the opening hours allow a booking of this time. */
+export const fitsOpeningHours = (asset: OpenAt, slot: Slot): boolean =>
+  asset.rules.canBeKeptOvernight ? isOpenAt(asset, slot.start) && isOpenAt(asset, slot.end) : isOpen(asset, slot);
+
+/** Whether the asset can be fetched or returned at this moment. The times of opening and closing count as open. */
+export const isOpenAt = (asset: OpenAt, at: Instant): boolean =>
+  [...openings(asset, { start: later(at, -1), end: later(at, 1) })].length > 0;
 
 /** Whether the asset is open during the whole time. */
 export function isOpen(asset: OpenAt, slot: Slot): boolean {

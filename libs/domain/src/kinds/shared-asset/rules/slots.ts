@@ -2,9 +2,10 @@
 import { days, daysAfter, earliest, instant, later, latest, type Instant, type Refusal } from '@jointly/kernel';
 import { calendarLater } from '../../../parts/time-zone';
 import { minutesOf } from '../state/bookings';
-import { blocksWithin, type Calendar } from '../state/calendar';
+import { blocksWithin } from '../state/calendar';
 import { slotText } from './local-time';
-import { isOpen, openings } from './opening-hours';
+import { fitsOpeningHours, isOpenAt, openings } from './opening-hours';
+import { listObstacles } from './pause';
 import { refusal } from '../refusals';
 import type { Slot } from '../events/schemas';
 import type { Asset, Downtime, MaintenancePlan, SharedAssetState } from '../state/asset';
@@ -58,7 +59,7 @@ export function boundsRefusal(asset: Asset, slot: Slot, now: Instant): Refusal |
   if (firstRefusal) return firstRefusal;
   if (minutes < minimumMinutes) return refusal('TOO_SHORT', { minutes: minimumMinutes });
   if (minutes > maximumMinutes) return refusal('TOO_LONG', { most: `${maximumMinutes} minutes` });
-  return isOpen(asset, slot) ? undefined : refusal('OUTSIDE_OPENING_HOURS', { timeZone: asset.timeZone });
+  return fitsOpeningHours(asset, slot) ? undefined : refusal('OUTSIDE_OPENING_HOURS', { timeZone: asset.timeZone });
 }
 
 /** A booking must begin and end at whole minutes, in the future and not too far ahead. */
@@ -83,15 +84,19 @@ function timeRefusal({ start, end }: Slot, now: Instant): Refusal | undefined {
 }
 
 /**
- * Returns a refusal if a booking can't be shortened to `part`. Opening hours and the other access rules are not checked
- * again, since they allowed the whole booked time.
+ * Returns a refusal if a booking can't be shortened to `part`. The access rules allowed the whole booked time. But a
+ * booking overnight includes hours in which nobody can fetch or return the asset.
  */
-export function partRefusal({ rules, timeZone }: Asset, booked: Slot, part: Slot, now: Instant): Refusal | undefined {
+export function partRefusal(asset: Asset, booked: Slot, part: Slot, now: Instant): Refusal | undefined {
+  const { rules, timeZone } = asset;
   const firstRefusal = timeRefusal(part, now);
   if (firstRefusal) return firstRefusal;
   const isWithin = part.start >= booked.start && part.end <= booked.end;
   if (!isWithin || minutesOf(part) === minutesOf(booked))
     return refusal('NOT_A_SHORTER_PART', { booked: slotText(booked, timeZone) });
+  const newTimes = [part.start, part.end].filter((time) => time !== booked.start && time !== booked.end);
+  if (rules.canBeKeptOvernight && !newTimes.every((time) => isOpenAt(asset, time)))
+    return refusal('OUTSIDE_OPENING_HOURS', { timeZone });
   return minutesOf(part) < rules.minimumMinutes ? refusal('TOO_SHORT', { minutes: rules.minimumMinutes }) : undefined;
 }
 
@@ -130,8 +135,8 @@ export function unavailableRefusal(asset: Asset, now: Instant): Refusal | undefi
 export const isOutOfService = ({ downtime }: Pick<Schedule, 'downtime'>, now: Instant): boolean =>
   downtime !== undefined && downtime.expectedEndAt <= now;
 
-export const isTaken = ({ calendar }: { readonly calendar: Calendar }, slot: Slot): boolean =>
-  blocksWithin(calendar, slot).length > 0;
+export const isTaken = (asset: Pick<Asset, 'calendar' | 'rules'>, slot: Slot): boolean =>
+  listObstacles(asset, slot).length > 0;
 
 /** The refusal for a time that is taken. It names free times to choose instead. */
 function takenRefusal(asset: Asset, slot: Slot & OfEnterprise, now: Instant): Refusal {
@@ -164,21 +169,32 @@ export function freeSlots(schedule: Schedule, search: Search): Slot[] {
   if (search.minutes <= 0) return slots;
   const length = search.minutes * 60_000;
   for (const freeSpan of freeSpans(schedule, search)) {
-    let slot = slotAt(freeSpan.start, length);
-    while (slot.end <= freeSpan.end) {
+    const findFrom = (start: Instant) => findSlotBeginningIn(schedule, { start, end: freeSpan.end }, length);
+    let slot = findFrom(latest(freeSpan.start, slots.at(-1)?.end ?? freeSpan.start));
+    while (slot && slot.end <= search.until) {
       slots.push(slot);
       if (slots.length === search.count) return slots;
-      slot = slotAt(slot.end, length);
+      slot = findFrom(slot.end);
     }
   }
   return slots;
+}
+
+/** Finds the earliest slot that begins in a free span. An asset that can be kept overnight may come back after it. */
+function findSlotBeginningIn(schedule: Schedule, freeSpan: Slot, length: number): Slot | undefined {
+  const earliestSlot = slotAt(freeSpan.start, length);
+  if (earliestSlot.end <= freeSpan.end) return earliestSlot;
+  if (!schedule.rules.canBeKeptOvernight || freeSpan.start >= freeSpan.end) return undefined;
+  const [timeToReturn] = openings(schedule, { start: earliestSlot.end, end: later(freeSpan.end, length) });
+  const slot = timeToReturn && slotAt(later(timeToReturn.start, -length), length);
+  return slot && !isTaken(schedule, slot) ? slot : undefined;
 }
 
 /** The times when the asset is open and free, the earliest first. */
 export function* freeSpans(schedule: Schedule, within: Within): Generator<Slot> {
   const span = searchablePeriod(schedule, within);
   if (!span) return;
-  for (const window of openings(schedule, span)) yield* gaps(schedule.calendar, window);
+  for (const window of openings(schedule, span)) yield* gaps(schedule, window);
 }
 
 const slotAt = (start: Instant, length: number): Slot => ({ start, end: later(start, length) });
@@ -205,10 +221,10 @@ const roundUpToQuarterHour = (at: Instant): Instant => instant(Math.ceil(Date.pa
  * Yields the parts of a period in which nothing occupies the calendar, the earliest first. The calendar is read week by
  * week, since most searches end in the first week.
  */
-function* gaps(calendar: Calendar, { start, end }: Slot): Generator<Slot> {
+function* gaps(schedule: Schedule, { start, end }: Slot): Generator<Slot> {
   let freeFrom = start;
   for (let from = start; from < end; from = daysAfter(from, 7)) {
-    for (const block of blocksWithin(calendar, { start: from, end: earliest(end, daysAfter(from, 7)) })) {
+    for (const block of listObstacles(schedule, { start: from, end: earliest(end, daysAfter(from, 7)) })) {
       if (freeFrom < block.start) yield { start: freeFrom, end: block.start };
       freeFrom = latest(freeFrom, block.end);
     }

@@ -1,0 +1,86 @@
+import type { Instant } from '@jointly/kernel';
+import { AssetStory, delegateOf, etb, january, memberId, workdays } from '../../../../testing';
+import { ChangeBooking, ExtendBooking, ReleaseBooking } from '..';
+import { freeSlots, slotRefusal } from '../../rules/slots';
+
+// The asset is open from 5:00 to 15:00 in UTC.
+const friday = (time: string) => january(9, time);
+const saturday = (time: string) => january(10, time);
+const nextMonday = (time: string) => january(12, time);
+const delegate = delegateOf(memberId(1));
+
+const rules = { openingHours: [...workdays], maximumMinutes: 4_320, isBilledAsBooked: true, canBeKeptOvernight: true };
+const machine = (changes = {}) => new AssetStory({ rules: { ...rules, ...changes } });
+const codeFor = ({ asset, world }: AssetStory, start: Instant, end: Instant) =>
+  slotRefusal(asset, { start, end }, world.now)?.code;
+
+describe('A booking over the weekend', () => {
+  it('is billed at the price that was expected', () => {
+    const story = machine();
+    const bookingId = story.book(1, friday('13:00'), nextMonday('06:00'));
+    expect(story.at(nextMonday('12:00')).booking(bookingId)).toMatchObject({
+      expectedCharge: etb(13_000),
+      bill: { amount: etb(13_000) },
+    });
+  });
+
+  it('needs the rule, and has to begin and end within the opening hours', () => {
+    expect([
+      codeFor(machine({ canBeKeptOvernight: false }), friday('13:00'), nextMonday('06:00')),
+      codeFor(machine(), friday('15:01'), nextMonday('06:00')),
+      codeFor(machine(), friday('13:00'), nextMonday('04:59')),
+    ]).toEqual(Array(3).fill('OUTSIDE_OPENING_HOURS'));
+    expect(codeFor(machine(), friday('15:00'), nextMonday('05:00'))).toBeUndefined();
+  });
+
+  it('can be extended or shortened only to a time when somebody takes the asset back', () => {
+    const story = machine();
+    const start = friday('13:00');
+    const ids = story.naming(story.book(1, start, friday('15:00')));
+    const extend = (end: Instant) => story.tries(ExtendBooking, { ...ids, end }, delegate).refusal?.code;
+    const shorten = (end: Instant) => story.tries(ChangeBooking, { ...ids, start, end }, delegate).refusal?.code;
+    expect([extend(saturday('06:00')), extend(nextMonday('06:00'))]).toEqual(['OUTSIDE_OPENING_HOURS', undefined]);
+    expect([shorten(saturday('06:00')), shorten(friday('14:00'))]).toEqual(['OUTSIDE_OPENING_HOURS', undefined]);
+  });
+});
+
+describe('The pause between bookings', () => {
+  function booked() {
+    const story = machine({ pauseMinutes: 30 });
+    return { story, ids: story.naming(story.book(1, friday('08:00'), friday('10:00'))) };
+  }
+
+  it('stays free on both sides, and is not billed', () => {
+    const { story, ids } = booked();
+    expect(codeFor(story, friday('06:00'), friday('07:31'))).toBe('SLOT_TAKEN');
+    expect(codeFor(story, friday('10:29'), friday('12:00'))).toBe('SLOT_TAKEN');
+    expect(codeFor(story, friday('10:30'), friday('12:00'))).toBeUndefined();
+    expect(story.at(friday('14:00')).booking(ids.bookingId)?.bill?.amount).toEqual(etb(400));
+  });
+
+  it('moves with an extension', () => {
+    const { story, ids } = booked();
+    story.book(2, friday('12:00'), friday('13:00'));
+    const extend = (time: string) => story.tries(ExtendBooking, { ...ids, end: friday(time) }, delegate).refusal?.code;
+    expect([extend('11:31'), extend('11:30')]).toEqual(['NOT_FREE_FOR_LONGER', undefined]);
+  });
+
+  it('goes to the waiting list when its booking is released', () => {
+    const { story, ids } = booked();
+    const waiting = story.waits(2, friday('10:00'), friday('11:00'));
+    expect(story.booking(waiting)?.status).toBe('WAITLISTED');
+    story.does(ReleaseBooking, ids, delegate);
+    expect(story.booking(waiting)?.status).toBe('HELD');
+  });
+
+  it.each([1, 3, 15, 24, 65])('is kept by every free time of %i hours that is offered', (hours) => {
+    const { story } = booked();
+    const slots = freeSlots(story.asset, {
+      from: friday('00:00'),
+      until: january(30, '00:00'),
+      minutes: hours * 60,
+      count: 3,
+    });
+    expect(slots.map(({ start, end }) => codeFor(story, start, end))).toEqual([undefined, undefined, undefined]);
+  });
+});
