@@ -120,6 +120,7 @@ const AccessRulesInput: Fields = [
   { name: 'approval', type: 'ApprovalRule', isRequired: true, codes: ApprovalRule },
   { name: 'approvalHours', type: 'Int', isRequired: true },
   { name: 'associationFee', type: 'Decimal', isShare: true },
+  { name: 'canBeKeptOvernight', type: 'Boolean' },
   { name: 'cutOffHours', type: 'Int', isRequired: true },
   { name: 'holdMinutes', type: 'Int', isRequired: true },
   { name: 'horizonDays', type: 'Int', isRequired: true },
@@ -131,6 +132,7 @@ const AccessRulesInput: Fields = [
   { name: 'noShowMinutes', type: 'Int', isRequired: true },
   { name: 'nonMembers', type: 'Boolean', isRequired: true },
   { name: 'openingHours', type: 'OpeningInput', isRequired: true, isList: true, fields: OpeningInput },
+  { name: 'pauseMinutes', type: 'Int' },
   { name: 'quota', type: 'QuotaInput', fields: QuotaInput },
   { name: 'returnGraceHours', type: 'Int', isRequired: true },
   { name: 'reviewDays', type: 'Int', isRequired: true },
@@ -787,6 +789,7 @@ export const forms = {
   callMeeting: [
     { name: 'agenda', type: 'MotionInput', isList: true, fields: MotionInput },
     { name: 'byTellers', type: 'Boolean' },
+    { name: 'canEndEarly', type: 'Boolean' },
     { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'endsAt', type: 'DateTime', isRequired: true },
     { name: 'secondCallOf', type: 'ID' },
@@ -1147,6 +1150,9 @@ export const forms = {
     { name: 'end', type: 'DateTime', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  countVotes: [
+    { name: 'meetingId', type: 'ID', isRequired: true },
   ] as Fields,
   createCluster: [
     { name: 'name', type: 'String', isRequired: true },

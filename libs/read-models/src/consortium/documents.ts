@@ -183,6 +183,10 @@ export const meetingShape = defineDocument('Meeting', 'A meeting of a consortium
   id,
   consortiumId: described(idSchema, 'The consortium, as `consortia` lists it.'),
   ...calledFields,
+  isReadyToCount: optional(
+    Type.Boolean(),
+    'Whether all have voted, so that `countVotes` can end it. Null without `canEndEarly`.',
+  ),
   isSecondCall: described(Type.Boolean(), 'Whether it is a second call, for items that had no quorum before.'),
   isCalledAgain: described(Type.Boolean(), 'Whether there is a second call for its items that had no quorum.'),
   items: described(Type.Array(item), 'Its agenda, in order.'),

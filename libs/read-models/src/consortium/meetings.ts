@@ -1,6 +1,13 @@
 // Keeps the documents of a consortium's meetings up to date. Most fields come from the consortium's state. The papers
 // and the times of changes are not in the state, so they are kept from the stored document.
-import { listBallotsOnItem, isCounted, calculateTurnout, type Consortium, type ConsortiumEvent } from '@jointly/domain';
+import {
+  listBallotsOnItem,
+  isCounted,
+  isReadyToCount,
+  calculateTurnout,
+  type Consortium,
+  type ConsortiumEvent,
+} from '@jointly/domain';
 import type { Documents, Recorded, RecordedOfType } from '@jointly/projections';
 import { uniq } from 'es-toolkit';
 import { ifSet, orThrow } from '@jointly/kernel';
@@ -81,13 +88,14 @@ function collectSignedLists(event: Recorded<ConsortiumEvent>, storedMeeting: Mee
 function toMeeting(consortium: Consortium, id: string, signedLists: ReturnType<typeof collectSignedLists>) {
   const meeting = consortium.meetings.get(id);
   if (!meeting) return undefined;
-  const { title, startsAt, endsAt, byTellers, secondCallOf, items, proxies, opened } = meeting;
+  const { title, startsAt, endsAt, byTellers, canEndEarly, secondCallOf, items, proxies, opened } = meeting;
   return {
     id,
     title,
     startsAt,
     endsAt,
     ...(byTellers && { byTellers }),
+    ...(canEndEarly && { canEndEarly, isReadyToCount: isReadyToCount(consortium, meeting) }),
     isSecondCall: secondCallOf !== undefined,
     ...ifSet({ secondCallOf }),
     isCalledAgain: isCalledAgain(consortium, id),

@@ -54,6 +54,7 @@ export const selling: Area = {
   RecordMinutes: sentAgain(),
   GiveProxy: sentAgain('CastBallot'),
   CastBallot: sentAgain(),
+  CountVotes: final('All members have voted, and nobody types a figure. Only a new vote changes the result.'),
   ReportVotes: final('Another person has compared the count with the signed list. Only a new vote changes the result.'),
   // A guarantee ends with a debt of zero. Shares need the member's signature, and it can leave again.
   MakeOfficerDecision: by('WithdrawOfficerDecision', 'RecordGuaranteedDebt', 'LeaveConsortium'),

@@ -17,7 +17,7 @@ function call(play: Play, consortiumId: string, agenda: domain.Motion[], byTelle
     title: 'Meeting',
     ...times,
     agenda,
-    ...(byTellers && { byTellers }),
+    ...(byTellers ? { byTellers } : { canEndEarly: true }),
   });
   const meetingId = created(called, 'meetingId');
   return { meetingId, itemIds: [...(consortiumOf(play, consortiumId).meetings.get(meetingId)?.items.keys() ?? [])] };
@@ -25,10 +25,11 @@ function call(play: Play, consortiumId: string, agenda: domain.Motion[], byTelle
 
 /** Nearly all members vote for these motions. */
 export function resolve(play: Play, consortiumId: string, ...agenda: domain.Motion[]): void {
-  const { itemIds } = call(play, consortiumId, agenda);
+  const { meetingId, itemIds } = call(play, consortiumId, agenda);
   play.wait(2);
   for (const enterpriseId of members.filter(() => !play.dice.oneIn(8)))
     for (const itemId of itemIds) play.member(domain.CastBallot, { consortiumId, enterpriseId, itemId, choice: 'FOR' });
+  if (play.dice.oneIn(2)) play.officer(domain.CountVotes, { consortiumId, meetingId });
   play.wait(0.125);
 }
 

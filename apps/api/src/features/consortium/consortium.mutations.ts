@@ -6,6 +6,7 @@ import {
   CallMeeting,
   CancelMeeting,
   CastBallot,
+  CountVotes,
   GiveProxy,
   MoveMeeting,
   newConsortiumId,
@@ -69,5 +70,6 @@ export const consortiumMutations = [
   mutation(GiveProxy, { returns, part: meetingPart }),
   mutation(CastBallot, { returns, part: agendaItemPart, handle: afterNotingNetAssets(CastBallot) }),
   mutation(ReportVotes, { returns, part: agendaItemPart, handle: afterNotingNetAssets(ReportVotes) }),
+  mutation(CountVotes, { returns, part: meetingPart, handle: afterNotingNetAssets(CountVotes) }),
   mutation(RecordMinutes, { returns, part: meetingPart }),
 ];

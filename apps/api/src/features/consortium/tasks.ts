@@ -1,6 +1,14 @@
 // What officers and members have to do in consortia and their meetings. Most tasks name a command and its input, and
 // are shown only if the viewer may send that command.
-import { CastBallot, consortium, GiveProxy, RecordMinutes, ReportVotes, SignStatutes } from '@jointly/domain';
+import {
+  CastBallot,
+  consortium,
+  CountVotes,
+  GiveProxy,
+  RecordMinutes,
+  ReportVotes,
+  SignStatutes,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type MeetingDocument } from '@jointly/read-models';
 import { days, later } from '@jointly/kernel';
@@ -53,11 +61,13 @@ export const findVotesToCast: FindTasks = async ({ own: ownEnterprises, models }
 /** For this long after a meeting, officers are asked for the tellers' counts and the minutes. */
 const timeToRecordMeeting = days(30);
 
-/** Meetings that need the tellers' counts or, after all decisions, the signed minutes. */
+/** Meetings that need their counts or, after all decisions, the signed minutes. */
 export const findMeetingsToRecord: FindTasks = async ({ models }) => {
   const earliestEnd = later(models.clock.now(), -timeToRecordMeeting);
   const meetings = await models.consortia.meetingsEndingAfter(earliestEnd);
-  return meetings.flatMap(({ id: subjectId, consortiumId, byTellers, items, minutes }): PossibleTask | [] => {
+  return meetings.flatMap((meeting): PossibleTask | [] => {
+    const { id: subjectId, consortiumId, byTellers, isReadyToCount, items, minutes } = meeting;
+    if (isReadyToCount) return { definition: CountVotes, input: { consortiumId, meetingId: subjectId }, subjectId };
     // An item has a `standing` while its vote is open, and a `reportId` once the tellers' count is recorded.
     const uncountedItem = byTellers && items.find(({ standing, reportId }) => standing && !reportId);
     if (uncountedItem) return { definition: ReportVotes, input: { consortiumId, itemId: uncountedItem.id }, subjectId };

@@ -22,6 +22,7 @@ const laterActions = new Set([
   'correctSalePromise',
   'correctSaleTerms',
   'correctShares',
+  'countVotes',
   'editMarkProducts',
   'editMarkRequirements',
   'moveBidDeadline',

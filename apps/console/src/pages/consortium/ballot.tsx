@@ -60,7 +60,10 @@ export function Ballot({ meeting, item, firm }: BallotProps) {
       <Answers name={`each..${meeting.items.indexOf(item)}.`} itemId={item.id} savedChoice={ballot.choice} />
       <small>
         {representedNames.length > 0 && `${t('meeting.vote.alsoFor', { firms: format.list(representedNames) })} `}
-        {ballot.choice && t('meeting.vote.changeUntil', { time: format.end(meeting.endsAt, format.now) })}
+        {ballot.choice &&
+          t(meeting.canEndEarly ? 'meeting.vote.changeUntilCount' : 'meeting.vote.changeUntil', {
+            time: format.end(meeting.endsAt, format.now),
+          })}
       </small>
     </fieldset>
   );

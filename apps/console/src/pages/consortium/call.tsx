@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Card, Form, Input, Row } from '../../components';
+import { Card, Checkbox, Form, Input, Row } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
@@ -75,6 +75,7 @@ export function MeetingTimes({ of: consortium, byTellers }: { readonly of: Statu
         value={byTellers ? 'true' : ''}
         options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}
       />
+      <Checkbox name="canEndEarly">{t('meeting.call.canEndEarly')}</Checkbox>
     </>
   );
 }

@@ -20,6 +20,7 @@ export const consortiumForms = [
   defineForm('correctRegistration'),
   defineForm('correctFoundersPayee'),
   defineForm('correctShares', { questions: [askAboutWaitingCorrection, showCorrection] }),
+  defineForm('countVotes', { unguarded: 'takesStep' }),
   defineForm('draftStatutes'),
   defineForm('foundConsortium', { unguarded: 'takesStep' }),
   defineForm('giveProxy', { unguarded: 'statesChoice' }),

@@ -40,6 +40,7 @@ export const meeting: Page = async (visit, id, subpage, action) => {
       <Steps meeting={shownMeeting} />
       <FreeSeats meeting={shownMeeting} />
       {firm && <Proxies meeting={shownMeeting} firm={firm} />}
+      {mayStillEndEarly(shownMeeting) && <small>{t('meeting.canEndEarly')}</small>}
       {isAgendaFinal && <small>{t('meeting.final')}</small>}
       <BallotPaper meeting={shownMeeting}>
         {items.map((item, index) => (
@@ -55,6 +56,9 @@ export const meeting: Page = async (visit, id, subpage, action) => {
     </>,
   );
 };
+
+const mayStillEndEarly = ({ canEndEarly, byTellers, items }: Meeting): boolean =>
+  Boolean(canEndEarly) && !byTellers && items.some(({ result }) => !result);
 
 /** `…/add` adds items to the agenda, `…/3` shows item 3 on a large screen, and `…/3/again` calls a new vote on it. */
 function showSubpage(visit: MemberVisit, shownMeeting: Meeting, subpage: string, action: string | undefined) {

@@ -18,6 +18,8 @@ export const meetingDocument = graphql(
           startsAt
           endsAt
           byTellers
+          canEndEarly
+          isReadyToCount
           isSecondCall
           isCalledAgain
           isCancelled

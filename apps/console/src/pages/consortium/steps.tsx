@@ -25,6 +25,7 @@ export function Steps({ meeting }: StepsProps) {
   const hasItemWithoutQuorum = items.some(({ result }) => result?.outcome === 'NO_QUORUM');
   const isTimeFor = {
     reportVotes: uncountedItem !== undefined,
+    countVotes: meeting.isReadyToCount,
     recordMinutes: isDecided,
     callMeeting: isDecided && !isCalledAgain && hasItemWithoutQuorum,
     moveMeeting: !hasBegun && !isCancelled,
@@ -34,7 +35,7 @@ export function Steps({ meeting }: StepsProps) {
     steps.filter((step) => isTimeFor[step] && maySend(consortium, step));
   // Once the signed minutes are attached, no step is due. They can be replaced, and a second call remains possible.
   const hasMinutes = Boolean(minutes);
-  const dueSteps = hasMinutes ? [] : keepPossible('reportVotes', 'recordMinutes', 'callMeeting');
+  const dueSteps = hasMinutes ? [] : keepPossible('reportVotes', 'countVotes', 'recordMinutes', 'callMeeting');
   const otherSteps = hasMinutes
     ? keepPossible('callMeeting', 'recordMinutes')
     : keepPossible('moveMeeting', 'cancelMeeting');
@@ -66,6 +67,7 @@ export function Steps({ meeting }: StepsProps) {
         </Row>
       </>
     ),
+    countVotes: null,
     cancelMeeting: null,
   };
   return (

@@ -92,6 +92,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     'ReportRejected',
     'ReportConfirmed',
     'VotesCounted',
+    'VotingEnded',
     'MinutesRecorded',
   ),
 };

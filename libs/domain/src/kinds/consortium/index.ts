@@ -19,3 +19,4 @@ export {
   type ConsortiumState,
   type Guarantee,
 } from './state/consortium';
+export { isReadyToCount } from './rules/early-count';

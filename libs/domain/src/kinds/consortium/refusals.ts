@@ -123,6 +123,10 @@ export const consortiumRefusals = {
     'ASK_SOMEBODY',
   ],
   NOT_VOTED_ON: ['Voting is not open: the meeting has not begun, or the votes are counted.', 'itemId', 'REFRESH'],
+  VOTING_GOES_ON: [
+    'Ballots can be counted early only if the invitation said so and all members have voted. Wait for the missing votes, or for the end of the meeting.',
+    'meetingId',
+  ],
   VOTED_ON_ELSEWHERE: ['Votes at this meeting are {how}.', 'itemId'],
   NO_VOTE: [
     'The enterprise has no vote on this. It had no votes when the meeting began, or the item is about it.',

@@ -1,6 +1,7 @@
 export * from './change-agenda';
 export * from './correct-payee';
 export { CorrectShares } from './correct-shares';
+export * from './count-early';
 export * from './founding';
 export { CallGuarantee, CorrectGuaranteedDebt, RecordGuaranteedDebt, RecordRecovery } from './guarantee';
 export * from './meeting';

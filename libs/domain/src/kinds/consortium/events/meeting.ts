@@ -72,6 +72,9 @@ export const calledFields = {
   byTellers: optionalFlag(
     'Set if tellers count the votes in the room and report them, instead of ballots that are cast here.',
   ),
+  canEndEarly: optionalFlag(
+    'Set if the ballots may be counted as soon as all members have voted. It can’t be set after the meeting is called.',
+  ),
 };
 
 const agendaItems = nonEmptyListSchema(objectSchema({ itemId: idSchema, motion: motionSchema }), 51);
@@ -132,6 +135,12 @@ export const BallotCast = defineEvent(
     choice: described(choiceSchema, 'The vote.'),
     consent: consentSchema,
   },
+);
+
+export const VotingEnded = defineEvent(
+  'VotingEnded',
+  'All members had voted, so the meeting ended early. The counts follow.',
+  { ...meetingIds, endsAt: instantSchema },
 );
 
 export const countFields = {

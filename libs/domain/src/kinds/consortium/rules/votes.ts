@@ -266,9 +266,19 @@ export function countConfirmedEvents(
   const relatedItems = items.filter((item, id) => group && findDecisionGroup(item) === group && id !== itemId);
   if (!relatedItems.every(isCounted)) return [{ type: 'ReportConfirmed', data: confirmed }];
   const undecidedItems = items.filter(({ result }, id) => id === itemId || (relatedItems.has(id) && !result));
+  return countInOrder(consortium, meetingId, undecidedItems.keys(), now);
+}
+
+/** The events that decide these items of a meeting, one after another. */
+export function countInOrder(
+  consortium: Consortium,
+  meetingId: string,
+  itemIds: Iterable<string>,
+  now: Instant,
+): ConsortiumEvent[] {
   let latestState = consortium;
   const events: ConsortiumEvent[] = [];
-  for (const id of undecidedItems.keys()) {
+  for (const id of itemIds) {
     for (const event of voteEndedEvents(latestState, meetingId, id, now)) {
       events.push(event);
       // The next item is decided on the new state. The event has no metadata yet, and its fold needs none.

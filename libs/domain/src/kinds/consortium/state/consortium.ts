@@ -45,6 +45,8 @@ export interface Meeting {
   readonly endsAt: Instant;
   /** Whether tellers count the votes in the room. Otherwise members cast their ballots here. */
   readonly byTellers: boolean;
+  /** Whether the ballots may be counted as soon as all members have voted. */
+  readonly canEndEarly?: true;
   /** The earlier meeting that had no quorum for these items; absent if this is not a second call. */
   readonly secondCallOf?: string;
   readonly items: OrderedMap<string, Item>;

@@ -20,14 +20,14 @@ const toAgenda = (items: readonly ListedItem[]): Meeting['items'] =>
 
 export const meetingFolds: MeetingFolds = {
   MeetingCalled: (consortium, { data }) => {
-    const { meetingId, title, startsAt, endsAt, byTellers = false, secondCallOf, items } = data;
+    const { meetingId, title, startsAt, endsAt, byTellers = false, canEndEarly, secondCallOf, items } = data;
     const proxies = OrderedMap<EnterpriseId, EnterpriseId>();
     const meeting = {
       title,
       startsAt,
       endsAt,
       byTellers,
-      ...ifSet({ secondCallOf }),
+      ...ifSet({ canEndEarly, secondCallOf }),
       proxies,
       items: toAgenda(items),
     };
@@ -57,6 +57,7 @@ export const meetingFolds: MeetingFolds = {
   },
   BallotCast: (consortium, { data: { enterpriseId, choice, ...ids } }) =>
     withItem(consortium, ids, ({ ballots }) => ({ ballots: ballots.set(enterpriseId, choice) })),
+  VotingEnded: (consortium, { data: { meetingId, endsAt } }) => withMeeting(consortium, meetingId, { endsAt }),
   VotesReported: (consortium, { data, metadata: { actor: by } }) => {
     const { reportId, votesFor, votesAgainst, abstained } = data;
     return withItem(consortium, data, () => ({ report: { reportId, by, votesFor, votesAgainst, abstained } }));
