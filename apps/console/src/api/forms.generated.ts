@@ -456,6 +456,7 @@ const ArticleInput: Fields = [
   { name: 'code', type: 'String', isRequired: true },
   { name: 'deposit', type: 'UnitPriceInput', fields: UnitPriceInput },
   { name: 'depositTaxRate', type: 'Decimal', isShare: true },
+  { name: 'limit', type: 'Decimal' },
   { name: 'name', type: 'String', isRequired: true },
   { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
   { name: 'section', type: 'String' },
@@ -474,6 +475,7 @@ const FreightBasis = ['VALUE', 'WEIGHT'];
 const SupplyTermsInput: Fields = [
   { name: 'ceiling', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'expiresAt', type: 'DateTime', isRequired: true },
+  { name: 'fee', type: 'Decimal', isShare: true },
   { name: 'fillFrom', type: 'Decimal', isShare: true, defaultValue: '1' },
   { name: 'freeFrom', type: 'MoneyInput', fields: MoneyInput },
   { name: 'freight', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -532,6 +534,10 @@ const PhoneOrderRowInput: Fields = [
   { name: 'start', type: 'DateTime' },
 ];
 const Outsiders = ['BUYERS', 'INVESTORS', 'PUBLIC_BODIES', 'SUPPLIERS'];
+const EmptiesByDepositInput: Fields = [
+  { name: 'deposit', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+  { name: 'quantity', type: 'Int', isRequired: true },
+];
 const ArticleQuantityInput: Fields = [
   { name: 'article', type: 'String', isRequired: true },
   { name: 'quantity', type: 'Decimal', isRequired: true },
@@ -1925,10 +1931,11 @@ export const forms = {
     { name: 'reading', type: 'Decimal' },
   ] as Fields,
   recordRoundEmpties: [
+    { name: 'byDeposit', type: 'EmptiesByDepositInput', fields: EmptiesByDepositInput },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'isCorrection', type: 'Boolean' },
     { name: 'isFromEarlierRounds', type: 'Boolean' },
-    { name: 'lines', type: 'ArticleQuantityInput', isRequired: true, isList: true, fields: ArticleQuantityInput },
+    { name: 'lines', type: 'ArticleQuantityInput', isList: true, fields: ArticleQuantityInput },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   recordRoundExtra: [

@@ -67,12 +67,7 @@ const otherwiseByTwo = {
     'ConfirmRoundHandOuts',
     'OpenBids',
   ],
-  'The step after it refuses its sender': [
-    'RecordRoundEmpties',
-    'RecordRoundExtra',
-    'RecordRoundHandOut',
-    'RecordSaleCost',
-  ],
+  'The step after it refuses its sender': ['RecordRoundExtra', 'RecordRoundHandOut', 'RecordSaleCost'],
   'It opens a proposal that no story here has': [
     'ChangeBooking',
     'ChangeOwnContacts',

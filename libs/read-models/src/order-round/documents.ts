@@ -219,3 +219,17 @@ export interface HandOutDocument extends Listed {
   readonly enterpriseId: EnterpriseId;
   readonly at: Instant;
 }
+
+/** The deposits of a member in one round, in minor units and without tax. */
+export interface DepositsDocument extends Listed {
+  readonly roundId: string;
+  readonly enterpriseId: EnterpriseId;
+  /** The billed deposits, less the billed empties. */
+  readonly billed: number;
+  /** The part of the empties that a second person approved beyond the paid deposits. */
+  readonly beyond: number;
+  /** The different deposits on one unit that were billed, such as "0.15". */
+  readonly unitDeposits: readonly string[];
+  readonly hasUnbilledEmpties: boolean;
+  readonly hasReturnsByDeposit: boolean;
+}

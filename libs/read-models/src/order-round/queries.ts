@@ -2,6 +2,7 @@ import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type {
   AnswerDocument,
+  DepositsDocument,
   HandOutDocument,
   OrderRoundDocument,
   PlaceChoicesDocument,
@@ -51,6 +52,10 @@ export class OrderRoundQueries {
     filter: Filter<'agreement' | 'status'> = {},
   ): Promise<Page<AnswerDocument>> {
     return this.reader.newestFirst('answers', page, { enterprise, ...filter });
+  }
+
+  memberDeposits(enterprise: string): Promise<DepositsDocument[]> {
+    return this.reader.find('deposits', { enterprise });
   }
 
   memberHandOuts(enterprise: string, page: PageRequest): Promise<Page<HandOutDocument>> {

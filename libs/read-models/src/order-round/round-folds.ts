@@ -12,6 +12,7 @@ import {
   withSealPlaces,
   type FoldsInto,
 } from '../documents';
+import { addBilledDeposits, noteEmpties } from './deposits';
 import type { AnswerDocument, OrderRoundDocument } from './documents';
 import { carryChoices, choosePlace, setPlaces } from './places';
 import type { RoundTables } from './tables';
@@ -159,7 +160,8 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     askedTakings.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt }),
   RoundTakingWithdrawn: documentsUnchanged,
   RoundFigureAccepted: documentsUnchanged,
-  RoundMemberBilled: documentsUnchanged,
+  RoundEmptiesReturned: noteEmpties,
+  RoundMemberBilled: addBilledDeposits,
   RoundComparedAgain: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
   ...changeFolds(updateRound)({
@@ -205,7 +207,6 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     }),
     RoundExtraSet: () => ({ work: 'WAITS' }),
     RoundTakingAnswered: ({ data }, { work }) => ({ work: data.isAccepted ? 'WAITS' : work }),
-    RoundEmptiesReturned: () => ({ work: 'WAITS' }),
     RoundHandOutConfirmed: () => ({ work: 'WAITS' }),
     RoundInvoiceRecorded: (event, { invoices }) => ({
       invoices: [...invoices, newInvoice(event)],

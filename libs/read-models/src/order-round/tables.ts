@@ -6,6 +6,7 @@ import type { Writers } from '@jointly/projections';
 import { listed } from '../documents';
 import type {
   AnswerDocument,
+  DepositsDocument,
   HandOutDocument,
   OrderRoundDocument,
   PlaceChoicesDocument,
@@ -27,6 +28,7 @@ export const tables = {
     { enterprise: 'enterpriseId', agreement: 'agreementId', status: 'status' },
     [['enterprise']],
   ),
+  deposits: listed<DepositsDocument, 'enterprise'>({ enterprise: 'enterpriseId' }, [['enterprise']]),
   placeChoices: listed<PlaceChoicesDocument>(),
   /**
    * The last time that a member was asked to confirm goods in a round. The round's state says whether that is still

@@ -7,6 +7,7 @@ import { isMeasured } from '../units';
 import { offerChecker } from './availability';
 import { findCodeColumns, codeFromName, cut, longestCode, longestName } from './codes';
 import { decimal, Figures, isBlank, estimateFigure, smallestFigure } from './figures';
+import { limitReader } from './limits';
 import {
   nameAt,
   priceColumnsOf,
@@ -39,6 +40,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
   const readTaxRate = rateReader(table, figures, mainColumn, known);
   const { codeColumn } = findCodeColumns(table);
   const requireOffered = offerChecker(table, known, codeColumn);
+  const readLimit = limitReader(table, figures, known.isPreview);
   return (line: PriceLine, sectionHeading: string): ListedArticle => {
     requireOffered(line);
     const { column, price } = readListedPrice(line, mainColumn, figures);
@@ -54,7 +56,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const taxRate = answeredRate ?? readTaxRate(line);
     const section = chooseSection(line.text('section'), sectionHeading);
     const weight = readWeight(line, sale, figures) ?? 0;
-    return {
+    const article = {
       code: isBlank(code) ? codeFromName(line, name) : code,
       ...fitNameAndUnit(line, name, sale),
       ...(section && { section: cut(section, longestSection) }),
@@ -63,6 +65,8 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
       taxRate: decimal(taxRate),
       ...prices.read(line, price, sale, taxRate, answeredHasTax ?? askWhetherTaxed(line, column)),
     };
+    const limit = readLimit(line, article, sale);
+    return { ...article, ...(limit && { limit }) };
   };
 }
 

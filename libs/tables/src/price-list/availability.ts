@@ -2,6 +2,7 @@
 import { namesMeasure } from '../units';
 import { isBnn } from './bnn';
 import { isBlank, estimateFigure } from './figures';
+import { hasStatuses, isQuantity } from './limits';
 import { nameAt, findUnusedColumns, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
 import { means, mentions } from './words';
 
@@ -11,7 +12,7 @@ import { means, mentions } from './words';
  */
 export function offerChecker(table: PriceTable, known: PriceListKnown, codeColumn: number | undefined) {
   const unusedColumns = findUnusedColumns(table);
-  const isStatusColumn = /status/i.test(table.headingOf(table.columns.available?.[0] ?? -1));
+  const isStatusColumn = hasStatuses(table, table.columns.available?.[0] ?? -1);
   // If most filled cells say "yes", an empty one may mean "no".
   const isEmptyUnclear = !isStatusColumn && table.hasMostly('available', (text) => means(text, 'yes'));
   return (line: PriceLine): void => {
@@ -21,6 +22,7 @@ export function offerChecker(table: PriceTable, known: PriceListKnown, codeColum
     const available = line.text('available');
     const isOffered = isStatusColumn ? readStatus(line, known) : !saysUnavailable(available);
     if (!isOffered) throw line.skip('NOT_AVAILABLE', 'available');
+    if (saysNoneLeft(line.text('limit'))) throw line.skip('NOT_AVAILABLE', 'limit');
     if (!namesMeasure(line.text('currency'), known))
       throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
     const isClear = available ? saysAvailable(available) : !isEmptyUnclear;
@@ -53,12 +55,13 @@ function readStatus(line: PriceLine, { isPreview }: PriceListKnown): boolean {
   return status !== 'x' && !saysUnavailable(status);
 }
 
-/** Matches "yes", and a stock such as "24". */
-const saysAvailable = (text: string): boolean => means(text, 'yes') || /^[\d.,]+$/.test(text);
+/** Matches "yes", "unlimited", and a stock such as "24" or "10 trays". */
+const saysAvailable = (text: string): boolean => means(text, 'yes') || means(text, 'unlimited') || isQuantity(text);
+
+const saysNoneLeft = (text: string): boolean => means(text, 'soldOut') || estimateFigure(text) === 0;
 
 /** Matches "no", "sold out", "n/a", and a stock of 0. */
-const saysUnavailable = (text: string): boolean =>
-  means(text, 'no') || means(text, 'soldOut') || /^n\/?a$/i.test(text) || estimateFigure(text) === 0;
+const saysUnavailable = (text: string): boolean => means(text, 'no') || /^n\/?a$/i.test(text) || saysNoneLeft(text);
 
 /** Matches a note such as "sold out", "per kg" or "per 100 g". */
 const changesOffer = (text: string): boolean =>

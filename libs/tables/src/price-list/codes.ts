@@ -107,7 +107,7 @@ function distinguishBySection(linesWithoutCode: readonly ArticleLine[]): void {
 
 /** Returns what must be equal in two rows of one article. Without a code, an unused column may tell them apart. */
 const toComparable = ({ value, table, cells }: ArticleLine, isCoded: boolean) => ({
-  article: omit(value, ['section']),
+  article: omit(value, ['section', 'limit']),
   unusedCells: isCoded ? [] : findUnusedColumns(table).map((index) => cells[index]),
 });
 

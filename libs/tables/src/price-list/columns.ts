@@ -8,6 +8,7 @@ import { isContainer } from '../units';
 import { countsRows } from './codes';
 import { holdsMostly, estimateFigure } from './figures';
 import { estimateCaseSize } from './goods';
+import { hasStocks } from './limits';
 import { listPrices, type Meaning, type PriceTable } from './meanings';
 import { parseMeasuredAmount, parsePack } from './packs';
 import { includesTax, means, mentions, pricedPer } from './words';
@@ -72,6 +73,7 @@ const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
   weight: (text) => isAmount(text) || parseMeasuredAmount(text, estimateFigure)?.unit === 'kg',
   available: (text) => isStatus(text) || /^\d+$/.test(text),
   unavailable: isStatus,
+  limit: (text) => /^\d+$/.test(text),
   currency: (text) => /^(?:[A-Z]{3}|\p{Sc})$/u.test(text),
 };
 
@@ -88,7 +90,15 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
     ['weight'],
     (index, heading) => Boolean(table.proposed.weight?.includes(index)) && mentions(heading, 'case'),
   );
-  const [firstAvailabilityColumn] = meanings.of('available');
+  // "Limit (cases)" has limits, but "Max. temperature" has not.
+  meanings.drop(
+    ['limit'],
+    (index, heading) => !table.columns.limit?.includes(index) && !/^l[ií]mite? ?\(/i.test(heading),
+  );
+  const [firstAvailabilityColumn, ...furtherColumns] = meanings.of('available');
+  // Beside "Available" with yes and no, "Stock" has the limits.
+  const stockColumn = furtherColumns.find((index) => !table.chosen.has(index) && hasStocks(table, index));
+  if (stockColumn !== undefined && meanings.of('limit').length === 0) meanings.set(stockColumn, 'limit');
   meanings.drop(['available'], (index) => index !== firstAvailabilityColumn);
   // Beside a column of counts, "Packaging" only says what the pack is made of.
   meanings.dropWorse(['pack'], (index) => !table.hasMostly(index, (text) => /[1-9]/.test(text)));

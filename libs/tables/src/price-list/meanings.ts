@@ -9,6 +9,7 @@ import type { ListLine, ListTable } from '../list/table';
  * - "priceUnit" says what the price is for, such as "100 g". "grossPrice" includes tax.
  * - "tierPrice" is a lower price that applies from the quantity in "from".
  * - "priceAlone" is what a member would pay alone, such as a shop's price.
+ * - "limit" is the most that can be ordered in a round. A quantity below "available" is a limit too.
  */
 export const meanings = [
   'code',
@@ -39,6 +40,7 @@ export const meanings = [
   'currency',
   'available',
   'unavailable',
+  'limit',
 ] as const;
 
 export type Meaning = (typeof meanings)[number] | 'other';
@@ -85,6 +87,7 @@ export interface ListedArticle {
   readonly unitDecimals: number;
   readonly step: string;
   readonly caseSize: string;
+  readonly limit?: string;
   readonly weight?: string;
   readonly taxRate: string;
   readonly tiers: readonly { readonly from: string; readonly price: string }[];

@@ -21,6 +21,7 @@ type Word =
   | 'exempt'
   | 'yes'
   | 'no'
+  | 'unlimited'
   | 'soldOut';
 
 /** Collects the spellings of a word in all languages, from the file "price-words" in libs/languages/headings. */

@@ -53,6 +53,19 @@ function returnCrates(play: Play, roundId: string): void {
   play.officer(domain.RecordRoundEmpties, { roundId, enterpriseId, lines, isFromEarlierRounds: true });
 }
 
+/** The member may never have paid such a deposit. Sometimes the count is corrected after its billing. */
+function returnByDeposit(play: Play, roundId: string): void {
+  const member = { roundId, enterpriseId: play.dice.pick(members) };
+  const byDeposit = { deposit: price(play.dice.pick(['0.5', '3'])), quantity: play.dice.pick([2, 9]) };
+  const tax = play.dice.maybe({ depositTaxRate: '0.15' });
+  billing(() => play.officer(domain.RecordRoundEmpties, { ...member, byDeposit, ...tax }))(play, roundId);
+  const round = roundOf(play, roundId);
+  const article = round.empties?.get(member.enterpriseId)?.findKey((_line, code) => domain.isByDeposit(round, code));
+  if (!article || !play.dice.oneIn(3)) return;
+  const lines = [{ article, quantity: play.dice.pick(['0', '5']) }];
+  billing(() => play.officer(domain.RecordRoundEmpties, { ...member, lines, isCorrection: true }))(play, roundId);
+}
+
 function takeMoreThanArrived(play: Play, roundId: string): void {
   const quantity = String(Number(domain.getReceivedQuantity(roundOf(play, roundId), 'FLOUR')) + 1);
   const taking = { enterpriseId: play.dice.pick(members), lines: [{ article: 'FLOUR', quantity }] };
@@ -84,6 +97,7 @@ export const extrasAfterBilling: Detours = {
   'a member takes goods that are not listed after the bills': billing(takeExtra),
   'a price that is not listed is corrected': billing(correctPrice),
   'a member returns crates': billing(returnCrates),
+  'empties come back by their deposit': returnByDeposit,
 };
 
 const sellFromShelfAfter = (dayCount: number) =>

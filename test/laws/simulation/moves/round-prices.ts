@@ -19,12 +19,12 @@ export const articlesIn = (play: Play, priceListId: string): domain.Articles =>
   play.world.state<domain.SupplierPriceList>(domain.priceListStream(testAssociation, priceListId)).articles;
 
 /** Flour has another price, and salt may be sold out. */
-function takeNewerList(play: Play, roundId: string): void {
+function takeNewerList(play: Play, roundId: string, flour: Partial<domain.Article>): void {
   const { priceListId: present, terms, agreementId } = roundOf(play, roundId);
   const factor = play.dice.pick([1.1, 0.9]);
   const soldOut = play.dice.oneIn(3) ? 'SALT' : '';
   const articles = [...articlesIn(play, present).delete(soldOut).values()].map((article) =>
-    article.code === 'FLOUR' ? withPrice(article, factor) : article,
+    article.code === 'FLOUR' ? withPrice({ ...article, ...flour }, factor) : article,
   );
   const list = { supplierId, articles, isLast: true, ...bookField(roundId) };
   const priceListId = created(play.officer(domain.ImportPriceList, list), 'priceListId');
@@ -41,8 +41,8 @@ function takeNewerList(play: Play, roundId: string): void {
   if (approved) play.officer(domain.TakeNewerPrices, { roundId, version: approved.version });
 }
 
-export function changePrices(play: Play, roundId: string): void {
-  takeNewerList(play, roundId);
+export function changePrices(play: Play, roundId: string, flour: Partial<domain.Article> = {}): void {
+  takeNewerList(play, roundId, flour);
   const { baskets, version } = roundOf(play, roundId);
   for (const basket of play.dice.most([...baskets.valueSeq().sortBy(({ number }) => number)])) {
     const accepts = domain.linesAwaitingYes(basket).map(({ article }) => article);

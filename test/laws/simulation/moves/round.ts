@@ -28,7 +28,12 @@ type InBook = ReturnType<typeof anyBook>;
 const importList = (play: Play, list: domain.Article[], inBook: InBook): string =>
   created(play.officer(domain.ImportPriceList, { supplierId, articles: list, isLast: true, ...inBook }), 'priceListId');
 
-export function agree(play: Play, inBook: InBook, isAlwaysProven = false): void {
+export function agree(
+  play: Play,
+  inBook: InBook,
+  isAlwaysProven = false,
+  ownTerms: Partial<domain.SupplyTerms> = {},
+): void {
   const terms: domain.SupplyTerms = {
     freight: etb(play.dice.pick([0, 10])),
     freightTaxRate: '0',
@@ -39,6 +44,7 @@ export function agree(play: Play, inBook: InBook, isAlwaysProven = false): void 
     payment: 'IN_30_DAYS',
     expiresAt: play.inDays(360),
     slipFrom: etb(100),
+    ...ownTerms,
   };
   const proof = (isAlwaysProven || !play.dice.oneIn(6)) && { pricesAlone: { quotedAt: play.now, evidence: paper } };
   const priceListId = importList(play, [...articles, yeast], inBook);
@@ -101,6 +107,8 @@ function repeat(play: Play, roundId: string): void {
 
 const whileOpen: Detours = {
   'the round takes a newer list': changePrices,
+  'the supplier limits an article': (play, roundId) =>
+    changePrices(play, roundId, { limit: play.dice.pick(['10', '55', '0']) }),
   'a member leaves the association': leave,
   'it is called off': ending((play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason })),
   'nothing is ordered, and a member buys from the shelf': ending(sellFromShelfOnly),
@@ -141,6 +149,11 @@ function leaveUnsignedUnpaid(play: Play, roundId: string): void {
   paySigned(advance(play, round, open(play)));
 }
 
+function orderWithOwnFee(play: Play, roundId: string): void {
+  agree(play, bookField(roundId), false, { fee: play.dice.pick(['0.1', '0']) });
+  advance(play, round, openNextRound(play, bookField(roundId)));
+}
+
 export const round: Course = {
   kind: 'orderRound',
   open,
@@ -171,6 +184,7 @@ export const round: Course = {
       {
         ...afterBilling,
         ...extrasAfterBilling,
+        'the next round has the supplier’s own fee': orderWithOwnFee,
         'a basket is taken out after the bills': takeOutDeliveredBasket,
         'a shop price is corrected after the bills': correctShopPrice,
       },

@@ -7,6 +7,7 @@ import {
   extraFields,
   memberIdSchema,
   getReceivedQuantity,
+  isByDeposit,
   roundIdOf,
   sumTakenQuantities,
   type Article,
@@ -37,6 +38,9 @@ const listTakers = ({ handOuts }: Round, code: string) =>
     return quantity === '0' ? [] : { enterpriseId, quantity };
   });
 
+/** Empties that were taken back by their deposit are no goods that members could take. */
+const listGoods = (round: Round) => [...(round.extras?.values() ?? [])].filter(({ code }) => !isByDeposit(round, code));
+
 export const extras = defineField(orderRoundShape, 'extras', {
   description: 'Its own articles. Empty if the viewer may not see all baskets.',
   type: [extraShape],
@@ -44,8 +48,8 @@ export const extras = defineField(orderRoundShape, 'extras', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round } = await loadRound(id, models);
-    if (!seesBaskets(viewer, round) || !round.extras) return [];
-    return [...round.extras.values()].map((extra) => ({
+    if (!seesBaskets(viewer, round)) return [];
+    return listGoods(round).map((extra) => ({
       ...extra,
       received: extra.source === 'DELIVERY' ? getReceivedQuantity(round, extra.code) : null,
       takers: listTakers(round, extra.code),
@@ -78,9 +82,7 @@ export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
   async answer(viewer, { id }, models) {
     const { round } = await loadRound(id, models);
     const earlierRounds = await loadEarlierRounds(round, viewer, models);
-    const extrasOfEarlierRounds = earlierRounds.flatMap((loadedRound) => [
-      ...(loadedRound.round.extras?.values() ?? []),
-    ]);
+    const extrasOfEarlierRounds = earlierRounds.flatMap((loadedRound) => listGoods(loadedRound.round));
     return uniqBy(extrasOfEarlierRounds, ({ name }) => name)
       .slice(0, maxEarlierExtras)
       .map((extra) => ({ ...extra, received: null, takers: [] }));

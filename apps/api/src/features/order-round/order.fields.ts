@@ -13,6 +13,7 @@ import {
   listPriceOf,
   createMemberPriceLookup,
   minorAt,
+  mostToOrder,
   calculateRoundOrder,
   orderRefusal,
   getReceivedQuantity,
@@ -70,12 +71,12 @@ const lineShape = defineDocument('OrderedArticle', 'One article of a round, from
   quantity: described(quantityValueSchema, 'What is ordered from the supplier: whole cases, in the article’s unit.'),
   toFillCase: described(
     quantityValueSchema,
-    'How much more members have to accept for one more case. Zero if all is ordered.',
+    'How much more members have to accept for one more case. Zero if all is ordered, or the article’s limit allows no more.',
   ),
   ...restFields,
   fullCase: nullable(
     fullCaseShape,
-    'What `roundUp` would order. Null if all that is wanted is ordered, and after the order.',
+    'What `roundUp` would order. Null if all that is wanted or that the limit allows is ordered, and after the order.',
   ),
   unitPrice: described(unitPriceSchema, 'The agreed price: the tier that the order reaches.'),
   amount: described(moneySchema, 'The ordered quantity at that price.'),
@@ -119,11 +120,15 @@ const withRestCost = ({ quantity, rest, unitPrice }: Omit<OrderFigures['lines'][
 const withAmount = (line: ReturnType<typeof combineRecordedInvoices>['lines'][number] | undefined) =>
   line ? { ...line, amount: money(minorAt(line.unitPrice, line.quantity), line.unitPrice.currency) } : null;
 
+/** Whether members want more than is ordered, and the article's limit allows another case. */
+const mayOrderMore = (article: Article, wanted: Decimal, ordered: string): boolean =>
+  wanted.gt(ordered) && mostToOrder(article).gt(ordered);
+
 /** How much more members have to accept until one more case is ordered, in whole steps of the article. */
 function calculateToFillCase(article: Article, { wanted, accepted }: ArticleDemand, ordered: string, round: Round) {
   // A further case is ordered once members accept the share `fillFrom` of that case. For example, 24 units are ordered
   // in cases of 12, and `fillFrom` is 0.75. Members then have to accept 24 + 9 units for a third case.
-  const missingQuantity = wanted.gt(ordered)
+  const missingQuantity = mayOrderMore(article, wanted, ordered)
     ? new Decimal(article.caseSize).times(round.terms.fillFrom).plus(ordered).minus(accepted)
     : 0;
   return Decimal.max(0, missingQuantity).toNearest(article.step, Decimal.ROUND_UP).toFixed();
@@ -175,7 +180,7 @@ function listOrderLines(
       return {
         article,
         ...withRestCost({ quantity, rest, unitPrice }),
-        fullCase: fullCase && wanted.gt(quantity) ? withRestCost(fullCase) : null,
+        fullCase: fullCase && mayOrderMore(article, wanted, quantity) ? withRestCost(fullCase) : null,
         unitPrice,
         wanted: wanted.toFixed(),
         accepted: accepted.toFixed(),

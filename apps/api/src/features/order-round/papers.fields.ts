@@ -5,6 +5,7 @@ import {
   agreedLine,
   articleSchema,
   awaitsInvoice,
+  isByDeposit,
   deliveredArticles,
   calculateInvoiceGross,
   memberIdSchema,
@@ -131,6 +132,8 @@ export const depositArticles = defineField(orderRoundShape, 'depositArticles', {
   waitsFor: [],
   async answer(_viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    return [...articles.values()].filter(({ code, deposit }) => deposit && !round.extras?.get(code)?.basedOn);
+    return [...articles.values()].filter(
+      ({ code, deposit }) => deposit && !round.extras?.get(code)?.basedOn && !isByDeposit(round, code),
+    );
   },
 });

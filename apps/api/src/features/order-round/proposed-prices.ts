@@ -28,7 +28,7 @@ const toRow = (article: Article | null) =>
         unit: article.unit,
         unitPrice: listPriceOf(article),
         taxRate: article.taxRate,
-        ...ifSet({ deposit: article.deposit }),
+        ...ifSet({ deposit: article.deposit, limit: article.limit && { value: article.limit, unit: article.unit } }),
       }
     : {};
 

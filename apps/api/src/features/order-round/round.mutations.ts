@@ -7,6 +7,7 @@ import {
   newRoundInvoiceId,
   OpenOrderRound,
   ProposeSupplyTerms,
+  RecordRoundEmpties,
   RecordRoundInvoice,
   VoidRoundInvoice,
 } from '@jointly/domain';
@@ -18,6 +19,7 @@ import { changePrices, ProposePriceChange } from './change-prices';
 import { otherRoundsField, recordInvoice } from './invoice-rounds';
 import { importPriceListFile } from './price-import/import-file.mutations';
 import { proposeTerms } from './propose-terms';
+import { recordEmpties } from './record-empties';
 import { SetBaskets, setEachBasket } from './set-baskets';
 import { correctPriceAlone } from './correct-price-alone';
 
@@ -45,6 +47,7 @@ export const roundMutations = [
   mutation(CorrectPriceAlone, { returns: agreementReturns, omit: ['wrongPrice'], handle: correctPriceAlone }),
   mutation(OpenOrderRound, { returns, creates: ['roundId', idOfStream] }),
   mutation(SetBaskets, { returns, handle: setEachBasket }),
+  mutation(RecordRoundEmpties, { returns, handle: recordEmpties }),
   mutation(RecordRoundInvoice, {
     returns,
     creates: ['invoiceId', newRoundInvoiceId],

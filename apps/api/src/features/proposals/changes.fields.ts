@@ -29,6 +29,7 @@ import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import { withArticleNames } from '../order-round/proposed-articles';
 import { closingFigures } from '../financial-years/closing-figures';
+import { refundOfEmpties } from '../order-round/record-empties';
 import { reachOfCorrectedPrice } from '../order-round/correct-price-alone';
 import { proposedOrder } from '../order-round/proposed-order';
 import { proposedPrices } from '../order-round/proposed-prices';
@@ -80,9 +81,20 @@ async function listOpenChanges(
   const figures = await closingFigures(event, models);
   const order = await proposedOrder(event, models);
   const reach = await reachOfCorrectedPrice(event, models);
+  const empties = await refundOfEmpties(event, models);
   const retirement = await effectOfRetirement(event, models);
   const billedRecords = await recordsBilledBefore(event, models);
-  return [...billedRecords, ...changes, ...reach, ...retirement, ...prices, ...interests, ...figures, ...order];
+  return [
+    ...billedRecords,
+    ...changes,
+    ...reach,
+    ...empties,
+    ...retirement,
+    ...prices,
+    ...interests,
+    ...figures,
+    ...order,
+  ];
 }
 
 /** Lists the changes of a decided proposal. They have no old values, since those come from the present state. */

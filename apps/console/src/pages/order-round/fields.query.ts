@@ -10,6 +10,7 @@ export const articleFields = graphql(`
     unit
     step
     caseSize
+    limit
     unitDecimals
     weight
     taxRate
@@ -88,6 +89,7 @@ export const basketFields = graphql(`
           currency
         }
         unitDecimals
+        limit
       }
       unitPrice {
         amount
@@ -111,6 +113,7 @@ export const roundFields = graphql(`
     phase
     currency
     basis
+    fee
     closesAt
     deliveryAt
     pickUp
@@ -148,6 +151,7 @@ export type Round = ResultOf<typeof roundFields>;
 export const termsFields = graphql(`
   fragment SupplyTermsFields on SupplyTerms {
     expiresAt
+    fee
     fillFrom
     freightBy
     freightTaxRate

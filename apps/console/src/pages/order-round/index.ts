@@ -10,6 +10,7 @@ import { pricesPage } from './prices/list';
 import { priceListPage } from './prices/price-list';
 import { sheetPage } from './sheet';
 import { staffPage } from './staff';
+import { latestEmptiesPage } from './staff/empties-by-deposit';
 
 /** Chooses the page by the prefix of the id in the address. */
 const pageById: Page = (visit, id, ...rest) => {
@@ -22,6 +23,12 @@ const pageById: Page = (visit, id, ...rest) => {
 };
 
 export const rounds = route(
-  { '': roundList, prices: pricesPage, import: forOfficersOfBook(importPage), compare: comparisonPage },
+  {
+    '': roundList,
+    prices: pricesPage,
+    import: forOfficersOfBook(importPage),
+    compare: comparisonPage,
+    empties: latestEmptiesPage,
+  },
   pageById,
 );

@@ -1,6 +1,6 @@
 // The page that lists all order rounds. Coordinators also see the next round of each supplier.
 import { graphql } from '../../api/graphql';
-import { EmptyState, LinkButton, Notice, PageHeader, loadPage, Table, Tabs } from '../../components';
+import { EmptyState, LinkButton, MenuLink, Notice, PageHeader, loadPage, Table, Tabs } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import {
@@ -148,6 +148,9 @@ export async function roundList(visit: MemberVisit): Promise<PageContent> {
     <>
       <RoundsHeader stressesImport={!hasAgreements} books={books} />
       {actsAsCoordinator(visit) && !hasAgreements && <Notice>{visit.t('round.list.priceListFirst')}</Notice>}
+      {hasAgreements && (
+        <MenuLink href={visit.linkTo('rounds', 'empties')} label={visit.t('search.to.recordRoundEmpties')} />
+      )}
       <NextRounds all={nextRounds} />
       {await roundsTable(visit, anyAgreement, books)}
     </>

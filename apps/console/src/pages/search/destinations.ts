@@ -107,6 +107,7 @@ const aboutJointActions: readonly Destination[] = [
   { name: 'changeRoundDeadline', path: 'rounds', users: coordinators, pick: 'round' },
   { name: 'placeRoundOrder', path: 'rounds', users: coordinators, pick: 'round' },
   { name: 'recordRoundReceipt', path: 'rounds', users: ['COORDINATOR', 'INSPECTOR'], pick: 'round' },
+  { name: 'recordRoundEmpties', path: 'rounds/empties', users: ['COORDINATOR', 'INSPECTOR'] },
   { name: 'recordRoundInvoice', path: 'rounds', users: ['TREASURER'], pick: 'round' },
   { name: 'roundCode', path: 'rounds', users: coordinators, pick: 'round' },
   { name: 'moveRoundBasket', path: 'rounds', users: bookkeepers, pick: 'round' },

@@ -81,6 +81,6 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   ],
   deadlines,
   passDeadline,
-  // The state can be stored as plain JSON. The 5 is the version of that form, which must rise when the state changes.
-  snapshot: plainSnapshot(7),
+  // The state can be stored as plain JSON. The number is the version of that form, which must rise when the state changes.
+  snapshot: plainSnapshot(8),
 };

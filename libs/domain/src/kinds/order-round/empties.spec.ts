@@ -1,5 +1,5 @@
 import * as rounds from '.';
-import { article, memberId, price, RoundStory } from '../../testing';
+import { article, etb, memberId, price, RoundStory } from '../../testing';
 
 const milk = article('MILK', '2', { deposit: price('0.25') });
 
@@ -74,5 +74,66 @@ describe('Correcting a count of empties after the billing', () => {
     returns(story, 2);
     expect(listNewItems(story.billed(), 4, input)).toHaveLength(refundCount);
     expect(story.owes(memberId(1))).toBe(12 * 2_25 - 4 * 25);
+  });
+});
+
+describe('Taking back empties by their deposit', () => {
+  const enterpriseId = memberId(1);
+  const bottles = (quantity: number) => ({ byDeposit: { deposit: price('0.25'), quantity } });
+  const recount = ({ round }: RoundStory, quantity: string) => ({
+    lines: [{ article: round.extras!.last()!.code, quantity }],
+    isCorrection: true,
+  });
+
+  /** Records the empties, and has them approved if they wait. */
+  function needsApproval(story: RoundStory, input: object): boolean {
+    const { length } = story.events;
+    story.does(rounds.RecordRoundEmpties, { enterpriseId, ...input });
+    return story.events.slice(length).some(({ type }) => type === 'ChangeApproved');
+  }
+
+  it('needs approval once all entries exceed the paid deposits, and the approver can bill them', () => {
+    const story = firstRound();
+    expect([6, 6, 1, 1].map((count) => needsApproval(story, bottles(count)))).toEqual([false, false, true, true]);
+    expect(story.billed().owes(enterpriseId)).toBe(12 * 2_25 - 14 * 25);
+  });
+
+  it.each([
+    [1, 16],
+    [-1, 8],
+  ])('counts a balance of %d in other rounds', (held, most) => {
+    const waits = (count: number) => needsApproval(firstRound(), { ...bottles(count), heldElsewhere: etb(held) });
+    expect([waits(most), waits(most + 1)]).toEqual([false, true]);
+  });
+
+  it('needs approval for the same bottles under their article, in either order', () => {
+    const entries = [bottles(12), { lines: [{ article: 'MILK', quantity: '12' }] }];
+    for (const inputs of [entries, entries.toReversed()]) {
+      const story = firstRound();
+      expect(inputs.map((input) => needsApproval(story, input))).toEqual([false, true]);
+    }
+  });
+
+  it('does not set an approved excess against later deposits', () => {
+    const story = firstRound();
+    needsApproval(story, bottles(20));
+    expect(needsApproval(story, { ...bottles(4), heldElsewhere: etb(1) })).toBe(false);
+  });
+
+  it('is undone by a count of zero, which also ends its approval', () => {
+    const story = firstRound();
+    needsApproval(story, bottles(20));
+    expect(needsApproval(story.billed(), recount(story, '0'))).toBe(false);
+    expect(story.billed().owes(enterpriseId)).toBe(12 * 2_25);
+    expect(['12', '13'].map((count) => needsApproval(story, recount(story, count)))).toEqual([false, true]);
+  });
+
+  it('refuses an entry without empties, and a later change of the deposit', () => {
+    const story = firstRound();
+    expect(story.tries(rounds.RecordRoundEmpties, { enterpriseId }).refusal?.message).toContain('must be given');
+    needsApproval(story, bottles(1));
+    const crate = { source: 'SHELF', name: 'Crate', unit: 'piece', deposit: price('50') } as const;
+    const { refusal } = story.tries(rounds.RecordRoundExtra, { ...crate, corrects: story.round.extras!.last()!.code });
+    expect(refusal?.code).toBe('ARTICLE_NOT_LISTED');
   });
 });

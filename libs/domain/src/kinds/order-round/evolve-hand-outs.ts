@@ -48,7 +48,11 @@ export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'
   const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(newEntries) ?? newEntries);
   // `extras` are the articles that are not on the price list, or have another price.
   const unlistedCodes = [...newEntries.keys()].filter((code) => round.extras?.has(code));
-  return { ...withFigureRecorder(withTaker(round, enterpriseId), unlistedCodes, by), empties, isUnbilled: true };
+  const beyondDeposits =
+    data.beyondDeposits &&
+    (round.beyondDeposits ?? Map<EnterpriseId, number>()).set(enterpriseId, data.beyondDeposits.minor);
+  const withRecorder = withFigureRecorder(withTaker(round, enterpriseId), unlistedCodes, by);
+  return { ...withRecorder, empties, ...ifSet({ beyondDeposits }), isUnbilled: true };
 }
 
 /** The person who confirms entries becomes their recorder, so that the first recorder can bill them. */

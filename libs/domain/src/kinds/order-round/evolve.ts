@@ -229,7 +229,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundReceiptRecorded: (round, { data, occurredAt, metadata }) => withReceipt(round, data, occurredAt, metadata.actor),
   RoundGoodsHandedOut: (round, { data, metadata }) =>
     withHandOut(withTaker(round, data.enterpriseId), data, metadata.actor),
-  RoundEmptiesReturned: (round, { data, metadata }) => withEmpties(round, data, metadata.actor),
+  RoundEmptiesReturned: (round, { data, metadata }) => withEmpties(round, data, data.recordedById ?? metadata.actor),
   RoundExtraSet: (round, { data, metadata }) => withExtra(round, data, metadata.actor),
   RoundTakingAsked: (round, { data, metadata }) => withAsked(withTaker(round, data.enterpriseId), data, metadata.actor),
   RoundTakingWithdrawn: (round, { data }) => withoutAsked(round, data.enterpriseId, data.articles),

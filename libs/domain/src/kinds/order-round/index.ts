@@ -42,6 +42,7 @@ export * from './repeating/commands';
 export * from './repeating/rhythm';
 export { calculateBillDifferences, calculateRoundBills, calculateAssociationCost } from './rules/billing';
 export type { BasketCorrection } from './rules/corrected-basket';
+export { calculateEmptiesRefund, readEmptiesEntry, type EmptiesInput } from './rules/empties-entry';
 export * from './rules/invoice';
 export * from './rules/order';
 export { describePlace, findPlace } from './rules/places';

@@ -153,6 +153,8 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     // The API lists the lines with their prices, which the round's state does not contain.
     AnswerNewPrices: { effects: () => ({ version: undefined, accepts: undefined }) },
     CorrectBasket: savedBasket,
+    // The API adds the refund and all deposits that the member holds, which need the price list.
+    RecordRoundEmpties: { effects: () => ({ heldElsewhere: undefined, isFromEarlierRounds: undefined }) },
     MoveRoundBasket: { effects: (input, round) => describeMovedBasket(input as unknown as MovedBetween, round) },
     VoidRoundInvoice: { effects: describeVoidedPaper },
   },

@@ -1,10 +1,11 @@
 import { Table } from '../../../components';
+import { joinWithDots } from '../../../texts/join';
 import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
 import { ToFill } from './to-fill';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { hasProvenPrice, type Proof } from '../../../parts/prices-alone/proof';
-import { isPositive, shownCode } from '../words';
+import { describeLimit, isPositive, shownCode } from '../words';
 import { articleColumn, quantityColumn } from '../article-lines';
 
 interface LinesProps {
@@ -32,6 +33,7 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
     <Table
       {...tableProps}
       name={tableProps.title ?? t('round.basket.title')}
+      note={lines.some(({ article }) => article.limit) && t('round.limit.shared')}
       rows={lines}
       pageSize={Infinity}
       columns={{
@@ -43,7 +45,7 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
               <ToFill article={article} />
             </>
           ),
-          note: ({ article }) => shownCode(visit, article),
+          note: ({ article }) => joinWithDots(shownCode(visit, article), describeLimit(visit, article)),
         },
         price: { label: t('common.price'), value: (line) => padToCurrencyDigits(line.unitPrice), place: 'brief' },
         alone: shopPrices &&

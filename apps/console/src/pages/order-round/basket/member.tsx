@@ -12,7 +12,7 @@ import { OwnPlace } from '../places/choice';
 import { OwnTakings } from '../extras/takings';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
-import { describeSums, isPositive } from '../words';
+import { describeSums, isPositive, describeOrdering } from '../words';
 import { writeFirstLines } from './changes';
 import { toDraft } from './draft';
 import { BasketEditor } from './editor';
@@ -244,9 +244,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
   const asksForForm = part === 'basket' || part === 'again';
   const isEditing = mayChange && (isNew || hasBegunEditing || asksForForm);
   const editing = isEditing ? await loadEditing(visit, basketId, baskets) : undefined;
-  const note = editing
-    ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })
-    : format.name(round.supplier);
+  const note = editing ? describeOrdering(visit, round) : format.name(round.supplier);
   // An officer can enter a basket from a signed paper or a phone call. It then waits for approval.
   const waitsAsSignedPaper = basket?.paperWaits && phoneOrders.length === 0;
   const hasAbandonedDraft = hasUnsaved && !editing && !round.orderedAt;

@@ -52,6 +52,13 @@ function PriceFields({ article }: ArticleProps) {
         </FieldGroup>
       ))}
       <FieldGroup label={t('round.terms.optional')}>
+        <Input
+          name="article.limit"
+          label={t('list.meanings.prices.limit')}
+          hint={t('round.limit.hint')}
+          value={article?.limit}
+          expected={null}
+        />
         <Input name="article.section" label={t('round.basket.section')} value={article?.section} />
         <Input
           name="article.priceAlone"

@@ -28,6 +28,7 @@ import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties'
 import { findOwnCode } from '../../../texts/article-code';
 import { joinWithDots } from '../../../texts/join';
 import { useVisit, type MemberVisit } from '../../../visit';
+import { describeLimit } from '../words';
 import { loadAllAgreements, findAgreementVersion } from './agreement.query';
 import { isSeveralTimes } from '../../../parts/prices-alone/gaps';
 
@@ -89,7 +90,8 @@ const listPriceOf = ({ tiers }: ListedArticle): string => orThrow(tiers[0], 'the
 const findArticleNumber = ({ aliases }: ListedArticle) => aliases?.find((alias) => /^\d+$/.test(alias));
 
 /** The columns that show each article as it will be stored. */
-function articleColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
+function articleColumns(visit: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
+  const { t, format } = visit;
   const money = (amount: string) => format.exact(padToCurrencyDigits({ amount, currency }));
   const multiplyPrice = (amount: string, quantity: string) =>
     money(new Decimal(amount).times(quantity).toDecimalPlaces(4).toFixed());
@@ -103,7 +105,8 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
     name: {
       label: t('round.article'),
       value: ({ value }) => value.name,
-      note: ({ value }) => joinWithDots(findArticleNumber(value) ?? findOwnCode(value), value.section),
+      note: ({ value }) =>
+        joinWithDots(findArticleNumber(value) ?? findOwnCode(value), value.section, describeLimit(visit, value)),
     },
     unit: {
       label: t('round.import.oneUnit'),

@@ -7,7 +7,7 @@ import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
 import { actsAsCoordinator } from '../list';
 import { joinWithDots } from '../../../texts/join';
-import { getListPrice } from '../words';
+import { describeLimit, getListPrice } from '../words';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { loadAllAgreements } from './agreement.query';
 import { loadChanges, changesTable, ChangeSummary, describeTiers } from './changes';
@@ -85,7 +85,7 @@ export async function articlesTable(
           label: t('round.article'),
           value: 'name',
           href: (article) => linkFor?.(article.code),
-          note: (article) => article.section,
+          note: (article) => joinWithDots(article.section, describeLimit(visit, article)),
         },
         code: { label: t('round.code'), value: 'code', place: 'brief' },
         unit: { label: t('round.unit'), value: 'unit', place: 'brief' },

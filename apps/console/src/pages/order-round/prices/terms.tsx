@@ -27,6 +27,7 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
         [t('round.terms.freightTaxRate'), format.percent(terms.freightTaxRate)],
         [t('round.terms.freightBy'), t(`round.terms.by.${terms.freightBy}`)],
         [t('round.terms.fillFrom'), format.percent(terms.fillFrom)],
+        terms.fee !== null && [t('change.field.fee'), format.percent(terms.fee)],
         [t('change.field.slipFrom'), terms.slipFrom],
         [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
         terms.paidAhead && [t('round.terms.paidAhead'), t('round.terms.yes')],
@@ -74,7 +75,7 @@ async function suggestSlipFrom({ query }: MemberVisit, id: string): Promise<stri
 }
 
 function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; readonly slipFrom: string }) {
-  const { t, format, who } = useMemberVisit();
+  const { t, format, who, book } = useMemberVisit();
   const moneyProps = (name: 'ceiling' | 'minimumOrder' | 'freight' | 'freeFrom' | 'slipFrom') => ({
     name: `terms.${name}`,
     currency: orThrow(who.association, 'the association').currency,
@@ -110,6 +111,15 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
           options={t.labels('round.terms.by', ['VALUE', 'WEIGHT'])}
           value={terms?.freightBy}
         />
+        {!book && (
+          <Input
+            name="terms.fee"
+            label={`${t('change.field.fee')} (%)`}
+            hint={t('round.terms.feeHint')}
+            value={terms?.fee}
+            expected={null}
+          />
+        )}
       </FieldGroup>
       <Input
         name="terms.fillFrom"

@@ -76,6 +76,12 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
     visit,
     round,
     <>
+      {mayRecord && (
+        <p>
+          {t('round.empties.unknown')}{' '}
+          <a href={linkTo('rounds', round.id, 'empties-by-deposit')}>{t('search.to.recordRoundEmpties')}</a>
+        </p>
+      )}
       {mayRecord && articles.length > 0 && (
         <Card title={t('invoices.line.EMPTIES')} note={t('round.empties.about')}>
           <Form mutation="recordRoundEmpties" values={{ roundId: round.id }} submit={t('round.empties.submit')}>

@@ -6,6 +6,7 @@ import { extrasPage } from '../extras/page';
 import { basketsPage, unansweredMembersPage } from './baskets';
 import { billingPage } from './billing';
 import { emptiesPage } from './empties';
+import { emptiesByDepositPage } from './empties-by-deposit';
 import { invoicePage } from './invoice';
 import { leftoversPage } from './leftovers';
 import { meetingPage } from './meeting';
@@ -35,6 +36,7 @@ const pagesByPart: Record<string, RoundPage> = {
   leftovers: leftoversPage,
   extras: extrasPage,
   empties: emptiesPage,
+  'empties-by-deposit': emptiesByDepositPage,
   invoice: invoicePage,
   correct: invoiceCorrectionPage,
   price: priceCorrectionPage,

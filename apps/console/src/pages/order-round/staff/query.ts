@@ -138,6 +138,7 @@ const document = graphql(
               unit
               step
               caseSize
+              limit
               taxRate
             }
             unitPrice {

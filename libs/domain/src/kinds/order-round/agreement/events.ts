@@ -56,6 +56,10 @@ export const supplyTermsSchema = named(
       'With `paidAhead`: whether the allowance of a member with a good record counts as paid. Absent for no.',
     ),
     expiresAt: described(instantSchema, 'Until when rounds can close under these terms: in one year at most.'),
+    fee: optional(
+      shareSchema,
+      'The association’s fee in rounds with this supplier: "0.1" is 10 %, and "0" is none. Absent for the rule `purchaseFee`. A round keeps the fee with which it was opened.',
+    ),
     slipFrom: optional(
       amountSchema,
       'A member signs a slip once what it takes beyond its basket in a round is worth this much at list prices. Absent for 0: it signs for any excess. 10 % more of weighed goods are no excess.',

@@ -7,6 +7,7 @@ import {
   daysAfter,
   defineCommand,
   described,
+  inputRefusal,
   named,
   optional,
   type Policy,
@@ -111,6 +112,11 @@ export function weightRefusal(terms: SupplyTerms, articles: Articles): Refusal |
 
 const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => weightRefusal(terms, articlesOf(known));
 
+const takesNoFeeInConsortium: Rule = ({ data: { terms } }, _state, { owner }) =>
+  owner && Number(terms.fee) > 0
+    ? inputRefusal('terms.fee', 'must be left out in a consortium’s agreement')
+    : undefined;
+
 /** Builds the event that ends the version which waits for approval, if there is one. */
 export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {
   if (state.status === 'ABSENT' || !state.proposed) return [];
@@ -139,6 +145,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     listIsComplete,
     hasValidTerms,
     hasAllWeights,
+    takesNoFeeInConsortium,
     highCeilingHasReason,
   ],
   decide: (command, state, known) => {

@@ -81,14 +81,14 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
   decide: ({ data }, _state, known) => {
     const { currency, rules } = requireExisting(known.association.state);
     const { disclosure, purchaseFee = '0', salesTax = '0' } = rules;
-    // The association takes a fee only in its own rounds.
-    const belongsToConsortium = known.owner !== undefined;
-    const fee = belongsToConsortium ? '0' : purchaseFee;
     const { code, supplierId, approved } = requireExisting(known.agreement.state);
     const { version, priceListId, terms, basis, unprovenArticles } = orThrow(
       approved,
       'the approved version of the agreement',
     );
+    // The association takes a fee only in its own rounds.
+    const belongsToConsortium = known.owner !== undefined;
+    const fee = belongsToConsortium ? '0' : (terms.fee ?? purchaseFee);
     const reference = roundReference(code, data.number);
     const fromAgreement = {
       reference,

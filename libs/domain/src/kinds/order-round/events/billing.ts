@@ -58,12 +58,6 @@ export const RoundGoodsHandedOut = defineEvent('RoundGoodsHandedOut', 'A member 
   evidence: optional(evidenceAbout('enterpriseId')),
 });
 
-export const RoundEmptiesReturned = defineEvent('RoundEmptiesReturned', 'A member returned empties.', {
-  ...ofMember,
-  lines: Type.Array(articleQuantitySchema),
-  isCorrection: optional(Type.Literal(true), 'The earlier count was wrong, and nothing more came back.'),
-});
-
 const confirmedLines = Type.Array(articleQuantitySchema, { maxItems: 100 });
 
 export const RoundHandOutConfirmed = defineEvent(

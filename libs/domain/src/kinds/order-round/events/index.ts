@@ -5,12 +5,22 @@ import { collectEvents } from '../../../framework/collect';
 import * as billing from './billing';
 import * as comparedAgain from './compared-again';
 import * as corrections from './corrections';
+import * as empties from './empties';
 import * as extras from './extras';
 import * as newerPrices from './newer-prices';
 import * as ordering from './ordering';
 import * as places from './places';
 
-export const roundEvents = collectEvents(ordering, places, billing, corrections, extras, newerPrices, comparedAgain);
+export const roundEvents = collectEvents(
+  ordering,
+  places,
+  billing,
+  empties,
+  corrections,
+  extras,
+  newerPrices,
+  comparedAgain,
+);
 export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** The data of the event of this type. */

@@ -12,6 +12,7 @@ import { getReceivedQuantity, listTakenQuantities, sumTakenQuantities } from '..
 import { mostToTake } from '../rules/weighing';
 import { listTakerBaskets, type Round, type RoundExtra } from '../state';
 import { sharesCharges, findStockCode } from './articles';
+import { isByDeposit } from './deposits';
 
 interface Taker {
   readonly enterpriseId: EnterpriseId;
@@ -75,7 +76,8 @@ function buildPriceFigure(
     kind: 'PRICE',
     article,
     listPrice: listedArticle && listPriceOf(listedArticle),
-    takers: [...takers, ...listReturns(round, code)],
+    // Empties that came back by their deposit were checked against the paid deposits when they were recorded.
+    takers: isByDeposit(round, code) ? takers : [...takers, ...listReturns(round, code)],
     taken,
     received: undefined,
     quantity: taken,

@@ -14,6 +14,7 @@ import { refusal } from '../refusals';
 import { getReceivedQuantity } from '../rules/quantities';
 import { isOrderSkipped, type Round } from '../state';
 import { newExtraCode, sharesCharges } from './articles';
+import { isByDeposit } from './deposits';
 
 export const extraInput = {
   corrects: optional(
@@ -81,7 +82,7 @@ export function readExtra(round: Round, listedArticles: Articles, roundArticles:
  */
 export function missingFieldRefusal(round: Round, listedArticles: Articles, input: ExtraInput): Refusal | undefined {
   const { corrects, source, basedOn, name, unit, unitPrice, deposit, enterpriseId, quantity } = input;
-  if (corrects !== undefined && !round.extras?.has(corrects))
+  if (corrects !== undefined && (!round.extras?.has(corrects) || isByDeposit(round, corrects)))
     return refusal('ARTICLE_NOT_LISTED', { code: corrects, field: 'corrects' });
   if (corrects !== undefined && enterpriseId) return inputRefusal('enterpriseId', 'must be left out of a correction');
   if (basedOn !== undefined && !listedArticles.has(basedOn))

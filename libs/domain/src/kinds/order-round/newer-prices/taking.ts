@@ -38,10 +38,13 @@ const hasAnyBasket = ({ baskets, words }: Round): boolean =>
 export const keepsFreight = (round: Round, offeredTerms: SupplyTerms): boolean =>
   hasAnyBasket(round) && mayRaiseFreight(round.terms, offeredTerms);
 
-/** The newer terms, except for those that would ask more of members than they accepted with their baskets. */
+/** The newer terms, except for the fee and those that would ask more of members than they accepted with their baskets. */
 export function termsAfter(round: Round, offeredTerms: SupplyTerms): SupplyTerms {
-  if (!hasAnyBasket(round)) return offeredTerms;
-  const keptTerms = [...memberTerms, ...(keepsFreight(round, offeredTerms) ? freightTerms : [])];
+  const keptTerms = [
+    'fee' as const,
+    ...(hasAnyBasket(round) ? memberTerms : []),
+    ...(keepsFreight(round, offeredTerms) ? freightTerms : []),
+  ];
   return { ...omit(offeredTerms, keptTerms), ...pick(round.terms, keptTerms) };
 }
 

@@ -38,6 +38,10 @@ export const articleSchema = named(
     unitDecimals: itemSchema.properties.unitDecimals,
     step: described(quantityValueSchema, 'Members order multiples of this quantity.'),
     caseSize: described(quantityValueSchema, 'The supplier sells multiples of this quantity. It is whole steps.'),
+    limit: optional(
+      quantityValueSchema,
+      'The most that all members together can get in one round, in its unit. The order has only the whole cases within it, which are shared as in a shortage. Absent for no limit.',
+    ),
     weight: optional(quantityValueSchema, 'The weight of one unit, if freight is shared by weight.'),
     taxRate: described(shareSchema, 'The rate of tax: "0.06" is 6 %.'),
     tiers: described(

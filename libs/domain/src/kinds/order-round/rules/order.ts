@@ -30,18 +30,25 @@ export function sumArticleDemands(round: Pick<Round, 'baskets'>): Map<string, Ar
   return demands;
 }
 
+/** The whole cases within an article's limit. With cases of 4, a limit of 10 allows 8. */
+export const mostToOrder = ({ limit, caseSize }: Article): Decimal =>
+  new Decimal(limit ?? Infinity).divToInt(caseSize).times(caseSize);
+
 /**
  * The full cases that members want. One more is ordered if they want a part of it, and accept at least the share
  * `fillFrom` of it. With cases of 12 and a `fillFrom` of 0.5, a demand of 17 orders 12, and a demand of 18 orders 24.
+ * The result stays within the article's limit.
  */
-export function orderedQuantity({ caseSize }: Article, demand: ArticleDemand | undefined, fillFrom: string): Decimal {
+export function orderedQuantity(article: Article, demand: ArticleDemand | undefined, fillFrom: string): Decimal {
   if (!demand) return new Decimal(0);
+  const { caseSize } = article;
   const { wanted, accepted } = demand;
   const fullCases = wanted.divToInt(caseSize).times(caseSize);
   const wantsPartOfCase = wanted.gt(fullCases);
   const neededToFillCase = new Decimal(caseSize).times(fillFrom);
   const acceptsEnoughOfCase = accepted.minus(fullCases).gte(neededToFillCase);
-  return wantsPartOfCase && acceptsEnoughOfCase ? fullCases.plus(caseSize) : fullCases;
+  const needed = wantsPartOfCase && acceptsEnoughOfCase ? fullCases.plus(caseSize) : fullCases;
+  return Decimal.min(needed, mostToOrder(article));
 }
 
 /**

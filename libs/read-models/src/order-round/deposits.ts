@@ -1,0 +1,42 @@
+// Keeps the deposits of each member and round, so that they can be added up over all suppliers and years.
+import { union } from 'es-toolkit';
+import type { RoundEvent } from '@jointly/domain';
+import { sumMinor } from '@jointly/kernel';
+import type { RecordedOfType } from '@jointly/projections';
+import type { DepositsDocument } from './documents';
+import type { RoundTables } from './tables';
+
+type Billed = RecordedOfType<RoundEvent, 'RoundMemberBilled'>;
+type Returned = RecordedOfType<RoundEvent, 'RoundEmptiesReturned'>;
+
+const noDeposits = { billed: 0, beyond: 0, unitDeposits: [], hasUnbilledEmpties: false, hasReturnsByDeposit: false };
+
+function updateDeposits(
+  { data: { roundId, enterpriseId }, sequence }: Billed | Returned,
+  { deposits }: RoundTables,
+  change: (earlier: DepositsDocument) => Partial<DepositsDocument>,
+): void {
+  const earlier = deposits.get([roundId, enterpriseId]) ?? { roundId, enterpriseId, since: sequence, ...noDeposits };
+  deposits.put([roundId, enterpriseId], { ...earlier, ...change(earlier) });
+}
+
+export function addBilledDeposits(event: Billed, tables: RoundTables): void {
+  const lines = event.data.memberInvoice.lines.filter(({ kind }) => kind === 'DEPOSIT' || kind === 'EMPTIES');
+  if (lines.length === 0) return;
+  const paidDeposits = lines.filter(({ kind }) => kind === 'DEPOSIT').flatMap(({ unitPrice }) => unitPrice ?? []);
+  updateDeposits(event, tables, ({ billed, unitDeposits }) => ({
+    billed: billed + sumMinor(lines),
+    unitDeposits: union(unitDeposits, paidDeposits),
+    hasUnbilledEmpties: false,
+  }));
+}
+
+export function noteEmpties(event: Returned, tables: RoundTables): void {
+  const { roundId, byDeposit, beyondDeposits } = event.data;
+  tables.rounds.update(roundId, { work: 'WAITS' });
+  updateDeposits(event, tables, ({ beyond, hasReturnsByDeposit }) => ({
+    beyond: beyondDeposits?.minor ?? beyond,
+    hasUnbilledEmpties: true,
+    hasReturnsByDeposit: hasReturnsByDeposit || byDeposit !== undefined,
+  }));
+}
