@@ -30,7 +30,7 @@ const total = (rows: readonly Pick<Row, 'amount'>[]): number => sumBy(rows, ({ a
 const sumGroups = (rows: readonly Row[], groups: RegExp): number =>
   total(rows.filter(({ group }) => groups.test(group)));
 const partyGroups = /^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/;
-const moneyGroups = /^(BANK|CASH|MOBILE)$/;
+const moneyGroups = /^(BANK(:.+)?|CASH|MOBILE)$/;
 /** The Swedish locale writes a day as 2026-12-31. */
 const dayOf = (at: number, timeZone: string): string => new Date(at).toLocaleDateString('sv', { timeZone });
 const withoutZeros = (amounts: Record<string, number>) => pickBy(amounts, (amount) => amount !== 0);

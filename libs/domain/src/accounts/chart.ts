@@ -69,7 +69,7 @@ export const categoryOfAccount = (account = '') =>
  * `opening` then goes to the reserve.
  */
 export const accountsOfBook =
-  'bank|cash|mobile|tax|loss|reserve(:[A-Za-z0-9_-]{1,80})?|opening|equity|loan|(revenue|expense):[a-z_]{1,40}';
+  'bank(:[a-z_]{1,40})?|cash|mobile|tax|loss|reserve(:[A-Za-z0-9_-]{1,80})?|opening|equity|loan|(revenue|expense):[a-z_]{1,40}';
 
 export const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {
   BANK: 'In the bank.',
@@ -77,7 +77,20 @@ export const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps mon
   MOBILE: 'In a mobile money account.',
 });
 
-export const isMoneyAccount = (account: string): boolean => ['bank', 'cash', 'mobile'].includes(account);
+/** Every book has the main bank account `bank`. It can add others, such as `bank:savings`. */
+export const bankAccountSchema = Type.String({
+  pattern: '^bank(:[a-z_]{1,40})?$',
+  must: 'be "bank", or "bank:" with up to 40 small letters or underscores, such as "bank:savings"',
+});
+
+export const isAddedBankAccount = (account = ''): boolean => account.startsWith('bank:');
+
+export const isBankAccount = (account = ''): boolean => account === 'bank' || isAddedBankAccount(account);
+
+export const isMoneyAccount = (account = ''): boolean => isBankAccount(account) || ['cash', 'mobile'].includes(account);
+
+/** The value that stands for an account in an enum, such as CASH. All bank accounts are BANK. */
+export const codeOfAccount = (account: string): string => (isBankAccount(account) ? 'BANK' : account.toUpperCase());
 
 export type AccountClass = 'ASSET' | 'LIABILITY' | 'EQUITY' | 'INCOME' | 'EXPENSE';
 

@@ -1,4 +1,4 @@
-import { categoryOfAccount, classOfAccount } from './chart';
+import { categoryOfAccount, classOfAccount, codeOfAccount } from './chart';
 import type { AccountEvent } from './events';
 import { openNotice } from './notices/taking-up';
 import { findItem, type AccountState } from './state/account';
@@ -20,8 +20,8 @@ function transferAccounts({ amount, against, to, action }: Figures): { readonly 
   if (against === undefined || to === undefined) return {};
   const isIncomeOrExpense = categoryOfAccount(to) !== undefined;
   if (action || isIncomeOrExpense) return {};
-  if (amount.minor > 0) return { from: against.toUpperCase(), to: to.toUpperCase() };
-  return { from: to.toUpperCase(), to: against.toUpperCase() };
+  if (amount.minor > 0) return { from: codeOfAccount(against), to: codeOfAccount(to) };
+  return { from: codeOfAccount(to), to: codeOfAccount(against) };
 }
 
 /**
@@ -33,7 +33,7 @@ function describeOwnEntry({ kind, amount, against = 'bank', to = against }: Figu
   const category = categoryCodeField(to);
   if (kind === 'OBLIGATION') return { kind: amount.minor > 0 ? 'CLAIM' : 'BILL', ...category };
   const direction = amount.minor > 0 ? 'OUT' : 'IN';
-  return { kind: classOfAccount(to), ...category, direction, through: against.toUpperCase() };
+  return { kind: classOfAccount(to), ...category, direction, through: codeOfAccount(against) };
 }
 
 /**
@@ -60,11 +60,20 @@ function partyOfProposal({ kind, id }: Entry['party']): Record<string, string> {
   return kind === 'MEMBER' ? { enterpriseId: id } : { supplierId: id };
 }
 
+/** Names the bank accounts of an entry, as far as the book has named them. */
+function nameBankAccounts(entry: Figures, bankNames: Entry['bankNames'] = []) {
+  const { amount, against = 'bank', to } = entry;
+  const findName = (wanted?: string) => bankNames.find(({ account }) => account === wanted)?.name;
+  if (!transferAccounts(entry).from) return ifSet({ bankAccountName: findName(against) });
+  const [source, target] = amount.minor > 0 ? [against, to] : [to, against];
+  return ifSet({ fromAccountName: findName(source), toAccountName: findName(target) });
+}
+
 /** The values that the approver sees of an entry. A field that is set to undefined is hidden. */
-function describeEntry(entry: Figures) {
+function describeEntry(entry: Figures, bankNames: Entry['bankNames']) {
   const { kind, undoes, amount, against = 'bank' } = entry;
   const direction = amount.minor > 0 ? 'OUT' : 'IN';
-  const paymentFields = kind === 'PAYMENT' ? { direction, through: against.toUpperCase() } : {};
+  const paymentFields = kind === 'PAYMENT' ? { direction, through: codeOfAccount(against) } : {};
   const isReversal = undoes !== undefined;
   const ownEntry = describeOwnEntry(entry);
   return {
@@ -76,17 +85,21 @@ function describeEntry(entry: Figures) {
     amount: absoluteAmount(amount),
     ...paymentFields,
     ...transferAccounts(entry),
+    ...nameBankAccounts(entry, bankNames),
   };
 }
 
 /** The values of the wrong entry that a correction replaces. */
-function describeReplacedEntry({ party, replaces, movedFrom, amount, categoryName }: Entry, state: AccountState) {
-  if (movedFrom) return { ...describeEntry({ ...movedFrom, kind: 'PAYMENT' }), paidAt: movedFrom.paidAt };
+function describeReplacedEntry(
+  { party, replaces, movedFrom, amount, categoryName, bankNames }: Entry,
+  state: AccountState,
+) {
+  if (movedFrom) return { ...describeEntry({ ...movedFrom, kind: 'PAYMENT' }, bankNames), paidAt: movedFrom.paidAt };
   const wrongItem = findItem(state, replaces);
   if (!wrongItem) return {};
   const { paidAt, datedAt, payer, foreignAmount } = wrongItem;
   const figures = { ...wrongItem, party, amount: money(wrongItem.minor, amount.currency), ...ifSet({ categoryName }) };
-  return { ...describeEntry(figures), ...(paidAt ? { paidAt } : { datedAt }), payer, foreignAmount };
+  return { ...describeEntry(figures, bankNames), ...(paidAt ? { paidAt } : { datedAt }), payer, foreignAmount };
 }
 
 /**
@@ -129,8 +142,8 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
   },
   changes: {
     ItemEntered: {
-      leftOut: ['partyId', 'counterpart', 'against', 'to', 'takesUp', 'movedFrom'],
-      adds: (entry) => ({ ...describeEntry(entry), ...exchangeResult(entry) }),
+      leftOut: ['partyId', 'counterpart', 'against', 'to', 'takesUp', 'movedFrom', 'bankNames'],
+      adds: (entry) => ({ ...describeEntry(entry, entry.bankNames), ...exchangeResult(entry) }),
       before: describeReplacedEntry,
     },
     PaymentEvidenceAdded: { leftOut: ['partyId'] },

@@ -46,7 +46,7 @@ export function buildBalanceSheet(
   const debit = (minor: number): Money => money(minor, currency);
   const credit = (minor: number): Money => money(-minor, currency);
   return {
-    money: debit(sumAccounts(/^(bank|cash|mobile)$/)),
+    money: debit(sumAccounts(/^(bank(:.+)?|cash|mobile)$/)),
     receivables: debit(debts),
     assets: debit(sumAccounts(/^asset:/)),
     unshared: debit(sumAccounts(/^action:/)),

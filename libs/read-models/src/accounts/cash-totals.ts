@@ -3,7 +3,7 @@
 // The book null is the association's own. `unindexed` only keeps SQLite from choosing an index for a condition.
 import { sql } from 'kysely';
 import { unindexed, type Reader } from '../reader';
-import { namesOfAccounts, selectMoneyEntries, type CashBookRequest } from './cash-book';
+import { resolveAccounts, selectMoneyEntries, type CashBookRequest, type ResolvedRequest } from './cash-book';
 import { isEntryWithin } from './conditions';
 import type { accounts } from './projection';
 import { cutAt } from './years/cuts';
@@ -21,12 +21,12 @@ export async function findClosing(reader: Reader<typeof accounts>, { book, dated
 }
 
 /** Selects the ids of the items that were reversed and not restored. Only reversals have an `originalId`. */
-const selectReversed = (reader: Reader<typeof accounts>, request: CashBookRequest, closingSequence: number | null) =>
+const selectReversed = (reader: Reader<typeof accounts>, request: ResolvedRequest, closingSequence: number | null) =>
   reader
     .from('entries', { book: request.book ?? null })
     // Every id sorts after the empty text, so this leaves out the entries without one.
     .where('originalId', '>', '')
-    .where(unindexed(sql`account IN (${sql.join(namesOfAccounts(request))})`))
+    .where(unindexed(sql`account IN (${sql.join(request.included)})`))
     .where(unindexed(sql`sequence < ${closingSequence ?? Number.MAX_SAFE_INTEGER}`))
     .select('originalId')
     .groupBy('originalId')
@@ -44,6 +44,13 @@ const selectOpeningTransfers = (reader: Reader<typeof accounts>, request: CashBo
     .where('minor', '<', 0)
     .select('sequence');
 
+/** Selects the event numbers of the lines that also moved money in an account that is not asked for. */
+const selectTransfers = (reader: Reader<typeof accounts>, request: ResolvedRequest) =>
+  reader
+    .from('entries', { book: request.book ?? null, account: request.excluded })
+    .where(isEntryWithin(request))
+    .select('sequence');
+
 /**
  * Returns the totals of a cash book in minor units.
  *
@@ -51,9 +58,13 @@ const selectOpeningTransfers = (reader: Reader<typeof accounts>, request: CashBo
  * reversals and reversed items are `corrections`, opening balances are `openingBalances`, and all other lines are
  * `moneyIn` or `moneyOut`. So the balances change by `openingBalances + moneyIn - moneyOut + corrections`.
  *
- * A transfer between two of the requested accounts adds up to zero, and so changes no total.
+ * A transfer between two of the requested accounts adds up to zero, and so changes no total. With `transfersApart`,
+ * a transfer with another account of money counts in `transfers`, and not in `moneyIn` or `moneyOut`.
  */
-export async function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
+export async function sumCashBook(reader: Reader<typeof accounts>, asked: CashBookRequest, transfersApart = false) {
+  const request = await resolveAccounts(reader, asked);
+  const isTransfer =
+    transfersApart && request.excluded.length > 0 ? sql`sequence IN ${selectTransfers(reader, request)}` : sql`0`;
   const closingSequence = await findClosing(reader, request);
   const reversedItemIds = selectReversed(reader, request, closingSequence);
   const lines = selectMoneyEntries(reader, request)
@@ -63,6 +74,7 @@ export async function sumCashBook(reader: Reader<typeof accounts>, request: Cash
       sql<string>`CASE
         WHEN "originalId" IS NOT NULL OR "itemId" IN ${reversedItemIds} THEN 'correction'
         WHEN kind = 'OPENING' OR sequence IN ${selectOpeningTransfers(reader, request)} THEN 'opening'
+        WHEN ${isTransfer} THEN 'transfer'
         ELSE 'money' END`.as('part'),
     )
     // With the plus sign, SQLite sorts the period's entries and does not read all in the order of an index.
@@ -76,6 +88,7 @@ export async function sumCashBook(reader: Reader<typeof accounts>, request: Cash
       sql<number>`total(max(-net, 0)) FILTER (WHERE part = 'money')`.as('moneyOut'),
       sql<number>`total(net) FILTER (WHERE part = 'opening')`.as('openingBalances'),
       sql<number>`total(net) FILTER (WHERE part = 'correction')`.as('corrections'),
+      sql<number>`total(net) FILTER (WHERE part = 'transfer')`.as('transfers'),
     ])
     .executeTakeFirstOrThrow();
 }

@@ -82,8 +82,8 @@ export class AccountQueries {
     return readCashBook(this.reader, page, request);
   }
 
-  cashBookTotals(request: CashBookRequest) {
-    return sumCashBook(this.reader, request);
+  cashBookTotals(request: CashBookRequest, transfersApart = false) {
+    return sumCashBook(this.reader, request, transfersApart);
   }
 
   /** The postings of a period by which money left any book, or a claim was given up. */
@@ -190,7 +190,8 @@ export class AccountQueries {
     const payingSide = minor > 0 ? 'PARTY' : 'ASSOCIATION';
     const items = this.itemsWhere({ party: entry.partyId, inFavourOf: payingSide })
       .where('minor', '=', Math.abs(minor))
-      .where(sql<boolean>`${itemField('paidAt')} IS NOT NULL AND (status = 'POSTED' OR ${waitsBefore(entry)})`)
+      .where(sql<boolean>`(${itemField('paidAt')} IS NOT NULL OR ${itemField('fromAccount')} IS NOT NULL)`)
+      .where(sql<boolean>`(status = 'POSTED' OR ${waitsBefore(entry)})`)
       .where('book', 'is', entry.bookId)
       .orderBy('since', 'desc')
       .limit(maxComparedItems);

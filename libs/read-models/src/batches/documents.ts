@@ -1,7 +1,7 @@
 // What the read model of dues and opening lists stores and the API shows.
 import { Type } from '@sinclair/typebox';
 import { batchLineKindSchema, duesFields, idSchema, instantSchema, personIdSchema } from '@jointly/domain';
-import { described, enumSchema, moneySchema, nullable } from '@jointly/kernel';
+import { described, enumSchema, moneySchema, nullable, optional } from '@jointly/kernel';
 import { bookId, defineDocument, evidence, id, sealedText, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const batchKindSchema = enumSchema('BatchKind', 'The kind of a batch.', {
@@ -60,6 +60,7 @@ export const batchLineShape = defineDocument('BatchLine', 'A line of a run of du
   amount: described(moneySchema, 'The amount as it was entered.'),
   dueAt: nullable(instantSchema, 'When it is or was due. Null if the line names no date.'),
   document: nullable(Type.String(), 'The number of the invoice or the contract. Null if there is none.'),
+  bankAccount: optional(Type.String(), 'One of `bankAccounts`. Null if the line names none.'),
   isReversed: described(Type.Boolean(), 'Whether it was taken back.'),
 });
 export type BatchLineDocument = DocumentOf<typeof batchLineShape>;

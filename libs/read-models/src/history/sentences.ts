@@ -8,6 +8,7 @@ import {
   compareWithFormerRules,
   listValues,
   totalOfLines,
+  isAddedBankAccount,
   type ActiveAssociation,
   type Schemas,
   type TypedValue,
@@ -107,6 +108,18 @@ function listContent(event: RecordedEvent, surroundings: Surroundings): object {
   return { ...event.data, actor: actor === systemActor ? 'Jointly' : actor, ...deriveFields(event, surroundings) };
 }
 
+/** An entry has the names of its bank accounts. A posting has none, so its sentence says only "the bank". */
+function describeBanks(item: Pick<EventOfType<'ItemEntered'>['data'], 'against' | 'to' | 'bankNames'>) {
+  const { against = 'bank', to, bankNames = [] } = item;
+  const findName = (wanted?: string) => bankNames.find(({ account }) => account === wanted)?.name;
+  return {
+    againstName: findName(against),
+    toName: findName(to),
+    ...(isAddedBankAccount(against) && { against: 'bank' }),
+    ...(isAddedBankAccount(to) && { to: 'bank' }),
+  };
+}
+
 /** Computes the values that some sentences need and their events don't contain, such as the total of a batch. */
 function deriveFields({ type, stream, data, metadata }: RecordedEvent, { association, next }: Surroundings) {
   if (type === 'ItemEntered' || type === 'ItemPosted') {
@@ -117,6 +130,7 @@ function deriveFields({ type, stream, data, metadata }: RecordedEvent, { associa
       item: classifyItem(item),
       amount: absoluteAmount(amount),
       isDebit: amount.minor > 0,
+      ...describeBanks(item),
     };
   }
   const hasBatchLines = stream.startsWith('batch-') && data['lines'];

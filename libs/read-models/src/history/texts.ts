@@ -48,7 +48,7 @@ function findEnteredTexts(
   { association, stream, revision, type, data }: Recorded,
   owner: string,
 ): { subjectId: string; texts: object } {
-  if (type === 'CategorySet') {
+  if (type === 'CategorySet' || type === 'BankAccountSet') {
     return { subjectId: categoryKey(owner, data['account'] as string), texts: { TITLE: data['name'] ?? null } };
   }
   if (type === 'DeliveryRecorded') return { subjectId: owner, texts: { COLLECTION: data['collection'] } };

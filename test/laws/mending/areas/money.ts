@@ -24,6 +24,7 @@ export const money: Area = {
   CloseYear: by('ReopenYear'),
   ReopenYear: by('CloseYear'),
   SetAccountNumbers: sentAgain(),
+  SetBankAccount: sentAgain(),
   SetCategory: sentAgain(),
   IssuePaymentRecord: final('It is a signed copy of the books, to which the member adds nothing.'),
   ShowPaymentRecord: sentAgain(),

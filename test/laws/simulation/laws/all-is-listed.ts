@@ -18,7 +18,7 @@ import { yearEndsAt } from '../founding';
 import type { SimulatedWorld } from '../simulated-world';
 import { requireSame, requireThat, type Law } from './law';
 
-const moneyAccounts = /^(bank|cash|mobile)$/;
+const moneyAccounts = /^(bank(:.+)?|cash|mobile)$/;
 const partyAccounts = /^party:/;
 const lossAccounts = /^(loss$|reserve|cost:)/;
 

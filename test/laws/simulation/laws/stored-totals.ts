@@ -1,4 +1,5 @@
 // Law 8 for the books. Balances are read from totals by month, and must equal the sums of all single entries.
+import { codeOfAccount, isMoneyAccount } from '@jointly/domain';
 import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { groupBy, later, sumMinor, type Instant } from '@jointly/kernel';
 import { AccountQueries, accounts, wholeList, type InBook, type Reader } from '@jointly/read-models';
@@ -83,10 +84,12 @@ async function checkOpenItems({ years, changes }: Book, at: Instant): Promise<vo
 async function checkCashBook({ queries, entries, named: bookFilter }: Book, datedFrom: Instant): Promise<void> {
   const inOrder = sortBy(entries, ['day', 'sequence']);
   const { entries: lines } = await queries.cashBook(wholeList, { ...bookFilter, datedFrom });
-  const expected = inOrder.flatMap(({ account, sequence, datedAt }, index) => {
-    if (!/^(bank|cash|mobile)$/.test(account) || datedAt < datedFrom) return [];
-    const balance = sumBy(inOrder.slice(0, index + 1), (entry) => (entry.account === account ? entry.minor : 0));
-    return [[`${sequence} ${account.toUpperCase()}`, balance] as const];
+  const expected = inOrder.flatMap(({ account, sequence, datedAt }) => {
+    if (!isMoneyAccount(account) || datedAt < datedFrom) return [];
+    const place = codeOfAccount(account);
+    const entriesSoFar = inOrder.slice(0, inOrder.findLastIndex((entry) => entry.sequence === sequence) + 1);
+    const balance = sumBy(entriesSoFar, (entry) => (codeOfAccount(entry.account) === place ? entry.minor : 0));
+    return [[`${sequence} ${place}`, balance] as const];
   });
   const actual = lines.flatMap(({ since, movements }) =>
     movements.map(({ account, balance }) => [`${since} ${account}`, balance.minor] as const),

@@ -5,6 +5,7 @@ import { foundedAt, members, yearEndsAt } from '../founding';
 import { created, type Play } from '../play';
 import { reason, type Moves } from './course';
 import { markMoves } from './mark';
+import { payIn } from './payments';
 
 const period = (play: Play) => ({ periodStartsAt: play.now, periodEndsAt: play.inDays(30), dueAt: play.inDays(14) });
 const entry = (play: Play) => ({
@@ -70,6 +71,25 @@ export const associationMoves: Moves = {
     play.officer(domain.EnterIncome, { category: 'DONATIONS', ...entry(play) });
     play.officer(domain.EnterExpense, { category: 'RENT', ...entry(play) });
     play.officer(domain.EnterIncomeOrExpense, { account: 'expense:office', ...entry(play) });
+  },
+  'a savings account is opened and used': (play) => {
+    const bankAccount = 'bank:savings';
+    play.officer(domain.SetBankAccount, { account: bankAccount, name: play.dice.pick(['Savings', 'Deposit']) });
+    play.officer(domain.ProposeOpeningList, {
+      datedAt: foundedAt,
+      lines: [{ kind: 'BANK', bankAccount, amount: etb(250) }],
+    });
+    play.officer(domain.EnterIncome, { category: 'INTEREST', bankAccount, ...entry(play) });
+    play.officer(domain.EnterExpense, { category: 'BANK_FEES', bankAccount, ...entry(play) });
+    payIn(play, play.dice.pick(members), 50, { bankAccount });
+    const transfer = { from: 'BANK', to: 'BANK', amount: etb(600), reason } as const;
+    const replaces = created(play.officer(domain.EnterTransfer, { ...transfer, toBankAccount: bankAccount }), 'itemId');
+    play.officer(domain.EnterTransfer, {
+      ...transfer,
+      amount: etb(60),
+      fromBankAccount: bankAccount,
+      ...play.dice.maybe({ replaces }),
+    });
   },
   'the rules change': (play) =>
     play.officer(

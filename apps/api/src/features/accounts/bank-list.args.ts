@@ -55,6 +55,9 @@ export class BankRowsArgs extends BankListArgs {
   )
   account?: MoneyAccount | null;
 
+  @OptionalArg(String, 'The one of `bankAccounts` that the statement is of. Absent for the main one.')
+  bankAccount?: string | null;
+
   @OptionalArg(
     DecimalText,
     'The balance after the last row, in the book’s currency. Absent for the one in the statement.',

@@ -1,5 +1,6 @@
 // The API’s queries for the cash book.
 import { ArgsType, PickType } from '@nestjs/graphql';
+import type { ReadModels } from '@jointly/installation';
 import { described, ifSet, money, moneySchema, orThrow } from '@jointly/kernel';
 import {
   accounts,
@@ -17,19 +18,30 @@ import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { BookPageArgs, inBook } from './book.args';
 import { withinPermit } from './book-rights';
+import { checkBankAccount } from './bank-accounts';
 
 class CashBookArgs extends BookPageArgs {
-  @OptionalArg(moneyAccountSchema, 'Only this account. Absent for all three.')
+  @OptionalArg(moneyAccountSchema, 'Only this place. BANK covers all bank accounts. Absent for all three.')
   account?: MoneyAccount | null;
+
+  @OptionalArg(String, 'Only this one of `bankAccounts`.')
+  bankAccount?: string | null;
 }
 
 @ArgsType()
-class TotalsArgs extends PickType(CashBookArgs, ['book', 'account', 'periodStartsAt', 'periodEndsAt']) {}
+class TotalsArgs extends PickType(CashBookArgs, ['book', 'account', 'bankAccount', 'periodStartsAt', 'periodEndsAt']) {
+  @OptionalArg(
+    Boolean,
+    'Whether transfers with the book’s other accounts of money count in `transfers`, and not in `moneyIn` or `moneyOut`. Absent for true with `bankAccount`, and otherwise for false.',
+  )
+  transfersApart?: boolean | null;
+}
 
-const toRequest = async (viewer: Viewer, args: TotalsArgs) => ({
-  ...inBook(await withinPermit(viewer, args)),
-  ...ifSet({ account: args.account }),
-});
+async function toRequest(viewer: Viewer, args: TotalsArgs, models: ReadModels) {
+  const permittedArgs = await withinPermit(viewer, args);
+  await checkBankAccount(args, models);
+  return { ...inBook(permittedArgs), ...ifSet({ account: args.account, bankAccount: args.bankAccount }) };
+}
 
 export const cashBook = defineField('Query', 'cashBook', {
   description:
@@ -39,7 +51,7 @@ export const cashBook = defineField('Query', 'cashBook', {
   cost: 200,
   waitsFor: [accounts],
   async answer(viewer, args, models) {
-    return pageToConnection(await models.accounts.cashBook(pageRequest(args), await toRequest(viewer, args)));
+    return pageToConnection(await models.accounts.cashBook(pageRequest(args), await toRequest(viewer, args, models)));
   },
 });
 
@@ -52,9 +64,13 @@ const totalsShape = defineDocument('CashBookTotals', 'The sums of a cash book’
   ),
   moneyOut: described(moneySchema, 'The money that went out, counted in the same way.'),
   openingBalances: described(moneySchema, 'The opening balances that are dated in the period.'),
+  transfers: described(
+    moneySchema,
+    'What came from the book’s other accounts of money, less what went to them. Zero without `transfersApart`.',
+  ),
   corrections: described(
     moneySchema,
-    'What reversals and reversed entries changed. It is zero if both are in the period. The balances change by `openingBalances` + `moneyIn` − `moneyOut` + `corrections`.',
+    'What reversals and reversed entries changed. It is zero if both are in the period. The balances change by `openingBalances` + `moneyIn` − `moneyOut` + `transfers` + `corrections`.',
   ),
 });
 
@@ -66,7 +82,8 @@ export const cashBookTotals = defineField('Query', 'cashBookTotals', {
   waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
     const { currency } = orThrow(await models.directory.association(), 'the association');
-    const totals = await models.accounts.cashBookTotals(await toRequest(viewer, args));
+    const transfersApart = args.transfersApart ?? Boolean(args.bankAccount);
+    const totals = await models.accounts.cashBookTotals(await toRequest(viewer, args, models), transfersApart);
     return mapValues(totals, (minor) => money(minor, currency));
   },
 });

@@ -10,7 +10,8 @@ import type { BankRowsArgs } from './bank-list.args';
 import { inBook } from './book.args';
 import { readKnownForRows } from './known-for-rows';
 import { readBankList, requirePayments, type BankList } from './read-bank-list';
-import { parseAmount, toEntry, type MovingItem } from './doubts';
+import { parseAmount, toEntry, isOwnEntryOfOtherBank, type MovingItem } from './doubts';
+import { checkBankAccount } from './bank-accounts';
 
 /**
  * Payers are remembered from payments up to this many days before the first row. If the bank names the payer of an
@@ -56,7 +57,7 @@ function findCoverage(list: BankList, payments: readonly Payment[], args: BankRo
   // A balance in the arguments replaces the one in the list.
   const statedBalance = args.closingBalance ? undefined : balanceAfterLastRow;
   const period = {
-    account: args.account ?? (isOfMessages ? 'MOBILE' : 'BANK'),
+    account: args.account ?? (isOfMessages && !args.bankAccount ? 'MOBILE' : 'BANK'),
     firstDay,
     lastDay: statedBalance?.day ?? lastRowDay,
   };
@@ -73,7 +74,7 @@ function parseSignedAmount(row: Payment, bookCurrency: string): number {
 
 /** The part of the book that a list is compared with. */
 interface ComparedAccount {
-  /** "bank", "cash" or "mobile". */
+  /** Such as "bank", "bank:savings" or "cash". */
   readonly account: string;
   /** The end of the list's last day. */
   readonly datedUntil: Instant;
@@ -104,12 +105,13 @@ function toBookLine(item: MovingItem, { account, datedUntil }: ComparedAccount, 
  */
 export async function compareList(viewer: Viewer, args: BankRowsArgs, models: ReadModels) {
   const list = await readBankList(viewer, args, models);
+  await checkBankAccount(args, models);
   const payments = requirePayments(list);
   const bookFilter = inBook(args);
   // `book` is the id of a consortium, or undefined for the association's own book.
   const { book } = bookFilter;
   const { period, statedBalance } = findCoverage(list, payments, args, models);
-  const account = period.account.toLowerCase();
+  const account = args.bankAccount ?? period.account.toLowerCase();
   const datedUntil = startOfDayAfter(period.lastDay, 1, list.timeZone);
   const rememberedSince = startOfDayAfter(period.firstDay, -rememberedDays, list.timeZone);
 
@@ -124,7 +126,8 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     minor: parseSignedAmount(row, list.currency),
     partyIds: row.isFee ? [] : withoutBook(findParties(row.text)),
   }));
-  const lines = entries.map((item) => ({
+  const comparedEntries = entries.filter((item) => !isOwnEntryOfOtherBank(item, [account]));
+  const lines = comparedEntries.map((item) => ({
     ...toBookLine(item, { account, datedUntil }, models),
     partyIds: withoutBook([item.partyId]),
   }));

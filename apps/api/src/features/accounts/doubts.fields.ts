@@ -1,6 +1,6 @@
 // What a person should know before they make an entry, or approve it.
 import { ID } from '@nestjs/graphql';
-import { idSchema, paymentDirectionSchema } from '@jointly/domain';
+import { idSchema, paymentDirectionSchema, codeOfAccount, isAddedBankAccount } from '@jointly/domain';
 import { moneySchema, nullable } from '@jointly/kernel';
 import {
   accounts,
@@ -22,7 +22,7 @@ import { itemsShownTo } from './item.queries';
 const doubtsShape = defineDocument('EntryDoubts', 'What speaks against an entry. None of it prevents the entry.', {
   repeatsId: nullable(
     idSchema,
-    'An entry with the same party and amount, and the same day, reference or paper. Or an unpaid bill or claim with the same amount and category.',
+    'An entry with the same party and amount, and the same day, reference or paper. Or an unpaid bill or claim with the same amount and category. Or the same transfer within four days.',
   ),
   missing: nullable(moneySchema, 'By how much the cash or the mobile money would be below zero. Null if it is not.'),
   replacesId: nullable(idSchema, 'The entry that it corrects or reverses.'),
@@ -40,6 +40,9 @@ class EntryArgs extends BookArgs {
 
   @OptionalArg(moneyAccountSchema, 'The account of the money. Absent for the bank.')
   through?: MoneyAccount | null;
+
+  @OptionalArg(String, 'For money in the bank: one of `bankAccounts`. Absent for the main one.')
+  bankAccount?: string | null;
 
   @OptionalArg(String, 'The day of the payment, such as "2027-01-18". Without it, no repeated entry is looked for.')
   day?: string | null;
@@ -72,7 +75,7 @@ export const entryDoubts = defineField('Query', 'entryDoubts', {
     const minor = args.direction === 'IN' ? amount.minor : -amount.minor;
     const [replacedItem] = args.replacesId ? await itemsShownTo(viewer, [args.replacesId], models) : [];
     const replacesId = replacedItem?.id;
-    const moneyAccount = args.through?.toLowerCase() ?? 'bank';
+    const moneyAccount = args.bankAccount ?? args.through?.toLowerCase() ?? 'bank';
     const moved = args.isUnpaid ? {} : { [moneyAccount]: minor };
     return findDoubts({ ...args, ...amount, replacesId, bookId: toStoredBook(args.book), minor, moved }, models);
   },
@@ -100,7 +103,17 @@ export const through = defineField(itemShape, 'through', {
   description: 'Where its money is kept; for a transfer, one of the two places. Null if it moves no money.',
   type: moneyAccountSchema,
   nullable: true,
-  resolve: ({ moved = {} }: Partial<MovingItem>) => Object.keys(moved)[0]?.toUpperCase(),
+  resolve: ({ moved = {} }: Partial<MovingItem>) => Object.keys(moved).map(codeOfAccount)[0],
+});
+
+export const bankAccount = defineField(itemShape, 'bankAccount', {
+  description: 'If `through` is BANK: one of `bankAccounts`. Null for the main one.',
+  type: String,
+  nullable: true,
+  resolve({ moved = {} }: Partial<MovingItem>) {
+    const [account] = Object.keys(moved);
+    return isAddedBankAccount(account) ? account : null;
+  },
 });
 
 export const isCorrection = defineField(itemShape, 'isCorrection', {

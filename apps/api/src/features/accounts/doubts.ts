@@ -1,9 +1,10 @@
 // Finds what speaks against an entry: it may be in the books already, or it pays out more cash than there is.
+import { associationBook, isBankAccount } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { InvalidMoney, money, parseMoney, type Currency } from '@jointly/kernel';
+import { InvalidMoney, money, parseMoney, days, type Currency } from '@jointly/kernel';
 import { listScheme } from '@jointly/papers';
 import { wordsOf } from '@jointly/tables';
-import { isEmptyObject } from 'es-toolkit';
+import { isEmptyObject, isEqual } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 
 /** An account item with `moved`: the minor units that it moved, by account of money. It is empty for an unpaid bill. */
@@ -17,7 +18,7 @@ export interface Entry extends Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> 
   readonly categoryAccount?: string | null;
   /** The number of the event that recorded the entry. */
   readonly since?: number;
-  /** The day of the entry. Only payments, income and expenses have one. */
+  /** The day of the entry. Only payments, income, expenses and transfers between accounts of money have one. */
   readonly day?: string | null;
   readonly reference?: string | null;
   /** The hash of its paper. */
@@ -38,6 +39,9 @@ export function parseAmount(text: string, { currency }: { readonly currency: str
 
 const isUnpaid = ({ moved }: Pick<Entry, 'moved'>): boolean => isEmptyObject(moved);
 
+/** Whether it moves money between two accounts of money. */
+const isTransfer = ({ moved }: Pick<Entry, 'moved'>): boolean => Object.keys(moved).length > 1;
+
 /** Returns the item's amount, above zero if money comes in: a party has paid, or a party still has to pay. */
 function toSignedMinor(item: Pick<MovingItem, 'moved' | 'inFavourOf' | 'amount'>): number {
   const isInFavourOfParty = item.inFavourOf === 'PARTY';
@@ -50,7 +54,7 @@ export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) =
   ...item,
   currency: item.amount.currency,
   minor: toSignedMinor(item),
-  day: item.paidAt || isUnpaid(item) ? item.day : null,
+  day: item.paidAt || isUnpaid(item) || isTransfer(item) ? item.day : null,
   reference: models.name(item.reference),
   paper: evidence?.sha256,
   isFromList: Boolean(evidence && models.name(evidence.uri)?.startsWith(listScheme)),
@@ -70,10 +74,34 @@ export function isRepeat(entry: Partial<Entry>, earlier: Partial<Entry>): boolea
   return sameDay || sameWords || samePaper;
 }
 
+/**
+ * Whether the item is the book's own, and moved money in another bank account than these. Banks charge equal fees on
+ * the same day and with the same words, so such an item is no repeat.
+ */
+export function isOwnEntryOfOtherBank(
+  { partyId, bookId, moved = {} }: MovingItem,
+  accounts: readonly string[],
+): boolean {
+  const areBothInBanks = accounts.some(isBankAccount) && Object.keys(moved).some(isBankAccount);
+  return partyId === (bookId ?? associationBook) && areBothInBanks && !accounts.some((account) => account in moved);
+}
+
+/** A transfer reaches the other account within this time, even over a long weekend. */
+const timeInTransit = days(4);
+
+/** A transfer is on the statements of both accounts, with different words. Two rows of one list are two transfers. */
+function isSameTransfer(entry: Entry, item: MovingItem): boolean {
+  const isOfSameList = entry.isFromList && entry.paper === item.evidence?.sha256;
+  if (!entry.day || isOfSameList || !isEqual(entry.moved, item.moved)) return false;
+  return Math.abs(Date.parse(entry.day) - Date.parse(item.day)) <= timeInTransit;
+}
+
 /** Whether `entry` may record the same money as `item`. */
 function mayRepeat(entry: Entry, item: MovingItem, models: ReadModels): boolean {
+  if (isTransfer(entry) || item.kind === 'TRANSFER') return isSameTransfer(entry, item);
   // Money with the amount and the category of an unpaid bill may be its payment, whatever its day.
   if (isUnpaid(item) && !isUnpaid(entry)) return true;
+  if (isOwnEntryOfOtherBank(item, Object.keys(entry.moved))) return false;
   return isRepeat(entry, toEntry(item, models));
 }
 

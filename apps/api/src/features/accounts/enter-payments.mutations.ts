@@ -18,6 +18,7 @@ import {
   nonEmptyListSchema,
   objectSchema,
   RejectItem,
+  bankAccountSchema,
   type Evidence,
 } from '@jointly/domain';
 import {
@@ -63,6 +64,10 @@ const paymentSchema = named(
       orThrow(EnterTransfer.input.properties['to'], 'the field `to` of EnterTransfer'),
       'Enters it as `enterTransfer` does, between `through` and this account, such as CASH for cash paid into the bank.',
     ),
+    transferBankAccount: optional(
+      bankAccountSchema,
+      'If `transferWith` is BANK: one of `bankAccounts`. Absent for the main one.',
+    ),
     incomeCategory: optional(
       incomeCategorySchema,
       'Enters money that came in as `enterIncome` does. The party must be BOOK.',
@@ -100,9 +105,12 @@ const enterPayment: MutationHandler = async (context, data) => {
 };
 
 /** Enters a row as a party's payment, as a transfer or, if it has a category, as the book's own income or expense. */
-const enterRow: MutationHandler = (context, { incomeCategory, expenseCategory, transferWith, ...data }) => {
+const enterRow: MutationHandler = (context, row) => {
+  const { incomeCategory, expenseCategory, transferWith, transferBankAccount, ...data } = row;
+  if (transferBankAccount && !transferWith)
+    throw new MalformedCommand([inputRefusal('transferWith', 'must be BANK with `transferBankAccount`')]);
   const { party, direction, ...entry } = data;
-  const { account, reference, paidAt: datedAt, through = 'BANK', ...transferFields } = entry;
+  const { account, reference, paidAt: datedAt, through = 'BANK', bankAccount, ...transferFields } = entry;
   const isPaymentOfParty = !(incomeCategory ?? expenseCategory ?? account ?? transferWith);
   if (isPaymentOfParty) return enterPayment(context, data);
 
@@ -117,8 +125,10 @@ const enterRow: MutationHandler = (context, { incomeCategory, expenseCategory, t
   const send = (command: AnyCommandDefinition, fields: object) =>
     context.send(command, { ...fields, reason: orThrow(reference, 'the reference of a payment') });
   if (transferWith) {
-    const route = isIn ? { from: transferWith, to: through } : { from: through, to: transferWith };
-    return send(EnterTransfer, { ...transferFields, ...route, datedAt });
+    const route = isIn
+      ? { from: transferWith, to: through, fromBankAccount: transferBankAccount, toBankAccount: bankAccount }
+      : { from: through, to: transferWith, fromBankAccount: bankAccount, toBankAccount: transferBankAccount };
+    return send(EnterTransfer, { ...transferFields, ...ifSet(route), datedAt });
   }
   if (account) {
     const isExpense = (account as string).startsWith('expense');

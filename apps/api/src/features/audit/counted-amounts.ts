@@ -1,7 +1,7 @@
 // Finds the amounts in a history that an auditor can add up. Several events name the amount of one payment, so only one
 // of them gets a `countedAmount`. `moneyMoved` is the change in the association's bank, cash and mobile money.
 import { sumBy } from 'es-toolkit';
-import type { AccountEvent } from '@jointly/domain';
+import { isMoneyAccount, type AccountEvent } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, orThrow, type Money, type RecordedEvent } from '@jointly/kernel';
 import { isBookkeeping } from '@jointly/read-models';
@@ -14,8 +14,6 @@ import { findAmount } from './event-content';
  * voided. Other events with an amount only announce, approve or repeat one of these.
  */
 const countedTypes = /^Item(Entered|Posted)$|(Invoice|Cost)(Recorded|Stated|Voided)$/;
-
-const moneyAccounts = ['bank', 'cash', 'mobile'];
 
 /**
  * Returns the event's `countedAmount` and `moneyMoved`. Both are null if the event still lacks approval, or only
@@ -54,7 +52,7 @@ async function findSign({ type, data }: RecordedEvent, models: ReadModels): Prom
 function sumMoneyMoved(event: RecordedEvent): number {
   const { type, data } = event as RecordedEvent<AccountEvent>;
   if (type !== 'ItemPosted') return 0;
-  const movedMinor = sumBy(data.lines, ({ account, minor }) => (moneyAccounts.includes(account) ? minor : 0));
+  const movedMinor = sumBy(data.lines, ({ account, minor }) => (isMoneyAccount(account) ? minor : 0));
   const isInAssociationsBook = !data.book;
   if (isInAssociationsBook) return movedMinor;
   // The posting is in a consortium's book. It moves the association's money only if its counterpart is in the

@@ -24,7 +24,7 @@ import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
 import { openBook, isYearWithin, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
-import { readSigners, withNames } from './statement-names';
+import { readSigners, withNames, nameBankBalances } from './statement-names';
 import { AnnualStatementArgs } from './year.args';
 
 /** The statement of the present year, or of the entries dated before `until` in their last year. */
@@ -75,6 +75,9 @@ export const annualStatement = defineField('Query', 'annualStatement', {
     // A closing that still waits for approval has a cash count too.
     const proposedClosing = book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null;
     const closingWithCount = closing ?? proposedClosing;
+    const accounts = [...balances].map(([account, minor]) =>
+      describeAccount(book, account, money(minor, book.currency)),
+    );
     return {
       year: describeYear(book, year),
       closing,
@@ -83,7 +86,8 @@ export const annualStatement = defineField('Query', 'annualStatement', {
       ...(await withNames(figures, book.id, closing, models)),
       ...(await readSigners(closing, models)),
       lateEntryCount: await book.queries.countLate(cuts),
-      accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),
+      accounts,
+      bankBalances: await nameBankBalances(accounts, book.id, closing, models),
     };
   },
 });

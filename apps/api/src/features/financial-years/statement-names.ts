@@ -1,9 +1,10 @@
 // Looks up the names in an annual statement: of the book, its joint actions, its categories, and the people who closed
 // the year. The statement of a closed year shows the names as they were at its closing.
+import { sortBy } from 'es-toolkit';
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { isSealed, sealedAt, type SealedAt } from '@jointly/kernel';
-import { categoryKey, type Closing, type StatementSection } from '@jointly/read-models';
+import { categoryKey, type Closing, type StatementSection, type AccountAmount } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
 
 const sectionNames = ['income', 'expenses', 'assets', 'liabilities', 'funds'] as const;
@@ -34,6 +35,26 @@ export async function withNames(sections: Sections, book: string, closing: Closi
   });
   const namedSections = Object.fromEntries(sectionNames.map((name) => [name, nameRows(sections[name])])) as Sections;
   return { ...namedSections, bookName: titles.get(ownerId) ?? '' };
+}
+
+/** Picks the bank accounts from a statement's accounts, and names them. The main one comes first. */
+export async function nameBankBalances(
+  accounts: readonly AccountAmount[],
+  book: string,
+  closing: Closing | null,
+  models: ReadModels,
+) {
+  const balances = sortBy(
+    accounts.filter(({ group }) => group === 'BANK'),
+    ['account'],
+  );
+  const keys = balances.map(({ account }) => categoryKey(book, account));
+  const titles = await readTitles(keys, closing?.sequence, models);
+  return balances.map(({ account, amount }) => ({
+    account,
+    amount,
+    name: titles.get(categoryKey(book, account)) ?? null,
+  }));
 }
 
 const namingEvents = ['PersonRegistered', 'EntryCorrected', 'CorrectionProposed', 'CorrectionConfirmed'];

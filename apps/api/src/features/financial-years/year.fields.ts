@@ -1,4 +1,4 @@
-// The years of a book, its journal, its account numbers and its categories.
+// The years of a book, its journal, its account numbers, its categories and its bank accounts.
 import {
   balancesOfYear,
   accountGroups,
@@ -7,9 +7,10 @@ import {
   financialYearsStream,
   momentBefore,
   standardCategories,
+  bankAccountFields,
   type YearsState,
 } from '@jointly/domain';
-import { earliest, money, type Instant } from '@jointly/kernel';
+import { earliest, money, optional, type Instant } from '@jointly/kernel';
 import {
   accountAmountShape,
   accountNumberShape,
@@ -28,6 +29,7 @@ import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { withinPermit } from '../accounts/book-rights';
 import { BookArgs, BookPageArgs } from '../accounts/book.args';
 import { openBook, isYearWithin, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
+import { listBankAccounts } from '../accounts/bank-accounts';
 
 /** Limits the list of years, since one entry with a mistyped date could otherwise make it span centuries. */
 const maxYears = 50;
@@ -133,5 +135,22 @@ export const categories = defineField('Query', 'categories', {
     const { categories: ownCategories = {} } = state;
     const categoryAccounts = uniq([...standardCategories.keys(), ...Object.keys(ownCategories)]);
     return categoryAccounts.map((account) => ({ account, ...ownCategories[account] }));
+  },
+});
+
+const bankAccountShape = defineDocument('BankAccount', 'A bank account of a book.', {
+  ...bankAccountFields,
+  name: optional(bankAccountFields.name, 'What the book calls it. Null for the main account until it gets a name.'),
+});
+
+/** @throws Fault FORBIDDEN */
+export const bankAccounts = defineField('Query', 'bankAccounts', {
+  description: 'The main bank account of a book, and then those that it added. `trialBalance` has their balances.',
+  type: [bankAccountShape],
+  args: BookArgs,
+  waitsFor: [],
+  async answer(viewer, { book }, models) {
+    await withinPermit(viewer, { book: book ?? null });
+    return listBankAccounts(book, models);
   },
 });

@@ -1,6 +1,6 @@
-import { CloseYear, ReopenYear, SetAccountNumbers, SetCategory } from '@jointly/domain';
+import { CloseYear, ReopenYear, SetAccountNumbers, SetBankAccount, SetCategory } from '@jointly/domain';
 import { mutation } from '../../core/commands/mutation';
 
-export const yearMutations = [CloseYear, ReopenYear, SetAccountNumbers, SetCategory].map((command) =>
+export const yearMutations = [CloseYear, ReopenYear, SetAccountNumbers, SetBankAccount, SetCategory].map((command) =>
   mutation(command),
 );

@@ -38,6 +38,11 @@ const document = graphql(`
       name
       isHidden
     }
+    bankAccounts(book: $book) {
+      account
+      name
+      isHidden
+    }
     proposals(kinds: [PAYMENT]) {
       kind
     }
@@ -55,7 +60,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
   const { t } = visit;
   const id = consortium ?? 'association';
   const linkTo = (...path: string[]) => visit.linkTo('money', ...(consortium ? [consortium] : []), ...path);
-  const { owner, proposals, categories } = await visit.query(document, {
+  const { owner, proposals, categories, bankAccounts } = await visit.query(document, {
     book: id,
     isConsortium: Boolean(consortium),
   });
@@ -76,6 +81,8 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     mostForExpense: spending?.mostForExpense,
     currency: visit.who.association?.currency ?? '',
     categories: categories ?? [],
+    bankAccounts: bankAccounts ?? [{ account: 'bank', name: null, isHidden: null }],
+    hasSeveralBanks: (bankAccounts?.length ?? 0) > 1,
     nameCategory: (account: string) =>
       categoryName(t, account, categories?.find((category) => category.account === account)?.name),
     /**
@@ -190,6 +197,10 @@ function Actions({ book, tab }: InBook & { readonly tab: Tab }) {
       <MenuLink href={linkTo('disputes')} label={t('dispute.list.title')} />
       {!consortium && <MenuLink href={book.linkTo('details')} label={t('money.paymentAccount.details')} />}
       <MenuLink href={book.linkTo('categories')} label={t('money.categories.title')} />
+      <MenuLink
+        href={book.linkTo('bank-accounts')}
+        label={t(book.hasSeveralBanks ? 'money.banks.title' : 'money.banks.add')}
+      />
       <MenuLink href={book.linkTo('opening')} label={t('opening.page')} />
       <LinkButton href={book.linkTo('bank')}>{t('money.importStatement')}</LinkButton>
       {!consortium && <LinkButton href={book.linkTo('entry')}>{t('money.forms.entry.title')}</LinkButton>}

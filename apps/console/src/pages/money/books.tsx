@@ -4,6 +4,7 @@ import { speakingOfConsortium } from '../../parts/joint-actions/book';
 import { isDownload, type MemberVisit } from '../../visit';
 import { ageing } from './open-items/ageing';
 import { bank } from './bank/bank';
+import { bankAccounts } from './bank/accounts';
 import { chargeDues } from './dues-and-opening-lists/charge-dues';
 import { chargeMembers } from './dues-and-opening-lists/charge-members';
 import { dues } from './dues-and-opening-lists/dues';
@@ -60,6 +61,7 @@ const forms: BookPages = {
   'account-numbers': accountNumbers,
   transfer,
   categories,
+  'bank-accounts': bankAccounts,
   entry: ownEntry('entry'),
   // These four paths exist for saved links. They show the same form as `entry`, with fewer categories.
   surplus: ownEntry('surplus', 'revenue:overage'),

@@ -30,9 +30,9 @@ export function listCategories({ t }: MemberVisit, book: Book, prefix = ''): Rec
 }
 
 /**
- * Generates the account name for a new category. Such names allow no digits or capitals, so it has only small letters.
+ * Generates the account name for a new category or bank account. Such names allow only small letters.
  */
-function generateAccountName(): string {
+export function generateAccountName(): string {
   const letterCodes = randomBytes(12).map((byte) => 'a'.charCodeAt(0) + (byte % 26));
   return `own_${String.fromCharCode(...letterCodes)}`;
 }

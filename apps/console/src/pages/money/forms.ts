@@ -14,6 +14,7 @@ import { askAboutAmount } from './payments/owed';
 import { askAboutCountInBank } from './payments/own-entries';
 import { askAboutTickedPayments, askAboutTickedYears, requireTickedDays, requireTickedPayment } from './ticking/checks';
 import { requireNoteOnDoubts } from './year/close';
+import { splitAddedTills } from './till';
 
 /** These checks let a correction keep the time of day and the attachment of the entry that it corrects. */
 const keepRecorded = [keepRecordedMoment, keepRecordedPaper];
@@ -25,7 +26,7 @@ export const moneyForms = [
   defineForm('dismissPaymentNotice', { unguarded: 'takesStep' }),
   defineForm('enterIncomeOrExpense', {
     unguarded: 'addsEntry',
-    checks: keepRecorded,
+    checks: [...keepRecorded, splitAddedTills],
     questions: [askAboutIncomeOrExpense, askAboutCountInBank, askAboutYear('paidAt'), askAboutDueDate],
   }),
   defineForm('enterPayments', {
@@ -37,6 +38,7 @@ export const moneyForms = [
       resolveTypedParties,
       ...keepRecorded,
       fitPaymentToParty,
+      splitAddedTills,
     ],
     questions: [
       askAboutPayment,
@@ -50,7 +52,7 @@ export const moneyForms = [
   }),
   defineForm('enterTransfer', {
     unguarded: 'addsEntry',
-    checks: keepRecorded,
+    checks: [...keepRecorded, splitAddedTills],
     questions: [askAboutTransfer, askAboutYear('datedAt')],
   }),
   defineForm('openDispute', { unguarded: 'addsEntry' }),
@@ -75,6 +77,7 @@ export const moneyForms = [
     questions: [askAboutYear('datedAt'), askAboutDueDate],
   }),
   defineForm('setAccountNumbers'),
+  defineForm('setBankAccount'),
   defineForm('setBuyerDetails'),
   defineForm('setCategory'),
   defineForm('setSellerDetails'),

@@ -50,6 +50,7 @@ const aboutMoney: readonly Destination[] = [
   { name: 'reopenYear', path: 'money/statement', users: bookkeepers, pick: 'year', isInEachBook: true },
   { name: 'statement', path: 'money/statement', users: readersOfBooks, isInEachBook: true },
   { name: 'journal', path: 'money/journal', users: readersOfBooks, isInEachBook: true },
+  { name: 'setBankAccount', path: 'money/bank-accounts', users: bookkeepers, isInEachBook: true },
   { name: 'setCategory', path: 'money/categories', users: bookkeepers, isInEachBook: true },
   { name: 'setAccountNumbers', path: 'money/account-numbers', users: bookkeepers, isInEachBook: true },
   { name: 'proposePaymentAccount', path: 'money/details', users: bookkeepers },

@@ -39,6 +39,7 @@ import type { AccountEvent, Party, WholeAction } from '../events';
 import type { PoolTotalsState } from '../pool';
 import { findItem, type AccountState, type Entered, type Item, type Whose } from '../state/account';
 import type { PaymentInput, OnItem } from './entries';
+import { yearsOfCommand } from '../years/year-command';
 
 export type PartyLookups = AssociationLookups & {
   /** The party that pays or is paid. */
@@ -104,6 +105,12 @@ const withParty = ({ association, data }: Command<WithRelatedStreams>) => ({
     formerParty: partyStreams[data.formerParty.kind](association, data.formerParty.id),
     formerAccount: accountStream(association, data.formerParty.id, bookOfCommand(data)),
   }),
+});
+
+/** The lookups of a command that also needs the book's bank accounts. */
+export const withPartyAndBanks = (command: Command<WithRelatedStreams>) => ({
+  ...withParty(command),
+  years: yearsOfCommand(command),
 });
 
 const partyExists: Policy<OfParty, unknown, PartyLookups> = ({ data }, _state, { party }) => {

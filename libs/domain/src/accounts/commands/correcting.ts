@@ -11,9 +11,11 @@ import { buildReversal } from '../rules/postings';
 import { currentDueDate, findItem, type AccountState } from '../state/account';
 import { billsOfDebt, isOnHold, sumOfDebt } from '../state/debts';
 import { dateField, dateRefusal } from '../state/dates';
-import { accountCommand, type AccountRule } from './account-command';
+import type { CategoryLookups } from '../years/categories';
+import { accountCommand, withPartyAndBanks, type AccountRule, type PartyLookups } from './account-command';
 import { entryAmountRefusal, newItemId, type OnItem } from './entries';
 import { canReplace, onceReplaced, refusalToReverse, replacesField, withoutReplaced } from './replacing';
+import { bankNamesField } from '../years/bank-accounts';
 
 const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
   dateRefusal(data.datedAt, now, findItem(state, data.itemId)?.datedAt);
@@ -112,13 +114,14 @@ export const ReverseItem = accountCommand({
     ),
     ...dateField,
   },
+  lookups: withPartyAndBanks,
   rules: [({ data }, state) => refusalToReverse(state, data.itemId), isDatedAfterItem],
-  decide: ({ id, now, data: { itemId: undoes, ...rest } }, state) => {
+  decide: ({ id, now, data: { itemId: undoes, ...rest } }, state, known: PartyLookups & CategoryLookups) => {
     const datedAtField = correctionDateField(state, undoes, now, rest.datedAt);
     const item = buildReversal(requireExisting(state), newItemId(id), undoes);
     return accept({
       type: 'ItemEntered',
-      data: { ...rest, partyId: rest.party.id, ...item, ...datedAtField },
+      data: { ...rest, partyId: rest.party.id, ...item, ...datedAtField, ...bankNamesField(known, item) },
     });
   },
 });

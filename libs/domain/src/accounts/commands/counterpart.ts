@@ -22,6 +22,7 @@ import { findItem, openAccount, type AccountState, type OpenAccount } from '../s
 import { replacedReversalId } from '../state/item-ids';
 import { allItems } from '../state/items';
 import { ReverseMovedPayment } from './replacing';
+import { isAddedBankAccount } from '../chart';
 
 /** The id of a counterpart is the id of its payment with this suffix. */
 const suffix = '_other';
@@ -103,8 +104,10 @@ export const EnterCounterpart = defineCommand<Static<typeof input>, AccountState
 });
 
 function enterCounterpart(posting: Posting): Reaction[] {
-  const { counterpart, party, book, itemId, undoes, amount, against, paidAt, datedAt } = posting;
+  const { counterpart, party, book, itemId, undoes, amount, paidAt, datedAt } = posting;
   if (!counterpart) return [];
+  // The other book does not have this book's bank accounts, so it uses its main one.
+  const against = isAddedBankAccount(posting.against) ? undefined : posting.against;
   const data = {
     ...counterpart,
     counterpart: { party, ...ifSet({ book }) },

@@ -13,7 +13,16 @@ import { findPaymentReferences, makePaymentReference } from '../rules/payment-re
 import { findItem, type AccountState, type Item } from '../state/account';
 import { billsOfDebt } from '../state/debts';
 import { allItems } from '../state/items';
-import { accountCommand, isNotOwnAccount, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
+import type { CategoryLookups } from '../years/categories';
+import {
+  accountCommand,
+  isNotOwnAccount,
+  paidPartySchema,
+  partyAndBook,
+  withPartyAndBanks,
+  type AccountRule,
+  type PartyLookups,
+} from './account-command';
 import { isCovered } from './cover';
 import { isValidAmount, isPaidAlready, newItemId, statementFields, type PaymentInput } from './entries';
 import { fitsForeignBill, foreignFields, settledForeignAmount } from './foreign-payment';
@@ -27,6 +36,7 @@ import {
   replacesField,
   withoutReplaced,
 } from './replacing';
+import { accountOfPlace, bankAccountExists, bankAccountFor, bankNamesField } from '../years/bank-accounts';
 
 export const paymentDirectionSchema = enumSchema('PaymentDirection', 'The direction of the money.', {
   IN: 'To the association: a member pays what it owes, or a supplier refunds.',
@@ -119,6 +129,7 @@ export const EnterPayment = accountCommand({
     direction: paymentDirectionSchema,
     amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),
     through: optional(tillSchema, 'The account of the money. Absent for the bank.'),
+    bankAccount: bankAccountFor('through'),
     paidAt: described(instantSchema, 'When the payment was made or ordered.'),
     reference: described(nameSchema, 'The payment’s reference, as on the bank statement.'),
     evidence: optional(
@@ -149,8 +160,10 @@ export const EnterPayment = accountCommand({
     ...statementFields,
   },
   foundByServer: ['formerParty'],
+  lookups: withPartyAndBanks,
   rules: [
     isValidAmount,
+    bankAccountExists,
     isPaidAlready,
     canReplacePayment,
     isForActionInSameBook,
@@ -159,11 +172,12 @@ export const EnterPayment = accountCommand({
     onceReplaced(fitsForeignBill),
     isCovered,
   ],
-  decide: (command, state, known) => {
+  decide: (command, state, known: PartyLookups & CategoryLookups) => {
     const { id, now, data } = command;
     const isForOwnFirm = isNotOwnAccount(command, state, known) !== undefined;
     const { advanceFor: action, ...paymentInput } = omit(data, ['obligationId', 'furtherObligationIds']);
-    const { direction, amount, through = 'BANK', ...payment } = omit(paymentInput, ['formerParty']);
+    const { direction, amount, ...payment } = omit(paymentInput, ['formerParty', 'through', 'bankAccount']);
+    const against = accountOfPlace(data);
     const [meantFor, ...alsoFor] = listPaidBills(withoutReplaced(state, data, now), data);
     const replacedItem = findItem(accountOfReplaced(state, known), data.replaces);
     const settledAmount = settledForeignAmount(withoutReplaced(state, data, now), data);
@@ -176,7 +190,7 @@ export const EnterPayment = accountCommand({
       itemId: newItemId(id),
       kind: 'PAYMENT' as const,
       amount: money(minor, amount.currency),
-      ...(through !== 'BANK' && { against: through.toLowerCase() }),
+      ...(against !== 'bank' && { against }),
       ...ifSet({ meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
       ...ifSet({ settledAmount }),
@@ -186,6 +200,6 @@ export const EnterPayment = accountCommand({
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),
     };
-    return accept({ type: 'ItemEntered', data: entry });
+    return accept({ type: 'ItemEntered', data: { ...entry, ...bankNamesField(known, entry, replacedItem) } });
   },
 });

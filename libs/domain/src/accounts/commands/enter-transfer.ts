@@ -11,20 +11,22 @@ import {
   optional,
   type Policy,
 } from '@jointly/kernel';
-import { sumBy } from 'es-toolkit';
-import { mayKeepBooks, type AssociationLookups } from '../../authority';
+import { sumBy, omit } from 'es-toolkit';
+import { mayKeepBooks } from '../../authority';
 import { spendingRefusal } from '../../book-owner/spending';
-import { bookField, withAssociation } from '../../framework/lookups';
+import { bookField } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { reasonSchema, objectSchema } from '../../framework/schemas';
 import { ownAccountStream, associationBook } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import type { AccountEvent } from '../events';
-import type { AccountState, OpenAccount } from '../state/account';
+import { findItem, type AccountState, type OpenAccount } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
 import { allItems } from '../state/items';
 import { isValidAmount, newItemId, statementFields } from './entries';
 import { canReplace, onceReplaced, replacesField } from './replacing';
+import { accountOfPlace, bankAccountFor, bankAccountRefusal, bankNamesField } from '../years/bank-accounts';
+import { withCategories, type CategoryLookups } from '../years/categories';
 
 const ownAccountSchema = enumSchema('OwnAccount', 'An account of the book itself.', {
   BANK: 'The money in the bank.',
@@ -45,6 +47,8 @@ const transfer = objectSchema({
     'The account that the money is taken from. RESERVE or LOSS for an opening balance.',
   ),
   to: described(ownAccountSchema, 'The account that the money goes to.'),
+  fromBankAccount: bankAccountFor('from'),
+  toBankAccount: bankAccountFor('to'),
   reason: described(reasonSchema, 'Why the money is moved. The person who confirms reads it.'),
   ...bookField,
   ...dateField,
@@ -53,11 +57,19 @@ const transfer = objectSchema({
   evidence: optional(evidenceSchema, 'The bank statement or the slip.'),
 });
 type Transfer = Static<typeof transfer>;
-type Rule = Policy<Transfer, AccountState, AssociationLookups>;
+type Rule = Policy<Transfer, AccountState, CategoryLookups>;
 
 const isNotInFuture: Rule = ({ data, now }) => dateRefusal(data.datedAt, now);
 
-const isToAnotherAccount: Rule = ({ data: { from, to } }) => (from === to ? refusal('SAME_ACCOUNT') : undefined);
+const sourceOf = ({ from, fromBankAccount }: Transfer) => ({ through: from, bankAccount: fromBankAccount });
+const targetOf = ({ to, toBankAccount }: Transfer) => ({ through: to, bankAccount: toBankAccount });
+
+const bankAccountsExist: Rule = ({ data }, _state, known) =>
+  bankAccountRefusal(sourceOf(data), 'fromBankAccount', known) ??
+  bankAccountRefusal(targetOf(data), 'toBankAccount', known);
+
+const isToAnotherAccount: Rule = ({ data }) =>
+  accountOfPlace(sourceOf(data)) === accountOfPlace(targetOf(data)) ? refusal('SAME_ACCOUNT') : undefined;
 
 /** Whether it is an account of the book's own funds. These accounts hold no money. */
 const isEquity = (account: Transfer['to']): boolean => ['LOSS', 'RESERVE', 'EQUITY'].includes(account);
@@ -96,30 +108,37 @@ const repaysWhatIsOwed: Rule = ({ data: { to, amount } }, state) => {
     : undefined;
 };
 
-export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLookups, AccountEvent>({
+export const EnterTransfer = defineCommand<Transfer, AccountState, CategoryLookups, AccountEvent>({
   type: 'EnterTransfer',
   description:
     'A treasurer or coordinator moves money within the books, for example from the bank to the cash box, or to pay back a loan. It counts once another person confirms it.',
   stream: ({ association, data: { book = associationBook } }) => ownAccountStream(association, book),
-  lookups: withAssociation,
+  lookups: withCategories,
   input: transfer,
   policies: [
     ...mayKeepBooks,
     isValidAmount,
     isNotInFuture,
+    bankAccountsExist,
     isToAnotherAccount,
     keepsMoneyOfConsortium,
     mayRepay,
     canReplace,
     onceReplaced(repaysWhatIsOwed),
   ],
-  decide: ({ id, data: { from, to, ...entered } }) => {
+  decide: ({ id, data }, state, known) => {
+    const entered = omit(data, ['from', 'to', 'fromBankAccount', 'toBankAccount']);
     const { book: partyId = associationBook } = entered;
-    const accounts = { against: from.toLowerCase(), to: to.toLowerCase() };
+    const item = {
+      kind: 'TRANSFER' as const,
+      against: accountOfPlace(sourceOf(data)),
+      to: accountOfPlace(targetOf(data)),
+    };
+    const names = bankNamesField(known, item, findItem(state, data.replaces));
     const whose = { party: { kind: 'BOOK' as const, id: partyId }, partyId };
     return accept({
       type: 'ItemEntered',
-      data: { ...entered, ...whose, itemId: newItemId(id), kind: 'TRANSFER', ...accounts },
+      data: { ...entered, ...whose, itemId: newItemId(id), ...item, ...names },
     });
   },
 });

@@ -45,14 +45,16 @@ import {
   moneyPlaceSchema,
 } from '../chart';
 import type { AccountEvent } from '../events';
-import type { AccountState } from '../state/account';
+import { findItem, type AccountState } from '../state/account';
 import { categoryExists, categoryNameField, withCategories, type CategoryLookups } from '../years/categories';
 import { newItemId, isValidAmount, isPaidAlready, statementFields } from './entries';
 import { canReplace, replacesField } from './replacing';
+import { accountOfPlace, bankAccountExists, bankAccountFor, bankNamesField } from '../years/bank-accounts';
 
 const entryFields = {
   amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),
   through: optional(moneyPlaceSchema, 'The account of the money. Absent for the bank.'),
+  bankAccount: bankAccountFor('through'),
   paidAt: described(instantSchema, 'When the money came in, went out or was found missing. It is the accounting date.'),
   reason: described(reasonSchema, 'What it was for, or why money is missing.'),
   evidence: optional(
@@ -107,7 +109,7 @@ const { command: entryCommand } = commandsIn<AccountState, AccountEvent, Lookups
     ...(data.supplierId && { supplier: supplierStream(association, data.supplierId) }),
   }),
   input: (fields) => objectSchema({ ...fields, ...entryFields }),
-  allowed: [...mayKeepBooks, isValidAmount, isPaidAlready, hasReceiptOrVoucher, fitsItsParty],
+  allowed: [...mayKeepBooks, isValidAmount, isPaidAlready, hasReceiptOrVoucher, fitsItsParty, bankAccountExists],
 });
 
 /**
@@ -126,9 +128,9 @@ function checkLimit({ id, data }: Command<Entry>, { owner }: Lookups): { overspe
   return isTakenByBank ? { aboveLimit } : { overspent };
 }
 
-function decideEntry(command: Command<Entry>, known: Lookups, account: string) {
+function decideEntry(command: Command<Entry>, state: AccountState, known: Lookups, account: string) {
   const { id, data } = command;
-  const { through = 'BANK', amount, paidAt, supplierId, isRefund = false, isUnpaid = false, ...entry } = data;
+  const { amount, paidAt, supplierId, isRefund = false, isUnpaid = false, ...entry } = data;
   const isExpense = account.startsWith('expense');
   const goesOut = isRefund ? !isExpense : isExpense;
   const { overspent, aboveLimit } = goesOut ? checkLimit(command, known) : {};
@@ -136,7 +138,7 @@ function decideEntry(command: Command<Entry>, known: Lookups, account: string) {
   const dueAt = data.dueAt ?? daysAfter(paidAt, getRules(known.association).paymentDueDays);
   const bookingFields = isUnpaid
     ? { kind: 'OBLIGATION' as const, against: account, datedAt: paidAt, dueAt }
-    : { kind: 'TRANSFER' as const, against: through.toLowerCase(), to: account, paidAt };
+    : { kind: 'TRANSFER' as const, against: accountOfPlace(data), to: account, paidAt };
   // An entry without a supplier is on the account that the book keeps under its own name.
   const party = supplierId
     ? { kind: 'SUPPLIER' as const, id: supplierId }
@@ -145,7 +147,11 @@ function decideEntry(command: Command<Entry>, known: Lookups, account: string) {
   const isInFavourOfParty = isUnpaid ? goesOut : !goesOut;
   const signedAmount = money(isInFavourOfParty ? -amount.minor : amount.minor, amount.currency);
   const item = { party, partyId: party.id, itemId: newItemId(id), amount: signedAmount, ...bookingFields };
-  const enteredFields = { ...omit(entry, ['account', 'category']), ...categoryNameField(account, known) };
+  const enteredFields = {
+    ...omit(entry, ['account', 'category', 'through', 'bankAccount']),
+    ...categoryNameField(account, known),
+    ...bankNamesField(known, item, findItem(state, data.replaces)),
+  };
   return accept<AccountEvent>({ type: 'ItemEntered', data: { ...enteredFields, ...item, ...ifSet({ aboveLimit }) } });
 }
 
@@ -155,7 +161,7 @@ export const EnterIncomeOrExpense = entryCommand({
     'A treasurer or coordinator enters income or an expense outside joint actions, in any category of the book: paid, not paid yet, or refunded. It takes two people. `reverseItem` takes it back.',
   fields: anyCategoryFields,
   rules: [categoryExists, canReplace],
-  decide: (command, _state, known) => decideEntry(command, known, command.data.account),
+  decide: (command, state, known) => decideEntry(command, state, known, command.data.account),
 });
 
 export const EnterIncome = entryCommand({
@@ -163,7 +169,7 @@ export const EnterIncome = entryCommand({
   description:
     'A treasurer or coordinator enters money that the association earned or was given outside joint actions, such as a donation. It counts once another person confirms it. `reverseItem` takes it back.',
   fields: { category: described(incomeCategorySchema, 'What it is from.') },
-  decide: (command, _state, known) => decideEntry(command, known, incomeAccount(command.data.category)),
+  decide: (command, state, known) => decideEntry(command, state, known, incomeAccount(command.data.category)),
 });
 
 export const EnterExpense = entryCommand({
@@ -171,5 +177,5 @@ export const EnterExpense = entryCommand({
   description:
     'A treasurer or coordinator enters money that the association spent outside joint actions, such as rent, or money that is missing. It counts once another person confirms it. `reverseItem` takes it back.',
   fields: { category: described(expenseCategorySchema, 'The line of the annual statement in which it counts.') },
-  decide: (command, _state, known) => decideEntry(command, known, expenseAccount(command.data.category)),
+  decide: (command, state, known) => decideEntry(command, state, known, expenseAccount(command.data.category)),
 });

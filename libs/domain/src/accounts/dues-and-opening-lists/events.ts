@@ -24,9 +24,10 @@ import {
 } from '../../framework/schemas';
 import { editedRowsAbout } from '../../parts/edited-rows';
 import { evidenceAbout } from '../../parts/evidence';
-import { categoryAccountSchema } from '../chart';
+import { categoryAccountSchema, bankAccountSchema } from '../chart';
 import { partySchema, ofAccount } from '../events';
 import { enterpriseKindSchema, enterpriseSizeSchema } from '../../party-states/enterprise/events';
+import { bankAccountFields } from '../years/events';
 
 /** The most lines in a batch. This limits the work of one approval, and the size of its event. */
 export const mostBatchLines = 3_000;
@@ -56,6 +57,8 @@ const lineSchema = objectSchema({
   amount: moneySchema,
   dueAt: optional(instantSchema),
   document: optional(documentNumberSchema),
+  bankAccount: optional(bankAccountSchema),
+  bankAccountName: optional(bankAccountFields.name, 'What the book called the bank account then.'),
 });
 export type BatchLine = Static<typeof lineSchema>;
 

@@ -9,6 +9,7 @@ import {
   moneySchema,
   named,
   optional,
+  ifSet,
   type Refusal,
 } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
@@ -29,12 +30,15 @@ import { documentNumberSchema, mostBatchLines, openingLineKindSchema, type Batch
 import { refusal } from './refusals';
 import { listLines, type Batch } from './state';
 import { totalOfLines } from './totals';
+import { accountOfPlace, bankAccountFor, bankAccountRefusal } from '../years/bank-accounts';
+import { withCategories, type CategoryLookups } from '../years/categories';
 
 const lineSchema = named(
   'OpeningLine',
   'A line of an opening list.',
   objectSchema({
     kind: described(openingLineKindSchema, 'Its kind. Each value of the enum says what it means.'),
+    bankAccount: bankAccountFor('kind'),
     party: optional(
       paidPartySchema,
       'The member or supplier. Required for RECEIVABLE and PAYABLE. For CAPITAL and LOAN it only says who gave it.',
@@ -63,13 +67,29 @@ function lineRefusal(line: Line, path: string, association: AssociationState): R
 const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { association }) =>
   findFirstRefusal(lines, (line, index) => lineRefusal(line, `lines.${index}`, association.state));
 
+/** A line can name only a bank account that the book has, and that no earlier line names. */
+const hasValidBankAccounts = ({ data: { lines } }: { readonly data: List }, _state: unknown, known: CategoryLookups) =>
+  findFirstRefusal(lines, ({ kind, bankAccount }, index) => {
+    const field = `lines.${index}.bankAccount`;
+    const isRepeated = bankAccount && lines.findIndex((line) => line.bankAccount === bankAccount) < index;
+    if (isRepeated) return inputRefusal(field, 'must be in one line only');
+    return bankAccountRefusal({ through: kind, bankAccount }, field, known);
+  });
+
+function withBankAccountName(line: Line, { years }: CategoryLookups) {
+  const bankAccountName = line.bankAccount && years.state.bankAccounts?.[line.bankAccount]?.name;
+  return { ...line, ...ifSet({ bankAccountName }) };
+}
+
 /** Whether a batch is an opening list. All other batches are runs of dues, charges or credits, which have a period. */
 export const isOpeningList = ({ period }: Batch): boolean => !period;
 
-/** Builds the key by which repeated lines are recognised. A book has one opening balance for each place of money. */
+/** Builds the key by which repeated lines are recognised. A book has one opening balance for each account of money. */
 const duplicateKey = (line: Omit<BatchLine, 'itemId'>): string => {
   const { kind, party, amount, document } = line;
-  return isMoney(line) ? kind : canonicalJson([kind, party?.id ?? null, document ?? amount.minor]);
+  return isMoney(line)
+    ? accountOfPlace({ ...line, through: kind })
+    : canonicalJson([kind, party?.id ?? null, document ?? amount.minor]);
 };
 
 /** A further list may add what the first one lacked. It can't enter the same thing again. */
@@ -106,10 +126,18 @@ export const ProposeOpeningList = batchCommand({
     evidence: optional(evidenceSchema, 'The last balance sheet, or the list as the assembly accepted it.'),
     editedRows: optional(editedRowsSchema),
   },
-  rules: [({ data, now }) => dateRefusal(data.datedAt, now), hasValidLines, repeatsNothing, mayOwe],
-  decide: ({ id, data }) => {
+  lookups: withCategories,
+  rules: [
+    ({ data, now }) => dateRefusal(data.datedAt, now),
+    hasValidLines,
+    hasValidBankAccounts,
+    repeatsNothing,
+    mayOwe,
+  ],
+  decide: ({ id, data }, _state, known: CategoryLookups) => {
     const { book, lines, ...list } = data;
+    const namedLines = lines.map((line) => withBankAccountName(line, known));
     const ownerId = bookOfCommand(data);
-    return accept({ type: 'OpeningListProposed', data: { ...list, ...newBatch(id, book, lines), ownerId } });
+    return accept({ type: 'OpeningListProposed', data: { ...list, ...newBatch(id, book, namedLines), ownerId } });
   },
 });

@@ -43,13 +43,23 @@ function totalAndLines({ title, lines }: Listed) {
   const totalLabel = isOpeningList ? 'toReserve' : 'total';
   return {
     [totalLabel]: totalOfLines(lines),
-    entries: lines.map(({ party, kind, amount, dueAt, document }) => ({ party, kind, amount, dueAt, document })),
+    entries: lines.map(({ party, kind, amount, dueAt, document, bankAccountName }) => ({
+      party,
+      kind,
+      ...ifSet({ bankAccountName }),
+      amount,
+      dueAt,
+      document,
+    })),
   };
 }
 
-function describeCorrection({ lines: [wrong] }: Listed, { party, kind, amount, dueAt, document }: BatchLine) {
+function describeCorrection(
+  { lines: [wrong] }: Listed,
+  { party, kind, amount, dueAt, document, bankAccountName }: BatchLine,
+) {
   const changedBy = wrong && subtractMoney(amount, wrong.amount);
-  return { party, kind, document, amount, changedBy, ...ifSet({ dueAt }) };
+  return { party, kind, document, amount, changedBy, ...ifSet({ dueAt, bankAccountName }) };
 }
 
 function describeCorrectedRun(wrong: Listed, lines: BatchLine[]) {

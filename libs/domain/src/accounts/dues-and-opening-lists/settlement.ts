@@ -46,7 +46,8 @@ function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }
     datedAt: batch.datedAt,
     amount: money(asDebit(line), amount.currency),
   };
-  if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
+  if (!isOnPartyAccount(line))
+    return postTransfer({ ...item, against: 'opening', to: line.bankAccount ?? accounts[kind] });
   const optionalFields = ifSet({ purpose: batch.title, document, replaces, isDueAnew });
   const replacesBill = replaces !== undefined && item.amount.minor > 0;
   return postDebt(requireParty(line), {
@@ -67,7 +68,7 @@ function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
     ...item,
     amount: money(-asDebit(line), amount.currency),
     against: 'opening',
-    to: accounts[kind],
+    to: line.bankAccount ?? accounts[kind],
   });
 }
 

@@ -34,6 +34,7 @@ import {
   standingSchema,
   takingSchema,
 } from './schemas';
+import { bankAccountSchema } from '../chart';
 
 export * from '../notices/events';
 export * from './record';
@@ -107,6 +108,10 @@ export const ItemEntered = defineEvent(
     ...item,
     partyId: described(idSchema, 'The party’s id again, as the subject of the encrypted fields below.'),
     categoryName: optional(nameSchema, 'What the book called the category then, if it had given it a name.'),
+    bankNames: optional(
+      listSchema(objectSchema({ account: bankAccountSchema, name: nameSchema }), 4),
+      'What the book then called the bank accounts of this entry, and of the one that it replaces.',
+    ),
     meantFor: optional(idSchema, 'The item that it pays first.'),
     alsoFor: optional(listSchema(idSchema, 50), 'The items that it pays next.'),
     replaces: optional(

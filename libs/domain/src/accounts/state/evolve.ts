@@ -21,7 +21,7 @@ import { getAccountingDate } from './dates';
 import { billsOfDebt } from './debts';
 
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
-const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName'] as const;
+const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName', 'bankNames'] as const;
 
 /** Adds an entry that waits for a second person. */
 function withWaitingEntry(

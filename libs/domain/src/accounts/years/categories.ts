@@ -39,7 +39,7 @@ export const SetCategory = yearCommand({
   decide: recordAs('CategorySet'),
 });
 
-/** The lookups of a command that names a category. The stream of a book's years also keeps its categories. */
+/** The lookups of a command that names a category or a bank account. The stream of a book's years keeps both. */
 export type CategoryLookups = AssociationLookups & { readonly years: StreamState<YearsState> };
 
 export const withCategories = (command: Pick<Command<unknown>, 'association' | 'data'>) => ({

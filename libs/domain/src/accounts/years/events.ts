@@ -12,7 +12,7 @@ import {
   reasonSchema,
 } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
-import { categoryAccountSchema } from '../chart';
+import { categoryAccountSchema, bankAccountSchema } from '../chart';
 import { ofAccount } from '../events/schemas';
 
 const { book } = ofAccount;
@@ -101,6 +101,21 @@ export const CategorySet = defineEvent(
   'CategorySet',
   'A category of a book’s own income or expenses was added, renamed, hidden or shown again.',
   { book, ...categoryFields },
+);
+
+export const bankAccountFields = {
+  account: described(
+    bankAccountSchema,
+    'Its account in the books: "bank" for the main one, or such as "bank:savings".',
+  ),
+  name: described({ ...nameSchema, maxLength: 60, must: 'have 1 to 60 characters' }, 'What the book calls it.'),
+  isHidden: categoryFields.isHidden,
+};
+
+export const BankAccountSet = defineEvent(
+  'BankAccountSet',
+  'A bank account of a book was added, renamed, hidden or shown again.',
+  { book, ...bankAccountFields },
 );
 
 export type YearEvent = EventOf<typeof import('./events')>;

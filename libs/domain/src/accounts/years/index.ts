@@ -1,8 +1,9 @@
 export * from './balances';
+export { SetBankAccount } from './bank-accounts';
 export * from './calendar';
 export { SetCategory } from './categories';
 export * from './commands';
-export { categoryFields, type YearEvent } from './events';
+export { bankAccountFields, categoryFields, type YearEvent } from './events';
 export * from './groups';
 export type { YearsState } from './state';
 export * from './open-by-date';

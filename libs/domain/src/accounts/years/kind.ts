@@ -4,6 +4,7 @@ import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { collectEvents } from '../../framework/collect';
+import { SetBankAccount } from './bank-accounts';
 import { SetCategory } from './categories';
 import { CloseYear, ConfirmYearChange, RejectYearChange, ReopenYear, SetAccountNumbers } from './commands';
 import * as yearEvents from './events';
@@ -15,7 +16,15 @@ const financialYears: Aggregate<YearsState, YearEvent> = {
   category: 'financialYears',
   initial: noClosedYears,
   evolve: evolveYears,
-  commands: [CloseYear, ReopenYear, ConfirmYearChange, RejectYearChange, SetAccountNumbers, SetCategory],
+  commands: [
+    CloseYear,
+    ReopenYear,
+    ConfirmYearChange,
+    RejectYearChange,
+    SetAccountNumbers,
+    SetCategory,
+    SetBankAccount,
+  ],
 };
 
 type Proposed = DataOfType<YearEvent, 'YearClosingProposed' | 'YearReopeningProposed'>;

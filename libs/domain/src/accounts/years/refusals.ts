@@ -1,7 +1,7 @@
 import type { RefusalTable } from '@jointly/kernel';
 import { refusalsWith } from '../../framework/refusals';
 
-/** Refusals about closing and reopening a year, and about categories. */
+/** Refusals about closing and reopening a year, and about categories and bank accounts. */
 export const yearRefusals = {
   NOT_A_YEAR_END: ['No financial year ends then. The next one ends at {expected}.', 'yearEndsAt'],
   YEAR_NOT_OVER: ['This year has not ended yet. You can close it from {from}.', 'WAIT'],
@@ -17,6 +17,8 @@ export const yearRefusals = {
   ],
   CATEGORY_EXISTS: ['There is a category with this name already. Choose another name.', 'name'],
   TOO_MANY_CATEGORIES: 'A book can name {most} categories at most. Rename one that has no entries.',
+  BANK_ACCOUNT_EXISTS: ['There is a bank account with this name already. Choose another name.', 'name'],
+  TOO_MANY_BANK_ACCOUNTS: 'A book can add {most} bank accounts at most. Rename one that has no entries.',
 } as const satisfies RefusalTable;
 
 export const refusal = refusalsWith(yearRefusals);

@@ -1,4 +1,4 @@
-// Which years of a book are closed, what waits for a second person, and the categories that the book has set.
+// Which years of a book are closed, what waits for a second person, and its categories and bank accounts.
 import { omit } from 'es-toolkit';
 import type { Instant, PersonId, RecordedEvent } from '@jointly/kernel';
 import type { FinancialYear } from './calendar';
@@ -19,6 +19,8 @@ export interface YearsState {
   readonly waiting?: WaitingChange;
   /** The categories of income and expenses that the book added or changed, by their accounts. */
   readonly categories?: Readonly<Record<string, { readonly name?: string; readonly isHidden?: boolean }>>;
+  /** The bank accounts that the book added or named, by their accounts. */
+  readonly bankAccounts?: Readonly<Record<string, { readonly name: string; readonly isHidden?: boolean }>>;
 }
 
 export const noClosedYears: YearsState = { closed: [], statements: {} };
@@ -27,6 +29,8 @@ export function evolveYears(state: YearsState, { type, data, metadata }: Recorde
   if (type === 'AccountNumbersSet') return state;
   if (type === 'CategorySet')
     return { ...state, categories: { ...state.categories, [data.account]: omit(data, ['book', 'account']) } };
+  if (type === 'BankAccountSet')
+    return { ...state, bankAccounts: { ...state.bankAccounts, [data.account]: omit(data, ['book', 'account']) } };
   const withoutWaiting = omit(state, ['waiting']);
   const { closed, statements } = state;
   if (type === 'YearChangeRejected') return withoutWaiting;

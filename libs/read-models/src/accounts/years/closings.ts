@@ -91,6 +91,7 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
     returnLatePostings(event, tables);
   },
   YearChangeRejected: (event, tables) => changeYears(event, tables, { proposed: null, waiting: null }),
+  BankAccountSet: documentsUnchanged,
   CategorySet: documentsUnchanged,
   AccountNumbersSet: (event, tables) => {
     const newNumbers = Object.fromEntries(event.data.numbers.map(({ group, number }) => [group, number]));

@@ -129,11 +129,18 @@ export const accountAmountShape = defineDocument(
 );
 export type AccountAmount = DocumentOf<typeof accountAmountShape>;
 
+const bankBalanceShape = defineDocument('BankAccountBalance', 'What a bank account holds at the end of a year.', {
+  account: described(Type.String(), 'One of `bankAccounts`.'),
+  name: nullable(Type.String(), 'What the book calls it, or called it at the closing. Null if it has no name.'),
+  amount: described(moneySchema, 'The balance. Below zero for an overdraft.'),
+});
+
 export const annualStatementShape = defineDocument(
   'AnnualStatement',
   'The income, expenses and balance sheet of a financial year. The assets equal the liabilities, the funds and the surplus together.',
   {
     year: described(financialYearShape, 'The year that it is about.'),
+    bankBalances: described(Type.Array(bankBalanceShape), 'The bank accounts that the row BANK adds up.'),
     bookName: described(Type.String(), 'The name of the association or the consortium, as it was at the closing.'),
     proposerName: nullable(
       Type.String(),

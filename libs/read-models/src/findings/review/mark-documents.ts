@@ -97,6 +97,8 @@ export interface MarkFacts {
   readonly account?: string | undefined;
   /** The money moved through a bank or a mobile money service, so a statement can show it. */
   readonly isOnStatement?: boolean | undefined;
+  /** Set if the money moved through another bank account than the main one. */
+  readonly bankAccount?: string;
   /** Set if it says that money came into the cash box. */
   readonly isCashIn?: boolean | undefined;
   /** All that a bill asks for, without a sign. */

@@ -1,13 +1,13 @@
 // The auditor's review marks entries that deserve a look. This file reads the fields that decide these marks from an
 // entry's event. In an item, `against` and `to` are accounts of the book, and money that comes in is below zero.
-import { absoluteAmount, type AccountEvent } from '@jointly/domain';
+import { absoluteAmount, isBankAccount, isAddedBankAccount, type AccountEvent } from '@jointly/domain';
 import type { DataOfType, Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import type { MarkFacts } from './mark-documents';
 
 type Item = DataOfType<AccountEvent, 'ItemEntered'>;
 
-const hasStatement = (account: string | undefined): boolean => account === 'bank' || account === 'mobile';
+const hasStatement = (account: string | undefined): boolean => isBankAccount(account) || account === 'mobile';
 
 /**
  * An "own matter" is an entry in which an officer has an interest. This returns why the item would then deserve a look,
@@ -36,6 +36,7 @@ export function readMarkFacts({ type, data }: Recorded): MarkFacts {
   return {
     account: isBill ? against : to,
     isOnStatement: !isBill && [against, to].some(hasStatement),
+    ...(isAddedBankAccount(against) && { bankAccount: against }),
     isCashIn: raisesCash && !item.undoes && !isFromBank,
     billed: isBill ? billed : undefined,
     ownMatter: findOwnMatter(item),

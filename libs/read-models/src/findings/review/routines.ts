@@ -1,6 +1,7 @@
 // The auditor's review marks entries that cite the same reference or the same paper, which is an attached photo or PDF.
 // This file tells when such a repeat is routine and needs no mark. There are two harmless reasons: the entries are
 // regular payments or instalments under one contract, or one bank statement shows them all.
+import { isMoneyAccount } from '@jointly/domain';
 import { groupBy, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { memoize } from 'es-toolkit';
 import { daysBetween, inOrder } from '../rules/rule';
@@ -13,7 +14,6 @@ import { findSeries, lowerMedian } from './series';
  */
 const contractAccounts = /^expense:(rent|staff|interest|bank_fees)$/;
 const bankChargeAccounts = /^expense:(interest|bank_fees)$/;
-const moneyAccounts = /^(bank|cash|mobile)$/;
 
 /** A bank statement counts as the paper of an expense up to so many times the median expense of the same account. */
 const mostTimesUsual = { ofBank: 20, other: 1.5 };
@@ -31,7 +31,7 @@ const readAbsoluteMinor = ({ amount }: Entry): number => Math.abs(amount?.minor 
 const hasAccount = (accounts: RegExp, { account = '' }: Entry): boolean => accounts.test(account);
 const daysApart = (first: Entry, second: Entry): number => Math.abs(daysBetween(first.datedAt, second.datedAt));
 const isBankFeeOrTransfer = (entry: Entry): boolean =>
-  hasAccount(bankChargeAccounts, entry) || hasAccount(moneyAccounts, entry);
+  hasAccount(bankChargeAccounts, entry) || isMoneyAccount(entry.account);
 
 /** Whether the entry was imported from a bank's list of payments. */
 export const isFromList = ({ paper }: Entry, unseal: Unseal) => unseal(paper?.uri)?.startsWith('evidence-list:');
@@ -76,7 +76,7 @@ function isSameRow(entry: Entry, earlier: Entry, unseal: Unseal): boolean {
     isFromList(entry, unseal) &&
     entry.paper?.sha256 === earlier.paper?.sha256 &&
     daysBetween(earlier.at, entry.at) === 0;
-  if (areTwoRows) return false;
+  if (areTwoRows || entry.bankAccount !== earlier.bankAccount) return false;
   return daysApart(entry, earlier) === 0 && unseal(entry.purpose) === unseal(earlier.purpose);
 }
 
@@ -131,7 +131,7 @@ export class Routines {
   /** Whether the amount is not far above the median of its account. A transfer of any amount is usual. */
   private isUsual(entry: Entry): boolean {
     if (!entry.account) return false;
-    if (hasAccount(moneyAccounts, entry)) return true;
+    if (isMoneyAccount(entry.account)) return true;
     const { minor: medianMinor, count } = this.usualOf(entry.account);
     const entryMinor = readAbsoluteMinor(entry);
     if (hasAccount(bankChargeAccounts, entry)) return entryMinor <= mostTimesUsual.ofBank * medianMinor;

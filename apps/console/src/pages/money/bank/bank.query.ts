@@ -15,6 +15,7 @@ const document = graphql(
       $book: ID
       $choices: ListChoicesInput
       $account: MoneyAccount
+      $bankAccount: String
       $closingBalance: Decimal
     ) {
       bankRows(
@@ -23,6 +24,7 @@ const document = graphql(
         book: $book
         choices: $choices
         account: $account
+        bankAccount: $bankAccount
         closingBalance: $closingBalance
       ) {
         repeats {

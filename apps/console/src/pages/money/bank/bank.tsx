@@ -1,5 +1,6 @@
 import { bank as bankList } from '@jointly/bank-statements';
 import { currencyDigits, orThrow } from '@jointly/kernel';
+import { Field } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { ListForm } from '../../../parts/lists/list-form';
 import { loadList } from '../../../parts/lists/load-list';
@@ -10,6 +11,7 @@ import { loadMatches, partiesByName } from './bank.query';
 import { Comparison } from './comparison';
 import { loadComparison, readAccountAndBalance } from './comparison.query';
 import { Payments } from './payments';
+import { listTills } from '../till';
 
 /**
  * The page that imports a bank's list of payments, which is uploaded or pasted. It previews the payments, and compares
@@ -30,18 +32,36 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
         paste={t('money.bank.paste')}
         accept=",.xml,.sta,.mt940,.940,.ofx,.qfx"
         fault={list}
-      />,
+      >
+        {book.hasSeveralBanks && (
+          <Field name="through" label={t('money.compare.account')} options={listTills(visit, book)} blank="" required />
+        )}
+      </ListForm>,
     );
   const { typed: typedBalance, problem: balanceProblem, ...accountAndBalance } = readAccountAndBalance(visit, book);
   const variables = { ...list.content, ...accountAndBalance, choices: list.choices, book: book.consortium };
+  const till = variables.bankAccount ?? variables.account ?? (list.summary?.isOfMessages ? 'MOBILE' : 'BANK');
   const rows = await loadMatches(visit, list.rows, variables);
   const comparison = rows.some(({ value }) => value) && (await loadComparison(visit, variables));
   return withHeader(
     header,
     <>
-      <Payments book={book} balance={typedBalance} list={{ ...list, rows }} parties={await partiesByName(visit)} />
+      <Payments
+        book={book}
+        till={till}
+        balance={typedBalance}
+        list={{ ...list, rows }}
+        parties={await partiesByName(visit)}
+      />
       {comparison && (
-        <Comparison book={book} values={list.carried} of={comparison} typed={typedBalance} problem={balanceProblem} />
+        <Comparison
+          book={book}
+          till={till}
+          values={list.carried}
+          of={comparison}
+          typed={typedBalance}
+          problem={balanceProblem}
+        />
       )}
     </>,
   );

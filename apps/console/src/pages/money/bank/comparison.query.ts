@@ -16,6 +16,7 @@ const document = graphql(
       $book: ID
       $choices: ListChoicesInput
       $account: MoneyAccount
+      $bankAccount: String
       $closingBalance: Decimal
     ) {
       bankComparison(
@@ -24,6 +25,7 @@ const document = graphql(
         book: $book
         choices: $choices
         account: $account
+        bankAccount: $bankAccount
         closingBalance: $closingBalance
       ) {
         account
@@ -84,15 +86,16 @@ export type Compared = ResultField<typeof document, 'bankComparison'>;
  * Reads the account and the closing balance from the form. `typed` is the text of the balance as the person typed it.
  * If that text can't be read as an amount, `problem` says why.
  */
-export function readAccountAndBalance(visit: MemberVisit, { currency }: Book) {
+export function readAccountAndBalance(visit: MemberVisit, { currency, bankAccounts }: Book) {
   const { t, format } = visit;
   const form = orThrow(visit.form, "the form with the bank's list");
   const typed = readText(form, 'closingBalance').trim();
   const balanceOrRefusal = typed && format.read(typed, { currency, isSigned: true });
   const account = tills.find((till) => till === form.get('through')) ?? null;
+  const bankAccount = bankAccounts.find((bank) => bank.account === form.get('through'))?.account ?? null;
   if (typeof balanceOrRefusal !== 'string')
-    return { account, closingBalance: null, typed, problem: t.refusal(balanceOrRefusal) };
-  return { account, closingBalance: balanceOrRefusal || null, typed, problem: undefined };
+    return { account, bankAccount, closingBalance: null, typed, problem: t.refusal(balanceOrRefusal) };
+  return { account, bankAccount, closingBalance: balanceOrRefusal || null, typed, problem: undefined };
 }
 
 /** Loads the comparison of the list with the cash book. Returns undefined if the API can't read the list. */

@@ -11,6 +11,8 @@ import { isZero } from '../../../parts/money/amounts';
 
 interface ComparisonProps {
   readonly book: Book;
+  /** The account that the list is of. */
+  readonly till: string;
   readonly of: Compared;
   /** The hidden fields that send the bank's list again, with the person's choices on how to read it. */
   readonly values: Readonly<Record<string, string | undefined>>;
@@ -20,7 +22,7 @@ interface ComparisonProps {
   readonly problem: string | undefined;
 }
 
-export function Comparison({ book, of: comparison, values, typed, problem }: ComparisonProps) {
+export function Comparison({ book, till, of: comparison, values, typed, problem }: ComparisonProps) {
   const { t, format } = useVisit();
   const day = format.day(format.noonOf(comparison.lastDay));
   const formatUnlessZero = (amount: Money | null) => amount && !isZero(amount) && format.money(amount);
@@ -46,7 +48,7 @@ export function Comparison({ book, of: comparison, values, typed, problem }: Com
           <Alert>{problem}</Alert>
           <FieldGroup label={t('money.compare.again')}>
             <Field name="closingBalance" type="decimal" label={t('money.cashBook.closing')} value={typed} size={14} />
-            <TillField name="through" label={t('money.compare.account')} value={comparison.account} />
+            <TillField book={book} name="through" label={t('money.compare.account')} value={till} />
           </FieldGroup>
           <Buttons>
             <button>{t('common.compare')}</button>

@@ -36,6 +36,8 @@ function classifyMatch({ certainty, direction, isFee }: Match): (typeof groups)[
 
 interface Props {
   readonly book: Book;
+  /** The account that the list is of. */
+  readonly till: string;
   /** The closing balance that the person typed. It can decide whether a row is recorded already. */
   readonly balance: string;
   readonly list: LoadedList<Match, BankSummary>;
@@ -98,7 +100,7 @@ function chooseButtonText(readyCount: number, hasRowsToChoose: boolean) {
   return hasRowsToChoose ? 'MatchedAndChosen' : 'Matched';
 }
 
-export function Payments({ book, balance, list, parties }: Props) {
+export function Payments({ book, till, balance, list, parties }: Props) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const rowsToImport = takenRows(list);
@@ -121,6 +123,8 @@ export function Payments({ book, balance, list, parties }: Props) {
       values={{
         ...choicesAsInput(list),
         closingBalance: balance,
+        // Which rows are recorded already depends on the account, so choosing another one leads to a new preview.
+        ...(book.hasSeveralBanks && { 'was.through': till }),
         parties: JSON.stringify(parties),
         leftOutRows: describeLeftOutRows(list),
         // A field `same.x` names another field, whose value the server copies into `x`. So the list is sent only once.
@@ -142,7 +146,7 @@ export function Payments({ book, balance, list, parties }: Props) {
           ),
         )}
       </p>
-      <TillField name="through" value={list.summary?.isOfMessages ? 'MOBILE' : 'BANK'} />
+      <TillField book={book} name="through" value={till} />
       <Input name="evidence" label={t('money.evidence.sheet')} hint={t('money.evidence.sheetHelp')} />
       <p>
         {readyRows.length > 0 && (

@@ -20,6 +20,7 @@ import { listCategories } from '../categories';
 import { Related } from '../payments/doubts';
 import { toPartyFields } from '../payments/pay';
 import type { Match } from './bank.query';
+import { isAddedTill, listTills } from '../till';
 
 type Row = TakenRow<Match>;
 
@@ -260,9 +261,22 @@ function listCategoryOptions(visit: MemberVisit, book: Book, { direction }: Matc
       value: encodeOwnEntry(book, account),
       label: side === usualSide ? name : t('money.categories.refund', { name }),
     }));
-  const transfers = ['CASH', 'MOBILE', 'BANK', 'LOAN'].map((account) => ({
+  return [...listSide(usualSide), ...listTransferOptions(visit, book), ...listSide(refundedSide)];
+}
+
+/** Lists the accounts with which a row can be a transfer. The account that was chosen for the list is left out. */
+function listTransferOptions(visit: MemberVisit, book: Book) {
+  const { t, form } = visit;
+  const toOption = (account: string) => ({
     value: encodeOwnEntry(book, account, 'transferWith'),
     label: t('money.bank.asTransfer', { account }),
-  }));
-  return [...listSide(usualSide), ...transfers, ...listSide(refundedSide)];
+  });
+  if (!book.hasSeveralBanks) return ['CASH', 'MOBILE', 'BANK', 'LOAN'].map(toOption);
+  const tillOptions = Object.entries(listTills(visit, book))
+    .filter(([till]) => till !== form?.get('through'))
+    .map(([till, name]) => ({
+      value: isAddedTill(till) ? `${toOption('BANK').value}&transferBankAccount=${till}` : toOption(till).value,
+      label: t('money.banks.asTransfer', { name }),
+    }));
+  return [...tillOptions, toOption('LOAN')];
 }

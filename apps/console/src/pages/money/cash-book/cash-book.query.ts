@@ -1,11 +1,12 @@
 // Loads the cash book, which lists each movement of money in the bank, in cash and in mobile money. These three
-// accounts are called tills. The page's address can name a period and one till.
+// accounts are called tills. The page's address can name a period and one till, or one of several bank accounts.
 import { Temporal } from 'temporal-polyfill';
 import { currencyDigits } from '@jointly/kernel';
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
 import { loadLongList } from '../../../components';
+import { sumValues } from '../../../components/table/columns';
 import type { Money } from '../../../texts/formatter';
 import type { MemberVisit } from '../../../visit';
 import { readPeriod } from '../../../parts/pickers/period';
@@ -35,8 +36,15 @@ const balancesDocument = graphql(`
 `);
 
 const totalsDocument = graphql(`
-  query CashBookTotals($book: ID, $account: MoneyAccount, $start: DateTime, $end: DateTime) {
-    cashBookTotals(book: $book, account: $account, periodStartsAt: $start, periodEndsAt: $end) {
+  query CashBookTotals($book: ID, $account: MoneyAccount, $bankAccount: String, $start: DateTime, $end: DateTime) {
+    cashBookTotals(
+      book: $book
+      account: $account
+      bankAccount: $bankAccount
+      transfersApart: true
+      periodStartsAt: $start
+      periodEndsAt: $end
+    ) {
       moneyIn {
         amount
         currency
@@ -46,6 +54,10 @@ const totalsDocument = graphql(`
         currency
       }
       openingBalances {
+        amount
+        currency
+      }
+      transfers {
         amount
         currency
       }
@@ -59,10 +71,19 @@ const totalsDocument = graphql(`
 
 const document = graphql(
   `
-    query CashBook($book: ID, $account: MoneyAccount, $start: DateTime, $end: DateTime, $first: Int!, $after: String) {
+    query CashBook(
+      $book: ID
+      $account: MoneyAccount
+      $bankAccount: String
+      $start: DateTime
+      $end: DateTime
+      $first: Int!
+      $after: String
+    ) {
       cashBook(
         book: $book
         account: $account
+        bankAccount: $bankAccount
         periodStartsAt: $start
         periodEndsAt: $end
         first: $first
@@ -112,15 +133,24 @@ export type Balances = Readonly<Record<Till, Money>>;
 export type Line = ResultRow<typeof document, 'cashBook'>;
 
 /** Loads what each account held just before a moment. Without a moment, all entries count. */
-async function loadBalances({ query }: MemberVisit, book: Book, before: string | null): Promise<Balances> {
+async function loadBalances({ query }: MemberVisit, book: Book, before: string | null) {
   const { trialBalance } = await query(balancesDocument, { book: book.consortium ?? null, before });
   if (!trialBalance) throw new Withheld();
-  const getBalance = (till: Till) => {
-    const row = trialBalance.find(({ account }) => account === till.toLowerCase());
-    const zero = (0).toFixed(currencyDigits(book.currency));
-    return { amount: row?.balance.amount ?? zero, currency: book.currency };
+  return trialBalance;
+}
+
+/** Adds up the balances of each till. BANK has all bank accounts, unless `bankAccount` names one. */
+function sumByTill(book: Book, rows: Awaited<ReturnType<typeof loadBalances>>, bankAccount?: string | null): Balances {
+  const { currency } = book;
+  const zero = { amount: (0).toFixed(currencyDigits(currency)), currency };
+  const addUp = (...accounts: string[]) => {
+    const balances = rows
+      .filter(({ account }) => accounts.includes(account))
+      .map(({ balance }) => ({ ...balance, currency }));
+    return sumValues([zero, ...balances]) as Money;
   };
-  return { BANK: getBalance('BANK'), CASH: getBalance('CASH'), MOBILE: getBalance('MOBILE') };
+  const bankAccounts = bankAccount ? [bankAccount] : book.bankAccounts.map(({ account }) => account);
+  return { BANK: addUp(...bankAccounts), CASH: addUp('cash'), MOBILE: addUp('mobile') };
 }
 
 /** No entry can have an earlier date. */
@@ -141,19 +171,22 @@ export async function loadCashBook(visit: MemberVisit, book: Book) {
     until: latestDay.with({ day: latestDay.daysInMonth }).toString(),
   };
   const { start, end } = readPeriod(visit, defaultPeriod);
-  const account = tills.find((till) => till === address.searchParams.get('show')) ?? null;
+  const shown = address.searchParams.get('show');
+  const bankAccount = book.bankAccounts.find((bank) => bank.account === shown)?.account ?? null;
+  const account: Till | null = bankAccount ? 'BANK' : (tills.find((till) => till === shown) ?? null);
   const loadLines = async ({ first, after }: { first: number; after: string | null }) =>
-    (await query(document, { ...inBook, account, start, end, first, after })).cashBook;
+    (await query(document, { ...inBook, account, bankAccount, start, end, first, after })).cashBook;
   // The table searches only the rows that are loaded, so a search loads the whole period.
   const isSearch = Boolean(address.searchParams.get('q')?.trim());
   const [lines, openingBalances, closingBalances, { cashBookTotals: totals }] = await Promise.all([
     isSearch ? loadAll((after) => loadLines({ first: 100, after })) : loadLongList(visit, loadLines),
     loadBalances(visit, book, start ?? beforeAllEntries),
     end ? loadBalances(visit, book, end) : currentBalances,
-    query(totalsDocument, { ...inBook, account, start, end }),
+    query(totalsDocument, { ...inBook, account, bankAccount, start, end }),
   ]);
   return {
-    onHand: currentBalances,
+    onHand: sumByTill(book, currentBalances),
+    banks: book.bankAccounts.map((bank) => ({ ...bank, balance: sumByTill(book, currentBalances, bank.account).BANK })),
     isEmpty: !latestLine,
     /** The period that is shown if the address names none. */
     usual: defaultPeriod,
@@ -161,8 +194,8 @@ export async function loadCashBook(visit: MemberVisit, book: Book) {
     end,
     accounts: account ? [account] : tills,
     lines,
-    opening: openingBalances,
-    closing: closingBalances,
+    opening: sumByTill(book, openingBalances, bankAccount),
+    closing: sumByTill(book, closingBalances, bankAccount),
     totals,
   };
 }

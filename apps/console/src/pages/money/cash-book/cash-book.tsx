@@ -19,13 +19,12 @@ import { loadLatestWaiting } from '../items/items.query';
 import { withWhoApproves } from '../items/who-approves';
 import { plus, isZero } from '../../../parts/money/amounts';
 import { WaitingEntries } from '../payments/payments';
-import { tills } from '../till';
+import { tills, nameBankAccount, nameTill, toTill } from '../till';
 
 export async function cashBook(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
   const [data, latestWaitingEntries] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
   const waitingEntries = await withWhoApproves(visit, book.id, latestWaitingEntries);
-  const accounts = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
   const openingButton = book.mayRecord && data.isEmpty && (
     <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>
   );
@@ -37,7 +36,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
           {t('money.paymentAccount.missing')} {book.link('details', 'money.paymentAccount.add')}
         </Notice>
       )}
-      <OnHand balances={data.onHand} />
+      <OnHand book={book} of={data} />
       {waitingEntries.length > 0 && <WaitingEntries book={book} rows={waitingEntries} />}
       {!data.isEmpty && <PeriodForm usual={data.usual} />}
       {!data.isEmpty && data.totals && <Totals totals={data.totals} />}
@@ -46,7 +45,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
         rows={data.isEmpty ? [] : buildRows(visit, data)}
         columns={cashBookColumns(visit, book, accountsInUse(data))}
         menu={book.mayRecord && (({ line }: Row) => offerCorrection(visit, book, line?.item))}
-        filters={accounts}
+        filters={listFilters(visit, book)}
         sortable={[]}
         hasSearch
         download={data.accounts.length > 1 ? 'cashBook' : `cashBook.${data.accounts[0]}`}
@@ -63,14 +62,31 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
   return { title: t('money.title'), body };
 }
 
-function OnHand({ balances }: { readonly balances: Balances }) {
-  const { t } = useVisit();
+function listFilters(visit: MemberVisit, book: Book): Record<string, string> {
+  const { t, address } = visit;
+  const filters = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
+  if (!book.hasSeveralBanks) return filters;
+  const banks = book.bankAccounts
+    .filter(({ account, isHidden }) => !isHidden || account === address.searchParams.get('show'))
+    .map(({ account }) => [account, nameBankAccount(visit, book, account)]);
+  const { all, CASH, MOBILE } = filters;
+  return { all, BANK: t('money.banks.all'), ...Object.fromEntries(banks), CASH, MOBILE };
+}
+
+function OnHand({ book, of: { onHand: balances, banks } }: { readonly book: Book; readonly of: CashBook }) {
+  const visit = useVisit();
+  const { t } = visit;
+  // A hidden bank account is shown as long as it holds money.
+  const shownBanks = banks.filter(({ isHidden, balance }) => !isHidden || !isZero(balance));
   const total = { ...balances.BANK, amount: tills.map((till) => balances[till].amount).reduce(plus) };
   return (
     <>
       <Stats>
         <Stat label={t('money.onHand')} value={total} unit="" />
-        {tills.map((till) => (
+        {shownBanks.map(({ account, balance }) => (
+          <Stat label={nameTill(visit, book, toTill(account))} value={balance} unit="" />
+        ))}
+        {(['CASH', 'MOBILE'] as const).map((till) => (
           <Stat label={t(`money.till.${till}`)} value={balances[till]} unit="" />
         ))}
       </Stats>
@@ -85,11 +101,12 @@ type CashBook = Awaited<ReturnType<typeof loadCashBook>>;
 /** Shows the totals that explain the change from the opening balance of the period to its closing balance. */
 function Totals({ totals }: { readonly totals: NonNullable<CashBook['totals']> }) {
   const { t } = useVisit();
-  const { moneyIn, moneyOut, openingBalances, corrections } = totals;
+  const { moneyIn, moneyOut, transfers, openingBalances, corrections } = totals;
   return (
     <Stats>
       <Stat label={t('money.cashBook.received')} value={moneyIn} unit="" />
       <Stat label={t('money.cashBook.paid')} value={moneyOut} unit="" />
+      {!isZero(transfers) && <Stat label={t('money.cashBook.transfers')} value={transfers} unit="" />}
       {!isZero(openingBalances) && <Stat label={t('opening.page')} value={openingBalances} unit="" />}
       {!isZero(corrections) && <Stat label={t('money.cashBook.corrections')} value={corrections} unit="" />}
     </Stats>

@@ -7,7 +7,7 @@ import { type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
 import { billFor } from '../../../parts/money/bill';
-import { describeCorrection, hasReceipt, getItemWords } from '../items/item-words';
+import { describeCorrection, hasReceipt, getItemWords, nameBanksOfItem } from '../items/item-words';
 import { getTexts } from '../payments/payments';
 import type { TableColumns, Column, FileCells } from '../../../components';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
@@ -77,10 +77,11 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
   const { name, kind, details } = getItemWords(visit, book, item);
   const bill = item.settles ? billFor(visit, item.settles) || item.settles.reason : details;
   const closedYearNote = item.belongsAt && visit.t('year.belongsTo', { day: visit.format.dayAndYear(item.belongsAt) });
+  const banks = nameBanksOfItem(visit, book, item);
   const paysBill = bill && item.kind.startsWith('PAYMENT');
   // The row shows the name already, so the note repeats it neither as the kind nor as the bill.
   const showsKind = !paysBill && name !== kind;
-  return joinWithCommas(showsKind && kind, bill !== name && bill, ...getTexts(item), closedYearNote);
+  return joinWithCommas(showsKind && kind, bill !== name && bill, ...getTexts(item), banks, closedYearNote);
 }
 
 /** The amount with its sign. A transfer between the accounts nets to zero, and shows what was moved without a sign. */

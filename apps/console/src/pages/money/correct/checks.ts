@@ -50,7 +50,7 @@ export const fitPaymentToParty: Check = (form) => {
 };
 
 /** Sets fields in a copy of the form, since a refused form is shown as it was sent. Undefined removes a field. */
-function withFields(form: FormData, fields: Readonly<Record<string, string | undefined>>): FormData {
+export function withFields(form: FormData, fields: Readonly<Record<string, string | undefined>>): FormData {
   const copy = new FormData();
   for (const [name, value] of form) if (!Object.hasOwn(fields, name)) copy.append(name, value);
   for (const [name, value] of Object.entries(fields)) if (value !== undefined) copy.set(name, value);

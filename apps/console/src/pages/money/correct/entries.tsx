@@ -3,14 +3,15 @@ import { Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import { listCategories } from '../categories';
 import { getTransferSign, listTransferAccounts, nameChangedAccount } from '../payments/transfer';
-import { TillField } from '../till';
+import { TillField, nameTill, toTill } from '../till';
 import { ownDate, type CorrectedProps } from './correct.query';
 import { CorrectionForm, previewed } from './correction-form';
 
 /** The form that corrects an income or an expense of the book itself. */
 export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedProps) {
   const { t } = visit;
-  const { id: replaces, categoryAccount, party, dueAt, through } = item;
+  const { id: replaces, categoryAccount, party, dueAt } = item;
+  const through = item.bankAccount ?? item.through;
   const account = categoryAccount ?? '';
   // `through` is the till that the money went through: bank, cash or mobile money. An unpaid bill has no till.
   const isPaid = Boolean(through);
@@ -31,7 +32,7 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
       const openItemsLabel = t(isMoneyIn ? 'money.tabs.receivables' : 'money.tabs.payables');
       return [category, [openItemsLabel, 1]] as const;
     }
-    const till = t.optional(`money.till.${readField('through')}`) ?? '';
+    const till = nameTill(visit, book, readField('through')) ?? '';
     return [category, [till, isMoneyIn ? 1 : -1]] as const;
   };
   return (
@@ -45,7 +46,9 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
       choices={{ account, through: through ?? '' }}
       affects={listAffected}
     >
-      {through && <TillField name="through" label={t('money.transfer.account')} value={through} {...previewed} />}
+      {through && (
+        <TillField book={book} name="through" label={t('money.transfer.account')} value={through} {...previewed} />
+      )}
       <Input name="account" label={t('money.category')} options={categories} value={account} {...previewed} />
       <Input name="reason" label={t('money.own.purpose')} value={item.reason} />
       <Input name="reference" label={t('money.own.voucher')} value={item.reference} size={24} />
@@ -55,13 +58,13 @@ export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedPro
 
 export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedProps) {
   const { t } = visit;
-  const from = item.fromAccount?.toUpperCase() ?? '';
-  const to = item.toAccount?.toUpperCase() ?? '';
+  const from = toTill(item.fromAccount ?? '');
+  const to = toTill(item.toAccount ?? '');
   // The API also takes accounts that the form for a new transfer does not offer.
   const recordedAccounts = Object.fromEntries(
-    [from, to].map((account) => [account, nameChangedAccount(visit, account)]),
+    [from, to].map((account) => [account, nameTill(visit, book, account) ?? nameChangedAccount(visit, account)]),
   );
-  const accounts: Readonly<Record<string, string>> = { ...recordedAccounts, ...listTransferAccounts(visit) };
+  const accounts: Readonly<Record<string, string>> = { ...recordedAccounts, ...listTransferAccounts(visit, book) };
   return (
     <CorrectionForm
       mutation="enterTransfer"

@@ -4,7 +4,7 @@ import { loadActiveSuppliers, loadMembers, type Named } from '../../../parts/pic
 import type { MemberVisit } from '../../../visit';
 import { noReference, toPaymentValues } from '../payments/pay';
 import { getReference } from '../payments/payments';
-import { TillField } from '../till';
+import { TillField, nameTill } from '../till';
 import { ownDate, type CorrectedProps } from './correct.query';
 import { CorrectionForm, previewed } from './correction-form';
 import { mayChangeAccount } from './offer';
@@ -46,10 +46,11 @@ export async function correctPayment(visit: MemberVisit, props: CorrectedProps) 
   const parties = await loadParties(visit, props, item.party ?? { id: partyId, name: t('money.correct.noParty') });
   const getPartyName = (id: string) => format.name(parties.find((party) => party.id === id));
   // `through` is the till: bank, cash or mobile money. A payment without a till is tax that was withheld.
-  const { foreignAmount, through } = item;
+  const through = item.bankAccount ?? item.through;
+  const { foreignAmount } = item;
   // Lists the figures that the amount raises (1) or lowers (-1), for the preview of what the correction changes.
   const listAffected = (readField: (name: string) => string) => {
-    const till = t.optional(`money.till.${readField(`${prefix}through`)}`) ?? t('code.TAX');
+    const till = nameTill(visit, book, readField(`${prefix}through`)) ?? t('code.TAX');
     const name = getPartyName(readField(`${prefix}party.id`));
     const paidByOrTo = t(isMoneyIn ? 'money.correct.paidBy' : 'money.correct.paidTo', { name });
     return [
@@ -89,7 +90,7 @@ export async function correctPayment(visit: MemberVisit, props: CorrectedProps) 
         {...previewed}
       />
       {through ? (
-        <TillField name={`${prefix}through`} value={through} {...previewed} />
+        <TillField book={book} name={`${prefix}through`} value={through} {...previewed} />
       ) : (
         <Hidden values={{ [`${prefix}through`]: 'TAX' }} />
       )}

@@ -18,6 +18,7 @@ import { MendRun } from './mend-run';
 import { withHeader } from '../../../parts/page-content';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 import { warnOfBilledRecords } from './billed-before';
+import { nameBankAccount } from '../till';
 
 const document = graphql(
   `
@@ -51,6 +52,7 @@ const document = graphql(
             kind
             document
             isReversed
+            bankAccount
             party {
               id
               name
@@ -181,7 +183,8 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
     return line.item?.dueAt && <Badge tone="good">{t('batch.settled')}</Badge>;
   };
   // A phone has no column for the type, so the note names it. In a run, only a joining fee needs that.
-  const describeLine = ({ party, kind, document }: Line) => {
+  const describeLine = ({ party, kind, document, bankAccount }: Line) => {
+    if (bankAccount) return nameBankAccount(visit, book, bankAccount);
     const needsType = !dues || kind === 'JOINING_FEE';
     return joinWithCommas(party && needsType && t(`code.kind.${kind}`), document);
   };

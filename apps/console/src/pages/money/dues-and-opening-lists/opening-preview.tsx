@@ -9,12 +9,13 @@ import { Facts, Field, FieldGroup, Hidden, Input, Notice, type TableColumns } fr
 import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
 import { loadList } from '../../../parts/lists/load-list';
 import { loadSuppliers } from '../../../parts/pickers/parties';
-import { VisitContext, useVisit, type MemberVisit } from '../../../visit';
+import { VisitContext, useVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { Book } from '../book';
 import { less, plus } from '../../../parts/money/amounts';
 import { opening, type OpenRow, type Party } from './opening-rows';
 import { Typed } from './typed';
 import { warnOfBilledRecords } from './billed-before';
+import { nameBankAccount, toTill } from '../till';
 
 const membersDocument = graphql(`
   query MembersToOpen($after: String) {
@@ -45,12 +46,31 @@ async function loadParties(visit: MemberVisit): Promise<Party[]> {
 const moneyKinds = ['BANK', 'CASH', 'MOBILE'] as const;
 const fundKinds = ['CAPITAL', 'LOAN'] as const;
 
+/** Lists the balances that are typed for these kinds. Each of several bank accounts has its own. */
+function listBalances(visit: Visit, book: Book, kinds: readonly Line['kind'][]) {
+  return kinds.flatMap((kind): (Pick<Line, 'kind' | 'bankAccount'> & { field: string; label: string })[] => {
+    if (kind !== 'BANK' || !book.hasSeveralBanks)
+      return [{ kind, field: `opening.${kind}`, label: visit.t(`code.kind.${kind}`) }];
+    return book.bankAccounts
+      .filter(({ isHidden }) => !isHidden)
+      .map(({ account }) => ({
+        kind,
+        bankAccount: account,
+        field: `opening.${toTill(account)}`,
+        label: nameBankAccount(visit, book, account),
+      }));
+  });
+}
+
 /** The fields for the day of the list, and for the balances that belong to no party: money, capital and loans. */
-export function BalanceFields({ currency, typed: typedForm }: { readonly currency: string; readonly typed: Typed }) {
+export function BalanceFields({ book, typed: typedForm }: { readonly book: Book; readonly typed: Typed }) {
+  const { currency } = book;
   const visit = useVisit();
   const { t, format } = visit;
   const renderAmountFields = (kinds: typeof moneyKinds | typeof fundKinds) =>
-    kinds.map((kind) => <Field name={`opening.${kind}`} type="decimal" label={t(`code.kind.${kind}`)} size={12} />);
+    listBalances(visit, book, kinds).map(({ field, label }) => (
+      <Field name={field} type="decimal" label={label} size={12} />
+    ));
   return (
     <VisitContext.Provider value={{ ...visit, refused: typedForm.refused }}>
       <Field
@@ -70,23 +90,26 @@ export function BalanceFields({ currency, typed: typedForm }: { readonly currenc
 type Line = Partial<Omit<OpenRow, 'kind'>> & {
   readonly kind: OpenRow['kind'] | (typeof moneyKinds | typeof fundKinds)[number];
   readonly amount: string;
+  readonly bankAccount?: string | undefined;
 };
 
 /** Returns the preview of the list that was sent. If its file can't be read, it returns the reason as a text. */
-export async function openingPreview(visit: MemberVisit, { currency, consortium: book }: Book, typedForm: Typed) {
+export async function openingPreview(visit: MemberVisit, book: Book, typedForm: Typed) {
+  const { currency, consortium } = book;
   const { t, format, linkTo } = visit;
   const readingContext = { parties: await loadParties(visit), currency, language: format.language };
   // The API takes 3,000 lines.
-  const list = await loadList(visit, opening, readingContext, { book, mostRows: 3_000, isOptional: true });
+  const list = await loadList(visit, opening, readingContext, { book: consortium, mostRows: 3_000, isOptional: true });
   if (typeof list !== 'object') return list;
-  const balances = [...moneyKinds, ...fundKinds].flatMap((kind) => {
-    const { amount = '0' } = typedForm.money(`opening.${kind}`) ?? {};
-    return Number(amount) > 0 ? { kind, amount } : [];
+  const balances = listBalances(visit, book, [...moneyKinds, ...fundKinds]).flatMap(({ kind, bankAccount, field }) => {
+    const { amount = '0' } = typedForm.money(field) ?? {};
+    return Number(amount) > 0 ? { kind, bankAccount, amount } : [];
   });
   // The typed balances come first, and then the rows of the list that can be imported.
   const lines: Line[] = [...balances, ...takenRows(list).map(({ value }) => value)];
-  const inputLines = lines.map(({ kind, party, amount, due, document }) => ({
+  const inputLines = lines.map(({ kind, party, amount, due, document, bankAccount }) => ({
     kind,
+    bankAccount,
     document,
     'party.kind': party?.kind,
     'party.id': party?.id,
@@ -105,7 +128,7 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
       mutation="proposeOpeningList"
       submit={lines.length > 0 && typedForm.refused.reasons.length === 0 && t('common.sendForApproval')}
       values={{
-        book,
+        book: consortium,
         'datedAt.start': typedForm.text('opening.day'),
         // A field `packed.x` has the rows of the list `x` as JSON, which the server unpacks.
         'packed.lines': JSON.stringify(inputLines),
@@ -116,8 +139,8 @@ export async function openingPreview(visit: MemberVisit, { currency, consortium:
     >
       {/* The `was.` fields have the previewed texts, so that the server notices a change since the preview. */}
       <Hidden values={mapKeys(typedForm.fields('opening.'), (_, name) => `was.${name}`)} />
-      <BalanceFields currency={currency} typed={typedForm} />
-      {!book && datedAt && typeof datedAt === 'string' && (await warnOfBilledRecords(visit, datedAt))}
+      <BalanceFields book={book} typed={typedForm} />
+      {!consortium && datedAt && typeof datedAt === 'string' && (await warnOfBilledRecords(visit, datedAt))}
       {lines.length > 0 ? (
         <BalanceSheet lines={lines} currency={currency} />
       ) : (

@@ -66,7 +66,7 @@ async function loadListsAndForm(visit: MemberVisit, book: Book, typedForm: Typed
           hint={t('opening.fileHelp')}
           fault={fault}
         >
-          <BalanceFields currency={book.currency} typed={typedForm} />
+          <BalanceFields book={book} typed={typedForm} />
         </ListForm>
       )}
     </>

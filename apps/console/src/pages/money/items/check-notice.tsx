@@ -4,6 +4,7 @@ import { AboutItem, type ItemProps } from './item-forms';
 import type { PaymentNotice } from '../account/notice.query';
 import { noReference, toPaymentValues } from '../payments/pay';
 import { useVisit } from '../../../visit';
+import { TillField } from '../till';
 
 type NoticeProps = ItemProps & { readonly notice: PaymentNotice };
 
@@ -51,9 +52,11 @@ export function CheckNotice(props: NoticeProps) {
 function RecordAsReported({ book, item, then, notice }: NoticeProps) {
   const { t, format } = useVisit();
   const { amount, through, reference, evidence } = notice;
+  // The member does not say which of several bank accounts it paid into.
+  const asksForAccount = through === 'BANK' && book.hasSeveralBanks;
   const payment = {
     obligationId: item.id,
-    through,
+    ...(!asksForAccount && { through }),
     reference: reference ?? noReference,
     'amount.amount': format.typed(amount.amount),
     'amount.currency': amount.currency,
@@ -74,6 +77,7 @@ function RecordAsReported({ book, item, then, notice }: NoticeProps) {
         hint={t('money.notice.check.cameOnHelp')}
         required
       />
+      {asksForAccount && <TillField book={book} name="payments.0.through" />}
     </Form>
   );
 }

@@ -31,7 +31,7 @@ export function ForeignPayForm({ open, ...props }: ItemProps & { readonly open: 
           <Input name={`${foreignAmountField}.amount`} label={t('change.field.foreignAmount')} size={14} required />
         </>
       )}
-      <PaymentFields currency={currency} label={t('money.foreign.cost', { currency })} />
+      <PaymentFields book={props.book} currency={currency} label={t('money.foreign.cost', { currency })} />
     </BillForm>
   );
 }

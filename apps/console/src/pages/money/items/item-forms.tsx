@@ -54,6 +54,7 @@ export function PayForm({ amount, ...props }: ItemProps & { readonly amount: str
   return (
     <BillForm {...props} note={isPaidAhead && visit.t('money.paidAheadHelp')}>
       <PaymentFields
+        book={book}
         currency={book.currency}
         amount={amount}
         owed={item.inFavourOf === 'PARTY' ? undefined : owed}

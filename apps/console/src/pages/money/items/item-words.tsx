@@ -10,6 +10,7 @@ import { billFor } from '../../../parts/money/bill';
 import { entryName } from '../../../parts/money/entry-name';
 import type { Item } from './items.query';
 import { isZero } from '../../../parts/money/amounts';
+import { nameTill, toTill } from '../till';
 
 /** Whether an open item is a credit, which is money that a party paid beyond its debts. */
 export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
@@ -50,6 +51,17 @@ export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   if (isDecidedSpending) return { name: item.purpose ?? visit.t('money.decidedSpending'), details: '', purpose, kind };
   const details = joinWithCommas(billFor(visit, { ...item, action: null }), note);
   return { name: item.action?.title ?? category ?? kind, details, purpose, kind };
+}
+
+/** Names the item's bank account, or both accounts of a transfer. A book with one bank account needs neither. */
+export function nameBanksOfItem(visit: MemberVisit, book: Book, item: Item): string | undefined {
+  // The reversal of a transfer names only one of its two accounts, which would mislead.
+  if (!book.hasSeveralBanks || item.kind === 'REVERSAL') return undefined;
+  const [from, to] = [item.fromAccount, item.toAccount].map(
+    (account) => account && nameTill(visit, book, toTill(account)),
+  );
+  if (from && to) return visit.t('money.banks.route', { from, to });
+  return item.through === 'BANK' ? nameTill(visit, book, item.bankAccount ?? 'BANK') : undefined;
 }
 
 /** Says that an entry corrects another one, or that it has a correction itself. */

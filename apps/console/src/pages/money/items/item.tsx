@@ -7,14 +7,14 @@ import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
-import { loadBook, withBookOwnerShown } from '../book';
+import { loadBook, withBookOwnerShown, type Book } from '../book';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
 import { openFormByParameter } from '../../../parts/corrections/former-address';
 import { describeDays } from '../../../parts/money/entry-name';
 import { OfferedForms } from './offered-forms';
 import type { ItemProps } from './item-forms';
-import { DueBadge, findFlaw, hasReceipt, getItemWords } from './item-words';
+import { DueBadge, findFlaw, hasReceipt, getItemWords, nameBanksOfItem } from './item-words';
 import { EvidenceForm } from './evidence-form';
 import { itemFields } from './items.query';
 import { noticeFields } from '../account/notice.query';
@@ -23,6 +23,7 @@ import { debtFields, OtherParts } from './debt';
 import { withCostNotes } from './unnamed-costs';
 import { waitingFor, loadWaiting } from './waiting';
 import { withHeader } from '../../../parts/page-content';
+import { nameTill, toTill } from '../till';
 
 const document = graphql(
   `
@@ -131,7 +132,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
         </Notice>
       )}
       {hasWaitingCorrection && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
-      {showFacts(visit, node)}
+      {showFacts(visit, book, node)}
       <OtherParts debt={node.debt} itemId={id} />
       {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
       {isChangeable && node.countedAt && item.status === 'POSTED' && (
@@ -152,13 +153,13 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
 }
 
 /** Shows the details of the item. `Facts` leaves out the lines that have no value. */
-function showFacts(visit: MemberVisit, item: ItemDetails) {
+function showFacts(visit: MemberVisit, book: Book, item: ItemDetails) {
   const { t, format } = visit;
   const isOpen = isAboveZero(item.open);
   const namePerson = (person: ItemDetails['decidedBy']) => person && format.name(person);
   const nameAccount = (account: string | null) => {
-    const code = account?.toUpperCase();
-    return code && (t.optional(`money.till.${code}`) ?? t.optional(`money.transfer.${code}`));
+    const code = account && toTill(account);
+    return code && (nameTill(visit, book, code) ?? t.optional(`money.transfer.${code}`));
   };
   const decisionLabel = t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy');
   return (
@@ -167,6 +168,7 @@ function showFacts(visit: MemberVisit, item: ItemDetails) {
         of={[
           [t('common.date'), describeDays(visit, { ...item, at: item.recordedAt })],
           [t('money.evidence.countedAt'), item.countedAt && format.day(item.countedAt)],
+          [t('money.transfer.account'), !item.fromAccount && nameBanksOfItem(visit, book, item)],
           [t('money.transfer.from'), nameAccount(item.fromAccount)],
           [t('money.transfer.to'), nameAccount(item.toAccount)],
           [t('money.reference'), item.reference ?? (isOpen && item.paymentReference)],

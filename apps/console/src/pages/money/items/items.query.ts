@@ -32,6 +32,7 @@ export const itemFields = graphql(`
     dueAt
     paidAt
     through
+    bankAccount
     fromAccount
     toAccount
     party {

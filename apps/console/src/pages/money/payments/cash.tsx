@@ -109,6 +109,7 @@ export async function cash(visit: MemberVisit, book: Book) {
           required
         />
         <PaymentFields
+          book={book}
           currency={currency}
           through="CASH"
           asksForDay={hasOverdueBills}

@@ -95,7 +95,7 @@ function describeTransfer(visit: MemberVisit, entry: Entry): string {
     const account = getEnteredValue(entry, side);
     if (!account || !entry.amount) return undefined;
     const increases = getTransferSign(side, account) > 0;
-    const name = nameChangedAccount(visit, account);
+    const name = getEnteredValue(entry, `${side}AccountName`) ?? nameChangedAccount(visit, account);
     return `${increases ? '+' : '−'}${visit.format.exact(entry.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
@@ -213,7 +213,7 @@ function Details({ entry, isDayStated }: { readonly entry: Entry; readonly isDay
   const { reference, doubts } = entry;
   // These fields are left out here, since the row shows them elsewhere or they say nothing.
   const shownElsewhere = ['party', 'amount', 'kind'];
-  if (getKind(entry) === 'TRANSFER') shownElsewhere.push('from', 'to');
+  if (getKind(entry) === 'TRANSFER') shownElsewhere.push('from', 'to', 'fromAccountName', 'toAccountName');
   if (isDayStated) shownElsewhere.push('paidAt');
   if (reference === noReference) shownElsewhere.push('reference');
   if (reference === getEnteredValue(entry, 'reason')) shownElsewhere.push('reason');

@@ -10,7 +10,7 @@ import type { Ask } from '../../../forms/define-form';
 import { question, type Question } from '../../../forms/questions';
 import { joinWithCommas } from '../../../texts/join';
 import { QueryFailed, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
-import { tills } from '../till';
+import { tills, isAddedTill } from '../till';
 import { getTexts } from './payments';
 
 export const entryFields = graphql(`
@@ -54,6 +54,7 @@ const document = graphql(
       $amount: Decimal!
       $direction: PaymentDirection!
       $through: MoneyAccount
+      $bankAccount: String
       $day: String
       $reference: String
       $paper: String
@@ -67,6 +68,7 @@ const document = graphql(
         amount: $amount
         direction: $direction
         through: $through
+        bankAccount: $bankAccount
         day: $day
         reference: $reference
         paper: $paper
@@ -148,6 +150,7 @@ async function askAboutEntry(form: FormData, visit: MemberVisit, entry: EntryInF
     amount,
     direction,
     through: tills.find((till) => till === typedTill) ?? null,
+    bankAccount: typedTill && isAddedTill(typedTill) ? typedTill : null,
     day: read('paidAt.start') ?? (recordedMoment && format.field(recordedMoment)),
     reference: read('reference'),
     account: read('account'),

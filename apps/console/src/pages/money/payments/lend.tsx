@@ -26,7 +26,7 @@ export async function lend(visit: MemberVisit, book: Book) {
       }}
     >
       <Input name="payments.0.party.id" label={t('common.member')} options={members} blank="" required />
-      <PaymentFields currency={book.currency} />
+      <PaymentFields book={book} currency={book.currency} />
       <Input name="payments.0.instalments" inputMode="numeric" size={4} value="1" />
       <Input name="payments.0.dueAt" day="end" label={t('money.lastInstalment')} required />
     </Form>,

@@ -15,7 +15,7 @@ import { TillField } from '../till';
  * counting cash, so the person may just have left the form's default account unchanged.
  */
 export const askAboutCountInBank: Ask = (form) =>
-  /:(shortfall|overage)$/.test(readText(form, 'account')) && form.get('through') === 'BANK'
+  /:(shortfall|overage)$/.test(readText(form, 'account')) && /^bank/i.test(readText(form, 'through'))
     ? [question('COUNTED_IN_BANK', 'bank', {}, 'through')]
     : [];
 
@@ -48,7 +48,12 @@ export const ownEntry =
           <Input name="amount" currency={book.currency} size={14} hint={limitHint} />
           <Input name="reason" label={t(isCashCount ? 'money.reason' : 'money.own.purpose')} />
           <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
-          <TillField name="through" label={t('money.transfer.account')} value={isCashCount ? 'CASH' : 'BANK'} />
+          <TillField
+            book={book}
+            name="through"
+            label={t('money.transfer.account')}
+            value={isCashCount ? 'CASH' : 'BANK'}
+          />
           <CheckboxWithFields name="isUnpaid" label={t('money.own.unpaid')}>
             <Input name="dueAt" day="end" label={t('money.own.dueAt')} hint={t('money.own.unpaidHelp')} />
             <Input name="supplierId" label={t('money.own.party')} options={await loadActiveSuppliers(visit)} blank="" />

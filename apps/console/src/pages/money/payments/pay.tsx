@@ -39,6 +39,7 @@ type MembersBill = Pick<Item, 'inFavourOf' | 'dueAt'> & { readonly party: { read
 interface PaymentFieldsProps {
   /** Leaves the day empty, so that a late entry does not pass for a late payment. */
   readonly asksForDay?: boolean;
+  readonly book: Book;
   readonly currency: string;
   readonly amount?: string;
   /** The label of the amount, if the form has another amount too. */
@@ -48,7 +49,15 @@ interface PaymentFieldsProps {
   readonly owed?: Readonly<Record<string, readonly [name: string, amount: string]>> | undefined;
 }
 
-export function PaymentFields({ currency, amount, label, through = 'BANK', owed, asksForDay }: PaymentFieldsProps) {
+export function PaymentFields({
+  book,
+  currency,
+  amount,
+  label,
+  through = 'BANK',
+  owed,
+  asksForDay,
+}: PaymentFieldsProps) {
   const { t, format } = useVisit();
   // The field asks for confirmation if the typed amount is far from the expected one. It expects `amount` if that is
   // given. Otherwise it expects the debt of the party that is chosen in the field named by `by`.
@@ -72,7 +81,7 @@ export function PaymentFields({ currency, amount, label, through = 'BANK', owed,
         value={asksForDay ? undefined : format.now}
         required
       />
-      <TillField name="payments.0.through" value={through} />
+      <TillField book={book} name="payments.0.through" value={through} />
       <Input name="payments.0.reference" label={t('money.referenceIfAny')} size={24} />
       <Input name="payments.0.evidence" label={t('money.evidence.receipt')} />
       <Hidden

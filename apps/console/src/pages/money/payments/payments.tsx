@@ -159,7 +159,7 @@ function showStatus({ t, linkTo }: MemberVisit, item: Item) {
   return hasReceipt(item) && <a href={linkTo('print', 'receipt', item.id)}>{t('print.receiptTitle')}</a>;
 }
 
-const isMoneyAccount = (account: string | null): boolean => /^(bank|cash|mobile)$/.test(account ?? '');
+const isMoneyAccount = (account: string | null): boolean => /^(bank(:.+)?|cash|mobile)$/.test(account ?? '');
 
 /**
  * Returns whether the item brings money in or out, as the cash book counts it. Returns undefined for withheld tax,

@@ -4,11 +4,11 @@ import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { formPage } from '../../../parts/page-content';
 import { AccountingDate } from './pay';
-import { tills } from '../till';
+import { listTills } from '../till';
 
-export const listTransferAccounts = ({ t }: MemberVisit) => ({
-  ...t.labels('money.till', tills),
-  ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const),
+export const listTransferAccounts = (visit: MemberVisit, book: Book) => ({
+  ...listTills(visit, book),
+  ...visit.t.labels('money.transfer', ['LOAN', 'EQUITY'] as const),
 });
 
 const sourcesOfMoney = ['RESERVE', 'LOAN', 'EQUITY', 'TAX'];
@@ -30,7 +30,7 @@ export function transfer(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const { currency } = book;
   const title = t('money.forms.transfer.title');
-  const accounts = listTransferAccounts(visit);
+  const accounts = listTransferAccounts(visit, book);
   return formPage(
     { back: book.back, title, note: t('money.forms.transfer.help') },
     <Form

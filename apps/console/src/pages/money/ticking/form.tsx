@@ -67,7 +67,12 @@ export function TickForm(props: Props) {
         <Field name="sharedDay" type="date" label={t('money.tick.sharedDay')} />
       )}
       {uniq(debts.map(({ direction }) => direction)).map((direction) => (
-        <TillField name={`till.${direction}`} label={t(`money.tick.till.${direction}`)} value={till} />
+        <TillField
+          book={props.book}
+          name={`till.${direction}`}
+          label={t(`money.tick.till.${direction}`)}
+          value={till}
+        />
       ))}
       <Input name="evidence" label={t('money.tick.paper')} />
       <RestsOn facts={debts.map(({ id, leftToEnter }) => [id, leftToEnter.amount])} />

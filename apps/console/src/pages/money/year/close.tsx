@@ -20,6 +20,8 @@ import type { Book, InBook } from '../book';
 import { linkToYear, loadYears, type Year } from './years';
 import { nameOfYear } from '../../../parts/money/year-name';
 import { withHeader } from '../../../parts/page-content';
+import { joinWithCommas } from '../../../texts/join';
+import { nameBankAccount } from '../till';
 
 const document = graphql(`
   query BeforeClosing($book: ID!, $endsAt: DateTime!) {
@@ -142,6 +144,9 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
   const { currency } = book;
   const getBalance = (name: string) =>
     figures.trialBalance?.find(({ account }) => account === name)?.balance ?? { amount: '0', currency };
+  const bankBalances = book.bankAccounts.map(
+    ({ account }) => `${format.money(getBalance(account))} (${nameBankAccount(visit, book, account)})`,
+  );
   const cash = getBalance('cash');
   const waitingEntryCount = figures.unfinishedWork?.find(({ kind }) => kind === 'UNCONFIRMED_ENTRIES')?.count;
   const lastDay = lastMomentBefore(year.endsAt);
@@ -162,7 +167,7 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
         <Hidden values={{ cashInBooks: cash.amount, waiting: waitingEntryCount }} />
         <Checkbox name="isBankCompared">
           {t('year.close.bankCompared', {
-            bank: format.money(getBalance('bank')),
+            bank: book.hasSeveralBanks ? joinWithCommas(...bankBalances) : format.money(getBalance('bank')),
             mobile: format.money(getBalance('mobile')),
           })}
         </Checkbox>

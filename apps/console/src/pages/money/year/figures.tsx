@@ -81,7 +81,21 @@ export function PartTables({
   const hasSavings = allParts.saved.lines.length > 0;
   return parts
     .filter((name) => name !== 'saved' || hasSavings)
-    .map((name) => <PartTable part={allParts[name]} statement={statement} />);
+    .map((name) => (
+      <>
+        <PartTable part={allParts[name]} statement={statement} />
+        {name === 'assets' && <BankBalances statement={statement} />}
+      </>
+    ));
+}
+
+/** Divides the money in the bank by account, unless all of it is in the main one. */
+function BankBalances({ statement }: { readonly statement: Statement }) {
+  const { t } = useVisit();
+  const { bankBalances } = statement;
+  if (bankBalances.every(({ account }) => account === 'bank')) return null;
+  const lines = bankBalances.map(({ name, amount }) => ({ label: name ?? t('money.banks.main'), amount }));
+  return <PartTable part={{ title: t('money.banks.title'), lines }} statement={statement} />;
 }
 
 /** The cash that was counted when the year was closed, beside the cash in the books. */

@@ -118,6 +118,8 @@ export function getAccountNames(
   { account, group, party, action }: AccountAmount,
 ) {
   const name = book.categories.find((category) => category.account === account)?.name ?? groupName(t, group);
+  if (group === 'BANK')
+    return { name, subaccount: book.bankAccounts.find((bank) => bank.account === account)?.name ?? '' };
   // Opening balances are collected within the reserves. The entry that passes their sum on needs two different sides.
   if (account === 'opening') return { name, subaccount: t('year.journal.openingAccount') };
   return { name, subaccount: party ? format.name(party) : (action?.title ?? '') };

@@ -127,6 +127,13 @@ const document = graphql(
             ...YearMoney
           }
         }
+        bankBalances {
+          account
+          name
+          amount {
+            ...YearMoney
+          }
+        }
         lateEntryCount
       }
     }

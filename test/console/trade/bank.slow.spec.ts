@@ -1,0 +1,126 @@
+import { caughtUp } from '../../support/harness/caught-up';
+import { moveClock, proposals } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { birr, found, type Village } from '../../support/scenes/village';
+import { flawsOf, withScript } from '../browser/browser';
+import { choose, confirmColumns, send, signIn, type Page } from '../driver';
+import { expectHledgerAgrees } from './hledger';
+
+let server: SpawnedServer;
+let village: Village;
+let treasurer: Page;
+let coordinator: Page;
+
+beforeAll(async () => {
+  server = await SpawnedServer.here();
+  village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  await moveClock(server, '2026-02-02T08:00:00Z');
+  [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
+});
+afterAll(() => server.discard());
+
+const read = async (page = treasurer) => (await page.getByRole('main').innerText()).replace(/\s+/g, ' ');
+const press = (name: string | RegExp, page = treasurer) => page.getByRole('button', { name }).first().click();
+const select = (field: RegExp, label: string, page = treasurer) =>
+  page.getByLabel(field).first().selectOption({ label });
+
+async function open(path: string, page = treasurer): Promise<string> {
+  await caughtUp(server);
+  await page.goto(`${server.url}/village/${path}`);
+  return read(page);
+}
+
+/** Resolves to what the approver was shown. */
+async function approveEntries(): Promise<string> {
+  const shown = await open('money/confirm', coordinator);
+  for (const tick of await coordinator.getByRole('checkbox').all()) await tick.check();
+  await send(coordinator, 'Approve selected');
+  return shown;
+}
+
+const main = 'Main bank account';
+const statements = {
+  [main]: '2026-01-16,STANDING ORDER,-600.00,400.00\n2026-01-30,ACCOUNT FEE,-5.00,395.00',
+  Savings: '2026-01-19,CREDIT,600.00,800.00\n2026-01-29,INTEREST,3.00,803.00\n2026-01-30,ACCOUNT FEE,-5.00,798.00',
+};
+
+async function preview(account: keyof typeof statements): Promise<string> {
+  await open('money/bank');
+  await select(/^Account/, account);
+  await treasurer.getByLabel(/^Or paste/).fill(`Date,Text,Amount,Balance\n${statements[account]}`);
+  await press('Preview');
+  await confirmColumns(treasurer);
+  return read();
+}
+
+async function addSavingsAccount(): Promise<void> {
+  expect(await open('money')).not.toContain(main);
+  await choose(treasurer, 'Add a bank account');
+  await send(treasurer, 'Add a bank account', { Name: 'Savigns' });
+  await choose(treasurer, 'Edit', treasurer.getByRole('row').filter({ hasText: 'Savigns' }));
+  await send(treasurer, 'Save', { Name: 'Savings' });
+  await open('money/opening');
+  await send(treasurer, 'Preview', { 'Balances at the end of': '2025-12-31', [main]: '1000', Savings: '200' });
+  await send(treasurer, 'Send for approval');
+  expect(await open('tasks', coordinator)).toMatch(/Savings.*200/);
+  await press(/^Approve/, coordinator);
+}
+
+async function importBothStatements(): Promise<void> {
+  await preview(main);
+  await select(/^Or record as an expense/, 'Transfer from or to Savings');
+  await treasurer
+    .getByLabel(/^Or record as an expense/)
+    .last()
+    .selectOption({ label: 'Bank fees' });
+  await press(/^Enter/);
+  expect((await preview('Savings')).match(/Recorded already: \w+/g)).toEqual(['Recorded already: Transfer']);
+  await select(/^Or record as income/, 'Interest');
+  await press(/^Enter/);
+  const shown = await approveEntries();
+  expect(shown).toContain('+600.00 Savings');
+  expect(shown).toMatch(/Bank account:? Savings/);
+}
+
+async function moveCashAndCorrectIt(): Promise<void> {
+  await open('money/transfer');
+  const phone = await withScript(treasurer);
+  await select(/^From/, 'Savings', phone);
+  await select(/^To/, 'Cash', phone);
+  await phone.getByLabel(/^Amount/).fill('50');
+  await phone.getByLabel(/^Reason/).fill('Small change');
+  await press('Record a transfer', phone);
+  await phone.locator('#done').waitFor();
+  await approveEntries();
+  expect(await open('money?show=CASH')).toMatch(/Money in 0\S* Money out 0\S* Transfers between own accounts 50/);
+  expect(await flawsOf(treasurer)).toEqual([]);
+  await choose(treasurer, 'Correct', treasurer.getByRole('row').filter({ hasText: 'from Savings to Cash' }));
+  await select(/^From/, main);
+  await send(treasurer, 'Save the correction');
+  await approveEntries();
+}
+
+test('A treasurer moves 600 to a savings account, and both statements agree with the books', async () => {
+  await addSavingsAccount();
+  await importBothStatements();
+  for (const account of [main, 'Savings'] as const) expect(await preview(account)).toContain('have the same balance');
+  expect(await open('money')).toMatch(/Main bank account 395\S* Savings 798.*Money in 3\S* Money out 10/);
+  await treasurer.getByRole('link', { name: 'Savings', exact: true }).click();
+  expect(await read()).toMatch(/Money in 3\S* Money out 5\S* Transfers between own accounts 600.*800\.00.*798\.00/);
+  await moveCashAndCorrectIt();
+  expect(await open('money/statement?year=2026-12-31')).toMatch(
+    /1,143\.00.*Main bank account 345\.00.*Savings 798\.00/,
+  );
+  expect(await expectHledgerAgrees(server, village)).toMatchObject({ money: 1193_00 });
+  await expectSoundLog(server);
+});
+
+test('The approver is warned of a transfer that was entered from both sides', async () => {
+  const { by } = village;
+  const transfer = { from: 'BANK', to: 'MOBILE', amount: birr(70), reason: 'For the phone' };
+  for (const day of ['10', '12', '20'])
+    await by.treasurer.does('enterTransfer', { ...transfer, datedAt: `2026-01-${day}T08:00:00Z` }, proposals);
+  const answer = await by.coordinator.ask('{ proposals(kinds: [PAYMENT]) { doubts { repeats { datedAt } } } }');
+  expect(JSON.stringify(answer).match(/2026-01-\d+/g)).toEqual(['2026-01-10']);
+});
