@@ -63,7 +63,7 @@ async function addSavingsAccount(): Promise<void> {
   await open('money/opening');
   await send(treasurer, 'Preview', { 'Balances at the end of': '2025-12-31', [main]: '1000', Savings: '200' });
   await send(treasurer, 'Send for approval');
-  expect(await open('tasks', coordinator)).toMatch(/Savings.*200/);
+  expect(await open('tasks', coordinator)).toMatch(/200.00 ETB Savings/);
   await press(/^Approve/, coordinator);
 }
 
@@ -76,7 +76,7 @@ async function importBothStatements(): Promise<void> {
     .selectOption({ label: 'Bank fees' });
   await press(/^Enter/);
   expect((await preview('Savings')).match(/Recorded already: \w+/g)).toEqual(['Recorded already: Transfer']);
-  await select(/^Or record as income/, 'Interest');
+  await select(/^Or record as income/, 'Interest received');
   await press(/^Enter/);
   const shown = await approveEntries();
   expect(shown).toContain('+600.00 Savings');
@@ -113,7 +113,7 @@ test('A treasurer moves 600 to a savings account, and both statements agree with
     /1,143\.00.*Main bank account 345\.00.*Savings 798\.00/,
   );
   expect(await expectHledgerAgrees(server, village)).toMatchObject({ money: 1193_00 });
-  await expectSoundLog(server);
+  await expectSoundLog(server, village.association);
 });
 
 test('The approver is warned of a transfer that was entered from both sides', async () => {

@@ -326,6 +326,7 @@ const PaymentInput: Fields = [
   { name: 'account', type: 'String' },
   { name: 'advanceFor', type: 'JointActionReferenceInput', fields: JointActionReferenceInput },
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'bankAccount', type: 'String' },
   { name: 'book', type: 'ID' },
   { name: 'correctedFrom', type: 'String' },
   { name: 'direction', type: 'PaymentDirection', isRequired: true, codes: PaymentDirection },
@@ -344,6 +345,7 @@ const PaymentInput: Fields = [
   { name: 'reference', type: 'String', isRequired: true },
   { name: 'replaces', type: 'ID' },
   { name: 'through', type: 'Till', codes: Till },
+  { name: 'transferBankAccount', type: 'String' },
   { name: 'transferWith', type: 'OwnAccount', codes: OwnAccount },
 ];
 const ErasureReason = ['CONSENT_WITHDRAWN', 'LEGAL_OBLIGATION', 'NO_LONGER_NEEDED', 'OBJECTION', 'UNLAWFUL'];
@@ -445,6 +447,7 @@ const EditedRowInput: Fields = [
 const OpeningLineKind = ['BANK', 'CAPITAL', 'CASH', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
 const OpeningLineInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'bankAccount', type: 'String' },
   { name: 'document', type: 'String' },
   { name: 'dueAt', type: 'DateTime' },
   { name: 'kind', type: 'OpeningLineKind', isRequired: true, codes: OpeningLineKind },
@@ -1287,6 +1290,7 @@ export const forms = {
   enterIncomeOrExpense: [
     { name: 'account', type: 'String', isRequired: true },
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'bankAccount', type: 'String' },
     { name: 'book', type: 'ID' },
     { name: 'correctedFrom', type: 'String' },
     { name: 'dueAt', type: 'DateTime' },
@@ -1316,10 +1320,12 @@ export const forms = {
     { name: 'datedAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'from', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
+    { name: 'fromBankAccount', type: 'String' },
     { name: 'leftOutRows', type: 'String' },
     { name: 'reason', type: 'String', isRequired: true },
     { name: 'replaces', type: 'ID' },
     { name: 'to', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
+    { name: 'toBankAccount', type: 'String' },
   ] as Fields,
   eraseEntry: [
     { name: 'id', type: 'ID', isRequired: true },
@@ -2301,6 +2307,12 @@ export const forms = {
   setAccountNumbers: [
     { name: 'book', type: 'ID' },
     { name: 'numbers', type: 'NumberedAccountGroupInput', isRequired: true, isList: true, fields: NumberedAccountGroupInput },
+  ] as Fields,
+  setBankAccount: [
+    { name: 'account', type: 'String', isRequired: true },
+    { name: 'book', type: 'ID' },
+    { name: 'isHidden', type: 'Boolean' },
+    { name: 'name', type: 'String', isRequired: true },
   ] as Fields,
   setBasket: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },

@@ -42,7 +42,7 @@ describe('An added bank account', () => {
   it.each([
     ['BANK', savings, undefined],
     ['BANK', 'bank:mistyped', 'NOT_FOUND'],
-    ['CASH', savings, 'BAD_INPUT'],
+    ['CASH', savings, 'INVALID_INPUT'],
   ] as const)('is checked alike in every entry: %s with %s', (through, bankAccount, code) => {
     const story = withSavings();
     const paid = { through, bankAccount, amount, paidAt: morning, evidence: paper, reference: 'V-1' };

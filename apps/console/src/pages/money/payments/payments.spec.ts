@@ -84,7 +84,15 @@ it.each([true, false])(
   async (wasKept) => {
     const year = { startsAt: '2025-01-01T00:00:00Z', endsAt: '2026-01-01T00:00:00Z', status: 'OPEN', closings: [] };
     const part = { total: etb('0.00'), previousTotal: etb('0.00'), rows: [] };
-    const parts = { income: part, expenses: part, assets: part, liabilities: part, funds: part, membersSaved: [] };
+    const parts = {
+      income: part,
+      expenses: part,
+      assets: part,
+      liabilities: part,
+      funds: part,
+      membersSaved: [],
+      bankBalances: [],
+    };
     const annualStatement = { ...parts, year, surplus: etb('0.00'), previousSurplus: etb('0.00') };
     const financialYears = [{ ...year, isNextToClose: true, wasKept }];
     const { text } = await opened(treasurerWith([], { financialYears, annualStatement }), 'statement');
