@@ -11,9 +11,9 @@ export async function expectHelp({ home, open }: Visitor, pages: readonly Found[
     [`${purchase}.`, 404, `href="${purchase}">Try without the punctuation`],
     [`${purchase}?for=enterprise_1.`, 404, 'Go to the home page'],
     [
-      `${progress}?from=2022-01-01&until=2025-12-31`,
+      `${progress}?from=2012-01-01&until=2025-12-31`,
       422,
-      'value="2022-01-01".*"error">This page shows \\d+ days at most',
+      'value="2012-01-01".*"error">This page shows \\d+ days at most',
     ],
     [`${progress}?from=2026-03-01&until=2026-01-31`, 422, '"error">The last day is before.*value="2026-01-31"'],
     [

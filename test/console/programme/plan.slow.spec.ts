@@ -117,13 +117,10 @@ test('An agent writes, reports on and revises a cluster’s plan, and members re
     await agent.getByRole('link', { name: 'Oil content of seed' }).click();
   });
 
-  await step('shows the cluster’s progress, and how closely its members work together', async () => {
+  await step('shows the cluster’s progress', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Progress' }).click();
     expect(await agent.getByRole('row').filter({ hasText: 'Members trained' }).innerText()).toMatch(/0\s+1$/);
-    expect(await agent.getByRole('main').innerText()).toContain(
-      '0 of 1 act together without the help of the development agent.',
-    );
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Oil content of seed' }).click();
   });

@@ -61,7 +61,10 @@ export const Stats = ({ isLarge, children }: WithChildren & { readonly isLarge?:
   <div class={isLarge ? 'stats' : 'card strip'}>{children}</div>
 );
 
-type Fact = readonly [label: ComponentChildren, value: ComponentChildren | Money];
+/** Any number of `Stat` with a chart each, in rows of equal columns. */
+export const ChartGrid = ({ children }: WithChildren) => <div class="stats charts">{children}</div>;
+
+export type Fact = readonly [label: ComponentChildren, value: ComponentChildren | Money];
 
 const isMoney = (value: unknown): value is Money => isPlainObject(value) && 'currency' in value;
 

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
+import { Facts, type Fact } from './figures';
 import { Icon } from './icon';
 import type { WithChildren } from './layout';
 import { usePageState } from './page-state';
@@ -58,3 +59,21 @@ export const PrintSheet = ({ from, title, details, signatures, footer, isWholePa
 
 /** Figures and long tables that are read on the screen, and are set tightly on paper. */
 export const Report = ({ children }: WithChildren) => <div class="report stack">{children}</div>;
+
+/** Several of `PrintSheet` that must not grow. On paper, each row has one line, and the rest of the page is left out. */
+export const TightSheets = ({ children }: WithChildren) => <div class="report tight-sheets stack">{children}</div>;
+
+/** The screen shows all facts. The paper has the first ones, and says how many more there are. */
+export function ShortenedFacts({ of, onPaper }: { readonly of: readonly Fact[]; readonly onPaper: number }) {
+  const { t } = useVisit();
+  if (of.length <= onPaper + 1) return <Facts of={of} />;
+  return (
+    <div>
+      <Facts of={of.slice(0, onPaper)} />
+      <div class="no-print">
+        <Facts of={of.slice(onPaper)} />
+      </div>
+      <small class="print-only">{t('print.andMore', { count: of.length - onPaper })}</small>
+    </div>
+  );
+}

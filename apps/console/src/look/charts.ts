@@ -21,7 +21,7 @@ export const charts = `
 .chart > svg { display: block; width: calc(100% - 4.75rem); margin-left: 4.25rem; direction: ltr; overflow: visible; font-size: .75rem }
 .chart.slim > svg { width: calc(100% - 3rem); margin-left: 2.5rem }
 .chart.broad > svg { width: calc(100% - 6.5rem); margin-left: 6rem }
-.chart thead .num { white-space: normal }
+.chart .num { white-space: normal }
 .chart svg svg { overflow: visible }
 .chart text { fill: var(--soft) }
 .chart .grid { stroke: var(--line) }
@@ -33,6 +33,9 @@ export const charts = `
 .chart .partial { fill: var(--gold-bg); stroke-dasharray: 3 2 }
 .chart .line { fill: none; stroke: var(--plot); stroke-width: 2; stroke-linejoin: round; vector-effect: non-scaling-stroke }
 .chart .dot { fill: var(--plot) }
+.stats.charts { grid-template-columns: repeat(auto-fill, minmax(min(17rem, 100%), 1fr)) }
+.charts .stat { grid-template-rows: auto auto 1fr; overflow-wrap: anywhere }
+.charts .figure { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; column-gap: .5rem; font-size: 1.375rem }
 .legend { display: flex; flex-wrap: wrap; gap: .25rem 1.25rem; color: var(--soft); font-size: var(--small) }
 .legend li::before { content: ""; display: inline-block; inline-size: .625rem; block-size: .625rem; margin-inline-end: .5rem; border-radius: 2px; background: var(--plot) }
 .legend .gold::before { background: var(--gold) }

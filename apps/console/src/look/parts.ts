@@ -30,7 +30,7 @@ export const parts = `
 .stat > :first-child { color: var(--soft); font-size: .875rem; font-weight: 400 }
 .stat .chart { margin-block: .25rem -.375rem }
 .figure { font-size: 1.75rem; font-weight: 600; line-height: 1.2; letter-spacing: -.025em }
-.figure span { color: var(--soft); font-size: .875rem; font-weight: 400; letter-spacing: 0 }
+.figure span:where(:not(.badge)) { color: var(--soft); font-size: .875rem; font-weight: 400; letter-spacing: 0 }
 .trend { color: var(--soft); font-size: var(--small) }
 .trend b { color: var(--good) }
 .trend.down b { color: var(--bad) }

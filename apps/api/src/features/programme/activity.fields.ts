@@ -3,10 +3,9 @@ import { Type } from '@sinclair/typebox';
 import { activityStatusSchema, instantSchema, nameSchema } from '@jointly/domain';
 import { daysAfter, described, earliest, nullable, optional, type Instant } from '@jointly/kernel';
 import { clusterShape, defineDocument, directory, sealedText } from '@jointly/read-models';
-import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
-import { DateTime } from '../../core/graphql/types/scalars';
 import { requireCluster } from './cluster-actions';
+import { findPlan, PlanArgs } from './plan-version';
 
 const daysOfNotice = 14;
 
@@ -20,25 +19,22 @@ const activityShape = defineDocument('ActivityProgress', 'An activity of a clust
   isOverdue: described(Type.Boolean(), 'Whether it is open, and its deadline is past.'),
 });
 
-class ActivitiesArgs {
-  @OptionalArg(DateTime, 'The end of a period, exclusive, to get the plan and its state at that time. Absent for now.')
-  periodEndsAt?: Instant | null;
-}
-
 export const activities = defineField(clusterShape, 'activities', {
   description: 'The activities of its plan, with what became of them. Everybody in the association may see them.',
   type: [activityShape],
-  args: ActivitiesArgs,
+  args: PlanArgs,
   waitsFor: [directory],
-  async answer(_viewer, { id, periodEndsAt: end }, models) {
-    const { plans, activityMarks = [] } = await requireCluster(id, models);
+  async answer(_viewer, { id, version, periodEndsAt: end }, models) {
+    const cluster = await requireCluster(id, models);
     const isBeforeEnd = (at: Instant) => !end || at < end;
-    const plan = plans.findLast(({ adoptedAt }) => isBeforeEnd(adoptedAt));
+    const plan = findPlan(cluster, version, end);
     if (!plan) return [];
     const now = models.clock.now();
     const asOf = earliest(end ?? now, now);
     return plan.activities.map(({ name, responsible, dueAt = plan.endsAt }) => {
-      const mark = activityMarks.findLast(({ activity, happenedAt }) => activity === name && isBeforeEnd(happenedAt));
+      const mark = cluster.activityMarks?.findLast(
+        ({ activity, happenedAt }) => activity === name && isBeforeEnd(happenedAt),
+      );
       const status = mark?.status ?? 'OPEN';
       const isDue = status === 'OPEN' && dueAt <= daysAfter(asOf, daysOfNotice);
       const isOverdue = isDue && dueAt <= asOf;

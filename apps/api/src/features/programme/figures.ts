@@ -4,8 +4,8 @@ import { isNil, sortBy } from 'es-toolkit';
 import { localTime, practiceSchema, type ClusterIndicator } from '@jointly/domain';
 import { targetsByObligations, targetsByResults } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, moneyToDecimal, orThrow, type Currency, type Instant } from '@jointly/kernel';
-import { isStandingTie, type ClusterDocument, type Scope, type Tie } from '@jointly/read-models';
+import { Decimal, moneyToDecimal, type Instant } from '@jointly/kernel';
+import { isStandingTie, type ClusterDocument, type Scope, type Tie, type TrainingDocument } from '@jointly/read-models';
 import { requireAssociation } from '../../core/queries/states';
 import { sumFirmReports, type FirmTotals } from './firm-totals';
 import { countLateRecords } from './recorded-actions';
@@ -95,55 +95,59 @@ async function loadRecordedFigures(
   models: ReadModels,
   asOf?: Instant,
 ): Promise<FindFigure> {
-  const { currency, timeZone } = orThrow(await models.directory.association(), 'the association');
-  // Firms' reports count once their totals are published and their year is over.
-  const finishedYears = cluster.publishedYears.filter((year) => !asOf || year < localTime(asOf, timeZone).year);
-  // If no year is finished, this is the year 0, which has no reports.
-  const lastFinishedYear = Math.max(0, ...finishedYears);
-  const totals = await sumFirmReports(cluster.id, lastFinishedYear, models);
-  const calculatedFigures = await calculateFigures(cluster, scope, currency, models, asOf);
-  const countedFigures = cluster.figures.filter(({ countedAt }) => hasHappened(countedAt, asOf));
-  const enteredByHand = sortBy(countedFigures, ['countedAt']);
-  return ({ indicator, name }) => {
-    if (indicator && isReportedByFirms(indicator)) return findFirmFigure(totals, indicator);
-    const value = indicator
-      ? calculatedFigures[indicator]
-      : enteredByHand.findLast((figure) => figure.name === name)?.value;
-    return { value: isNil(value) ? null : new Decimal(value).toFixed() };
+  const { currency, timeZone } = await requireAssociation(models);
+  const totals = await sumFirmReports(cluster.id, findReportedYear(cluster, timeZone, asOf), models);
+  const participation = await models.indicators.participation(scope, asOf);
+  const resultLines = await models.results.linesByAction(scope.action, { asOf });
+  const calculatedFigures = {
+    ...countOwnRecords(cluster, await models.directory.trainings(cluster.id), asOf),
+    ...targetsByObligations(participation.figure),
+    SAVED: targetsByResults(resultLines, currency).SAVED,
+    TRADED: countTraders(await models.ties.all(), scope, asOf),
   };
+  return ({ indicator, name }) =>
+    indicator ? pickFigure(indicator, totals, calculatedFigures) : { value: findEnteredFigure(cluster, name, asOf) };
+}
+
+/** Firms' reports count once their totals are published and their year is over. Until then, the year is 0. */
+export const findReportedYear = ({ publishedYears }: ClusterDocument, timeZone: string, asOf?: Instant): number =>
+  Math.max(0, ...publishedYears.filter((year) => !asOf || year < localTime(asOf, timeZone).year));
+
+export function pickFigure(
+  indicator: ClusterIndicator,
+  totals: FirmTotals,
+  calculatedFigures: Partial<Record<ClusterIndicator, Decimal | number | null>>,
+): Figure {
+  if (isReportedByFirms(indicator)) return findFirmFigure(totals, indicator);
+  const value = calculatedFigures[indicator];
+  return { value: isNil(value) ? null : new Decimal(value).toFixed() };
+}
+
+/** The latest figure that was entered by hand under a name, and counted at `asOf` or earlier. */
+export function findEnteredFigure({ figures }: ClusterDocument, name: string, asOf?: Instant): string | null {
+  const counted = figures.filter((figure) => figure.name === name && hasHappened(figure.countedAt, asOf));
+  const latest = sortBy(counted, ['countedAt']).at(-1);
+  return latest ? new Decimal(latest.value).toFixed() : null;
 }
 
 /** Counts the members that hired a machine from each other. A scope without `action` covers all joint actions. */
-function countTraders(ties: readonly Tie[], { action }: Scope, asOf?: Instant): number {
+export function countTraders(ties: readonly Tie[], { action }: Scope, asOf?: Instant): number {
   const hires = ties.filter((tie) => tie.isHire && hasHappened(tie.recordedAt, asOf) && isStandingTie(tie, asOf));
   const hiresInScope = hires.filter(({ actionId }) => !action || action.includes(actionId));
   return new Set(hiresInScope.flatMap(({ parties }) => parties)).size;
 }
 
-/** The figures that follow from the log. */
-async function calculateFigures(
-  cluster: ClusterDocument,
-  scope: Scope,
-  currency: Currency,
-  models: ReadModels,
-  asOf?: Instant,
-): Promise<Readonly<Partial<Record<ClusterIndicator, Decimal | number | null>>>> {
-  const { directory, indicators, ties } = models;
+/** The figures that follow from the cluster's own records, without its joint actions. */
+export function countOwnRecords(cluster: ClusterDocument, trainings: readonly TrainingDocument[], asOf?: Instant) {
   const isKnown = (at: Instant | undefined) => hasHappened(at, asOf);
-  const trainings = await directory.trainings(cluster.id);
   // A twin is another cluster with which this one has a partnership.
   const twinningResults = cluster.twins
     .flatMap(({ results }) => results)
     .filter(({ happenedAt }) => isKnown(happenedAt));
-  const participation = await indicators.participation(scope, asOf);
-  const resultLines = await models.results.linesByAction(scope.action, { asOf });
   return {
-    ...targetsByObligations(participation.figure),
-    SAVED: targetsByResults(resultLines, currency).SAVED,
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),
-    TRADED: countTraders(await ties.all(), scope, asOf),
     JOINT_VENTURES: twinningResults.filter(({ kind }) => kind === 'JOINT_VENTURE').length,
     DIAGNOSTICS: isKnown(cluster.firstStudiedAt) ? 1 : 0,
     PLANS: isKnown(cluster.plans[0]?.adoptedAt) ? 1 : 0,

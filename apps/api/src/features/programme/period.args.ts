@@ -31,3 +31,6 @@ export class ReportPeriodArgs {
 
 /** The last sentence in the descriptions of fields that show totals. */
 export const nullIfHidden = 'Null if the viewer may not see totals of all members.';
+
+/** The longest period of a chart. */
+export const daysInTenYears = 3_660;

@@ -8,8 +8,15 @@ import { IsInt, Min } from 'class-validator';
 import { orderBy } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
-import { Decimal, described, earliest, nullable, optional, quantityValueSchema } from '@jointly/kernel';
-import { clusterFigureShape, clusterShape, defineDocument, directory, facts } from '@jointly/read-models';
+import { Decimal, described, earliest, nullable, optional, quantityValueSchema, type Instant } from '@jointly/kernel';
+import {
+  clusterFigureShape,
+  clusterShape,
+  defineDocument,
+  directory,
+  facts,
+  type ClusterDocument,
+} from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
@@ -18,10 +25,11 @@ import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
 import { visibleFiguresAt } from './agency';
 import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
-import { figuresAt } from './figures';
+import { figuresAt, findEnteredFigure } from './figures';
 import { countMembersBehind } from './recorded-actions';
 import { smallestGroup } from './training.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
+import { findPlan, lastCountedAt } from './plan-version';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
 import { judgeTarget, standingSchema } from './target-standing';
@@ -98,6 +106,31 @@ async function loadCoarseFigures(...[cluster, scope, models, period]: Parameters
   return { reached: await coarsen('reached'), achieved: await coarsen('achieved') };
 }
 
+type TargetFigures = Awaited<ReturnType<typeof loadCoarseFigures>>;
+
+/** Takes the figures that people report from those that were counted by another moment. */
+const withEnteredFigures = (figures: TargetFigures, cluster: ClusterDocument, asOf: Instant): TargetFigures => ({
+  ...figures,
+  achieved: (target) =>
+    target.indicator ? figures.achieved(target) : { value: findEnteredFigure(cluster, target.name, asOf) },
+});
+
+function measureTarget(
+  target: Static<typeof targetSchema>,
+  { baselines, atStart, atEnd }: Record<'baselines' | 'atStart' | 'atEnd', TargetFigures>,
+) {
+  const { value: reached, ...basis } = atEnd.reached(target);
+  return {
+    ...target,
+    ...basis,
+    reached,
+    first: atStart.reached(target).value,
+    baseline: baselines.achieved(target).value,
+    atStart: atStart.achieved(target).value,
+    achieved: atEnd.achieved(target).value,
+  };
+}
+
 export const targetResults = defineField(clusterShape, 'targets', {
   description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. The role PROGRAMME gets the figures at the end of finished quarters, with the savings and commitments of its \`quarters\`. Null for others who may not see totals.`,
   type: [targetResultShape],
@@ -112,42 +145,31 @@ export const targetResults = defineField(clusterShape, 'targets', {
     // Members can't choose a period. The figures at two close moments would reveal what one member did in between.
     const { start, end, isAsRecorded } = chooseReportPeriod(isFollower ? period : {});
     const cluster = await requireCluster(id, models);
-    // The requested version of the plan, or the latest one that was adopted before the end of the period.
-    const planIndex = cluster.plans.findLastIndex((candidate) => {
-      if (version) return candidate.version === version;
-      return end ? candidate.adoptedAt < end : true;
-    });
-    const plan = cluster.plans[planIndex];
+    const plan = findPlan(cluster, version, end);
     if (!plan) return [];
     const scope = await withoutWithheld(viewer, await findClusterScope(viewer, id, models), models);
-    const nextPlan = cluster.plans[planIndex + 1];
-    const from = start ?? plan.startsAt;
+    const nextPlan = findPlan(cluster, plan.version + 1);
+    const isAgency = seesOnlyQuarters(viewer);
+    const loadFigures = isFollower ? visibleFiguresAt.bind(undefined, viewer) : loadCoarseFigures;
+    const loadAt = (at: Instant | undefined) => loadFigures(cluster, scope, models, { end: at, isAsRecorded });
+    const loadAtEdge = async (edge: Instant) => {
+      if (isAsRecorded && !isAgency) return loadAt(edge);
+      const visibleEdge = isAgency ? await lastQuarterEnd(models, edge) : edge;
+      return withEnteredFigures(await loadAt(edge), cluster, lastCountedAt(visibleEdge, plan));
+    };
     // Without an end and without a later plan, the figures are those of now.
     const until = end ?? nextPlan?.adoptedAt;
-    const loadFigures = isFollower ? visibleFiguresAt.bind(undefined, viewer) : loadCoarseFigures;
-    const figuresAtStart = await loadFigures(cluster, scope, models, { end: from, isAsRecorded });
-    const figuresAtEnd = await loadFigures(cluster, scope, models, { end: until, isAsRecorded });
-    const baselines = start
-      ? await loadFigures(cluster, scope, models, { end: plan.startsAt, isAsRecorded })
-      : figuresAtStart;
-    const { timeZone } = await requireAssociation(models);
     const now = models.clock.now();
-    const at = seesOnlyQuarters(viewer) ? await lastQuarterEnd(models, until) : earliest(until ?? now, now);
+    const at = isAgency ? await lastQuarterEnd(models, until) : earliest(until ?? now, now);
+    // The agency gets a reported baseline once the plan's first quarter is over.
+    const baselineAt = isAgency ? earliest(plan.startsAt, at) : plan.startsAt;
+    const baselines = withEnteredFigures(await loadAt(plan.startsAt), cluster, baselineAt);
+    const atStart = start ? await loadAtEdge(start) : baselines;
+    const atEnd = end || isAgency ? await loadAtEdge(end ?? at) : await loadAt(until);
+    const { timeZone } = await requireAssociation(models);
     return plan.targets.map((target) => {
-      const measured = {
-        ...target,
-        baseline: baselines.achieved(target).value,
-        achieved: figuresAtEnd.achieved(target).value,
-      };
-      const { value: _, ...basis } = figuresAtEnd.reached(target);
-      return {
-        ...measured,
-        ...judgeTarget(measured, plan, { at, timeZone }),
-        ...basis,
-        first: figuresAtStart.reached(target).value,
-        atStart: figuresAtStart.achieved(target).value,
-        reached: figuresAtEnd.reached(target).value,
-      };
+      const measured = measureTarget(target, { baselines, atStart, atEnd });
+      return { ...measured, ...judgeTarget(measured, plan, { at, timeZone }) };
     });
   },
 });

@@ -5,9 +5,11 @@ import { RegisterCommands } from '../../core/commands/register-commands';
 import { collectFields } from '../../core/fields/define-field';
 import { RegisterTasks } from '../joint-actions/to-do.queries';
 import * as activityFields from './activity.fields';
+import * as courseFields from './course.fields';
 import { firmReportMutations } from './firm-report.mutations';
 import * as firmReportFields from './firm-report.fields';
 import * as inactiveFields from './inactive.fields';
+import * as independenceFields from './independence.fields';
 import * as monthFields from './month.fields';
 import { programmeMutations, returns } from './programme.mutations';
 import * as programmeFields from './programme.fields';
@@ -29,7 +31,9 @@ import * as trainingFields from './training.fields';
     ...firmReportMutations,
     ...collectFields(
       activityFields,
+      courseFields,
       firmReportFields,
+      independenceFields,
       inactiveFields,
       monthFields,
       programmeFields,

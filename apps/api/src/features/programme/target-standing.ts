@@ -45,7 +45,7 @@ function computeElapsedShare(target: MeasuredTarget, plan: Plan, now: Now): numb
  * Only a figure that people report can have a goal below its start, such as waste. For a computed one, more is always
  * better. The share of obligations kept does not grow from zero, so without a baseline its goal applies at once.
  */
-function findStartOfLine({ indicator, baseline, value }: MeasuredTarget): Decimal {
+export function findStartOfLine({ indicator, baseline, value }: Omit<MeasuredTarget, 'achieved'>): Decimal {
   const start = new Decimal(baseline ?? (indicator === 'KEPT' ? value : 0));
   return indicator ? Decimal.min(start, value) : start;
 }

@@ -1,31 +1,30 @@
-import { Badge, Card, Checks, Task, TaskCard } from '../../components';
+import { Badge, Card, Checks, Row, Task, TaskCard } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
-import type { Action, Cluster, Plan, Training } from './query';
+import { ActivityBadge, ActivityForms } from './activity-status';
+import type { Action, Activity, Cluster, Plan } from './query';
 import { Ready } from './ready';
 import { TrainingRow } from './training';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit } from '../../visit';
 
 interface ActivitiesProps {
-  readonly clusterId: string;
-  /** If the cluster is given, each activity shows whether members would take part. Reports don't pass it. */
-  readonly cluster?: Cluster;
+  readonly cluster: Cluster;
+  readonly isPlanner: boolean;
   readonly plan: Plan | undefined;
-  /** `result` is what came of a joint action. Only reports show it. */
-  readonly actions: readonly (Action & { readonly result?: string })[];
-  readonly trainings: readonly Training[];
+  readonly actions: readonly Action[];
 }
 
 /**
  * Shows the activities of a cluster's plan, each with its joint actions and trainings. The joint actions and trainings
  * that belong to no activity follow in a last card.
  */
-export function Activities({ clusterId, cluster, plan, actions, trainings }: ActivitiesProps) {
+export function Activities({ cluster, isPlanner, plan, actions }: ActivitiesProps) {
   const { t, format, linkTo } = useMemberVisit();
+  const { id: clusterId, trainings } = cluster;
   const activities = plan?.activities ?? [];
   const plannedActionIds = new Set(activities.flatMap((activity) => activity.actions.map(({ id }) => id)));
-  const actionRow = ({ __typename, id, title, stage, result }: ActivitiesProps['actions'][number]) => (
-    <Task title={title} href={linkTo(folders[__typename], id)} note={result}>
+  const actionRow = ({ __typename, id, title, stage }: Action) => (
+    <Task title={title} href={linkTo(folders[__typename], id)}>
       <Badge>{t(__typename === 'RecordedAction' ? 'recorded.badge' : `programme.actionStages.${stage}`)}</Badge>
     </Task>
   );
@@ -37,6 +36,17 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
     ...actions.filter(({ id }) => !plannedActionIds.has(id)).map(actionRow),
     ...trainingRows((name) => !activities.some((activity) => activity.name === name)),
   ];
+  // Only the current plan, which is the last one, has forms.
+  const renderState = (activity: Activity | undefined) =>
+    activity &&
+    plan === cluster.plans.at(-1) && (
+      <Row>
+        <ActivityBadge of={activity} />
+        <Ready cluster={cluster} activity={activity}>
+          {isPlanner && <ActivityForms clusterId={clusterId} activity={activity} />}
+        </Ready>
+      </Row>
+    );
   return (
     <>
       {plan && plan.objectives.length > 0 && (
@@ -44,15 +54,14 @@ export function Activities({ clusterId, cluster, plan, actions, trainings }: Act
           <Checks of={plan.objectives.map((text) => ({ text }))} />
         </Card>
       )}
-      {plan?.activities.map((activity) => (
+      {plan?.activities.map((activity, index) => (
         <TaskCard
           title={activity.name}
           note={joinWithDots(
             activity.responsible,
             t('programme.deadline', { day: format.lastDay(activity.dueAt ?? plan.endsAt) }),
           )}
-          // Members say whether they would take part only in the current plan, which is the last one.
-          action={cluster && plan === cluster.plans.at(-1) && <Ready cluster={cluster} activity={activity.name} />}
+          action={renderState(cluster.activities[index])}
         >
           {actions.filter(({ id }) => activity.actions.some((action) => action.id === id)).map(actionRow)}
           {trainingRows((name) => name === activity.name)}

@@ -10,12 +10,12 @@ import { followsClusters, isAgency, isCoordinator, type MemberVisit } from '../.
 import { overviewPage } from './all/overview';
 import { selectionPage } from './all/selection';
 import { Bodies } from './bodies';
-import { cyclePage } from './cycle';
 import { Duties } from './duties';
 import { firmsPage } from './firms';
 import { ClusterHeader, mayPlan, type ChosenCluster } from './header';
 import { hasIncompleteSums } from './incomplete-sums';
 import { PlanTab } from './plan-tab';
+import { progressPage } from './progress';
 import { clustersDocument, programmeDocument, type ClusterProps, type Programme } from './query';
 import { reportPage } from './report';
 import { Stage } from './stage';
@@ -42,7 +42,7 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
     hasIncompleteSums: await hasIncompleteSums(visit, cluster.id),
   };
   if (part === 'firms') return firmsPage(visit, chosenCluster);
-  if (part === 'cycle') return cyclePage(visit, chosenCluster);
+  if (part === 'cycle') return progressPage(visit, chosenCluster);
   if (part === 'report') return reportPage(visit, chosenCluster);
   if (part === 'training') return trainingPage(visit, chosenCluster.id, trainingId);
   return clusterPage(visit, chosenCluster, part === 'organisation' ? 'organisation' : 'plan');

@@ -22,7 +22,7 @@ interface PlanTabProps extends ClusterProps {
 export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTabProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const { id, plans, targets, figures, trainings } = cluster;
+  const { id, plans, targets, figures } = cluster;
   const showsCurrentPlan = version === null;
   const plan = showsCurrentPlan ? plans.at(-1) : plans.find((candidate) => candidate.version === version);
   const formTitle = chooseFormTitle(visit, plan, version);
@@ -60,7 +60,7 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
       )}
       <Columns>
         <Stack>
-          <Activities clusterId={id} cluster={cluster} plan={plan} actions={shownActions} trainings={trainings} />
+          <Activities isPlanner={isPlanner} cluster={cluster} plan={plan} actions={shownActions} />
         </Stack>
         <Stack>
           {plan && <Targets targets={plan.targets} results={targets} isRounded={isRounded} />}

@@ -21,7 +21,7 @@ export const clustersDocument = graphql(`
   }
 `);
 
-export const planFields = graphql(`
+const planFields = graphql(`
   fragment PlanFields on ClusterPlan {
     version
     adoptedAt
@@ -52,6 +52,18 @@ export const planFields = graphql(`
         name
       }
     }
+  }
+`);
+
+export const activityFields = graphql(`
+  fragment ActivityFields on ActivityProgress {
+    name
+    responsible
+    dueAt
+    status
+    statusChangedAt
+    isDue
+    isOverdue
   }
 `);
 
@@ -174,6 +186,9 @@ export const programmeDocument = graphql(
         plans {
           ...PlanFields
         }
+        activities {
+          ...ActivityFields
+        }
         targets(version: $version) {
           first: atStart
           reached: achieved
@@ -231,13 +246,14 @@ export const programmeDocument = graphql(
       }
     }
   `,
-  [earlierPaperFields, planFields, trainingFields],
+  [activityFields, earlierPaperFields, planFields, trainingFields],
 );
 
 export type Programme = ResultOf<typeof programmeDocument>;
 export type Cluster = NonNullable<Programme['cluster']>;
 export type Plan = Cluster['plans'][number];
 export type Target = Plan['targets'][number];
+export type Activity = Cluster['activities'][number];
 export type Training = Cluster['trainings'][number];
 export type Attendance = NonNullable<Training['attendance']>;
 export type Action = NonNullable<Programme['jointActions']>['nodes'][number];

@@ -1,6 +1,6 @@
 import { coordinator, idIn, oilCluster, paper, testAssociation, Story, stranger } from '../../testing';
 import { clusterStream } from '../../framework/streams';
-import { AdoptClusterPlan, RecordClusterStudy, ReportClusterFigure, VoidClusterFigure } from '..';
+import { AdoptClusterPlan, MarkClusterActivity, RecordClusterStudy, ReportClusterFigure, VoidClusterFigure } from '..';
 
 const endsAt = '2027-01-01T00:00:00.000Z' as never;
 const plan = {
@@ -34,6 +34,25 @@ describe('A cluster’s plan', () => {
     const activities = [{ ...plan.activities[0], actionIds: ['Seed for spring'] }];
     const { refusal } = new Story().tries(AdoptClusterPlan, { ...plan, activities } as never);
     expect(refusal).toMatchObject({ code: 'INVALID_INPUT', field: 'activities.0.actionIds.0' });
+  });
+});
+
+describe('An activity of a plan', () => {
+  it('is marked only by a planner, under its name in the plan, and not for the future', () => {
+    const story = new Story();
+    story.does(AdoptClusterPlan, plan as never);
+    const done = { clusterId: oilCluster, activity: 'Buy seed', status: 'DONE' } as const;
+    expect(story.does(MarkClusterActivity, done).events).toMatchObject([{ data: { happenedAt: story.world.now } }]);
+    const attempts = [
+      story.tries(MarkClusterActivity, done, stranger),
+      story.tries(MarkClusterActivity, { ...done, activity: 'Sell oil' }),
+      story.tries(MarkClusterActivity, { ...done, happenedAt: endsAt }),
+    ];
+    expect(attempts.map(({ refusal }) => refusal?.code)).toEqual([
+      'NOT_PERMITTED',
+      'NOT_FOUND',
+      'OCCURRED_IN_THE_FUTURE',
+    ]);
   });
 });
 

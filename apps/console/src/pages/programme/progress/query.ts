@@ -1,0 +1,99 @@
+// What the pages Progress and Report share: the targets with their courses, and the figures of the other charts.
+import { orThrow } from '@jointly/kernel';
+import { zip } from 'es-toolkit';
+import { graphql } from '../../../api/graphql';
+import type { MemberVisit } from '../../../visit';
+import { totalsFields } from '../firms.query';
+import { activityFields } from '../query';
+
+const plansDocument = graphql(`
+  query PlanVersions($id: ID!) {
+    cluster(id: $id) {
+      plans {
+        version
+        adoptedAt
+        startsAt
+        endsAt
+        vision
+        objectives
+      }
+    }
+  }
+`);
+
+const document = graphql(
+  `
+    query ClusterProgress($id: ID!, $version: Int, $start: DateTime, $end: DateTime, $chartStart: DateTime) {
+      cluster(id: $id) {
+        targets(version: $version, periodStartsAt: $start, periodEndsAt: $end) {
+          name
+          indicator
+          level
+          value
+          atStart
+          achieved
+          expected
+          standing
+          firms
+          members
+        }
+        targetCourses(version: $version, periodEndsAt: $end) {
+          expectedAtStart
+          points {
+            endsAt: asOf
+            achieved
+          }
+        }
+        independence(periodStartsAt: $chartStart, periodEndsAt: $end) {
+          endsAt: end
+          withoutAgent {
+            k
+            n
+          }
+        }
+        activities(version: $version, periodEndsAt: $end) {
+          ...ActivityFields
+        }
+        firmTotals {
+          ...FirmTotalsFields
+        }
+      }
+    }
+  `,
+  [activityFields, totalsFields],
+);
+
+export interface Period {
+  readonly start: string | null;
+  readonly end: string | null;
+}
+
+/** Loads the state at the period's end. Returns undefined for a viewer who may not follow the cluster. */
+export async function loadProgress(
+  visit: MemberVisit,
+  id: string,
+  period: Period & { readonly chartStart?: string | null },
+) {
+  const { end } = period;
+  const isBeforeEnd = (at: string): boolean => !end || at < end;
+  const { plans } = orThrow((await visit.query(plansDocument, { id })).cluster, 'the chosen cluster');
+  // A plan that was entered after the period still applies to it, if no other did and its targets had begun to count.
+  const plan =
+    plans.findLast(({ adoptedAt }) => isBeforeEnd(adoptedAt)) ??
+    plans.findLast(({ startsAt }) => isBeforeEnd(startsAt));
+  const data = await visit.query(document, { id, version: plan?.version ?? null, ...period });
+  const { targets, targetCourses, independence, activities, firmTotals } = orThrow(data.cluster, 'the chosen cluster');
+  if (!targets || !targetCourses || !independence) return undefined;
+  const wasOver = (year: number): boolean => !end || year < Number(visit.format.field(end).slice(0, 'YYYY'.length));
+  return {
+    plans,
+    plan,
+    independence,
+    activities,
+    targets: zip(targets, targetCourses).map(([target, course]) => ({ ...target, ...course })),
+    firmTotals: firmTotals.filter(({ year }) => wasOver(year)),
+  };
+}
+
+export type Progress = NonNullable<Awaited<ReturnType<typeof loadProgress>>>;
+export type ChartedTarget = Progress['targets'][number];

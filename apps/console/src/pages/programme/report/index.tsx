@@ -1,0 +1,54 @@
+// The report on a cluster for a period, on two sheets or as a spreadsheet.
+import { Download, PrintSheet, TightSheets } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { PeriodForm } from '../../../parts/pickers/period';
+import { Seal } from '../../../parts/print/seal';
+import { joinWithDots } from '../../../texts/join';
+import { lastMomentBefore } from '../../../texts/moments';
+import type { MemberVisit } from '../../../visit';
+import { ClusterHeader, type ChosenCluster } from '../header';
+import { loadNetworkFigures, NetworkFigures } from '../network/figures';
+import { describePeriod, QuarterMenu, readReportPeriod } from './quarters';
+import { loadReport } from './query';
+import { buildSpreadsheet } from './spreadsheet';
+import { TargetsSheet } from './targets-sheet';
+import { WorkSheet } from './work-sheet';
+
+export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Promise<PageContent | undefined> {
+  const { t, who } = visit;
+  const isAgency = Boolean(cluster.visibleUntil);
+  const period = readReportPeriod(visit, cluster);
+  const report = await loadReport(visit, cluster.id, period);
+  if (!report) return undefined;
+  const network = await loadNetworkFigures(visit, cluster.id, period);
+  const { quarter, days } = describePeriod(visit, period);
+  const title = joinWithDots(t('programme.report.title'), quarter);
+  const from = joinWithDots(cluster.name, who.association?.name);
+  const covered = [
+    ...report.plans.map(({ startsAt }) => startsAt),
+    ...report.independence.map(({ endsAt }) => lastMomentBefore(endsAt)),
+  ];
+  const body = (
+    <>
+      <ClusterHeader
+        cluster={cluster}
+        seesTotals={!isAgency}
+        actions={<QuarterMenu cluster={cluster} covers={covered} />}
+      />
+      {!isAgency && <PeriodForm />}
+      <TightSheets>
+        <PrintSheet from={from} title={title} details={days}>
+          <TargetsSheet {...report} />
+          {cluster.hasIncompleteSums && <small class="print-only">{t('programme.incompleteSums')}</small>}
+          {isAgency && <small class="print-only">{t('programme.report.agencyRule')}</small>}
+        </PrintSheet>
+        <PrintSheet from={from} title={t('programme.report.work')} details={days}>
+          <WorkSheet {...report}>{network && <NetworkFigures {...network} isBare />}</WorkSheet>
+          <Seal checkpoint={report.checkpoint} />
+        </PrintSheet>
+      </TightSheets>
+      <Download sheet={() => buildSpreadsheet(visit, cluster, report)} />
+    </>
+  );
+  return { title, body };
+}

@@ -1,0 +1,85 @@
+// The report's first sheet: the vision, the quarter's figures and the targets.
+import { sortBy } from 'es-toolkit';
+import { Stat, Stats, Table } from '../../../components';
+import { describeBasis, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
+import { joinWithDots } from '../../../texts/join';
+import { useMemberVisit, useVisit } from '../../../visit';
+import type { ChartedTarget } from '../progress/query';
+import { Standing, TargetCharts } from '../progress/target-charts';
+import type { ClusterReport } from './query';
+
+/** The table lists all targets. The room that is left takes one to three rows of charts. */
+function countCharts(targets: number): number {
+  if (targets <= 9) return targets;
+  return targets <= 18 ? 6 : 3;
+}
+
+export function TargetsSheet({ plan, targets, quarter }: ClusterReport) {
+  const { t } = useVisit();
+  const byUrgency = sortBy(targets, [
+    ({ standing }) => standing !== 'BEHIND',
+    ({ standing }) => standing === 'UNKNOWN',
+  ]);
+  const charted = byUrgency.slice(0, countCharts(targets.length));
+  return (
+    <>
+      {plan && (
+        <p>
+          <b>{plan.vision}</b> {joinWithDots(...plan.objectives)}
+        </p>
+      )}
+      {quarter && <QuarterFigures {...quarter} />}
+      {targets.length > 0 && <TargetsTable targets={targets} />}
+      <TargetCharts plan={plan} targets={charted} />
+      {charted.length < targets.length && <small>{t('programme.report.moreCharts')}</small>}
+    </>
+  );
+}
+
+function QuarterFigures({ actions, participants, kept, saved, isOver }: NonNullable<ClusterReport['quarter']>) {
+  const { t } = useVisit();
+  const withheld = { value: '–', note: t('programme.firms.withheld') };
+  const showShare = (share: typeof kept) =>
+    share ? { value: share.n > 0 ? t('results.share', share) : '–' } : withheld;
+  return (
+    <Stats>
+      <Stat label={t('programme.report.actionsInQuarter')} value={actions} />
+      <Stat label={t('programme.report.reached')} {...showShare(participants)} />
+      <Stat label={t('programme.indicators.KEPT')} {...showShare(kept)} />
+      {isOver && <Stat label={t('programme.report.savedInQuarter')} {...(saved ? { value: saved } : withheld)} />}
+    </Stats>
+  );
+}
+
+/** Lists each target with its figure at the start of the period, its figure at the end, and the figure to reach. */
+function TargetsTable({ targets }: { readonly targets: readonly ChartedTarget[] }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const column = (label: string, name: 'atStart' | 'achieved' | 'value') => ({
+    label,
+    value: (target: ChartedTarget) => (target[name] === null ? null : Number(target[name])),
+    cell: (target: ChartedTarget) => target[name] && formatFigure(visit, target, target[name]),
+  });
+  return (
+    <Table
+      name={t('programme.report.targets')}
+      rows={targets}
+      pageSize={Infinity}
+      columns={{
+        name: {
+          label: t('programme.report.targets'),
+          value: (target) => getTargetName(visit, target),
+          note: (target) => describeBasis(visit, target),
+        },
+        first: column(t('programme.report.start'), 'atStart'),
+        reached: column(t('programme.report.end'), 'achieved'),
+        value: column(t('programme.report.target'), 'value'),
+        standing: {
+          label: t('common.status'),
+          value: ({ standing }) => t(`programme.standings.${standing}`),
+          cell: (target) => <Standing of={target} />,
+        },
+      }}
+    />
+  );
+}
