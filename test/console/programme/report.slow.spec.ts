@@ -115,7 +115,6 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
       await page.getByRole('link', { name: 'Q1 2026' }).click();
       const text = await shows(page, page.url(), /Report · Q1 2026[^]*Clean oil[^]*Waste\s+29\s+10\s+Behind/);
       expect(text).not.toContain('Bottles');
-      //LOOK await look(page);
     }
     await shows(agency, `${home}/report?from=2026-04-01&until=2026-04-09`, /Report · Q1 2026/);
   });
@@ -127,7 +126,6 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
       `${home}/cycle`,
       /Waste\s+29\s+Behind[^]*without the agent\s+1 of 1[^]*recycle their waste\s+3/,
     );
-    //LOOK await look(agent); await agent.goto(home); await look(agent);
     expect((await agent.goto(`${home}/cycle?from=2012-01-01`))?.status()).toBe(422);
   });
 
@@ -168,8 +166,7 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
         ['fr', /Rapport/],
         ['es', /Informe/],
       ] as const) {
-        await shows(agent, `${home}/report?from=2026-04-01&until=2026-06-30&lang=${language}`, title);
-        //LOOK if (language == 'fr') await look(agent);
+        await shows(agent, `${home}/report?from=2026-04-01&until=2026-06-30&language=${language}`, title);
         expect([count, language, (await countSheets(agent)) ?? 2]).toEqual([count, language, 2]);
       }
     }

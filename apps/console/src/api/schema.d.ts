@@ -1230,6 +1230,7 @@ export type introspection_types = {
       'firmTotals': { name: 'firmTotals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FirmTotals'; ofType: null; }; }; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'inactivity': { name: 'inactivity'; type: { kind: 'OBJECT'; name: 'ClusterInactivity'; ofType: null; } };
+      'independence': { name: 'independence'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Independence'; ofType: null; }; }; } };
       'isFollowed': { name: 'isFollowed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'minutes': { name: 'minutes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterMinutes'; ofType: null; }; }; }; } };
       'months': { name: 'months'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterMonth'; ofType: null; }; }; } };
@@ -1244,6 +1245,7 @@ export type introspection_types = {
       'stageChangedAt': { name: 'stageChangedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'stageEvidence': { name: 'stageEvidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
       'study': { name: 'study'; type: { kind: 'OBJECT'; name: 'ClusterStudy'; ofType: null; } };
+      'targetCourses': { name: 'targetCourses'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TargetCourse'; ofType: null; }; }; } };
       'targets': { name: 'targets'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TargetResult'; ofType: null; }; }; } };
       'territory': { name: 'territory'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'ties': { name: 'ties'; type: { kind: 'OBJECT'; name: 'Ties'; ofType: null; } };
@@ -2407,6 +2409,8 @@ export type introspection_types = {
       'costs': { name: 'costs'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'income': { name: 'income'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'IncomeCategory': { name: 'IncomeCategory'; enumValues: 'DIFFERENCES' | 'DONATIONS' | 'DUES' | 'EXCHANGE' | 'GRANTS' | 'INTEREST' | 'JOINING_FEES' | 'OTHER' | 'OVERAGE' | 'SERVICES'; };
+    'Independence': { kind: 'OBJECT'; name: 'Independence'; fields: { 'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'withoutAgent': { name: 'withoutAgent'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } }; }; };
     'InspectDeliveryInput': { kind: 'INPUT_OBJECT'; name: 'InspectDeliveryInput'; isOneOf: false; inputFields: [{ name: 'accepted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'QuantityInput'; ofType: null; }; }; defaultValue: null }, { name: 'deliveryId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'invoice'; type: { kind: 'INPUT_OBJECT'; name: 'EnclosedInvoiceInput'; ofType: null; }; defaultValue: null }, { name: 'isCorrection'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }, { name: 'isLast'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }, { name: 'rejected'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'QuantityInput'; ofType: null; }; }; defaultValue: null }, { name: 'rejectionReason'; type: { kind: 'ENUM'; name: 'RejectionReason'; ofType: null; }; defaultValue: null }, { name: 'remark'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
     'InspectDeliveryPayload': { kind: 'OBJECT'; name: 'InspectDeliveryPayload'; fields: { 'bulkPurchase': { name: 'bulkPurchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
       'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -5867,6 +5871,11 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'TargetCourse': { kind: 'OBJECT'; name: 'TargetCourse'; fields: { 'expectedAtStart': { name: 'expectedAtStart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
+      'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'points': { name: 'points'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TargetPoint'; ofType: null; }; }; }; } }; }; };
+    'TargetPoint': { kind: 'OBJECT'; name: 'TargetPoint'; fields: { 'achieved': { name: 'achieved'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'TargetResult': { kind: 'OBJECT'; name: 'TargetResult'; fields: { 'achieved': { name: 'achieved'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'atStart': { name: 'atStart'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'baseline': { name: 'baseline'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };

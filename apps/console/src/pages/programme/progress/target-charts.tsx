@@ -1,4 +1,4 @@
-import { Badge, GoalChart, Stat, Stats } from '../../../components';
+import { Badge, ChartGrid, GoalChart, Stat } from '../../../components';
 import { describeBasis, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';

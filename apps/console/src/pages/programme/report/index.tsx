@@ -7,7 +7,6 @@ import { joinWithDots } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
 import type { MemberVisit } from '../../../visit';
 import { ClusterHeader, type ChosenCluster } from '../header';
-import { loadNetworkFigures, NetworkFigures } from '../network/figures';
 import { describePeriod, QuarterMenu, readReportPeriod } from './quarters';
 import { loadReport } from './query';
 import { buildSpreadsheet } from './spreadsheet';
@@ -20,7 +19,6 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
   const period = readReportPeriod(visit, cluster);
   const report = await loadReport(visit, cluster.id, period);
   if (!report) return undefined;
-  const network = await loadNetworkFigures(visit, cluster.id, period);
   const { quarter, days } = describePeriod(visit, period);
   const title = joinWithDots(t('programme.report.title'), quarter);
   const from = joinWithDots(cluster.name, who.association?.name);
@@ -43,7 +41,7 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
           {isAgency && <small class="print-only">{t('programme.report.agencyRule')}</small>}
         </PrintSheet>
         <PrintSheet from={from} title={t('programme.report.work')} details={days}>
-          <WorkSheet {...report}>{network && <NetworkFigures {...network} isBare />}</WorkSheet>
+          <WorkSheet {...report} />
           <Seal checkpoint={report.checkpoint} />
         </PrintSheet>
       </TightSheets>
