@@ -151,8 +151,6 @@ export const mayPropose = (visit: MemberVisit): boolean =>
 export const keepsBooks = (visit: MemberVisit): boolean =>
   rolesHere(visit).some((role) => role === 'COORDINATOR' || role === 'TREASURER');
 
-export const isAgency = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('PROGRAMME'));
-
 /** Whether the person is a development agent or the agency, and does not keep the books. */
 export const followsClusters = ({ who: { me } }: MemberVisit): boolean =>
   Boolean(me?.roles.some((role) => role === 'CDA' || role === 'PROGRAMME')) &&

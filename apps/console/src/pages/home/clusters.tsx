@@ -70,7 +70,7 @@ async function loadCluster({ t, query, linkTo }: MemberVisit, { id, name }: Foll
       <Columns>
         {cluster.inactivity ? (
           <>
-            <FirstToVisit of={cluster.inactivity} href={`${results}#visit`} />
+            <FirstToVisit of={cluster.inactivity} href={`${results}#to-visit`} />
             <Stack>
               <PlanState of={cluster} />
             </Stack>

@@ -6,7 +6,7 @@ import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithDots } from '../../texts/join';
-import { followsClusters, isAgency, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { followsClusters, isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { BackupWarning, loadBackup } from '../../parts/backup';
 import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/balance';
 import { folders } from '../../parts/joint-actions/folders';
@@ -89,7 +89,7 @@ async function agentsOverview(visit: MemberVisit): Promise<PageContent> {
     loadClusters(visit),
   ]);
   const running = unlessWithheld(() => data.running?.nodes) ?? [];
-  const sideBySide = isAgency(visit) && (
+  const sideBySide = who.me?.roles.includes('PROGRAMME') && (
     <LinkButton href={linkTo('clusters', 'all')}>{t('programme.all.sideBySide')}</LinkButton>
   );
   return withHeader(

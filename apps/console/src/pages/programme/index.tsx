@@ -4,9 +4,11 @@ import { Badge, Columns, isOpened, isRefused, LinkButton, MenuLink, Stack } from
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
 import { openFormByParameter } from '../../parts/corrections/former-address';
+import { withHeader } from '../../parts/page-content';
+import { NoCluster } from '../../parts/programme/followed-clusters';
 import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { loadPeople } from '../../parts/pickers/parties';
-import { followsClusters, isAgency, isCoordinator, type MemberVisit } from '../../visit';
+import { followsClusters, isCoordinator, type MemberVisit } from '../../visit';
 import { overviewPage } from './all/overview';
 import { selectionPage } from './all/selection';
 import { Bodies } from './bodies';
@@ -30,6 +32,8 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
   const allClusters = listing.clusters?.nodes ?? [];
   if (clusterId === 'all') return part === 'selection' ? selectionPage(visit, allClusters) : overviewPage(visit);
 
+  if (!clusterId && allClusters.length === 0) return withHeader({ title: visit.t('programme.title') }, <NoCluster />);
+
   const followed = allClusters.filter(({ isFollowed }) => isFollowed);
   const offered = followsClusters(visit) && !visit.firm && followed.length > 0 ? followed : allClusters;
   const cluster = clusterId === undefined ? offered[0] : allClusters.find(({ id }) => id === clusterId);
@@ -38,7 +42,7 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
     ...cluster,
     others: offered.filter((candidate) => candidate !== cluster),
     // `clusterSelection` is null unless the viewer has a role over all clusters.
-    seesAll: listing.clusterSelection !== null || isAgency(visit),
+    seesAll: listing.clusterSelection !== null,
     hasIncompleteSums: await hasIncompleteSums(visit, cluster.id),
   };
   if (part === 'firms') return firmsPage(visit, chosenCluster);

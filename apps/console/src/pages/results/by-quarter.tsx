@@ -54,7 +54,11 @@ export async function resultsByQuarter(visit: MemberVisit): Promise<PageContent>
         {data.hasIncompleteSums && <IncompleteSums />}
         <QuarterFigures quarters={quarters ?? []} />
         {quarters && hasFigures(quarters) && <QuarterTable quarters={quarters} />}
-        {inactivity && <AllToVisit of={inactivity} />}
+        {inactivity && (
+          <div id="to-visit">
+            <AllToVisit of={inactivity} />
+          </div>
+        )}
       </Report>
     </>,
   );

@@ -16,6 +16,9 @@ const document = graphql(`
     association {
       id
       name
+      roles {
+        role
+      }
       rules {
         awardApprovals
         disclosure
@@ -117,7 +120,10 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   const id = proposals?.[0]?.id;
   const waitingProposal = id && (await visit.query(waitingDocument, { id })).node;
   const currentRules = orThrow(association, 'the association').rules;
-  const cards = (Object.keys(groups) as Group[]).map((group) => <RuleCard group={group} currentRules={currentRules} />);
+  const hasAgent = Boolean(association?.roles.some(({ role }) => role === 'CDA'));
+  const cards = (Object.keys(groups) as Group[]).map((group) => (
+    <RuleCard group={group} currentRules={currentRules} hasAgent={hasAgent} />
+  ));
   return settingsPage(
     { title: t('people.settings.title'), note: joinWithDots(association?.name, t('people.settings.help')) },
     <>
@@ -141,11 +147,17 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
+interface RuleCardProps {
+  readonly group: Group;
+  readonly currentRules: Rules;
+  readonly hasAgent: boolean;
+}
+
 /** Shows a group of rules: as fields to a coordinator, and as text to everybody else. */
-function RuleCard({ group, currentRules }: { readonly group: Group; readonly currentRules: Rules }) {
+function RuleCard({ group, currentRules, hasAgent }: RuleCardProps) {
   const visit = useMemberVisit();
-  // The rule `networkNames` is shown only if the association uses clusters, or if the rule differs from its default.
-  const showsNetworkNames = uses(visit, 'clusters') || currentRules.networkNames === 'AGENTS_TOO';
+  // The rule `networkNames` is shown only with an agent or clusters in use, or if it differs from its default.
+  const showsNetworkNames = hasAgent || uses(visit, 'clusters') || currentRules.networkNames === 'AGENTS_TOO';
   const shownRules = groups[group]
     .filter((name) => name !== 'networkNames' || showsNetworkNames)
     .map((name) => buildRule(visit, name, currentRules));

@@ -84,7 +84,7 @@ function Saved({ quarters, ...stat }: StatProps) {
   const total = addUpSaved(quarters);
   const values = quarters.map(({ saved }) => saved && Number(saved.amount));
   return (
-    <Stat {...stat} label={t('results.saved')} value={total ?? '–'} isSaved>
+    <Stat {...stat} label={t('quarters.saved')} value={total ?? '–'} isSaved>
       {total && values.length > 1 && (
         <BarChart label={`${t('results.saving')} (${total.currency})`} values={values} {...buildAxis(quarters)} />
       )}

@@ -5,7 +5,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Badge, Card, CheckboxList, Facts, Input, MenuForm, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { isAgency, useMemberVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { joinWithCommas } from '../../../texts/join';
 import { mayPlan, type Named } from '../header';
 import { indicators as computed } from '../target-fields';
@@ -43,7 +43,6 @@ const document = graphql(`
         id
         name
         stage
-        isFollowed
         visibleUntil
         study {
           studiedAt
@@ -124,8 +123,8 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
   const { t, format, linkTo, query } = visit;
   const { clusterSelection, programmeStrategy: strategy, clusters } = await query(document);
   // `clusterSelection` is queried only as a test of rights. It is null unless the viewer has a role over all clusters.
-  if (!clusterSelection && !isAgency(visit)) return undefined;
-  const allClusters = clusters?.nodes.filter(({ isFollowed }) => isFollowed) ?? [];
+  if (!clusterSelection) return undefined;
+  const allClusters = clusters?.nodes ?? [];
   const targetsByCluster = new Map<string, readonly (Target & { readonly standing: string })[]>();
   for (const { id } of allClusters.slice(0, mostClustersWithTargets)) {
     const { cluster } = await query(targetsDocument, { id });
@@ -141,10 +140,10 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
   const isIncomplete = await hasIncompleteSums(visit);
   const body = (
     <>
-      <ProgrammeHeader isLimited={!clusterSelection} />
+      <ProgrammeHeader />
       <QuarterRule until={allClusters[0]?.visibleUntil} />
       {isIncomplete && <IncompleteSums />}
-      {clusterSelection && (strategy ?? mayPlan(visit)) && (
+      {(strategy ?? mayPlan(visit)) && (
         <Card
           title={strategy?.title ?? t('programme.all.strategy')}
           note={strategy ? t('programme.deadline', { day: format.lastDay(strategy.endsAt) }) : t('programme.all.about')}

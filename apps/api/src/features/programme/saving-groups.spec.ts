@@ -1,0 +1,30 @@
+import fc from 'fast-check';
+import { chooseShownSums, sumOfLargeGroup } from './saving-groups';
+
+const savingsOf = (...members: string[]) => members.map((member) => ({ member, minor: 10 }));
+
+test('A sum needs three members, of which neither the association nor a cancelled saving is one', () => {
+  expect(sumOfLargeGroup(savingsOf('a', 'b', 'c', ''), [])).toBe(40);
+  expect(sumOfLargeGroup(savingsOf('a', 'b', 'b', ''), [])).toBeNull();
+  expect(sumOfLargeGroup([...savingsOf('a', 'b', 'c'), { member: 'c', minor: -10 }], [])).toBeNull();
+  expect(sumOfLargeGroup(savingsOf('a', 'b', 'c'), ['a', 'b'])).toBeNull();
+});
+
+test('Only the smallest cluster is withheld to hide a lone member of another', () => {
+  const clusters = { large: savingsOf(...'abcd'), small: savingsOf(...'efg'), lone: savingsOf('h') };
+  expect([...chooseShownSums(new Map(Object.entries(clusters)), [])]).toEqual([['large', 40]]);
+});
+
+test('Neither a shown cluster nor the rest of the total is about one or two members', () => {
+  const memberLists = fc.dictionary(fc.constantFrom('', 'x', 'y', 'z'), fc.subarray([...'abcde']));
+  const property = fc.property(memberLists, (membersByCluster) => {
+    const clusters = Object.entries(membersByCluster);
+    const shown = chooseShownSums(new Map(clusters.map(([id, members]) => [id, savingsOf(...members)])), []);
+    const rest = new Set(clusters.flatMap(([id, members]) => (shown.has(id) ? [] : members)));
+    for (const id of shown.keys()) {
+      expect(membersByCluster[id]?.length).toBeGreaterThan(2);
+      expect([1, 2]).not.toContain(rest.size);
+    }
+  });
+  fc.assert(property, { seed: 1, numRuns: 500 });
+});
