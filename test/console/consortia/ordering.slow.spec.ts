@@ -60,7 +60,7 @@ test('A consortium’s chair and treasurer run an order round in its name', asyn
     await caughtUp(server);
     for (const page of [chair, treasurer, third]) expect(await findBrokenLinks(page, round)).toEqual([]);
     await link(treasurer, 'Billing').click();
-    await link(treasurer, 'Members’ invoices').click();
+    await link(treasurer, 'Issued invoices').click();
     expect(await treasurer.getByRole('table').innerText()).toMatch(/(?=[^]*Presser 0)[^]*Presser 2/);
   });
 });

@@ -228,7 +228,7 @@ test('Officers and members run order rounds in the pages, from the price list to
     await treasurer.goto(round);
     await send(treasurer, 'Bill the differences');
     await caughtUp(server);
-    await link(treasurer, 'Members’ invoices').click();
+    await link(treasurer, 'Issued invoices').click();
     expect(await treasurer.getByRole('table').getByRole('link').allInnerTexts()).toHaveLength(4);
     await link(treasurer, 'Print 4 invoices').click();
     expect(await text(treasurer)).toMatch(/Credit note 000003[^]*Corrects invoice\s+000001/);

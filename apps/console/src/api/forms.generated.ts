@@ -417,6 +417,7 @@ const SaleTermsInput: Fields = [
   { name: 'priceAlone', type: 'String', isRequired: true },
   { name: 'rejectsBorneBy', type: 'RejectBearer', defaultValue: 'DELIVERERS', codes: RejectBearer },
   { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+  { name: 'taxRate', type: 'Decimal', isShare: true },
 ];
 const LeftOutBasketInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
@@ -1133,6 +1134,7 @@ export const forms = {
     { name: 'rejectsBorneBy', type: 'RejectBearer', codes: RejectBearer },
     { name: 'saleId', type: 'ID', isRequired: true },
     { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'taxRate', type: 'Decimal', isShare: true },
     { name: 'unitDecimals', type: 'Int', isRequired: true },
   ] as Fields,
   correctShares: [
@@ -1680,6 +1682,7 @@ export const forms = {
   proposeDues: [
     { name: 'book', type: 'ID' },
     { name: 'dueAt', type: 'DateTime', isRequired: true },
+    { name: 'isInvoiced', type: 'Boolean' },
     { name: 'joinedSinceAt', type: 'DateTime' },
     { name: 'joiningFee', type: 'MoneyInput', fields: MoneyInput },
     { name: 'periodEndsAt', type: 'DateTime', isRequired: true },
@@ -2349,6 +2352,13 @@ export const forms = {
   setRoundPlaces: [
     { name: 'places', type: 'PlaceEntryInput', isRequired: true, isList: true, fields: PlaceEntryInput },
     { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  setSaleBuyerDetails: [
+    { name: 'address', type: 'String' },
+    { name: 'book', type: 'ID' },
+    { name: 'legalName', type: 'String' },
+    { name: 'supplierId', type: 'ID', isRequired: true },
+    { name: 'taxNumber', type: 'String' },
   ] as Fields,
   setSelectionCriteria: [
     { name: 'criteria', type: 'SelectionCriterionInput', isList: true, defaultValue: '[]', fields: SelectionCriterionInput },

@@ -18,8 +18,10 @@ import {
   type AssociationLookups,
   type MemberLookups,
   type PolicyOn,
+  type SupplierLookups,
 } from '../authority';
-import { bookField, bookOfCommand, withAssociation, withEnterprise } from '../framework/lookups';
+import { bookField, bookOfCommand, withAssociation, withEnterprise, withSupplier } from '../framework/lookups';
+import { noSuch } from '../framework/refusals';
 import { enterpriseIdSchema, idSchema, nameSchema, objectSchema, textSchema } from '../framework/schemas';
 import { actsFor } from '../party-states/enterprise/state';
 
@@ -32,9 +34,10 @@ export const BillingDetailsSet = defineEvent(
   'BillingDetailsSet',
   'The legal name, address and tax number for invoices were set. They replace the earlier ones on invoices that are issued later.',
   {
-    partyId: described(idSchema, 'The enterprise, or the book that issues invoices.'),
-    /** `enterpriseId` or `book` repeats the command's input, so that an audit can check the sender's rights. */
+    partyId: described(idSchema, 'The enterprise, the buyer of sales, or the book that issues invoices.'),
+    /** These three repeat the command's input, so that an audit can check the sender's rights. */
     enterpriseId: optional(enterpriseIdSchema),
+    supplierId: optional(idSchema),
     ...bookField,
     legalName: optional(personal(nameSchema, 'partyId')),
     address: optional(personal(addressSchema, 'partyId')),
@@ -90,9 +93,34 @@ export const SetBuyerDetails = defineCommand<Static<typeof buyerInput>, NoState,
   decide: ({ data }) => accept({ type: 'BillingDetailsSet', data: { partyId: data.enterpriseId, ...data } }),
 });
 
+const saleBuyerInput = objectSchema({
+  supplierId: described(idSchema, 'The buyer, as entered among the suppliers.'),
+  ...bookField,
+  ...detailFields,
+});
+
+const isKnownBuyer: PolicyOn<SupplierLookups> = (_command, _state, { supplier: { state } }) =>
+  state.status === 'ABSENT' || state.status === 'ERASED' ? noSuch('supplier', 'supplierId') : undefined;
+
+export const SetSaleBuyerDetails = defineCommand<
+  Static<typeof saleBuyerInput>,
+  NoState,
+  AssociationLookups & SupplierLookups,
+  BillingDetailsEvent
+>({
+  type: 'SetSaleBuyerDetails',
+  description:
+    'A treasurer or coordinator sets the legal name, address and tax number of a buyer of joint sales, for the invoices that one book issues from now on. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
+  input: saleBuyerInput,
+  stream: ({ association, data }) => streamId(category, association, data.supplierId),
+  lookups: withSupplier,
+  policies: [...mayKeepBooks, isKnownBuyer],
+  decide: ({ data }) => accept({ type: 'BillingDetailsSet', data: { partyId: data.supplierId, ...data } }),
+});
+
 export const billingDetails: Aggregate<NoState, BillingDetailsEvent> = {
   category,
   initial: {},
   evolve: () => ({}),
-  commands: [SetSellerDetails, SetBuyerDetails],
+  commands: [SetSellerDetails, SetBuyerDetails, SetSaleBuyerDetails],
 };

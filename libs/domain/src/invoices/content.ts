@@ -1,5 +1,6 @@
 // What a member's invoice states. A kind of joint action bills a member with an event that has `enterpriseId` and this
 // content as `memberInvoice`. The invoice's number, its day of issue and both parties' details are added later.
+// A sale bills its buyer in the same way, with `buyerId`.
 // A "billing" is one round of invoices to the members of a joint action.
 import { Type, type Static } from '@sinclair/typebox';
 import { sortBy, sumBy } from 'es-toolkit';
@@ -49,6 +50,9 @@ const billedKindSchema = enumSchema(
       'A change of the amount above the member’s maximum price or the most of its basket, which the association bears.',
     DECISION: 'What mediators decided in a dispute.',
     DEPOSIT: 'The deposit on goods.',
+    DEDUCTION: 'What the buyer of a sale deducts for quality.',
+    DUES: 'Membership dues.',
+    JOINING_FEE: 'The fee for joining.',
     EMPTIES: 'The deposit that is paid back for returned empties.',
   },
 );
@@ -86,10 +90,13 @@ export type MemberInvoice = Static<typeof memberInvoiceSchema>;
 export const memberInvoiceId = (billingId: string, enterpriseId: string): string =>
   partId('memberInvoice', billingId, enterpriseId);
 
-/** The member that an event bills, and the content of the invoice. Undefined for all other events. */
+type BillingData = { memberInvoice?: MemberInvoice } & ({ enterpriseId: EnterpriseId } | { buyerId: string });
+
+/** The member or buyer that an event bills (`enterpriseId`), and the content of the invoice. Undefined for all other events. */
 export function findMemberInvoice({ data }: DomainEvent<string, object>) {
-  const { enterpriseId, memberInvoice } = data as { enterpriseId: EnterpriseId; memberInvoice?: MemberInvoice };
-  return memberInvoice && { enterpriseId, ...memberInvoice };
+  const billing = data as BillingData;
+  if (!billing.memberInvoice) return undefined;
+  return { enterpriseId: 'buyerId' in billing ? billing.buyerId : billing.enterpriseId, ...billing.memberInvoice };
 }
 
 /** An amount without tax, and its rate of tax. */

@@ -36,7 +36,7 @@ const isNotReplaced: Policy<Replacement, InvoiceNumbers, AssociationLookups & Lo
 export const ReplaceMemberInvoice = numbersCommand({
   type: 'ReplaceMemberInvoice',
   description:
-    'A treasurer or coordinator replaces a member’s invoice, so that it states the present title, name of the goods and details of both parties. A credit note cancels it, and the new one gets a new number. What the member owes stays the same. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
+    'A treasurer or coordinator replaces the invoice of a member or a buyer, so that it states the present title, name of the goods and details of both parties. A credit note cancels it, and the new one gets a new number. What is owed stays the same. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
   fields: { ...ofMember, invoiceId: described(idSchema, 'The invoice, as `memberInvoices` lists it.') },
   lookups: (command) => ({ ...withAssociation(command), ...withLog(command) }),
   rules: [...mayKeepBooks, isNotReplaced],

@@ -25,7 +25,7 @@ export const ofMember = { action: wholeActionSchema, enterpriseId: enterpriseIdS
 
 export const MemberInvoiceReplaced = defineEvent(
   'MemberInvoiceReplaced',
-  'A member’s invoice was cancelled by a credit note, and issued again with the present details of both parties.',
+  'The invoice of a member, or of a sale’s buyer, was cancelled by a credit note, and issued again with the present details of both parties.',
   { ...ofMember, invoiceId: idSchema, billingId: idSchema },
 );
 
@@ -36,6 +36,17 @@ export const DecisionInvoiced = defineEvent(
     ...ofMember,
     itemId: described(idSchema, 'The change on the account.'),
     undoes: described(idSchema, 'The item that it reduced.'),
+    memberInvoice: memberInvoiceSchema,
+  },
+);
+
+export const DuesInvoiced = defineEvent(
+  'DuesInvoiced',
+  'A member got an invoice for its dues or its joining fee, or a credit note for what was taken off them.',
+  {
+    ...ofMember,
+    itemId: described(idSchema, 'The item on the account.'),
+    undoes: optional(idSchema, 'The item that it changed.'),
     memberInvoice: memberInvoiceSchema,
   },
 );

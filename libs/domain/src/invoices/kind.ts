@@ -13,7 +13,14 @@ import { billingDetails, BillingDetailsSet } from './billing-details';
 import { billingCategories, findMemberInvoice } from './content';
 import { InvoiceDecision, invoiceRefusals, ReplaceMemberInvoice } from './corrections';
 import { calculateGrossAmounts } from './decision-lines';
-import { DecisionInvoiced, InvoicesNumbered, MemberInvoiceReplaced, type InvoiceBookEvent } from './events';
+import { InvoiceDues, invoiceDues } from './dues';
+import {
+  DecisionInvoiced,
+  DuesInvoiced,
+  InvoicesNumbered,
+  MemberInvoiceReplaced,
+  type InvoiceBookEvent,
+} from './events';
 import { NumberInvoices, type InvoiceNumbers } from './numbers';
 import { restores } from '../parts/restores';
 
@@ -31,7 +38,7 @@ export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
     const actions = numbers.actions.add(action.id);
     return { ...numbers, series, next: first + count, billings, actions };
   },
-  commands: [NumberInvoices, ReplaceMemberInvoice, InvoiceDecision],
+  commands: [NumberInvoices, ReplaceMemberInvoice, InvoiceDecision, InvoiceDues],
 };
 
 /**
@@ -74,11 +81,20 @@ function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof Deci
 export const invoiceKind: Kind = {
   refusals: ['Members’ invoices', invoiceRefusals],
   aggregates: [invoiceNumbers, billingDetails, restores],
-  events: [InvoicesNumbered, MemberInvoiceReplaced, DecisionInvoiced, BillingDetailsSet],
-  facts: withoutFacts('InvoicesNumbered', 'MemberInvoiceReplaced', 'DecisionInvoiced', 'BillingDetailsSet'),
+  events: [InvoicesNumbered, MemberInvoiceReplaced, DecisionInvoiced, DuesInvoiced, BillingDetailsSet],
+  facts: withoutFacts(
+    'InvoicesNumbered',
+    'MemberInvoiceReplaced',
+    'DecisionInvoiced',
+    'DuesInvoiced',
+    'BillingDetailsSet',
+  ),
   process: defineProcessManager<AccountEvent | InvoiceBookEvent>(
     'invoice-numbers',
-    { ItemPosted: ({ data }) => invoiceDecision(data), DecisionInvoiced: ({ data }) => bookTaxOfDecision(data) },
+    {
+      ItemPosted: ({ data }) => [...invoiceDecision(data), ...invoiceDues(data)],
+      DecisionInvoiced: ({ data }) => bookTaxOfDecision(data),
+    },
     numberBilling,
   ),
 };

@@ -47,6 +47,9 @@ export const toBillingDetails = (party: BilledParty = {}, registered = party): B
   taxNumber: party.taxNumber ?? null,
 });
 
+/** Each book keeps its own details of a sale's buyer, so that a consortium can't change the association's invoices. */
+export const saleBuyerKey = (supplierId: string, book: string): string => `${supplierId} ${book}`;
+
 const { minor: _, ...lineFields } = billedLineSchema.properties;
 
 const line = defineDocument('MemberInvoiceLine', 'A line of a member’s invoice.', {
@@ -62,7 +65,7 @@ const tax = defineDocument('MemberInvoiceTax', 'The tax that an invoice adds at 
 
 export const memberInvoiceShape = defineDocument(
   'MemberInvoice',
-  'A numbered invoice or credit note for a member. It never changes: a correction is another document.',
+  'A numbered invoice or credit note for a member, or for the buyer of a sale. It never changes: a correction is another document.',
   {
     id,
     number: described(Type.String(), 'Its number, such as "000017". Numbers have no gaps within a book and a series.'),
@@ -71,14 +74,16 @@ export const memberInvoiceShape = defineDocument(
       CREDIT_NOTE: 'The total is below zero, and is taken off what the member owes.',
     }),
     correctsNumber: nullable(Type.String(), 'The number of the invoice that it corrects. Null if it corrects none.'),
-    enterpriseId: described(idSchema, 'The member enterprise, as the register lists it.'),
-    actionId: described(idSchema, 'The joint action that it is for.'),
-    title: described(Type.String(), 'The title of that joint action, as it was on the day of issue.'),
+    enterpriseId: described(idSchema, 'The member enterprise, as the register lists it. Null for the buyer of a sale.'),
+    supplierId: optional(idSchema, 'The buyer of a sale, as entered among the suppliers. Null for a member.'),
+    actionId: described(idSchema, 'The joint action that it is for. Null for dues.'),
+    title: described(Type.String(), 'The title of that joint action or run of dues, as it was on the day of issue.'),
     bookId,
     seller: described(billingDetailsShape, 'The association or the consortium, as it was on the day of issue.'),
-    buyer: described(billingDetailsShape, 'The member, as it was on the day of issue.'),
+    buyer: described(billingDetailsShape, 'The member or the buyer of a sale, as it was on the day of issue.'),
     issuedAt: described(instantSchema, 'The date that is printed on the invoice.'),
-    deliveredAt: described(instantSchema, 'When the goods were delivered.'),
+    deliveredAt: described(instantSchema, 'When the goods were delivered. For dues, the start of their period.'),
+    periodEndsAt: optional(instantSchema, 'For dues: the first moment after their period.'),
     dueAt: described(instantSchema, 'When it has to be paid. What is billed again keeps its earlier date.'),
     increase: optional(
       defineDocument('InvoiceIncrease', 'What an invoice adds to the one that it replaces.', {

@@ -4,10 +4,10 @@ import { associationBook, type AccountDetails } from '@jointly/domain';
 import { orThrow, parseStreamId } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withSealPlaces } from '../documents';
-import type { BilledParty } from './documents';
+import { saleBuyerKey, type BilledParty } from './documents';
 import type { InvoiceTables } from './tables';
 
-export const partyCategories = ['association', 'enterprise', 'consortium', 'billingDetails'];
+export const partyCategories = ['association', 'enterprise', 'supplier', 'consortium', 'billingDetails'];
 
 /** The fields of all events below. Each event has only some of them. */
 type Data = BilledParty &
@@ -28,15 +28,24 @@ const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => Bil
     if (detail !== 'NAME') return {};
     return { name: orThrow(before, 'the enterprise whose name is corrected').proposedName };
   },
+  'enterprise SupplierRegistered': ({ name }) => ({ name }),
   'consortium ConsortiumRegistered': ({ enterpriseId }) => ({ registeredAs: enterpriseId }),
   'billingDetails BillingDetailsSet': ({ legalName, address, taxNumber }) => ({ legalName, address, taxNumber }),
 };
 
+function findKey({ stream, data }: Recorded): string {
+  const { category, id } = parseStreamId(stream);
+  const { supplierId, book = associationBook } = data as { supplierId?: string; book?: string };
+  if (category === 'billingDetails' && supplierId) return saleBuyerKey(supplierId, book);
+  return category === 'association' ? associationBook : id;
+}
+
 export function updateParty(event: Recorded, { parties }: InvoiceTables): void {
-  const { category, id } = parseStreamId(event.stream);
-  const change = changes[`${category} ${event.type}`];
+  const { category } = parseStreamId(event.stream);
+  // A supplier's name changes by the same events as an enterprise's.
+  const change = changes[`${category === 'supplier' ? 'enterprise' : category} ${event.type}`];
   if (!change) return;
-  const key = category === 'association' ? associationBook : id;
+  const key = findKey(event);
   const before = parties.get(key);
   const data = withSealPlaces<unknown>(event.data, event) as unknown as Data;
   parties.put(key, { ...before, ...change(data, before) });

@@ -4,26 +4,32 @@
 import {
   account,
   findMemberInvoice,
-  billingCategories,
+  batchCategory,
   bookOf,
   invoiceNumbers,
   memberInvoiceId,
   printedNumber,
+  type BatchEvent,
   type InvoiceBookEvent,
   type InvoicesNumberedEvent,
   type Posting,
 } from '@jointly/domain';
 import { defineProjection, type Recorded, type RecordedOfType } from '@jointly/projections';
-import { toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } from './documents';
+import { saleBuyerKey, toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } from './documents';
 import { noteDueDate } from './due-dates';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';
-import { noteTexts, withPresentTexts } from './texts';
+import { actionCategories, noteRunOfDues, noteTexts, withPresentTexts } from './texts';
 import { toReplacements, toUnissuedInvoice } from './unissued';
 
 function addInvoice(billingId: string, invoice: UnissuedInvoice, { invoices, billings }: InvoiceTables): void {
   invoices.put(invoice.id, invoice);
   billings.put(billingId, { invoiceIds: [...(billings.get(billingId)?.invoiceIds ?? []), invoice.id] });
+}
+
+function findBuyer({ enterpriseId, supplierId, actionId }: UnissuedInvoice, { parties }: InvoiceTables) {
+  if (!supplierId) return toBillingDetails(parties.get(enterpriseId));
+  return toBillingDetails(parties.get(saleBuyerKey(supplierId, bookOf(actionId))), parties.get(supplierId));
 }
 
 /** Gives the invoices of a billing consecutive numbers from `first`, and adds the present details of both parties. */
@@ -44,7 +50,7 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
     const paymentAccount = asksForPayment ? bookOwner?.paymentAccount : undefined;
     invoices.put(id, {
       seller,
-      buyer: toBillingDetails(parties.get(content.enterpriseId)),
+      buyer: findBuyer(content, tables),
       ...withPresentTexts(content, tables),
       ...keptDueDates,
       number,
@@ -68,12 +74,13 @@ function replaceInvoice(event: RecordedOfType<InvoiceBookEvent, 'MemberInvoiceRe
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 5,
-  categories: [...billingCategories, ...partyCategories, invoiceNumbers.category, account.category],
+  foldVersion: 6,
+  categories: [...actionCategories, batchCategory, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {
     if (recorded.type === 'ItemPosted') return noteDueDate(recorded.data as unknown as Posting, tables);
     noteTexts(recorded, tables);
+    noteRunOfDues(recorded as Recorded<BatchEvent>, tables);
     const bill = findMemberInvoice(recorded);
     const event = recorded as Recorded<InvoiceBookEvent>;
     if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);

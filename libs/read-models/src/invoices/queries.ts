@@ -1,7 +1,13 @@
 import { compact } from 'es-toolkit';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import { toBillingDetails, type BilledParty, type BillingDetails, type MemberInvoiceDocument } from './documents';
+import {
+  saleBuyerKey,
+  toBillingDetails,
+  type BilledParty,
+  type BillingDetails,
+  type MemberInvoiceDocument,
+} from './documents';
 import type { memberInvoices } from './projection';
 
 /** Absent conditions are not applied. */
@@ -58,6 +64,10 @@ export class InvoiceQueries {
 
   party(id: string): Promise<BilledParty | undefined> {
     return this.reader.get('parties', id);
+  }
+
+  async saleBuyerDetails(supplierId: string, book: string): Promise<BillingDetails> {
+    return toBillingDetails(await this.party(saleBuyerKey(supplierId, book)), await this.party(supplierId));
   }
 
   /** What the next invoice would state about an enterprise or a book's owner. Undefined for an unknown party. */

@@ -1,4 +1,5 @@
 import { associationBook } from '@jointly/domain';
+import type { Instant } from '@jointly/kernel';
 import { documents, type Writers } from '@jointly/projections';
 import { listed } from '../documents';
 import type { BilledParty, MemberInvoiceDocument, UnissuedInvoice } from './documents';
@@ -6,8 +7,8 @@ import type { BilledParty, MemberInvoiceDocument, UnissuedInvoice } from './docu
 export const tables = {
   /** The present details of enterprises and books, by their ids. */
   parties: documents<BilledParty>(),
-  /** The present title of each joint action, and the name of its goods if that was edited. */
-  actions: documents<{ readonly title?: string; readonly goods?: string }>(),
+  /** The present title of each joint action or run of dues, the edited name of its goods, and the end of its period. */
+  actions: documents<{ readonly title?: string; readonly goods?: string; readonly periodEndsAt?: Instant }>(),
   /** The ids of each billing's invoices, in the order in which they get their numbers. */
   billings: documents<{ readonly invoiceIds: readonly string[] }>(),
   /** The invoice of each item of an account, by the item's id. */

@@ -13,18 +13,20 @@ const chooseKind = ({ minor }: Money) => (minor < 0 ? 'CREDIT_NOTE' : 'INVOICE')
 
 /** The joint action of an invoice, its item on the member's account, and the invoice that it corrects. */
 function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invoices }: InvoiceTables) {
-  // The decision on a dispute changed a bill. Its event names the joint action and the items.
-  if (event.type === 'DecisionInvoiced') {
+  // The events for dues and for the decision on a dispute name the joint action or run, and the items.
+  if (event.type === 'DecisionInvoiced' || event.type === 'DuesInvoiced') {
     const { action, itemId, undoes } = event.data;
-    const corrects = items.get(undoes)?.invoiceId;
+    const corrects = undoes && items.get(undoes)?.invoiceId;
     const correctedInvoice = corrects ? invoices.get(corrects) : undefined;
     const { deliveredAt } = correctedInvoice ?? bill;
-    return { actionKind: action.kind, actionId: action.id, itemId, corrects, deliveredAt };
+    const paymentFields = !undoes && { paymentReference: makePaymentReference(itemId) };
+    return { actionKind: action.kind, actionId: action.id, itemId, corrects, deliveredAt, ...paymentFields };
   }
   const { billingId, corrects: correctedBillingId, enterpriseId, total, prepaid } = bill;
   const { category: actionKind, id: actionId } = parseStreamId(event.stream);
   const itemIdPrefix = actionKind === 'orderRound' ? 'item' : 'charge';
-  const itemId = partId(itemIdPrefix, billingId, enterpriseId);
+  const isForBuyer = actionKind === 'jointSale';
+  const itemId = isForBuyer ? billingId : partId(itemIdPrefix, billingId, enterpriseId);
   const isLeftToPay = total.minor > (prepaid?.minor ?? 0);
   const paymentFields = isLeftToPay && { paymentReference: makePaymentReference(itemId) };
   return {
@@ -33,6 +35,7 @@ function findOrigin(bill: Bill, event: Recorded<InvoiceBookEvent>, { items, invo
     itemId,
     corrects: correctedBillingId && memberInvoiceId(correctedBillingId, enterpriseId),
     ...paymentFields,
+    ...(isForBuyer && { supplierId: enterpriseId }),
   };
 }
 

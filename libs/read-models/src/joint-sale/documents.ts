@@ -111,7 +111,8 @@ const lot = defineDocument('SaleLot', 'A lot: deliveries of one grade that were 
     nullable(
       defineDocument('SaleLotResult', 'The buyer’s result for a lot.', {
         ...lotResultFields,
-        amount: described(moneySchema, 'What the buyer owes for the lot.'),
+        amount: described(moneySchema, 'What the buyer owes for the lot, without tax.'),
+        tax: optional(moneySchema, 'The tax that the buyer owes on top. Null if the lot has no invoice.'),
         evidence: optional(evidence, 'The buyer’s document.'),
       }),
     ),

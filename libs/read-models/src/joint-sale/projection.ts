@@ -13,11 +13,20 @@ import {
   poolValue,
   salePhase,
   sumGradedQuantities,
+  taxOfLot,
   type JointSaleEvent,
   type JointSaleState,
   type Sale,
 } from '@jointly/domain';
-import { ifSet, orThrow, quantityFromDecimal, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
+import {
+  ifSet,
+  money,
+  orThrow,
+  quantityFromDecimal,
+  type EnterpriseId,
+  type Instant,
+  type Quantity,
+} from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { listed, withSealPlaces } from '../documents';
@@ -211,11 +220,12 @@ function toDetails(sale: Sale, { papers, rejectionReason = null }: Extras): Sale
 
 function toLot(sale: Sale, lotId: string, papers: Extras['papers']): SaleDetails['lots'][number] {
   const lot = getOrThrow(sale.lots, lotId);
+  const tax = lot.invoiced && money(taxOfLot(lot), sale.currency);
   return {
     id: lotId,
     reference: lot.reference,
     grade: lot.grade,
-    result: lot.result ? { ...lot.result, ...ifSet({ evidence: papers[lotId] }) } : null,
+    result: lot.result ? { ...lot.result, ...ifSet({ tax, evidence: papers[lotId] }) } : null,
     awaitsNewBill: lot.correctedContract !== undefined,
     sentById: lot.sentBy,
     deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {

@@ -59,6 +59,7 @@ export const parties: Area = {
   RememberListChoices: final('It only proposes how the next list is read, and that list’s preview replaces it.'),
 
   SetSellerDetails: sentAgain('ReplaceMemberInvoice'),
+  SetSaleBuyerDetails: sentAgain('ReplaceMemberInvoice'),
   SetBuyerDetails: sentAgain('ReplaceMemberInvoice'),
   ReplaceMemberInvoice: sentAgain(),
 };

@@ -18,7 +18,13 @@ const entry = (play: Play) => ({
 function chargeDues(play: Play) {
   const firm = { size: 'MICRO', kind: 'FIRM', clusterId: oilCluster, joinedAt: foundedAt } as const;
   const payers = members.map((id) => ({ id, ...firm }));
-  return play.officer(domain.ProposeDues, { title: 'Dues', ...period(play), rates: [{ amount: etb(60) }], payers });
+  return play.officer(domain.ProposeDues, {
+    title: 'Dues',
+    ...period(play),
+    rates: [{ amount: etb(60) }],
+    payers,
+    isInvoiced: true,
+  });
 }
 
 /** A member leaves. Three times in four it is admitted again, since few members would be left otherwise. */
@@ -62,6 +68,10 @@ export const associationMoves: Moves = {
     play.officer(domain.ReverseBatch, { ...line, amount: etb(play.dice.pick([7, 700])), reason });
   },
   'dues are charged': chargeDues,
+  'tax is paid, and some of it is refunded': (play) => {
+    play.officer(domain.EnterTransfer, { from: 'BANK', to: 'TAX', amount: etb(play.dice.typed(90)), reason });
+    play.officer(domain.EnterTransfer, { from: 'TAX', to: 'BANK', amount: etb(20), reason });
+  },
   'a training is charged': (play) => {
     const charge = { title: 'Training', account: 'revenue:services', amount: etb(40), ...period(play) };
     const credit = play.dice.maybe({ isCredit: true });

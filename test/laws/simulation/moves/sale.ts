@@ -1,7 +1,7 @@
 import { sumBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { etb, kg, oilCluster, paper, price, supplierId, secondTreasurer, verifier } from '@jointly/domain/testing';
-import type { EnterpriseId } from '@jointly/kernel';
+import { ifSet, type EnterpriseId } from '@jointly/kernel';
 import { buyerId, members } from '../founding';
 import { created, type Play } from '../play';
 import { leave } from './association';
@@ -10,6 +10,7 @@ import { settleAction } from './payments';
 import { movePromise } from './sale-moving';
 import { correctGatePrice } from './prices-alone';
 import { payShort } from './sale-paid-short';
+import { correctTaxRate, findSalesTax } from './sale-tax';
 import { saleOf } from './sale-state';
 import { approveAtDeadline, knownBuyerAt, weighOnSheet } from './sale-known-buyer';
 import { receipt } from './record-statements';
@@ -28,6 +29,7 @@ export function openSale(play: Play, knownBuyer?: ReturnType<typeof knownBuyerAt
     overpaid: play.dice.pick(['OWED', 'KEPT']),
     rejectsBorneBy: play.dice.pick(['DELIVERERS', 'GRADE']),
     countedWeight: 'FIRST',
+    ...ifSet({ taxRate: findSalesTax(play) }),
   };
   const item = { name: 'Cocoa', unit: 'kg', unitDecimals: 3 };
   return created(
@@ -174,6 +176,7 @@ const afterDelivery: Detours = {
   'a promise is moved to another member': movePromise,
   'any member delivers more': (play, saleId) => weigh(play, saleId, play.dice.pick(members)),
   'transport is charged': recordCost,
+  'the rate of tax is corrected': correctTaxRate,
   'the share of all advances is corrected': (play, saleId) => {
     const { target, priceAlone } = saleOf(play, saleId).terms;
     const kept = { target, priceAlone, unitDecimals: 3, grades: [{ name: grade, formerName: grade }] };
@@ -188,6 +191,7 @@ const afterDelivery: Detours = {
 
 const afterSharing: Detours = {
   'a cost arrives after the sharing': recordCost,
+  'the rate of tax is corrected after the sharing': correctTaxRate,
   'a weight is corrected after the sharing': correctWeight,
   'the buyer corrects its result': (play, saleId) => {
     judge(play, saleId);

@@ -44,6 +44,7 @@ const summaryShape = defineDocument(
     paidInAdvance: described(moneySchema, 'Deposits, and what members paid for bills that are still to come.'),
     paidForNextYear: described(moneySchema, 'What was paid already for bills that count in a later year.'),
     loans: described(moneySchema, 'What the book has borrowed and not paid back.'),
+    taxOwed: described(moneySchema, 'What is owed to the tax office. Below zero if it owes a refund.'),
     reserves: described(moneySchema, 'The money that is set aside in reserves.'),
     advances: described(Type.Array(idSchema), 'The ids of the items that `paidInAdvance` adds up.'),
     yearEndsAt: described(instantSchema, 'The first moment after the present financial year.'),
@@ -103,8 +104,9 @@ export const bookSummary = defineField('Query', 'bookSummary', {
       paidInAdvance,
       // The credits that are not open any more have paid bills of a later year.
       paidForNextYear: creditsInStatement - owedToParties,
-      // Loans and reserves are credit balances, which the ledger has below zero.
+      // Loans, tax and reserves are credit balances, which the ledger has below zero.
       loans: -sumGroups('LOANS'),
+      taxOwed: -sumGroups('TAX'),
       reserves: -sumGroups('RESERVES'),
     };
     const amounts = mapValues(figures, (minor) => money(minor, book.currency));

@@ -14,6 +14,7 @@ import {
   accounts,
   bulkPurchaseShape,
   itemShape,
+  jointSaleShape,
   memberInvoices,
   memberInvoiceShape,
   orderRoundShape,
@@ -68,22 +69,23 @@ const numberOfItem = defineQuery({
   answer: (viewer, { id }: Identified, models) => getNumberLoader(viewer, models).load(wholeBillId(id)),
 });
 
+const invoicedKinds: readonly ItemDocument['kind'][] = ['CHARGE', 'CORRECTION', 'CREDIT', 'DUES', 'JOINING_FEE'];
+
 export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
   description:
     'The number of the invoice that it is from: the member’s own, or else the supplier’s. Null if there is none, or if it is from several.',
   type: Type.String(),
   nullable: true,
   async resolve({ id, kind, invoiceNumber: suppliersNumber }: ItemDocument, { ask }) {
-    const mayHaveInvoice = kind === 'CHARGE' || kind === 'CORRECTION' || kind === 'CREDIT';
-    const membersNumber = mayHaveInvoice ? await ask(numberOfItem, { id }) : undefined;
+    const membersNumber = invoicedKinds.includes(kind) ? await ask(numberOfItem, { id }) : undefined;
     return membersNumber || suppliersNumber;
   },
 });
 
-export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape].map((shape) =>
+export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape, jointSaleShape].map((shape) =>
   defineField(shape, 'missingSellerDetails', {
     description:
-      'What its invoices to members would lack: address, taxNumber (if the association is registered for tax) or paymentAccount. Empty once it has invoices, and for members.',
+      'What its invoices would lack: address, taxNumber (if the association is registered for tax) or paymentAccount. Empty once it has invoices, and for members.',
     type: [Type.String()],
     waitsFor: [memberInvoices],
     async answer(viewer, { id }, { memberInvoices: invoices, load }) {

@@ -1,13 +1,14 @@
 // The queries for members' invoices. Only the member itself and the people who keep the book see an invoice, even if
 // the purchase shows its members each other's figures.
 import { ID } from '@nestjs/graphql';
-import { associationBook } from '@jointly/domain';
+import { associationBook, bookOf } from '@jointly/domain';
 import {
   billingDetailsShape,
   directory,
   enterpriseShape,
   memberInvoices,
   memberInvoiceShape,
+  supplierShape,
   type BillingDetails,
   type MemberInvoiceDocument,
   type InvoiceFilter,
@@ -22,23 +23,23 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
 import { BookArg, BookArgs } from '../accounts/book.args';
-import { requireBookkeeper } from '../accounts/book-rights';
+import { keepsBook, requireBookkeeper } from '../accounts/book-rights';
 
 class InvoicesArgs extends PageArgs {
   @BookArg()
   book?: string | null;
 
-  @OptionalArg(ID, 'Only those of this joint action, in whichever book it is.')
+  @OptionalArg(ID, 'Only those of this joint action or run of dues, in whichever book it is.')
   actionId?: string | null;
 
-  @OptionalArg(ID, 'Only those of this member.')
+  @OptionalArg(ID, 'Only those of this member, or of this buyer of sales.')
   enterpriseId?: string | null;
 }
 
 /** People who keep the book get all members' invoices. Others get those of the enterprises that they act for. */
 export const invoiceList = defineField('Query', 'memberInvoices', {
   description:
-    'Members’ invoices and credit notes, the newest first. A delegate sees those of the enterprises that they act for, in all books unless one is named.',
+    'The invoices and credit notes of members and of the buyers of sales, the newest first. A delegate sees those of the enterprises that they act for, in all books unless one is named.',
   type: connectionType(memberInvoiceShape),
   args: InvoicesArgs,
   cost: 200,
@@ -47,9 +48,12 @@ export const invoiceList = defineField('Query', 'memberInvoices', {
     pageToConnection(await models.memberInvoices.list(pageRequest(args), await toFilter(viewer, args))),
 });
 
+/** A run of dues is no joint action, so the rights in its book apply. */
+const findPlaceOfRights = (id: string): string => (id.startsWith('batch_') ? bookOf(id) : id);
+
 /** Limits the arguments to what the viewer may see. */
 async function toFilter(viewer: Viewer, { actionId, book, enterpriseId }: InvoicesArgs): Promise<InvoiceFilter> {
-  const { seesMembers } = await viewer.withRightsIn(actionId ?? book ?? associationBook);
+  const { seesMembers } = await viewer.withRightsIn(findPlaceOfRights(actionId ?? book ?? associationBook));
   // If no book is named, a bookkeeper gets the association's own book, and a delegate gets all books.
   const defaultBook = seesMembers ? associationBook : undefined;
   const where = actionId ? { actionId } : ifSet({ book: book ?? defaultBook });
@@ -63,7 +67,7 @@ async function toFilter(viewer: Viewer, { actionId, book, enterpriseId }: Invoic
 export async function invoicesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels) {
   const invoices = await models.memberInvoices.byIds(ids);
   return filterAsync(invoices, async ({ actionId, enterpriseId }) =>
-    (await viewer.withRightsIn(actionId)).sees(enterpriseId),
+    (await viewer.withRightsIn(findPlaceOfRights(actionId))).sees(enterpriseId),
   );
 }
 
@@ -87,5 +91,18 @@ export const sellerDetails = defineField('Query', 'sellerDetails', {
   async answer(viewer, { book }, models): Promise<BillingDetails | null> {
     await requireBookkeeper(viewer, book);
     return (await models.memberInvoices.details(book ?? associationBook)) ?? null;
+  },
+});
+
+export const saleBuyerDetails = defineField(supplierShape, 'buyerDetails', {
+  description:
+    'What a book’s next invoice states about it as the buyer of a sale. Null unless the viewer keeps that book.',
+  type: billingDetailsShape,
+  nullable: true,
+  args: BookArgs,
+  waitsFor: [memberInvoices],
+  async answer(viewer, { id, book }, models): Promise<BillingDetails | null> {
+    if (!(await keepsBook(viewer, book))) return null;
+    return models.memberInvoices.saleBuyerDetails(id, book ?? associationBook);
   },
 });

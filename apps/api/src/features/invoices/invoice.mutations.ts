@@ -1,4 +1,4 @@
-import { ReplaceMemberInvoice, SetBuyerDetails, SetSellerDetails } from '@jointly/domain';
+import { ReplaceMemberInvoice, SetBuyerDetails, SetSaleBuyerDetails, SetSellerDetails } from '@jointly/domain';
 import { enterpriseShape, memberInvoices } from '@jointly/read-models';
 import { unknownId, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
@@ -28,5 +28,6 @@ const replaceInvoice: MutationHandler = async (work, data) => {
 export const invoiceMutations = [
   mutation(SetSellerDetails),
   mutation(SetBuyerDetails, { returns: [changedEntity(enterpriseShape)] }),
+  mutation(SetSaleBuyerDetails),
   mutation(ReplaceMemberInvoice, { omit: ['action', 'enterpriseId'], handle: replaceInvoice }),
 ];

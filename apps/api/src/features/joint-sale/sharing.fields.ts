@@ -31,8 +31,8 @@ const openBillShape = defineDocument('OpenLotBill', 'A bill for a lot that the b
 const unsettledLotShape = defineDocument('UnsettledLot', 'A lot whose bill is not settled.', {
   id: described(idSchema, 'The lot, as `partPayments` of `shareSaleProceeds` names it.'),
   reference: described(nameSchema, 'The number of its waybill.'),
-  billed: described(moneySchema, 'What the buyer was charged for it.'),
-  paid: described(moneySchema, 'What can be shared: the part that was paid or written off.'),
+  billed: described(moneySchema, 'What the buyer was charged for it, without tax.'),
+  paid: described(moneySchema, 'What can be shared: the part that was paid or written off, without its tax.'),
   shared: described(moneySchema, 'What was shared of it as a part payment.'),
   openBills: described(Type.Array(openBillShape), 'What the buyer still owes for it.'),
 });

@@ -59,7 +59,7 @@ function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
     id,
     group: 'MEMBER_INVOICES',
     partyId: enterpriseId,
-    placeId: actionId,
+    placeId: invoice.actionKind === 'dues' ? invoice.bookId : actionId,
     datedAt: issuedAt,
     since,
     ...findable,

@@ -2,6 +2,8 @@
 // grade. Its result is the quantity that the buyer accepted, and the amount that the buyer owes for it.
 import { maySend } from '../../api/mutations';
 import { Checkbox, Hidden, Input, MenuForm, Table } from '../../components';
+import { sumValues } from '../../components/table/columns';
+import type { Money } from '../../texts/formatter';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Rate } from '../../parts/money/exchange';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
@@ -18,6 +20,7 @@ export function Lots({ sale, isFolded }: OfSale & { readonly isFolded?: boolean 
   const { t } = useVisit();
   const { lots, item } = sale;
   const billed = lots.filter(({ result }) => result).length;
+  const hasTax = lots.some(({ result }) => Number(result?.tax?.amount) > 0);
   const mayMend = maySend(sale, 'sendSaleLot') || maySend(sale, 'recordSaleLotResult');
   return (
     <Table
@@ -36,6 +39,7 @@ export function Lots({ sale, isFolded }: OfSale & { readonly isFolded?: boolean 
           note: ({ awaitsNewBill }) => awaitsNewBill && t('sale.correct.awaitsNewBill'),
           total: true,
         },
+        tax: hasTax && { label: t('round.sum.tax'), value: ({ result }) => result?.tax, total: true },
       }}
       menu={
         mayMend &&
@@ -168,7 +172,7 @@ function MendResult({ sale, lot: { id: lotId, result, sentBy } }: OfLot) {
   const { unit } = sale.item;
   if (!result || isViewer(who, sentBy) || !maySend(sale, 'recordSaleLotResult')) return null;
   const values = { saleId: sale.id, lotId };
-  const amount = format.money(result.amount);
+  const amount = format.money(sumValues([result.amount, result.tax]) as Money);
   return (
     <>
       <MenuForm

@@ -34,6 +34,7 @@ function ShareForm({ sale, lots }: OfSale & { readonly lots: readonly Lot[] }) {
       done={t('sale.partPayment.done')}
     >
       <small>{t('sale.partPayment.shareHelp')}</small>
+      {Number(sale.terms.taxRate) > 0 && <small>{t('sale.tax.partPayment')}</small>}
       {lots.map((lot, index) => (
         <>
           <LotStanding lot={lot} />
@@ -99,6 +100,7 @@ export function PartPayments({ sale }: OfSale) {
           </RowMenu>
         </Row>
       ))}
+      {Number(sale.terms.taxRate) > 0 && <small>{t('sale.tax.partPayment')}</small>}
       {lots.some(isShared) && <small>{t('sale.gainCountsLater')}</small>}
       {lots.flatMap(({ openBills }) => openBills.map((bill) => <WaitingEntries bill={bill} />))}
       <Row>

@@ -42,6 +42,7 @@ export const saleDocument = graphql(
           grades
           advance
           priceAlone
+          taxRate
           advancesFrom
           overpaid
           rejectsBorneBy

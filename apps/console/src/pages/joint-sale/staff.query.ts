@@ -44,6 +44,7 @@ const staffDocument = graphql(
           grades
           advance
           priceAlone
+          taxRate
           advancesFrom
           overpaid
           rejectsBorneBy
@@ -136,6 +137,10 @@ const staffDocument = graphql(
               publishedAt
             }
             deduction {
+              amount
+              currency
+            }
+            tax {
               amount
               currency
             }
@@ -239,6 +244,7 @@ const staffDocument = graphql(
             currency
           }
         }
+        missingSellerDetails
         ...SheetFields
         ...RejectedPapers
         ...DueFields

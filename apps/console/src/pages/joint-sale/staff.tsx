@@ -9,6 +9,7 @@ import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
 import { Costs } from './costs';
 import { Deliveries } from './deliveries';
+import { showInvoicing } from './invoices';
 import { Lots } from './lots';
 import { chooseMainTable } from './main-table';
 import { Members, Shares } from './members';
@@ -45,6 +46,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <Figures sale={sale} />
       <WhyEstimated sale={sale} />
       {isCoordinator(visit) && <Repeat sale={sale} />}
+      {await showInvoicing(visit, sale)}
       {comparesOffers && <Offers {...data} />}
       <PresentStage {...data} />
       {mainTable !== 'shares' && <Shares sale={sale} isFolded />}

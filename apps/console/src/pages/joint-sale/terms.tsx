@@ -22,7 +22,7 @@ const usualTerms = { advancesFrom: 'BUYER', overpaid: 'OWED', rejectsBorneBy: 'D
 /** The terms are folded into a line, unless the reader still has to decide whether to accept them. */
 export function TermFacts({ terms, isOpen = false }: { readonly terms: Terms; readonly isOpen?: boolean }) {
   const { t, format } = useVisit();
-  const { target, grades, advance, priceAlone } = terms;
+  const { target, grades, advance, taxRate, priceAlone } = terms;
   const unusualTerms = (Object.keys(usualTerms) as (keyof typeof usualTerms)[])
     .filter((term) => terms[term] !== usualTerms[term])
     .map((term) => [t(`change.field.${term}`), t.optional(`code.${term}.${terms[term]}`)] as const);
@@ -36,6 +36,7 @@ export function TermFacts({ terms, isOpen = false }: { readonly terms: Terms; re
           [t('sale.open.grades'), grades.join(', ')],
           [t('sale.terms.advance'), advancePercent ?? t('sale.terms.noAdvance')],
           [t('sale.open.priceAlone'), priceAlone],
+          [t('sale.tax.rate'), taxRate && Number(taxRate) > 0 && format.percent(taxRate)],
           ...unusualTerms,
         ]}
       />
@@ -70,6 +71,13 @@ export function CorrectTerms({ sale }: OfSale) {
           {t('change.field.correctsAdvances')}
         </Checkbox>
       )}
+      <Input
+        name="taxRate"
+        label={t('sale.tax.rate')}
+        hint={t('sale.tax.correctionHint')}
+        value={terms.taxRate}
+        required={terms.taxRate !== null}
+      />
       <Input name="priceAlone" label={t('sale.open.priceAlone')} value={terms.priceAlone} />
     </MenuForm>
   );

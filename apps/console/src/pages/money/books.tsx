@@ -20,6 +20,7 @@ import { openItemsFile } from './open-items/file';
 import { ownEntry } from './payments/own-entries';
 import { paymentDetails } from './payments/payment-account';
 import { asksForPayments, payments } from './payments/payments';
+import { taxOffice } from './payments/tax';
 import { transfer } from './payments/transfer';
 import { paymentsOfSide } from './ticking';
 import { accountNumbers } from './year/account-numbers';
@@ -60,6 +61,7 @@ const forms: BookPages = {
   paid: (visit, book) => paymentsOfSide(visit, book, 'payables'),
   'account-numbers': accountNumbers,
   transfer,
+  tax: taxOffice,
   categories,
   'bank-accounts': bankAccounts,
   entry: ownEntry('entry'),

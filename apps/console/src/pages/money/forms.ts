@@ -80,6 +80,7 @@ export const moneyForms = [
   defineForm('setBankAccount'),
   defineForm('setBuyerDetails'),
   defineForm('setCategory'),
+  defineForm('setSaleBuyerDetails'),
   defineForm('setSellerDetails'),
   defineForm('withdrawDispute', { unguarded: 'takesStep' }),
   defineForm('withdrawPaymentNotice', { unguarded: 'takesStep' }),

@@ -34,6 +34,7 @@ const aboutMoney: readonly Destination[] = [
   { name: 'enterPayments', path: 'money/cash', users: bookkeepers },
   { name: 'bank', path: 'money/bank', users: bookkeepers, isInEachBook: true },
   { name: 'enterIncomeOrExpense', path: 'money/entry', users: bookkeepers, isInEachBook: true },
+  { name: 'payTax', path: 'money/tax', users: bookkeepers, isInEachBook: true },
   { name: 'enterTransfer', path: 'money/transfer', users: bookkeepers, isInEachBook: true },
   { name: 'writeOff', path: 'money/receive', users: bookkeepers, pick: 'bill', isInEachBook: true },
   { name: 'refund', path: 'money/pay', users: bookkeepers, pick: 'payee', isInEachBook: true },

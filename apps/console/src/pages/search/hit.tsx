@@ -37,7 +37,11 @@ function Invoice({ of }: { readonly of: Subject<'MemberInvoice'> }) {
   return (
     <Task
       title={`${t(`invoices.kind.${of.invoiceKind}`)} ${of.number}`}
-      note={joinWithCommas(format.name(of.enterprise), of.action?.title, format.dayAndYear(of.issuedAt))}
+      note={joinWithCommas(
+        format.name(of.enterprise ?? of.supplier),
+        of.action?.title ?? of.invoiceTitle,
+        format.dayAndYear(of.issuedAt),
+      )}
       href={linkTo('invoices', of.id)}
     >
       <b>{format.money(of.total)}</b>

@@ -37,6 +37,10 @@ const hitsFields = graphql(`
           invoiceKind: kind
           number
           issuedAt
+          invoiceTitle: title
+          supplier {
+            name
+          }
           enterprise {
             id
             name

@@ -92,6 +92,10 @@ export const duesFields = {
     instantSchema,
     'Members that were first admitted from then on pay the joining fee. Absent for the start of the period.',
   ),
+  isInvoiced: optional(
+    Type.Boolean(),
+    'True if each charge gets a numbered invoice, and each reduction a credit note.',
+  ),
 };
 
 export const chargesFields = {

@@ -34,6 +34,8 @@ export interface Batch {
   readonly period?: Period;
   /** Set for a run of charges or credits that leaves out some members. */
   readonly isForSome?: true;
+  /** Set for a run of dues whose members get invoices. */
+  readonly isInvoiced?: true;
   /** The reversal that waits for a second person. */
   readonly reversal?: Reversal | undefined;
 }
@@ -68,6 +70,7 @@ function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batche
       ...('account' in data && { account: data.account }),
     },
     period: { periodStartsAt: data.periodStartsAt, periodEndsAt: data.periodEndsAt },
+    ...('isInvoiced' in data && data.isInvoiced && { isInvoiced: true as const }),
   };
   const selectionField = 'isForAll' in data && data.isForAll === false && { isForSome: true as const };
   const batch = { isApproved: false, proposedBy: metadata.actor, postings, ...runFields, ...selectionField };

@@ -1,10 +1,12 @@
 // Members' goods go to the buyer in lots. The buyer judges each lot, and that `result` says how much it accepts. This
 // file calculates what the buyer owes for a lot, and how a corrected contract changes that.
-import { isEqual } from 'es-toolkit';
+import { isEqual, omit } from 'es-toolkit';
 import {
+  ifSet,
   money,
   moneyToDecimal,
   negateMoney,
+  orThrow,
   partId,
   roundMoney,
   subtractMoney,
@@ -13,10 +15,13 @@ import {
   type Money,
 } from '@jointly/kernel';
 import { amountAt } from '../../framework/price';
+import type { BilledLine } from '../../invoices/content';
+import { taxOn } from '../../parts/tax';
 import { toBookCurrency } from '../../parts/exchange';
 import type { JointSaleEvent, LotResult, PriceList } from './events';
+import { invoiceLot, taxOfLot, type Charge } from './invoice';
 import { listCurrency } from './rules';
-import type { Contract, Lot, Sale } from './state';
+import { requireContract, type Contract, type Lot, type Sale } from './state';
 
 /** A buyer with its prices. */
 type BuyerPrices = PriceList & Pick<Contract, 'buyerId'>;
@@ -84,35 +89,71 @@ export function listCorrectedBills(sale: Sale, newContract: Contract | undefined
   const bills = [];
   for (const [lotId, lot] of lots) {
     const amount = findCorrectedAmount(sale, lot);
-    const { result, correctedContract } = lot;
-    if (!amount || !result || !correctedContract) continue;
-    bills.push({ lotId, lot, buyerId: correctedContract.buyerId, before: result.amount, amount });
+    if (amount) bills.push({ lotId, lot, amount });
   }
   return bills;
 }
 
+const longestCode = 200;
+
+/** The lines of a lot's invoice, without tax. They are in the sale's currency, so a foreign price is left out. */
+function listLines(sale: Sale, { grade, reference }: Lot, contract: BuyerPrices, result: LotResult): BilledLine[] {
+  if (!result.accepted) return [];
+  const calculateOwed = (figures: LotResult) =>
+    roundMoney(calculateLotBill(sale, grade, contract, figures).owed, sale.currency).minor;
+  const worth = calculateOwed(omit(result, ['deduction']));
+  const price = contract.exchange ? undefined : contract.prices.find((gradePrice) => gradePrice.grade === grade);
+  const code = `${grade} / ${reference}`;
+  const { value: quantity, unit } = result.accepted;
+  const goods = { name: sale.item.name, code: code.length > longestCode ? reference : code, quantity, unit };
+  return [
+    { kind: 'GOODS', ...goods, ...ifSet({ unitPrice: price?.unitPrice.amount }), minor: worth },
+    { kind: 'DEDUCTION', minor: calculateOwed(result) - worth },
+  ];
+}
+
 interface Billing {
-  readonly saleId: string;
   readonly id: CommandId;
   readonly dueAt: Instant;
 }
 
 /** Takes a lot's bill back if a correction has named another buyer. */
-export function takeBackFromWrongBuyer({ saleId, id, dueAt }: Billing, lotId: string, lot: Lot): JointSaleEvent[] {
+export function takeBackFromWrongBuyer(sale: Sale, { id, dueAt }: Billing, lotId: string, lot: Lot): JointSaleEvent[] {
   const { result, contract, correctedContract } = lot;
   if (!result || !contract || !correctedContract || contract.buyerId === correctedContract.buyerId) return [];
   const reversal = { amount: money(0, result.amount.currency), difference: negateMoney(result.amount) };
   const charge = { buyerId: contract.buyerId, chargeId: partId('charge', id, `${lotId}_removal`), dueAt };
-  return [{ type: 'SaleLotBilledAgain', data: { saleId, lotId, ...charge, ...reversal } }];
+  const creditNote = invoiceLot(sale, lot, [], charge);
+  return [{ type: 'SaleLotBilledAgain', data: { saleId: sale.saleId, lotId, ...charge, ...reversal, ...creditNote } }];
 }
 
-/** Builds the events that charge the difference to the lot's buyer, or the whole amount to a new buyer. */
-export function billAgain(billing: Billing, bill: ReturnType<typeof listCorrectedBills>[number]) {
-  const { saleId, id, dueAt } = billing;
-  const { lotId, lot, buyerId, before, amount } = bill;
-  const reversalEvents = takeBackFromWrongBuyer(billing, lotId, lot);
-  const isNewBuyer = reversalEvents.length > 0;
-  const difference = isNewBuyer ? amount : subtractMoney(amount, before);
-  const data = { saleId, lotId, buyerId, amount, difference, chargeId: partId('charge', id, lotId), dueAt };
-  return [...reversalEvents, { type: 'SaleLotBilledAgain', data } satisfies JointSaleEvent];
+/** Builds the fields of an event that charge the difference to the lot's buyer, or the whole amount to a new buyer. */
+export function chargeBuyer(sale: Sale, lot: Lot, result: LotResult, charge: Charge) {
+  const contract = lot.correctedContract ?? lot.contract ?? requireContract(sale);
+  const { owed, buyerId } = calculateLotBill(sale, lot.grade, contract, result);
+  const billedLot: Lot = buyerId === lot.contract?.buyerId ? lot : omit(lot, ['result', 'invoiced']);
+  const amount = roundMoney(owed, sale.currency);
+  const difference = billedLot.result ? subtractMoney(amount, billedLot.result.amount) : amount;
+  const invoice = invoiceLot(sale, billedLot, listLines(sale, lot, contract, result), charge);
+  return { buyerId, amount, difference, ...charge, ...invoice };
 }
+
+/** So many bills fit in one append beside the advances. Further lots wait until their result is recorded again. */
+export const mostBilledAgain = 50;
+
+/** Builds the events that bill a judged lot by its corrected contract and the present rate of tax. */
+export function billAgain(sale: Sale, billing: Billing, lotId: string, lot: Lot): JointSaleEvent[] {
+  const charge = { chargeId: partId('charge', billing.id, lotId), dueAt: billing.dueAt };
+  const bill = chargeBuyer(sale, lot, orThrow(lot.result, 'the result of a billed lot'), charge);
+  return [
+    ...takeBackFromWrongBuyer(sale, billing, lotId, lot),
+    { type: 'SaleLotBilledAgain', data: { saleId: sale.saleId, lotId, ...bill } },
+  ];
+}
+
+/** The lots whose tax differs from the sale's rate. A lot that waits for a corrected bill gets its tax with that bill. */
+export const listWronglyTaxedLots = ({ lots, terms }: Sale): [string, Lot][] =>
+  [...lots].filter(
+    ([, lot]) =>
+      lot.result && !lot.correctedContract && taxOn(lot.result.amount, terms.taxRate).minor !== taxOfLot(lot),
+  );

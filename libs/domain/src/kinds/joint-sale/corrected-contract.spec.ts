@@ -1,6 +1,7 @@
 import { listProposalChanges } from '../../catalogue/changes';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { supplierStream } from '../../framework/streams';
+import { findMemberInvoice } from '../../invoices/content';
 import {
   committee,
   coordinator,
@@ -163,6 +164,18 @@ describe('A corrected contract of a joint sale', () => {
     corrects(story, '2.6', { buyerId });
     approves(story);
     expect([story.owes(exporter), story.owes(buyerId)]).toEqual([0, 260_00]);
+  });
+
+  it('gives the wrong buyer a credit note, and the right one an invoice with tax on the right price', () => {
+    const story = billed(new SaleStory({ terms: { taxRate: '0.1' } }));
+    const buyerId = 'supplier_right';
+    story.world.tell(supplierStream(testAssociation, buyerId), supplierRegistered(buyerId));
+    corrects(story, '3', { buyerId });
+    expect(approves(story).events.flatMap((event) => findMemberInvoice(event) ?? [])).toMatchObject([
+      { enterpriseId: exporter, total: etb(-286) },
+      { enterpriseId: buyerId, total: etb(330) },
+    ]);
+    expect([story.owes(exporter), story.owes(buyerId), story.balance('tax')]).toEqual([0, 330_00, -30_00]);
   });
 
   it('does not change the bills for lots that were sold under an earlier contract with other prices', () => {

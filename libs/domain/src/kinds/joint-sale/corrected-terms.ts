@@ -11,7 +11,7 @@ export type CorrectedTerms = Omit<SaleData<'SaleTermsCorrected'>, 'saleId'>;
 export const sharingTerms = ['advancesFrom', 'overpaid', 'rejectsBorneBy', 'countedWeight'] as const;
 
 export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale {
-  const { target, unitDecimals, grades, priceAlone, advance, promisesDueAt } = corrected;
+  const { target, unitDecimals, grades, priceAlone, advance, taxRate, promisesDueAt } = corrected;
   const movesPromises = promisesDueAt !== undefined && promisesDueAt !== sale.knownBuyer?.promisesDueAt;
   const movedSale = movesPromises ? withKnownBuyer(sale, { promisesDueAt, havePromisesEnded: false }) : sale;
   const sharing = pick(corrected, sharingTerms);
@@ -19,7 +19,14 @@ export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale 
   return {
     ...withRenamedGrades(movedSale, grades),
     item: { ...sale.item, unit: target.unit, unitDecimals },
-    terms: { ...omit(sale.terms, ['advance']), ...sharing, target, grades: names, priceAlone, ...ifSet({ advance }) },
+    terms: {
+      ...omit(sale.terms, ['advance']),
+      ...sharing,
+      target,
+      grades: names,
+      priceAlone,
+      ...ifSet({ advance, taxRate }),
+    },
     progress: withRescaledStep(sale.progress, sale.terms.target, target),
   };
 }

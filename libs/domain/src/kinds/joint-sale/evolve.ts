@@ -16,6 +16,7 @@ import { asksForNoMoreGoods, findComparedPrices } from './corrected-contract';
 import { withCorrectedTerms } from './corrected-terms';
 import { creditedTo, ofBuyer, ofMembers, ofSuppliers, withKnownBuyer, type JointSaleState, type Sale } from './state';
 import { describeGateCorrection, withGatePrices } from './gate-prices';
+import { chargeWithTax, withInvoice } from './invoice';
 import { withPartPayments } from './sharing';
 import { withItemStatus, withOpenItem } from './open-items';
 
@@ -255,28 +256,29 @@ function withAdvance(
 /** Stores how much of a lot the buyer accepted, and the contract by which the lot is billed. */
 function withLotResult(sale: Sale, data: SaleData<'SaleLotJudged'>): Sale {
   // `exchange` is the rate if the buyer pays in another currency.
-  const { lotId, accepted, deduction, exchange, amount, difference, chargeId } = data;
+  const { lotId, accepted, deduction, exchange, amount, memberInvoice, chargeId } = data;
   const { result: _, contract: billedContract, correctedContract, ...unjudgedLot } = getOrThrow(sale.lots, lotId);
   const contract = correctedContract ?? billedContract ?? sale.contract;
   const isResultWithdrawn = accepted === undefined;
   const lot = isResultWithdrawn
     ? unjudgedLot
     : { ...unjudgedLot, result: { accepted, amount, ...ifSet({ deduction, exchange }) }, ...ifSet({ contract }) };
-  const lots = sale.lots.set(lotId, lot);
-  return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
+  const lots = sale.lots.set(lotId, withInvoice(lot, memberInvoice));
+  return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, chargeWithTax(data));
 }
 
 /**
  * Stores the new amount of a lot's bill, and makes the corrected contract the lot's contract. An event that only takes
  * the bill back from the wrong buyer leaves the corrected contract waiting.
  */
-function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId }: SaleData<'SaleLotBilledAgain'>) {
-  const lot = getOrThrow(sale.lots, lotId);
+function withNewBill(sale: Sale, data: SaleData<'SaleLotBilledAgain'>) {
+  const { lotId, buyerId, amount, memberInvoice, chargeId } = data;
+  const lot = withInvoice(getOrThrow(sale.lots, lotId), memberInvoice);
   const { correctedContract, ...rest } = lot;
   const billsCorrectedBuyer = correctedContract?.buyerId === buyerId;
   const billed = billsCorrectedBuyer ? { ...rest, contract: correctedContract } : lot;
   const lots = sale.lots.set(lotId, { ...billed, ...(lot.result && { result: { ...lot.result, amount } }) });
-  return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
+  return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, chargeWithTax(data));
 }
 
 /** Forgets the last sharing, after a change that requires the members' parts to be calculated again. */

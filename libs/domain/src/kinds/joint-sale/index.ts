@@ -11,3 +11,4 @@ export { previewCorrectedContract } from './corrected-contract';
 export { listBuyerAccounts, listUnsettledLots } from './unsettled-lots';
 export { gainProofSchema, judgeGainProof } from './proof';
 export { buyerResultField, sheetFields } from './sheet/sheet';
+export { taxOfLot } from './invoice';

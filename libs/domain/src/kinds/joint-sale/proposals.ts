@@ -1,4 +1,4 @@
-import { pick } from 'es-toolkit';
+import { pick, sumBy } from 'es-toolkit';
 import {
   ifSet,
   money,
@@ -13,6 +13,8 @@ import { advanceFor, sumCorrectedAdvances } from './advances';
 import { previewCorrectedContract } from './corrected-contract';
 import { sharingTerms, withCorrectedTerms, type CorrectedTerms } from './corrected-terms';
 import type { JointSaleEvent, SaleData } from './events';
+import { describeTax, taxOfLot } from './invoice';
+import { taxOn } from '../../parts/tax';
 import type { MovedBetween } from '../../joint-action/moving';
 import { describeMovedPromise } from './moved-promise';
 import type { PartPayment } from './events/proceeds';
@@ -87,6 +89,14 @@ type Sharing = { readonly partPayments?: readonly PartPayment[] };
 const findCorrectedAdvances = (terms: CorrectedTerms, sale: Sale) =>
   terms.correctsAdvances ? sumCorrectedAdvances(sale, withCorrectedTerms(sale, terms)) : undefined;
 
+/** The tax on all lots so far, if a corrected rate changes it. */
+function findCorrectedTax({ taxRate }: CorrectedTerms, { lots, currency }: Sale) {
+  if (taxRate === undefined) return undefined;
+  const before = sumBy([...lots.values()], taxOfLot);
+  const after = sumBy([...lots.values()], ({ result }) => (result ? taxOn(result.amount, taxRate).minor : 0));
+  return before === after ? undefined : { before: money(before, currency), after: money(after, currency) };
+}
+
 /**
  * What a second person decides on in a joint sale. `opened`, `approved` and `rejected` name the events that begin and
  * end a proposal. `changes` (by event) and `changesOfPapers` (by command) say what that person is shown: the values
@@ -141,6 +151,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       adds: ({ proposedBy }) => (proposedBy ? { reason: undefined } : {}),
       effects: (proposed, sale, now) => ({
         ...describeRecalculatedTotals(proposed, sale, 'after'),
+        ...describeTax(sale),
         ...(sale.knownBuyer && describeKnownBuyer(proposed, sale, now)),
       }),
       before: (proposed, sale) => ({
@@ -181,6 +192,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       effects: (input, sale) => ({
         grades: (input as CorrectedTerms).grades.map(({ name }) => name),
         advances: findCorrectedAdvances(input as CorrectedTerms, sale)?.after,
+        tax: findCorrectedTax(input as CorrectedTerms, sale)?.after,
       }),
       before: (input, sale) => ({
         ...pick(sale.terms, [
@@ -188,10 +200,11 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
           'grades',
           'priceAlone',
           'advance',
-          ...sharingTerms.filter((sharingTerm) => sharingTerm in input),
+          ...[...sharingTerms, 'taxRate' as const].filter((term) => term in input),
         ]),
         unitDecimals: sale.item.unitDecimals,
         advances: findCorrectedAdvances(input as CorrectedTerms, sale)?.before,
+        tax: findCorrectedTax(input as CorrectedTerms, sale)?.before,
       }),
     },
     ShareSaleProceeds: {

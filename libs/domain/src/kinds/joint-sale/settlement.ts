@@ -10,6 +10,7 @@ import {
   postTransfer,
 } from '../../accounts/settlement/postings';
 import type { JointSaleEvent, SaleData } from './events';
+import { changeOfTax, chargeWithTax } from './invoice';
 
 /**
  * Turns the events of a joint sale into commands on accounts. The buyer owes what it accepted (`postDebt`), and members
@@ -105,8 +106,13 @@ function creditAdvance(data: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>)
 
 /** A new result or price can lower what the buyer owes. `corrects` then reduces the oldest open items first. */
 function chargeForLot(data: SaleData<'SaleLotJudged' | 'SaleLotBilledAgain'>): Reaction[] {
-  const { saleId, lotId, buyerId, chargeId: itemId, difference: amount, dueAt } = data;
-  return postDebt(supplierParty(buyerId), { itemId, action: saleAction(saleId, lotId), amount, dueAt, corrects: true });
+  const { saleId, lotId, buyerId, chargeId: itemId, dueAt } = data;
+  const bill = { itemId, action: saleAction(saleId, lotId), amount: chargeWithTax(data), dueAt };
+  const tax = { itemId: `${itemId}_tax`, action: saleAction(saleId), amount: changeOfTax(data) };
+  return [
+    ...postDebt(supplierParty(buyerId), { ...bill, corrects: true }),
+    ...postTransfer({ ...tax, against: 'tax', to: 'action' }),
+  ];
 }
 
 /** After the final sharing, this command turns what is left of a party's advances into a debt or free credit. */

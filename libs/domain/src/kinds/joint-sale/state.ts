@@ -15,6 +15,7 @@ import {
 } from '@jointly/kernel';
 import type { Delegates } from '../../authority/delegates';
 import type { UnconfirmedCommands } from '../../authority/unconfirmed-commands';
+import type { BilledLine } from '../../invoices/content';
 import type { Progress } from '../../parts/progress';
 import type { LotResult, PriceList, Promised, SaleData } from './events';
 import type { Absent } from '../../framework/existing';
@@ -89,6 +90,8 @@ export interface Lot {
   readonly contract?: Contract;
   /** A corrected contract that changes the lot's bill. It stays here until the lot is billed again. */
   readonly correctedContract?: Contract;
+  /** The billing of the buyer's invoice, and the sum of its lines and those of all corrections. */
+  readonly invoiced?: { readonly billingId: string; readonly lines: readonly BilledLine[] };
   /** The part payment that two people agreed to share, in minor units. It counts while the lot's bill is open. */
   readonly sharedPart?: number;
 }

@@ -1,9 +1,10 @@
 // Finds out how much a buyer has paid for the lots whose bills are open. Only its account knows that.
 import { sumBy } from 'es-toolkit';
-import { money, type AssociationId, type StreamId, type StreamState } from '@jointly/kernel';
+import { Decimal, money, type AssociationId, type StreamId, type StreamState } from '@jointly/kernel';
 import type { AccountState } from '../../accounts/state/account';
 import { openItems } from '../../accounts/state/balances';
 import { accountStream, bookOf } from '../../framework/streams';
+import { taxOfLot } from './invoice';
 import { awaitsCorrectedBill, isOpen } from './phase';
 import type { Sale } from './state';
 
@@ -21,6 +22,17 @@ function listOpenItems(accounts: BuyerAccounts, buyerId: string, lotId: string) 
   return openItems(account).filter(({ kind, action }) => kind === 'OBLIGATION' && action?.part === lotId);
 }
 
+/** A payment covers the price and its tax in proportion. Returns the part for the price, rounded down. */
+function calculatePaidPrice(price: number, tax: number, open: number): number {
+  const paid = price + tax - open;
+  return paid > 0
+    ? new Decimal(paid)
+        .times(price)
+        .divToInt(price + tax)
+        .toNumber()
+    : 0;
+}
+
 /** Lists the lots whose bills are right, but open. What was written off counts as paid: the association bears it. */
 export function listUnsettledLots(sale: Sale, accounts: BuyerAccounts) {
   const toMoney = (minor: number) => money(minor, sale.currency);
@@ -32,7 +44,13 @@ export function listUnsettledLots(sale: Sale, accounts: BuyerAccounts) {
     if (items.length === 0) return [];
     const bills = items.filter(({ minor }) => minor > 0);
     const billed = result.amount;
-    const paid = toMoney(Math.max(0, billed.minor - sumBy(bills, ({ open }) => open)));
+    const paid = toMoney(
+      calculatePaidPrice(
+        billed.minor,
+        taxOfLot(lot),
+        sumBy(bills, ({ open }) => open),
+      ),
+    );
     const shared = toMoney(Math.min(sharedPart, billed.minor));
     const openBills = bills.map(({ itemId, open }) => ({ id: itemId, open: toMoney(open) }));
     return [{ id: lotId, reference, billed, paid, shared, openBills }];

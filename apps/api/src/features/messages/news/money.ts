@@ -75,9 +75,9 @@ export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => 
   const recentInvoices = entries.filter(({ issuedAt }) => isRecent(issuedAt, models));
   return mapAsync(
     recentInvoices,
-    async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
+    async ({ id: subjectId, kind: became, number, actionId, total, dueAt, ...issued }): Promise<FoundNews> => {
       const invoicesOfAction = entries.filter((invoice) => invoice.actionId === actionId);
-      const title = await loadActionTitle(actionId, viewer, models);
+      const title = (await loadActionTitle(actionId, viewer, models)) || issued.title;
       const isPaid = await arePaid(invoicesOfAction, actionId, enterpriseId, models);
       return { subjectId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
     },
@@ -94,7 +94,7 @@ async function arePaid(
   party: EnterpriseId,
   { accounts }: ReadModels,
 ): Promise<boolean> {
-  const filter = { party, actionId, kinds: ['CHARGE'] } as const;
+  const filter = { party, actionId, kinds: ['CHARGE', 'DUES', 'JOINING_FEE'] } as const;
   const { entries } = await accounts.items({ first: pageSize, backward: true }, filter);
   const paidAmount = sumBy(entries, ({ amount, open }) => amount.minor - open.minor);
   // Both checks are needed, since charges and invoices need not match: a fee for a machine is a charge without an

@@ -7,7 +7,7 @@ import { useVisit } from '../../../visit';
 import { findForGrade } from '../grades';
 import { Buyer } from '../price-fields';
 import type { Opening } from './query';
-import { FurtherTerms, GoodsFields, GradeName, listGradeIndexes } from './term-fields';
+import { FurtherTerms, GoodsFields, GradeName, listGradeIndexes, TaxRate } from './term-fields';
 
 const findEarlierOffer = ({ earlier }: Opening) => earlier?.contract ?? earlier?.offers[0];
 
@@ -85,6 +85,7 @@ export function KnownBuyerFields(opening: Opening) {
       <GoodsFields {...opening} />
       <GradePrices {...opening} index={0} />
       <small>{t('common.enterWithoutTax')}</small>
+      <TaxRate {...opening} />
       <Input name="knownBuyer.evidence" label={t('sale.open.offerPaper')} required />
       <Input
         name="knownBuyer.comparisonEvidence"

@@ -31,6 +31,7 @@ const document = graphql(`
 
 const usualTerms = {
   advance: null,
+  taxRate: null,
   advancesFrom: 'BUYER',
   overpaid: 'OWED',
   rejectsBorneBy: 'DELIVERERS',

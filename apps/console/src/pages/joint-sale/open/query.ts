@@ -8,6 +8,9 @@ const buyersDocument = graphql(`
   query BuyersOfNewSale($supplier: String) {
     association {
       currency
+      rules {
+        salesTax
+      }
     }
     suppliers(first: 100, search: $supplier) {
       pageInfo {
@@ -42,6 +45,7 @@ const earlierDocument = graphql(`
         grades
         advance
         priceAlone
+        taxRate
         advancesFrom
         overpaid
         rejectsBorneBy
@@ -101,7 +105,8 @@ export async function loadOpening(visit: MemberVisit) {
   const earlier = id ? await loadEarlier(visit, id) : undefined;
   const { association, suppliers } = await visit.query(buyersDocument, { supplier: searchedSupplier(visit) });
   if (earlier === null || !association) return undefined;
-  return { earlier, suppliers, currency: association.currency, clusters: await loadClusters(visit) };
+  const salesTax = association.rules?.salesTax ?? '0';
+  return { earlier, suppliers, salesTax, currency: association.currency, clusters: await loadClusters(visit) };
 }
 
 export type Opening = NonNullable<Awaited<ReturnType<typeof loadOpening>>>;

@@ -2,7 +2,7 @@
 import { range } from 'es-toolkit';
 import { FieldGroup, Hidden, Input } from '../../../components';
 import { quantitySteps } from '../../../parts/joint-actions/item-fields';
-import { useVisit } from '../../../visit';
+import { useMemberVisit, useVisit } from '../../../visit';
 import type { Opening } from './query';
 
 /** The form has room for three grades, or for all those of a copied sale. */
@@ -41,6 +41,18 @@ export function GradeName({ earlier, index }: Opening & { readonly index: number
       value={earlier?.terms.grades[index] ?? (index === 0 ? t('sale.open.usualGrade') : '')}
     />
   );
+}
+
+/**
+ * A group that is not registered for tax sends the rate 0, so that its buyer gets invoices too. A consortium is always
+ * asked, since its registration can differ from the association's.
+ */
+export function TaxRate({ earlier, salesTax }: Opening) {
+  const { t, book } = useMemberVisit();
+  const rate = earlier?.terms.taxRate ?? salesTax;
+  const isAsked = Boolean(book) || Number(rate) > 0 || Number(salesTax) > 0;
+  if (!isAsked) return <Hidden values={{ 'terms.taxRate': '0' }} />;
+  return <Input name="terms.taxRate" label={t('sale.tax.rate')} hint={t('sale.tax.hint')} value={rate} required />;
 }
 
 interface Defaults {
@@ -96,6 +108,7 @@ export function FieldsBeforeOffers(opening: Opening) {
           <GradeName {...opening} index={index} />
         ))}
       </FieldGroup>
+      <TaxRate {...opening} />
       <FurtherTerms {...opening} usual={{ unitDecimals: 0, priceAlone: t('sale.open.usualPriceAlone') }} />
     </>
   );

@@ -30,6 +30,7 @@ export const batchFields = graphql(`
         amount
       }
       joinedSinceAt
+      isInvoiced
       rates {
         size
         kind

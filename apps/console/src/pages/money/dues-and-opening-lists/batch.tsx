@@ -146,12 +146,18 @@ function describeDecisions({ t, format }: MemberVisit, { batch }: Props): string
 }
 
 function Actions({ book, batch: { id, kind, dues, status, evidence } }: Props) {
-  const { t } = useVisit();
+  const { t, linkTo } = useMemberVisit();
   if (!dues) return evidence?.path ? <LinkButton href={evidence.path}>{t('common.viewPaper')}</LinkButton> : null;
   const mayRepeatRun = book.mayRecord && kind === 'DUES' && status !== 'PROPOSED';
   if (!mayRepeatRun) return null;
   const label = t(status === 'APPROVED' ? 'dues.chargeNew' : 'dues.chargeAgain');
-  return <LinkButton href={withQuery(book.linkTo('charge-dues'), { like: id })}>{label}</LinkButton>;
+  const invoicesLink = withQuery(linkTo('invoices', 'for', id), { book: book.consortium });
+  return (
+    <>
+      {dues.isInvoiced && status !== 'REJECTED' && <LinkButton href={invoicesLink}>{t('invoices.title')}</LinkButton>}
+      <LinkButton href={withQuery(book.linkTo('charge-dues'), { like: id })}>{label}</LinkButton>
+    </>
+  );
 }
 
 function Totals({ batch: { dues, total, open, lines } }: Props) {

@@ -1,6 +1,7 @@
 // The page that charges dues. A run of dues charges all members for one period. The person fills in the terms of the
 // run, previews what each member would pay, and sends the run for approval.
 import { sortBy } from 'es-toolkit';
+import { withQuery } from '../../../address/with-query';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Button, Card, Columns, Figure, Form, Notice, Row, Stack, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -123,10 +124,14 @@ function Summary({ book, preview: { total, members }, values }: SummaryProps) {
   return (
     <Card title={t('dues.chargedCount', { count, all: members.length })}>
       <Figure value={total} />
+      <small>
+        {t('dues.getInvoices')}{' '}
+        <a href={withQuery(linkTo('invoices', 'details'), { book: book.consortium })}>{t('invoices.details.title')}</a>
+      </small>
       <Form
         mutation="proposeDues"
         submit={t('common.sendForApproval')}
-        values={{ ...values, book: book.consortium }}
+        values={{ ...values, isInvoiced: 'true', book: book.consortium }}
         then={linkTo('money', 'batches', '{id}')}
         done={t('dues.done')}
       />

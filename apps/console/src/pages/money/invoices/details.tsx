@@ -3,6 +3,7 @@ import { graphql } from '../../../api/graphql';
 import { Card, Field, Form, Input, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { firmShown, useVisit, type MemberVisit } from '../../../visit';
+import { loadSaleBuyerDetails } from '../../../parts/money/sale-buyer-details';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import type { Invoice } from './sheet';
 import { withHeader } from '../../../parts/page-content';
@@ -67,6 +68,12 @@ async function loadBuyerForm(visit: MemberVisit, enterpriseId: string) {
   );
 }
 
+async function loadSaleBuyerForm(visit: MemberVisit, supplierId: string, book: string | null) {
+  const details = await loadSaleBuyerDetails(visit, supplierId, book);
+  const form = { mutation: 'setSaleBuyerDetails', values: { supplierId, book: book ?? undefined } } as const;
+  return details && <DetailsForm title={visit.format.name(details)} details={details} form={form} />;
+}
+
 /** Returns the form for the seller's details. The association's book also gets a form to pick a buyer to edit. */
 async function loadSellerForm(visit: MemberVisit, book: string | null) {
   const { t } = visit;
@@ -94,11 +101,14 @@ async function loadSellerForm(visit: MemberVisit, book: string | null) {
   );
 }
 
-/** Edits the details of the member that the address names or that the viewer acts for, or else those of the seller. */
-export async function detailsPage(visit: MemberVisit): Promise<PageContent> {
+/** Edits the details of the buyer or member that the address names, of the viewer's firm, or else of the seller. */
+export async function detailsPage(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
   const book = address.searchParams.get('book');
   const buyerId = address.searchParams.get('member') ?? (book ? undefined : firmShown(visit)?.id);
+  const supplierId = address.searchParams.get('buyer');
+  const saleBuyerForm = supplierId ? await loadSaleBuyerForm(visit, supplierId, book) : undefined;
+  if (saleBuyerForm === null) return undefined;
   return withHeader(
     {
       title: t('invoices.details.title'),
@@ -106,6 +116,6 @@ export async function detailsPage(visit: MemberVisit): Promise<PageContent> {
       back: [linkTo('invoices'), t('invoices.title')],
       isNarrow: true,
     },
-    await (buyerId ? loadBuyerForm(visit, buyerId) : loadSellerForm(visit, book)),
+    saleBuyerForm ?? (await (buyerId ? loadBuyerForm(visit, buyerId) : loadSellerForm(visit, book))),
   );
 }

@@ -1,4 +1,4 @@
-// Members' invoices: the list, and one or many to print. See docs/domain/money.md.
+// The invoices of members and buyers: the list, and one or many to print. See docs/domain/money.md.
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import { EmptyState, LinkButton, loadLongList, MenuForm, Table, type TableColumns } from '../../../components';
@@ -56,7 +56,7 @@ const document = graphql(
 const noFirm = undefined;
 
 /** The form that issues an invoice again, after the details of its seller or buyer were corrected. */
-function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invoice }) {
+function Replace({ invoice: { id, enterprise, supplier, book } }: { readonly invoice: Invoice }) {
   const { t, linkAs } = useMemberVisit();
   const whoseDetails = book ? { book: book.id } : { member: enterprise?.id };
   return (
@@ -68,7 +68,9 @@ function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invo
       then={withQuery(linkAs(noFirm, 'invoices'), { member: enterprise?.id, book: book?.id })}
     >
       <p>{t('invoices.replace.about')}</p>
-      <a href={withQuery(linkAs(noFirm, 'invoices', 'details'), whoseDetails)}>{t('invoices.details.title')}</a>
+      <a href={withQuery(linkAs(noFirm, 'invoices', 'details'), { ...whoseDetails, buyer: supplier?.id })}>
+        {t('invoices.details.title')}
+      </a>
     </MenuForm>
   );
 }
@@ -132,12 +134,15 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
     </>
   );
   return withHeader(
-    { title, note: actionId && nodes[0]?.action?.title, actions },
+    { title, note: actionId && (nodes[0]?.action ?? nodes[0])?.title, actions },
     <Table
       name={title}
       rows={rows}
       download={firm ? 'invoices.own' : 'invoices'}
-      columns={buildColumns(visit, { hasMember: !firm })}
+      columns={buildColumns(visit, {
+        hasMember: !firm,
+        hasBuyers: !isDownload(visit) && nodes.some(({ supplier }) => supplier),
+      })}
       empty={
         <EmptyState icon="paper" title={t('invoices.empty')}>
           {t('invoices.about')}
@@ -149,7 +154,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
 
 function buildColumns(
   { t, format, linkTo }: MemberVisit,
-  { hasMember }: { readonly hasMember: boolean },
+  { hasMember, hasBuyers }: Readonly<Record<'hasMember' | 'hasBuyers', boolean>>,
 ): TableColumns<Invoice> {
   return {
     number: {
@@ -157,7 +162,11 @@ function buildColumns(
       value: (invoice) => `${t(`invoices.kind.${invoice.kind}`)} ${invoice.number}`,
       href: (invoice) => linkTo('invoices', invoice.id),
     },
-    member: hasMember && { label: t('common.member'), value: (invoice) => format.name(invoice.buyer), place: 'full' },
+    member: hasMember && {
+      label: t(hasBuyers ? 'invoices.recipient' : 'common.member'),
+      value: (invoice) => format.name(invoice.buyer),
+      place: 'full',
+    },
     action: { label: t('invoices.for'), value: 'title', place: 'brief' },
     issued: { label: t('invoices.issued'), day: 'issuedAt', place: 'brief' },
     due: {

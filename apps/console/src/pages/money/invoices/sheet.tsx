@@ -1,4 +1,4 @@
-// A member's invoice or credit note, as it is printed.
+// An invoice or credit note, as it is printed.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Facts, PrintSheet, Table } from '../../../components';
@@ -24,6 +24,10 @@ export const invoiceFields = graphql(`
     enterprise {
       id
     }
+    supplier {
+      id
+    }
+    periodEndsAt
     issuedAt
     deliveredAt
     dueAt
@@ -129,7 +133,7 @@ export function describeLine(visit: Visit, line: Line): string {
   return use ?? name ?? kindInWords;
 }
 
-function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice: Invoice }) {
+function Lines({ invoice: { lines, taxes, number, total, supplier, periodEndsAt } }: { readonly invoice: Invoice }) {
   const visit = useVisit();
   const { t, format } = visit;
   return (
@@ -139,13 +143,18 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
       pageSize={Infinity}
       isBare
       columns={{
-        name: { label: t('invoices.description'), value: (line) => describeLine(visit, line) },
-        quantity: {
+        // The code of a sale's line has the grade and the waybill.
+        name: {
+          label: t('invoices.description'),
+          value: (line) => describeLine(visit, line),
+          note: ({ code }) => supplier && code,
+        },
+        quantity: !periodEndsAt && {
           label: t('common.quantity'),
           value: ({ quantity, unit }) => (quantity === null ? null : inMinutesIfUneven(quantity, unit ?? '')),
           place: 'brief',
         },
-        price: {
+        price: !periodEndsAt && {
           label: t('common.price'),
           value: ({ unitPrice }) =>
             unitPrice === null ? null : padToCurrencyDigits({ amount: unitPrice, currency: total.currency }),
@@ -162,10 +171,18 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
   );
 }
 
+/** Goods have a day of delivery, and dues have a period. */
+function describeDelivery({ t, format }: Visit, { deliveredAt, periodEndsAt }: Invoice) {
+  const start = format.dayAndYear(deliveredAt);
+  if (!periodEndsAt) return [t('invoices.delivered'), start] as const;
+  const end = format.dayAndYear(lastMomentBefore(periodEndsAt));
+  return [t('invoices.period'), t('dues.period', { start, end })] as const;
+}
+
 export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
-  const { t, format } = useVisit();
-  const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, title, taxes, total, prepaid } =
-    invoice;
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { kind, number, seller, buyer, issuedAt, dueAt, correctsNumber, title, taxes, total, prepaid } = invoice;
   const { paymentAccount: account, paymentReference, replacesNumber, replacedByNumber, increase } = invoice;
   const taxLines = taxes.map(
     ({ rate, net, tax }) => [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), tax] as const,
@@ -184,7 +201,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
           [t('invoices.replaces'), replacesNumber],
           [t('invoices.replacedBy'), replacedByNumber],
           [t('invoices.issued'), format.dayAndYear(issuedAt)],
-          [t('invoices.delivered'), format.dayAndYear(deliveredAt)],
+          describeDelivery(visit, invoice),
           kind === 'INVOICE' && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
           increase && [
             t('invoices.increaseDue', { amount: format.money(increase.amount) }),

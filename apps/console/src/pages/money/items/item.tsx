@@ -41,6 +41,9 @@ const document = graphql(
             ...DebtFields
           }
           paymentReference
+          memberInvoice {
+            id
+          }
           waitsForMember
           aboveLimit {
             amount
@@ -115,7 +118,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       title: name,
       note: joinWithCommas(name !== kind && kind, details),
       badge: flaw ? <Badge tone={flaw.tone}>{t(flaw.key)}</Badge> : isOpen && <DueBadge of={item} />,
-      actions: <RelatedLinks {...props} />,
+      actions: <RelatedLinks {...props} hasInvoice={Boolean(node.memberInvoice)} />,
       isNarrow: true,
     },
     <>
@@ -189,18 +192,19 @@ function showFacts(visit: MemberVisit, book: Book, item: ItemDetails) {
 const actionsWithInvoices: readonly string[] = ['BulkPurchase', 'OrderRound'];
 
 /** Links to the papers and pages that belong to the item. */
-function RelatedLinks({ book, item }: ItemProps) {
+function RelatedLinks({ book, item, hasInvoice }: ItemProps & { readonly hasInvoice: boolean }) {
   const { t, linkTo } = useMemberVisit();
   const { id, party, action, kind, dispute } = item;
-  const hasInvoice =
+  const isOfPurchase =
     kind === 'CHARGE' && !item.isPrepayment && action && actionsWithInvoices.includes(action.__typename);
+  const invoiced = isOfPurchase || hasInvoice ? (action ?? item.batch) : null;
   return (
     <>
       {hasReceipt(item) && <LinkButton href={linkTo('print', 'receipt', id)}>{t('print.receiptTitle')}</LinkButton>}
       {party && <LinkButton href={book.linkToStatement(party.id)}>{t('print.statementTitle')}</LinkButton>}
-      {hasInvoice && (
+      {invoiced && (
         <LinkButton
-          href={withQuery(linkTo('invoices', 'for', action.id), { member: party?.id, book: book.consortium })}
+          href={withQuery(linkTo('invoices', 'for', invoiced.id), { member: party?.id, book: book.consortium })}
         >
           {t('invoices.title')}
         </LinkButton>

@@ -14,6 +14,8 @@ const document = graphql(`
       nodes {
         kind
         inFavourOf
+        fromAccount
+        toAccount
         undoes {
           id
           kind

@@ -23,6 +23,7 @@ import { DueBadge, dueInWords, isCredit, getPartyName, getItemWords } from '../i
 import { mayChangeAccount, offerCorrection } from '../correct/offer';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { waitingFor, loadWaiting } from '../items/waiting';
+import { TaxStat } from '../payments/tax';
 import { balanceFields, BalanceStat } from '../../../parts/money/balance';
 import { linkToAgeing, sides, type Side } from './ageing';
 import { subtract } from '../../../parts/money/amounts';
@@ -33,6 +34,10 @@ const summaryDocument = graphql(
       bookSummary(book: $book) {
         ...BalanceFields
         advances
+        taxOwed {
+          amount
+          currency
+        }
         yearEndsAt
       }
     }
@@ -72,6 +77,7 @@ export async function openItems(visit: MemberVisit, book: Book, side: Side): Pro
       {summary && (
         <Stats>
           <BalanceStat of={summary} name={side} />
+          <TaxStat book={book} owed={summary.taxOwed} side={side} />
         </Stats>
       )}
       {limit && <Notice>{t(limit)}</Notice>}

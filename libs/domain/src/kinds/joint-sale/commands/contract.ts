@@ -28,7 +28,7 @@ import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../joint-action/amounts';
 import { correctAdvances, correctedAdvancesRefusal } from '../advances';
-import { billAgain } from '../bills';
+import { billAgain, mostBilledAgain } from '../bills';
 import { listBillsAfter, withCorrectedContract } from '../corrected-contract';
 import type { JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
@@ -97,15 +97,12 @@ const ownerMayAdvance: SaleRule<unknown, AssociationLookups> = (sale, _command, 
     ? correctedAdvancesRefusal(sale, withCorrectedContract(sale, sale.proposed), known)
     : undefined;
 
-/** So many bills fit in one append beside the advances. Further lots wait until their result is recorded again. */
-const mostBilledAgain = 50;
-
 /**
  * A lot is billed at once if the proposer or the approver could record its result. Otherwise it waits for such a
  * person.
  */
 function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: AssociationLookups): JointSaleEvent[] {
-  const { saleId, proposed, delegates } = sale;
+  const { proposed, delegates } = sale;
   if (!proposed?.corrects) return [];
   const { id, now } = command;
   // A policy returns a refusal, so undefined means that the person is allowed.
@@ -115,9 +112,9 @@ function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: Asso
   const mayBeBilled = ({ sentBy: by }: Lot) =>
     recorders.some((recorder) => !secondPersonRefusal(recorder, { by, delegates }));
   const bills = listBillsAfter(sale, proposed).filter(({ lot }) => mayBeBilled(lot));
-  const billing = { saleId, id, dueAt: daysAfter(now, getRules(known.association).paymentDueDays) };
+  const billing = { id, dueAt: daysAfter(now, getRules(known.association).paymentDueDays) };
   return [
-    ...bills.slice(0, mostBilledAgain).flatMap((bill) => billAgain(billing, bill)),
+    ...bills.slice(0, mostBilledAgain).flatMap(({ lotId, lot }) => billAgain(sale, billing, lotId, lot)),
     ...correctAdvances(sale, withCorrectedContract(sale, proposed), id),
   ];
 }

@@ -9,9 +9,7 @@ import {
   quantitySchema,
   accept,
   quantityToDecimal,
-  roundMoney,
   newId,
-  subtractMoney,
   type Command,
   type Quantity,
 } from '@jointly/kernel';
@@ -26,7 +24,7 @@ import { moneyRefusal, amountRefusal, inMinor } from '../../../joint-action/amou
 import { isNoDelegate } from '../../../joint-action/another-person';
 import { evidenceSchema, type Evidence } from '../../../parts/evidence';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
-import { calculateLotBill, takeBackFromWrongBuyer } from '../bills';
+import { calculateLotBill, chargeBuyer, takeBackFromWrongBuyer } from '../bills';
 import { lotResultFields, type JointSaleEvent, type LotResult } from '../events';
 import { refusal } from '../refusals';
 import { isSent, sumGradedQuantities, type SaleRule } from '../rules';
@@ -150,14 +148,9 @@ export function judgeLot(
   { association }: AssociationLookups,
 ): JointSaleEvent[] {
   const lot = getOrThrow(sale.lots, data.lotId);
-  const { owed, buyerId } = calculateBill(sale, data);
-  const amount = roundMoney(owed, sale.currency);
   const dueAt = daysAfter(now, getRules(association).paymentDueDays);
-  const reversalEvents = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
-  const isNewBuyer = reversalEvents.length > 0;
-  const billedToThisBuyer = isNewBuyer ? undefined : lot.result?.amount;
-  const difference = billedToThisBuyer ? subtractMoney(amount, billedToThisBuyer) : amount;
-  const charge = { buyerId, amount, chargeId, difference, dueAt };
+  const reversalEvents = takeBackFromWrongBuyer(sale, { id, dueAt }, data.lotId, lot);
+  const charge = chargeBuyer(sale, lot, data, { chargeId, dueAt });
   return [...reversalEvents, { type: 'SaleLotJudged', data: { saleId: sale.saleId, ...data, ...charge } }];
 }
 

@@ -4,6 +4,7 @@ import {
   accept,
   described,
   firstRefusal,
+  money,
   newId,
   orThrow,
   type AnyCommandDefinition,
@@ -28,7 +29,7 @@ import { everMandated } from '../../../party-states/enterprise/state';
 import { refusal } from '../refusals';
 import { gradesRefusal } from '../rules';
 import { lookUpEnterprises } from '../sellers';
-import { formLots, recordSheet } from '../sheet/effects';
+import { formLots, listDeliveries, recordSheet } from '../sheet/effects';
 import { sheetRules } from '../sheet/rules';
 import { buyerResultField, findWaitingSheet, sheetFields, type BuyerResult, type Sheet } from '../sheet/sheet';
 import type { JointSaleState, Sale } from '../state';
@@ -64,14 +65,18 @@ const mayConfirm: Policy<Sheet, JointSaleState, AssociationLookups> = (command, 
 
 type Approval = Command<{ readonly said: Sheet; readonly buyerResult?: BuyerResult }>;
 
-/** Pairs each result with its lot, and returns the sale as it is once these lots are sent. */
+/** Pairs each result with its lot, and returns the sale as it is once these lots are sent, without advances. */
 function matchResults(sale: Sale, sheet: Sheet, { lots: results, evidence }: BuyerResult) {
   const { id, by: actor } = orThrow(findWaitingSheet(sale), 'the waiting sheet');
-  const lots = formLots(sale, { id: orThrow(id, 'the id of the proposed command'), actor, data: sheet });
+  const recording = { id: orThrow(id, 'the id of the proposed command'), actor, data: sheet };
+  const lots = formLots(sale, recording);
+  const rows = listDeliveries(recording);
+  const advance = money(0, sale.currency);
+  const deliveries = sale.deliveries.merge(rows.map((row) => [row.deliveryId, { ...row, advance }]));
   const findLotId = (grade: string) => lots.find((lot) => lot.grade === grade)?.lotId ?? '';
   return {
     grades: lots.map(({ grade }) => grade),
-    saleWithLots: { ...sale, lots: sale.lots.merge(lots.map((lot) => [lot.lotId, lot])) },
+    saleWithLots: { ...sale, deliveries, lots: sale.lots.merge(lots.map((lot) => [lot.lotId, lot])) },
     results: results.map(({ grade, ...result }) => ({ ...result, evidence, lotId: findLotId(grade) })),
   };
 }

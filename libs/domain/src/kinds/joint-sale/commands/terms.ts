@@ -1,13 +1,14 @@
 // Corrects what was typed when the sale was opened.
 import { compact, isEqual, uniq } from 'es-toolkit';
-import { accept, inputRefusal } from '@jointly/kernel';
-import { requiresRole, type AssociationLookups } from '../../../authority';
+import { accept, daysAfter, inputRefusal } from '@jointly/kernel';
+import { getRules, requiresRole, type AssociationLookups } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import { requireExisting } from '../../../framework/existing';
 import { withAnyInput } from '../../../framework/replacing';
 import { quantityRefusal } from '../../../parts/item';
 import { progressPublished } from '../../../parts/progress';
 import { correctAdvances, correctedAdvancesRefusal } from '../advances';
+import { billAgain, listWronglyTaxedLots, mostBilledAgain } from '../bills';
 import { changesWhatMembersRelyOn, sharingTerms, withCorrectedTerms, type CorrectedTerms } from '../corrected-terms';
 import { correctedTermsFields, type JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
@@ -102,19 +103,24 @@ function progressEvents(before: Sale, { promises, terms, progress, openedIn }: S
 const correctSaleTerms = saleCommand({
   type: 'CorrectSaleTerms',
   description:
-    'A coordinator or the commission corrects the target, the grades, the advance, the source of the price alone or, until goods are handed over, how losses are shared. Members that have promised goods are told, unless only the target changes. A new advance applies to deliveries from then on, unless `correctsAdvances` is set. It takes two people under a contract, unless only the target changes.',
+    'A coordinator or the commission corrects the target, the grades, the advance, the rate of tax, the source of the price alone or, until goods are handed over, how losses are shared. Members that have promised goods are told, unless only the target changes. A new advance applies to deliveries from then on, unless `correctsAdvances` is set. A new rate of tax also corrects the buyer’s bills. It takes two people under a contract, unless only the target changes.',
   fields: correctedTermsFields,
   allowed: [requiresRole('COORDINATOR', 'COMMISSION')],
   rules: [hasValidMeasure, hasValidGrades, canMovePromises, nothingWaits, keepsWhatWasReliedOn, ownerMayAdvance],
   replacesWaiting: withAnyInput,
-  decide: ({ id, data }, sale) => {
+  decide: ({ id, now, data }, sale, { association }: AssociationLookups) => {
     const correctedSale = withCorrectedTerms(sale, data);
     const pickTerms = ({ terms, item, knownBuyer }: Sale) => [terms, item, knownBuyer];
-    if (isEqual(pickTerms(correctedSale), pickTerms(sale))) return accept();
+    const billing = { id, dueAt: daysAfter(now, getRules(association).paymentDueDays) };
+    const bills = listWronglyTaxedLots(correctedSale)
+      .slice(0, mostBilledAgain)
+      .flatMap(([lotId, lot]) => billAgain(correctedSale, billing, lotId, lot));
+    if (isEqual(pickTerms(correctedSale), pickTerms(sale))) return accept(...bills);
     const advances = data.correctsAdvances ? correctAdvances(sale, correctedSale, id) : [];
     return accept<JointSaleEvent>(
       { type: 'SaleTermsCorrected', data },
       ...advances,
+      ...bills,
       ...progressEvents(sale, correctedSale),
     );
   },

@@ -1,7 +1,7 @@
 // The event by which the terms of a sale are corrected.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, named, optional } from '@jointly/kernel';
-import { objectSchema } from '../../../framework/schemas';
+import { objectSchema, shareSchema } from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
 import {
   advanceSource,
@@ -35,6 +35,10 @@ export const correctedTermsFields = {
   priceAlone,
   advance,
   correctsAdvances: optional(Type.Boolean(), 'Set if a new `advance` also applies to the deliveries so far.'),
+  taxRate: optional(
+    shareSchema,
+    'The tax that is added to the buyer’s prices, also for the lots so far. Absent to keep it.',
+  ),
   advancesFrom: optional(advanceSource, 'Who pays until the buyer has paid. Absent to keep it.'),
   overpaid: optional(overpaidAdvance, 'What happens to an advance above the final amount. Absent to keep it.'),
   rejectsBorneBy: optional(rejectBearer, 'Who bears what the buyer does not accept. Absent to keep it.'),

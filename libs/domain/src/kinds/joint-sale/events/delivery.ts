@@ -14,6 +14,7 @@ import {
   objectSchema,
   type FieldValues,
 } from '../../../framework/schemas';
+import { memberInvoiceSchema } from '../../../invoices/content';
 import { gradeSchema, saleMemberFields, saleIdField } from './terms';
 
 /** The fields of a weighing, in the command, the event and the member's part. */
@@ -107,10 +108,11 @@ export const SaleLotJudged = defineEvent(
     lotId: idSchema,
     buyerId: idSchema,
     ...lotResultFields,
-    /** The total that the buyer owes for the lot. */
+    /** The total that the buyer owes for the lot, without tax. */
     amount: moneySchema,
     /** The change of that total. */
     difference: moneySchema,
+    memberInvoice: optional(memberInvoiceSchema, 'The buyer’s invoice or credit note. Its tax is charged too.'),
     chargeId: idSchema,
     dueAt: instantSchema,
     evidence: evidenceAbout('buyerId'),

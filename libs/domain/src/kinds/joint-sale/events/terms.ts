@@ -96,6 +96,10 @@ export const saleTermsSchema = named(
       'The rule for the price of selling alone: whose prices, where and when. A person who sells nothing in this sale records them.',
     ),
     advance: optional(shareSchema, 'The share of the price that members receive when they hand over, such as "0.6".'),
+    taxRate: optional(
+      shareSchema,
+      'The tax that is added to the buyer’s prices, such as "0.1". With a rate, even "0", the buyer gets a numbered invoice for each lot. Members share the amount without tax.',
+    ),
     advancesFrom: { ...advanceSource, default: 'BUYER' },
     overpaid: { ...overpaidAdvance, default: 'OWED' },
     rejectsBorneBy: { ...rejectBearer, default: 'DELIVERERS' },

@@ -5,6 +5,7 @@ import { getRules, type AssociationLookups } from '../../../authority';
 import { advanceFor } from '../advances';
 import { deliveredEvent } from '../commands/delivery';
 import type { JointSaleEvent } from '../events';
+import { describeTax } from '../invoice';
 import {
   calculateGradedWorth,
   findBindingPromises,
@@ -17,9 +18,12 @@ import { isLastSheet, listBrought, type Sheet } from './sheet';
 
 type Recording = Pick<Command<Sheet>, 'id' | 'actor' | 'data'>;
 
+export const listDeliveries = ({ id, data }: Omit<Recording, 'actor'>) =>
+  listBrought(data).map((row, index) => ({ ...row, deliveryId: newId('delivery', id, `${index}`) }));
+
 /** The lots of a sheet, one for each grade. */
 export function formLots(sale: Sale, { id, actor: sentBy, data }: Recording) {
-  const rows = listBrought(data).map((row, index) => ({ ...row, deliveryId: newId('delivery', id, `${index}`) }));
+  const rows = listDeliveries({ id, data });
   return [...groupBy(rows, ({ grade }) => grade)].map(([grade, rowsOfGrade], index) => ({
     lotId: newId('lot', id, `${index}`),
     grade,
@@ -104,6 +108,7 @@ export function describeSheet(sheet: Sheet, sale: Sale) {
   const isLate = !wasApprovedLate(sale) && brought.some(({ weighedAt }) => weighedAt > contract.deliveryDueAt);
   return {
     isLast,
+    ...describeTax(sale),
     grounds: compact([isLate && 'WEIGHED_LATE', leftOut.length > 0 && 'MEMBERS_LEFT_OUT', ...listRepeats(sheet, sale)]),
     deliveries: sheet.deliveries.map((row) => describeRow(sale, row)),
     costs: sheet.costs?.map(({ what, amount, supplierId }) => ({

@@ -1,0 +1,46 @@
+import { sumBy } from 'es-toolkit';
+import { ReverseBatch } from '../accounts/dues-and-opening-lists';
+import { Bookkeepers, Disputes, etb, idIn, itemsOfBatch, memberId, Story, treasurer } from '../testing';
+import { findMemberInvoice } from './content';
+
+const first = memberId(1);
+
+function charge(terms: { readonly isInvoiced?: boolean }) {
+  const story = new Story();
+  const books = new Bookkeepers(story);
+  const run = books.proposeDues({ rates: [{ amount: etb(100) }], ...terms });
+  books.approve(run);
+  const listDocuments = () =>
+    story.world.log
+      .flatMap((event) => findMemberInvoice(event) ?? [])
+      .filter(({ enterpriseId }) => enterpriseId === first);
+  const [itemId = ''] = itemsOfBatch(run);
+  return { story, books, run, itemId, batchId: idIn(run, 'batchId'), listDocuments };
+}
+
+describe('A run of dues', () => {
+  it('uses no numbers unless it asks for invoices, even when it is withdrawn', () => {
+    const { story, books, run } = charge({});
+    books.approve(books.proposeReversal(run));
+    expect(story.world.log.filter(({ type }) => type === 'InvoicesNumbered')).toEqual([]);
+  });
+
+  it('replaces a corrected line by a credit note and a new invoice, and issues nothing twice', () => {
+    const { story, books, batchId, itemId, listDocuments } = charge({ isInvoiced: true });
+    const correction = { batchId, itemId, partyId: first, amount: etb(70), reason: 'Mistyped.' };
+    books.approve(story.tries(ReverseBatch, correction, treasurer));
+    expect(listDocuments().map(({ total }) => total)).toEqual([etb(100), etb(-100), etb(70)]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('has documents that add up to the debt after a dispute and a withdrawal', () => {
+    const { story, books, run, batchId, itemId, listDocuments } = charge({ isInvoiced: true });
+    const sumDocuments = () => sumBy(listDocuments(), ({ total }) => total.minor);
+    const disputes = new Disputes(story);
+    const action = { kind: 'dues', id: batchId };
+    disputes.decides(disputes.opens({ enterpriseId: first, lineId: itemId, action }), { amount: etb(40) });
+    expect(sumDocuments()).toBe(40_00);
+    books.approve(books.proposeReversal(run));
+    expect(sumDocuments()).toBe(0);
+  });
+});

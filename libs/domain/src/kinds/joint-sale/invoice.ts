@@ -1,0 +1,94 @@
+// The buyer's invoice for a lot, in a sale whose terms have a rate of tax. An issued invoice never changes, so each
+// correction gets a credit note or a further invoice for the difference.
+import { sumBy } from 'es-toolkit';
+import { addMoney, Decimal, groupBy, ifSet, money, sumMinor, type Instant, type Money } from '@jointly/kernel';
+import { computeTaxes, invoiceTotal, taxOnLines, type BilledLine, type MemberInvoice } from '../../invoices/content';
+import type { Lot, Sale } from './state';
+
+const negateLine = (line: BilledLine): BilledLine => ({
+  ...line,
+  minor: -line.minor,
+  ...(line.quantity && { quantity: new Decimal(line.quantity).neg().toFixed() }),
+});
+
+/** Adds up the lines with the same price and rate, and drops those that cancel out. */
+function sumLines(lines: readonly BilledLine[]): BilledLine[] {
+  const groups = groupBy(lines, ({ kind, unitPrice, taxRate }) => `${kind} ${unitPrice} ${taxRate}`);
+  return [...groups.values()].flatMap((group) => {
+    const latest = group.at(-1);
+    const minor = sumMinor(group);
+    const quantity = Decimal.sum(...group.map((line) => line.quantity ?? 0));
+    if (!latest || (minor === 0 && quantity.isZero())) return [];
+    return { ...latest, minor, ...(latest.quantity && { quantity: quantity.toFixed() }) };
+  });
+}
+
+/** The tax is rounded on the lot's whole bill, so that no correction leaves a cent behind. */
+function subtractTaxes(after: readonly BilledLine[], before: readonly BilledLine[]) {
+  const taxes = [...computeTaxes(before.map(negateLine)), ...computeTaxes(after)];
+  return [...groupBy(taxes, ({ rate }) => rate)].map(([rate, parts]) => ({
+    rate,
+    net: sumBy(parts, ({ net }) => net),
+    tax: sumBy(parts, ({ tax }) => tax),
+  }));
+}
+
+export interface Charge {
+  readonly chargeId: string;
+  readonly dueAt: Instant;
+}
+
+/** When the last goods of a lot were weighed. */
+const findDeliveryTime = (sale: Sale, { deliveries }: Lot): Instant | undefined =>
+  deliveries
+    .flatMap(({ deliveryId }) => sale.deliveries.get(deliveryId)?.weighedAt ?? [])
+    .sort()
+    .at(-1);
+
+/** Builds the event's field with the document that brings the lot's bill to these lines. It is empty if none is needed. */
+export function invoiceLot(
+  sale: Sale,
+  lot: Lot,
+  untaxedLines: readonly BilledLine[],
+  { chargeId, dueAt }: Charge,
+): { memberInvoice?: MemberInvoice } {
+  if (sale.terms.taxRate === undefined) return {};
+  const rate = new Decimal(sale.terms.taxRate);
+  const after = untaxedLines.map((line) => (rate.isZero() ? line : { ...line, taxRate: rate.toFixed() }));
+  const { billingId: corrects, lines: before = [] } = lot.invoiced ?? {};
+  if (sumMinor(after) === sumMinor(before) && taxOnLines(after) === taxOnLines(before)) return {};
+  const lines = sumLines([...before.map(negateLine), ...after]);
+  const taxes = subtractTaxes(after, before);
+  const dates = { deliveredAt: findDeliveryTime(sale, lot) ?? sale.openedAt, dueAt };
+  const total = invoiceTotal(lines, taxes, sale.currency);
+  return { memberInvoice: { billingId: chargeId, ...ifSet({ corrects }), ...dates, lines, taxes, total, lastOf: 1 } };
+}
+
+/** Adds a document to what was invoiced for a lot. Once all is credited, the next invoice corrects nothing. */
+export function withInvoice(lot: Lot, document: MemberInvoice | undefined): Lot {
+  if (!document) return lot;
+  const { invoiced, ...uninvoicedLot } = lot;
+  const lines = sumLines([...(invoiced?.lines ?? []), ...document.lines]);
+  const { billingId } = invoiced ?? document;
+  return sumMinor(lines) === 0 ? uninvoicedLot : { ...lot, invoiced: { billingId, lines } };
+}
+
+/** The tax that the buyer was charged for a lot, in minor units. */
+export const taxOfLot = ({ invoiced }: Lot): number => taxOnLines(invoiced?.lines ?? []);
+
+interface ChangedBill {
+  readonly difference: Money;
+  readonly memberInvoice?: MemberInvoice;
+}
+
+export const changeOfTax = ({ difference, memberInvoice }: ChangedBill): Money =>
+  money(
+    sumBy(memberInvoice?.taxes ?? [], ({ tax }) => tax),
+    difference.currency,
+  );
+
+/** What an event charges the buyer, with tax. */
+export const chargeWithTax = (bill: ChangedBill): Money => addMoney(bill.difference, changeOfTax(bill));
+
+/** Tells an approver of the tax that comes on top of the prices, if there is any. */
+export const describeTax = ({ terms: { taxRate } }: Sale) => (Number(taxRate) > 0 ? { taxRate } : {});
