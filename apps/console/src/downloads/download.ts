@@ -36,14 +36,15 @@ function writeCsvCell(cell: SheetCell, decimalMark: string): string {
  * Writes a CSV file with the decimal mark and the separator of the reader's country. Where decimals have a comma, Excel
  * expects semicolons between cells. With the wrong marks, it puts each row into one cell, and reads 12.5 as a date.
  */
-async function* writeCsv(head: readonly string[], batches: Batches<SheetRow>, locale: string): AsyncGenerator<string> {
+async function* writeCsv(sheet: Sheet, readersLocale: string): AsyncGenerator<string> {
+  const locale = sheet.isForPrograms ? 'en' : readersLocale;
   const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5).charAt(1);
   const separator = decimalMark === ',' ? ';' : ',';
   const writeCell = (cell: SheetCell): string => writeCsvCell(cell, decimalMark);
   const writeRow = (row: SheetRow): string => `${row.map(writeCell).join(separator)}\r\n`;
   // Without the byte-order mark, Excel misreads accents.
-  yield `\uFEFF${writeRow(head)}`;
-  for await (const rows of batches) yield rows.map(writeRow).join('');
+  yield (sheet.isForPrograms ? '' : '\uFEFF') + writeRow(sheet.head);
+  for await (const rows of inBatches(sheet)) yield rows.map(writeRow).join('');
 }
 
 /** The pieces of a file, in their order. */
@@ -84,6 +85,6 @@ async function* inBatches({ rows, later }: Sheet): Batches<SheetRow> {
  * @param locale the reader's locale, such as "es-MX"
  */
 export function downloadResponse(sheet: Sheet, format: Format, locale: string): Response {
-  const write = format === 'csv' ? writeCsv : writeWorkbook;
-  return fileResponse(sheet.name, format, contentTypes[format], write(sheet.head, inBatches(sheet), locale));
+  const content = format === 'csv' ? writeCsv(sheet, locale) : writeWorkbook(sheet.head, inBatches(sheet));
+  return fileResponse(sheet.name, format, contentTypes[format], content);
 }

@@ -11,6 +11,7 @@ import * as firmReportFields from './firm-report.fields';
 import * as inactiveFields from './inactive.fields';
 import * as independenceFields from './independence.fields';
 import * as monthFields from './month.fields';
+import * as networkFields from './network/network.fields';
 import { programmeMutations, returns } from './programme.mutations';
 import * as programmeFields from './programme.fields';
 import * as quarterFields from './quarter.fields';
@@ -36,6 +37,7 @@ import * as trainingFields from './training.fields';
       independenceFields,
       inactiveFields,
       monthFields,
+      networkFields,
       programmeFields,
       quarterFields,
       readinessFields,

@@ -77,15 +77,25 @@ export class TieGraph {
     return this.countLinked([...this.bits.keys()].filter((member) => member !== mostActive));
   }
 
+  /** Counts the members that a member acted with, and the joint actions in which it did so. */
+  measureReach(member: string): { partners: number; actions: number } {
+    const own = this.setOf([member]);
+    const sharedActions = [...this.byAction.values()].filter((set) => set & own && set !== own);
+    return { partners: countMembers(unite([own, ...sharedActions])) - 1, actions: sharedActions.length };
+  }
+
   /** How many pairs of members acted together. */
   countPairs(): number {
-    const sets = [...this.byAction.values()];
-    const countOthers = (member: MemberSet): number => {
-      const ownActions = sets.filter((set) => set & member);
-      return countMembers(unite([member, ...ownActions])) - 1;
-    };
     // Each pair is counted for both of its members.
-    return sumBy([...this.bits.values()], countOthers) / 2;
+    return sumBy([...this.bits.keys()], (member) => this.measureReach(member).partners) / 2;
+  }
+
+  /** The figures of the whole network. `density` is the share of all pairs that acted together. */
+  summarise() {
+    const members = this.bits.size;
+    const possiblePairs = (members * (members - 1)) / 2;
+    const density = String(possiblePairs > 0 ? Number((this.countPairs() / possiblePairs).toFixed(6)) : 0);
+    return { members, density, linked: this.countLinked(), withoutFirst: this.countLinkedWithoutFirst() };
   }
 
   private setOf(members: readonly string[]): MemberSet {

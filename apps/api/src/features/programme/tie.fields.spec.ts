@@ -19,7 +19,7 @@ const models = {
 
 describe('The joint actions that link members', () => {
   it.each([true, false])('reveal who took part only if the viewer may see members: %s', async (seesMembers) => {
-    const viewer = { seesTotals: true, seesMembers, rules: {} } as Viewer;
+    const viewer = { seesTotals: true, seesNetworkNames: seesMembers } as Viewer;
     const { enterpriseIds, actions } = (await ties.answer(viewer, { id: 'cluster' }, models))!;
     expect(actions[0]!.places).toHaveLength(parties.length);
     // Everybody can list the members in this order.

@@ -29,8 +29,7 @@ import { TieGraph } from './tie-graph';
 
 const countSchema = Type.Integer();
 
-const tiesShape = defineDocument('Ties', 'Who acted together with whom in a cluster.', {
-  members: described(countSchema, 'The number of member enterprises.'),
+export const linkFigures = {
   linked: described(countSchema, 'Those in the largest group that acted together, directly or through others.'),
   density: described(shareSchema, 'The share of all pairs of members that acted together.'),
   withoutAgent: described(
@@ -41,6 +40,11 @@ const tiesShape = defineDocument('Ties', 'Who acted together with whom in a clus
     countSchema,
     'How many would be linked without the member that took part in most joint actions.',
   ),
+};
+
+const tiesShape = defineDocument('Ties', 'Who acted together with whom in a cluster.', {
+  members: described(countSchema, 'The number of member enterprises.'),
+  ...linkFigures,
   enterpriseIds: described(
     Type.Array(enterpriseIdSchema),
     'The members in the order of `places`. Only for coordinators and treasurers, and for development agents if the rule `networkNames` allows it.',
@@ -60,6 +64,13 @@ const tiesShape = defineDocument('Ties', 'Who acted together with whom in a clus
   partners: described(Type.Array(partnerShape), 'The institutions, suppliers and buyers that members worked with.'),
 });
 
+/** Reads the ties that were made in a period, and that stood at its end. */
+export async function readTiesIn(period: ReportPeriod, models: ReadModels): Promise<Tie[]> {
+  const { start = '', end } = period;
+  const isInPeriod = ({ recordedAt }: Tie) => recordedAt >= start && (!end || recordedAt < end);
+  return (await readTies(period, models)).filter((tie) => isInPeriod(tie) && isStandingTie(tie, end));
+}
+
 export const ties = defineField(clusterShape, 'ties', {
   description: `Who acted together with whom in a period. ${nullIfHidden}`,
   type: tiesShape,
@@ -70,30 +81,18 @@ export const ties = defineField(clusterShape, 'ties', {
   async answer(viewer, { id, ...periodArgs }, models): Promise<Static<typeof tiesShape> | null> {
     if (!viewer.seesTotals) return null;
     const period = chooseReportPeriod(periodArgs);
-    const { start, end } = period;
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
     const ids = idsOf(entries);
-    // `CDA` is the role of a cluster development agent.
-    const seesNamesAsAgent = viewer.rules.networkNames === 'AGENTS_TOO' && viewer.holds('CDA');
-    const seesNames = viewer.seesMembers || seesNamesAsAgent;
+    const seesNames = viewer.seesNetworkNames;
     const enterpriseIds = seesNames ? ids : shuffleSecurely(ids);
-    const isInPeriod = ({ recordedAt }: Tie): boolean => {
-      if (start && recordedAt < start) return false;
-      return end ? recordedAt < end : true;
-    };
-    const tiesInPeriod = (await readTies(period, models)).filter((tie) => isInPeriod(tie) && isStandingTie(tie, end));
+    const tiesInPeriod = await readTiesIn(period, models);
     const graph = new TieGraph(enterpriseIds, tiesInPeriod);
-    const possiblePairs = (ids.length * (ids.length - 1)) / 2;
-    const density = possiblePairs > 0 ? graph.countPairs() / possiblePairs : 0;
     const actions = graph.actions();
     const actionIds = actions.map(({ actionId }) => actionId);
     const graphWithoutAgent = new TieGraph(enterpriseIds, await withoutAgents(tiesInPeriod, models));
     return {
-      members: ids.length,
-      linked: graph.countLinked(),
-      density: String(Number(density.toFixed(6))),
+      ...graph.summarise(),
       withoutAgent: graphWithoutAgent.countLinked(),
-      withoutFirst: graph.countLinkedWithoutFirst(),
       enterpriseIds: seesNames ? enterpriseIds : [],
       partners: await findPartners(id, actionIds, models),
       actions,

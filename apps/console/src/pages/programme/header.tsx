@@ -41,6 +41,7 @@ export function ClusterHeader({ cluster: chosen, seesTotals, badge, actions }: H
   const { id, name, others, seesAll, hasIncompleteSums } = chosen;
   const visit = useMemberVisit();
   const { t, linkTo, address } = visit;
+  const seesNetwork = chosen.isFollowed && !chosen.visibleUntil;
   const tabs = [
     {
       href: linkTo('clusters', id),
@@ -50,6 +51,7 @@ export function ClusterHeader({ cluster: chosen, seesTotals, badge, actions }: H
     },
     { href: linkTo('clusters', id, 'organisation'), label: t('programme.tabs.organisation') },
     { href: linkTo('clusters', id, 'firms'), label: t('programme.firms.title') },
+    seesNetwork && { href: linkTo('clusters', id, 'network'), label: t('programme.network.title') },
     chosen.isFollowed && { href: linkTo('clusters', id, 'cycle'), label: t('programme.cycle.title') },
     chosen.isFollowed && { href: linkTo('clusters', id, 'report'), label: t('programme.report.title') },
   ];

@@ -16,6 +16,7 @@ import { Duties } from './duties';
 import { firmsPage } from './firms';
 import { ClusterHeader, mayPlan, type ChosenCluster } from './header';
 import { hasIncompleteSums } from './incomplete-sums';
+import { networkPage } from './network/page';
 import { PlanTab } from './plan-tab';
 import { progressPage } from './progress';
 import { clustersDocument, programmeDocument, type ClusterProps, type Programme } from './query';
@@ -47,6 +48,7 @@ export const clusters: Page = async (visit, clusterId, part, trainingId) => {
   };
   if (part === 'firms') return firmsPage(visit, chosenCluster);
   if (part === 'cycle') return progressPage(visit, chosenCluster);
+  if (part === 'network') return networkPage(visit, chosenCluster);
   if (part === 'report') return reportPage(visit, chosenCluster);
   if (part === 'training') return trainingPage(visit, chosenCluster.id, trainingId);
   return clusterPage(visit, chosenCluster, part === 'organisation' ? 'organisation' : 'plan');

@@ -1,0 +1,61 @@
+// Finds the groups of members that mostly act with each other, and the members that link such groups.
+import { countBy, maxBy, sortBy, without } from 'es-toolkit';
+import louvain from 'graphology-communities-louvain';
+import { getOrAdd, getOrThrow, groupBy } from '@jointly/kernel';
+import { buildGraph, type Places } from './graph';
+
+/** The number of each member's group, by the member's place. A member that is alone has none. */
+type Groups = ReadonlyMap<number, number>;
+
+/** With the usual resolution of 1, the method also splits members that all do the same things. */
+const resolution = 0.6;
+
+/** The method can make a group of the one or two members between larger groups. Each joins its partners instead. */
+function dissolveTinyGroups(communities: Map<number, number>, actions: readonly Places[], largestSize: number): void {
+  const sizes = countBy([...communities.values()], (community) => community);
+  const sizeAround = (place: number) => sizes[getOrThrow(communities, place)] ?? 0;
+  for (const [member, community] of communities) {
+    if (sizeAround(member) > largestSize) continue;
+    const ownActions = actions.filter((places) => places.includes(member));
+    const partners = maxBy(ownActions, ({ length }) => length) ?? [];
+    const host = maxBy(without(partners, member), sizeAround) ?? member;
+    sizes[community] = sizeAround(member) - 1;
+    communities.set(member, getOrThrow(communities, host));
+    sizes[getOrThrow(communities, host)] = sizeAround(host) + 1;
+  }
+}
+
+/** Finds groups by the Louvain method, without chance. The largest group gets the number 1. */
+export function findGroups(actions: readonly Places[]): Groups {
+  const graph = buildGraph(actions);
+  const byNode = louvain(graph, { resolution, randomWalk: false, getEdgeWeight: null });
+  const members = graph.nodes().map(Number).filter(Number.isInteger);
+  const communities = new Map(members.map((place) => [place, byNode[place] ?? 0]));
+  // Dissolving a pair can leave one of the two behind.
+  for (const size of [2, 1]) dissolveTinyGroups(communities, actions, size);
+  const groups = [...groupBy(members, (place) => String(communities.get(place))).values()];
+  const largestFirst = sortBy(groups, [({ length }) => -length, (group) => Math.min(...group)]);
+  return new Map(largestFirst.flatMap((group, index) => group.map((place) => [place, index + 1] as const)));
+}
+
+/** Returns the group that has more than half of a joint action's members, or null. */
+export function findGroupOfAction(places: Places, groups: Groups): number | null {
+  const counts = Object.entries(countBy(places, (place) => groups.get(place) ?? 0));
+  const majority = counts.find(([, count]) => count > places.length / 2);
+  return majority ? Number(majority[0]) : null;
+}
+
+/** If more members than these take the same way out of their group, the link depends on none of them. */
+const mostLinkingMembers = 2;
+
+/** Finds the few members through which a group takes part in another group's joint actions, or in one of no group. */
+export function findLinkingMembers(actions: readonly Places[], groups: Groups): Set<number> {
+  const membersByWay = new Map<string, Set<number>>();
+  for (const [index, places] of actions.entries()) {
+    const host = findGroupOfAction(places, groups) ?? `action ${index}`;
+    for (const guest of places.filter((place) => groups.get(place) !== host))
+      getOrAdd(membersByWay, `${groups.get(guest)} to ${host}`, () => new Set()).add(guest);
+  }
+  const narrowWays = [...membersByWay.values()].filter(({ size }) => size <= mostLinkingMembers);
+  return new Set(narrowWays.flatMap((members) => [...members]));
+}

@@ -1,0 +1,20 @@
+import { countBy } from 'es-toolkit';
+import { orThrow } from '@jointly/kernel';
+import type { Sheet } from '../../../downloads/sheet';
+import type { Member, Network, Tie } from './query';
+
+/**
+ * Lists who took part in what, as a table of edges for Gephi. Gephi needs these English headings. It makes one node of
+ * each name, so a name that occurs twice gets its id added.
+ */
+export function buildEdgeList(name: string, { nodes, ties }: Pick<Network, 'nodes' | 'ties'>): Sheet {
+  const uses = countBy([...nodes, ...ties], (node) => node.name);
+  const label = (node: Member | Tie) => (uses[node.name] === 1 ? node.name : `${node.name} (${node.id})`);
+  const rows = ties.flatMap((tie) =>
+    tie.places.map((place) => {
+      const member = orThrow(nodes[place], 'the member of a tie');
+      return [label(member), label(tie), 'Undirected', 1, member.id, tie.id];
+    }),
+  );
+  return { name, head: ['Source', 'Target', 'Type', 'Weight', 'Member', 'Action'], rows, isForPrograms: true };
+}

@@ -1,0 +1,85 @@
+import { graphql, type ResultField } from '../../../api/graphql';
+import type { Period } from '../../../parts/results/months';
+import { lastMomentBefore } from '../../../texts/moments';
+import type { MemberVisit } from '../../../visit';
+
+const document = graphql(`
+  query ClusterNetwork($id: ID!, $start: DateTime!, $end: DateTime!) {
+    cluster(id: $id) {
+      network(periodStartsAt: $start, periodEndsAt: $end) {
+        members
+        linked
+        alone
+        groups
+        density
+        withoutAgent
+        withoutFirst
+        nodes {
+          enterprise {
+            id
+            name
+          }
+          actions
+          partners
+          group
+          isHub
+          isLinking
+        }
+        ties {
+          action {
+            id
+            title
+          }
+          places
+          group
+        }
+      }
+    }
+  }
+`);
+
+type Answer = NonNullable<ResultField<typeof document, 'cluster'>['network']>;
+export type Member = Omit<Answer['nodes'][number], 'enterprise'> & Readonly<Record<'id' | 'name', string>>;
+export type Tie = Omit<Answer['ties'][number], 'action'> & Readonly<Record<'id' | 'name', string>>;
+
+export interface Network extends Omit<Answer, 'nodes' | 'ties'> {
+  /** The first and the last day of the period. */
+  readonly days: string;
+  readonly nodes: readonly Member[];
+  readonly ties: readonly Tie[];
+}
+
+/** The networks of a period and of the period before it. */
+export type Compared = Readonly<Record<'current' | 'previous', Network>>;
+
+/** The number that a member has in both pictures and in the table, by its id. */
+export type Numbers = ReadonlyMap<string, number>;
+
+/** Returns undefined if the viewer may not see totals. Without the right to names, there are no nodes and ties. */
+export async function loadNetwork(visit: MemberVisit, id: string, period: Period): Promise<Network | undefined> {
+  const { t, format } = visit;
+  const network = (await visit.query(document, { id, ...period })).cluster?.network;
+  if (!network) return undefined;
+  return {
+    ...network,
+    days: [period.start, lastMomentBefore(period.end)].map((at) => format.dayAndYear(at, 'short')).join(' – '),
+    nodes: network.nodes.map(({ enterprise, ...node }, place) => ({
+      ...node,
+      id: enterprise?.id ?? `member ${place}`,
+      name: format.name(enterprise),
+    })),
+    ties: network.ties.map(({ action, ...tie }, index) => ({
+      ...tie,
+      id: action?.id ?? `action ${index}`,
+      name: action?.title ?? t('programme.network.key.action'),
+    })),
+  };
+}
+
+/** The positions that the agent looks for. A member can be a hub and link groups too. */
+export const roles = {
+  hub: ({ isHub }: Member) => isHub,
+  linking: ({ isLinking }: Member) => isLinking,
+  alone: ({ partners }: Member) => partners === 0,
+};
+export const roleNames = ['hub', 'linking', 'alone'] as const;
