@@ -1,7 +1,7 @@
 // Finds the groups of members that mostly act with each other, and the members that link such groups.
 import { countBy, maxBy, sortBy, without } from 'es-toolkit';
 import louvain from 'graphology-communities-louvain';
-import { getOrAdd, getOrThrow, groupBy } from '@jointly/kernel';
+import { getOrAdd, groupBy } from '@jointly/kernel';
 import { buildGraph, type Places } from './graph';
 
 /** The number of each member's group, by the member's place. A member that is alone has none. */
@@ -13,15 +13,16 @@ const resolution = 0.6;
 /** The method can make a group of the one or two members between larger groups. Each joins its partners instead. */
 function dissolveTinyGroups(communities: Map<number, number>, actions: readonly Places[], largestSize: number): void {
   const sizes = countBy([...communities.values()], (community) => community);
-  const sizeAround = (place: number) => sizes[getOrThrow(communities, place)] ?? 0;
+  const communityOf = (place: number) => communities.get(place) ?? 0;
+  const sizeAround = (place: number) => sizes[communityOf(place)] ?? 0;
   for (const [member, community] of communities) {
     if (sizeAround(member) > largestSize) continue;
     const ownActions = actions.filter((places) => places.includes(member));
     const partners = maxBy(ownActions, ({ length }) => length) ?? [];
     const host = maxBy(without(partners, member), sizeAround) ?? member;
     sizes[community] = sizeAround(member) - 1;
-    communities.set(member, getOrThrow(communities, host));
-    sizes[getOrThrow(communities, host)] = sizeAround(host) + 1;
+    communities.set(member, communityOf(host));
+    sizes[communityOf(host)] = sizeAround(host) + 1;
   }
 }
 
