@@ -56,7 +56,7 @@ function returnCrates(play: Play, roundId: string): void {
 /** The member may never have paid such a deposit. Sometimes the count is corrected after its billing. */
 function returnByDeposit(play: Play, roundId: string): void {
   const member = { roundId, enterpriseId: play.dice.pick(members) };
-  const byDeposit = { deposit: price(play.dice.pick(['0.5', '3'])), quantity: play.dice.pick([2, 9]) };
+  const byDeposit = { deposit: price(play.dice.pick(['0.5', '3'])), quantity: play.dice.pick([9, 2]) };
   const tax = play.dice.maybe({ depositTaxRate: '0.15' });
   billing(() => play.officer(domain.RecordRoundEmpties, { ...member, byDeposit, ...tax }))(play, roundId);
   const round = roundOf(play, roundId);

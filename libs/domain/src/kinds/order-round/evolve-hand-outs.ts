@@ -2,7 +2,7 @@
 // until it is billed, because that person must not bill it. Empties are returned packaging, such as crates.
 // `withFigureRecorder` also notes the person for each article whose figures the entry changes.
 import { Map } from 'immutable';
-import { ifSet, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { ifSet, type EnterpriseId, type Money, type PersonId, type RecordedEvent } from '@jointly/kernel';
 import type { RoundData } from './events';
 import type { ArticleQuantity } from './events/billing';
 import { withFigureRecorder } from './extras/folds';
@@ -42,6 +42,12 @@ export function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>
   return withFigureRecorder({ ...round, handOuts, isUnbilled: true }, changedCodes, by);
 }
 
+/** The person who approves empties has not counted them, and so can still bill them. */
+export const findRecorder = (
+  { recordedById }: RoundData<'RoundEmptiesReturned'>,
+  { actor, command }: RecordedEvent['metadata'],
+): PersonId => (command === 'ApproveRecordRoundEmpties' ? (recordedById ?? actor) : actor);
+
 export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'>, by: PersonId): Round {
   const { enterpriseId, lines, isCorrection } = data;
   const newEntries = byArticle(lines).map(({ quantity }): HandedOut => ({ quantity, by, ...ifSet({ isCorrection }) }));
@@ -49,8 +55,7 @@ export function withEmpties(round: Round, data: RoundData<'RoundEmptiesReturned'
   // `extras` are the articles that are not on the price list, or have another price.
   const unlistedCodes = [...newEntries.keys()].filter((code) => round.extras?.has(code));
   const beyondDeposits =
-    data.beyondDeposits &&
-    (round.beyondDeposits ?? Map<EnterpriseId, number>()).set(enterpriseId, data.beyondDeposits.minor);
+    data.beyondDeposits && (round.beyondDeposits ?? Map<EnterpriseId, Money>()).set(enterpriseId, data.beyondDeposits);
   const withRecorder = withFigureRecorder(withTaker(round, enterpriseId), unlistedCodes, by);
   return { ...withRecorder, empties, ...ifSet({ beyondDeposits }), isUnbilled: true };
 }

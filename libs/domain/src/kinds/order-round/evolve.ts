@@ -19,7 +19,15 @@ import { evolveByType, unchanged } from '../../framework/fold-table';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
 import { withBill } from './evolve-bills';
-import { asBilled, byArticle, withConfirmation, withEmpties, withHandOut, withTaker } from './evolve-hand-outs';
+import {
+  asBilled,
+  byArticle,
+  findRecorder,
+  withConfirmation,
+  withEmpties,
+  withHandOut,
+  withTaker,
+} from './evolve-hand-outs';
 import {
   recountedArticles,
   withAcceptedFigure,
@@ -229,7 +237,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundReceiptRecorded: (round, { data, occurredAt, metadata }) => withReceipt(round, data, occurredAt, metadata.actor),
   RoundGoodsHandedOut: (round, { data, metadata }) =>
     withHandOut(withTaker(round, data.enterpriseId), data, metadata.actor),
-  RoundEmptiesReturned: (round, { data, metadata }) => withEmpties(round, data, data.recordedById ?? metadata.actor),
+  RoundEmptiesReturned: (round, { data, metadata }) => withEmpties(round, data, findRecorder(data, metadata)),
   RoundExtraSet: (round, { data, metadata }) => withExtra(round, data, metadata.actor),
   RoundTakingAsked: (round, { data, metadata }) => withAsked(withTaker(round, data.enterpriseId), data, metadata.actor),
   RoundTakingWithdrawn: (round, { data }) => withoutAsked(round, data.enterpriseId, data.articles),

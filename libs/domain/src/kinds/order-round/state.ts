@@ -140,7 +140,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly handOuts: Map<EnterpriseId, Map<string, HandedOut>>;
   readonly empties?: Map<EnterpriseId, Map<string, HandedOut>>;
   /** The part of each member's empties that a second person approved beyond its paid deposits. */
-  readonly beyondDeposits?: Map<EnterpriseId, number>;
+  readonly beyondDeposits?: Map<EnterpriseId, Money>;
   /** The articles that are not on the price list, or have another price, by their codes. */
   readonly extras?: OrderedMap<string, RoundExtra>;
   /** The further quantities that members are asked to confirm, by member and article. They are not taken yet. */

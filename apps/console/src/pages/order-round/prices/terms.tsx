@@ -27,7 +27,7 @@ export function TermsFacts({ terms }: { readonly terms: Terms }) {
         [t('round.terms.freightTaxRate'), format.percent(terms.freightTaxRate)],
         [t('round.terms.freightBy'), t(`round.terms.by.${terms.freightBy}`)],
         [t('round.terms.fillFrom'), format.percent(terms.fillFrom)],
-        terms.fee !== null && [t('change.field.fee'), format.percent(terms.fee)],
+        terms.fee !== null && [t('round.sum.fee'), format.percent(terms.fee)],
         [t('change.field.slipFrom'), terms.slipFrom],
         [t('common.paymentTerms'), t(`round.terms.pay.${terms.payment}`)],
         terms.paidAhead && [t('round.terms.paidAhead'), t('round.terms.yes')],
@@ -114,7 +114,7 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
         {!book && (
           <Input
             name="terms.fee"
-            label={`${t('change.field.fee')} (%)`}
+            label={`${t('round.sum.fee')} (%)`}
             hint={t('round.terms.feeHint')}
             value={terms?.fee}
             expected={null}

@@ -63,7 +63,8 @@ const document = graphql(`
 export const latestEmptiesPage: Page = async (visit) => {
   const { t, linkTo } = visit;
   if (!isStaff(visit)) return undefined;
-  const rounds = (await visit.query(document, {})).orderRounds.nodes.filter(({ book }) => book?.id === visit.book?.id);
+  const { orderRounds } = await visit.query(document, {});
+  const rounds = (orderRounds?.nodes ?? []).filter(({ book }) => book?.id === visit.book?.id);
   const latest = rounds.find(({ phase }) => phase === 'BILLED') ?? rounds[0];
   const round = latest && (await loadRound(visit, latest.id, { mostLines: 1 }));
   const form = round && (await emptiesByDepositPage(visit, round));

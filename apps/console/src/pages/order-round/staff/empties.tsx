@@ -8,6 +8,7 @@ import { loadMembers } from '../../../parts/pickers/parties';
 import { unclear } from '../../../texts/typed';
 import { tabPage, type RoundPage, subpage } from './head';
 import { quantityColumn, LineInput, TreasurerWarning } from '../article-lines';
+import { RoundDecisions } from '../decisions';
 import { nameColumn } from '../../../parts/members/member-column';
 import { useVisit, type MemberVisit } from '../../../visit';
 import { type StaffProps, type StaffRound } from './query';
@@ -76,6 +77,7 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
     visit,
     round,
     <>
+      <RoundDecisions proposals={round.proposals} />
       {mayRecord && (
         <p>
           {t('round.empties.unknown')}{' '}

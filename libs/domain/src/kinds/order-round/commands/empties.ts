@@ -73,7 +73,7 @@ const emptiesFields = {
     'True if the earlier count was wrong, so that its bill is corrected. Otherwise a higher count is a further return, which is refunded.',
   ),
 };
-type Empties = FieldValues<typeof emptiesFields>;
+type Empties = FieldValues<typeof emptiesFields> & { readonly roundId: string };
 type Lookups = RoundLookups & MemberLookups;
 type EmptiesRule = RoundRule<Empties, MemberLookups>;
 
@@ -153,7 +153,7 @@ function isComparedWithDeposits({ round, enterpriseId, byDeposit, heldElsewhere,
 function describeComparison(entry: EmptiesEntry, known: Lookups) {
   const { round, enterpriseId, byDeposit, depositTaxRate, heldElsewhere, by: recordedById } = entry;
   const { refund, excess } = calculateEmptiesRefund(entry, articlesOf(known));
-  const approvedEarlier = round.beyondDeposits?.get(enterpriseId) ?? 0;
+  const approvedEarlier = round.beyondDeposits?.get(enterpriseId)?.minor ?? 0;
   const beyondDeposits = money(Math.max(0, approvedEarlier + Math.min(refund, excess)), round.currency);
   return { ...ifSet({ byDeposit, depositTaxRate, heldElsewhere }), beyondDeposits, recordedById };
 }

@@ -48,5 +48,5 @@ export function sumHeldDeposits(round: Round, articles: Articles, member: Enterp
   const basket = round.baskets.get(member);
   const paid = sumDeposits(articles, basket ? listTakenQuantities(round, basket) : []);
   const refunded = sumDeposits(articles, round.empties?.get(member)?.map(({ quantity }) => quantity) ?? []);
-  return paid - refunded + (round.beyondDeposits?.get(member) ?? 0);
+  return paid - refunded + (round.beyondDeposits?.get(member)?.minor ?? 0);
 }
