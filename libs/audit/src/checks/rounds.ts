@@ -6,7 +6,7 @@ import {
   heaviestFor,
   listPriceOf,
   minorAt,
-  listTakenQuantities,
+  getKeptQuantity,
   withExtras,
   type Articles,
   type Round,
@@ -55,7 +55,7 @@ function allotmentFaults(
 }
 
 /**
- * Checks that a member is billed for the quantities that it took, at no more than the list prices. `listedArticles` is
+ * Checks that a member is billed for the quantities that it kept, at no more than the list prices. `listedArticles` is
  * undefined if an export hides the price list.
  */
 function billFaults(
@@ -63,13 +63,12 @@ function billFaults(
   listedArticles: Articles | undefined,
   { enterpriseId, sums }: RoundData<'RoundMemberBilled'>,
 ): string[] {
-  const takenQuantities = listTakenQuantities(round, getOrThrow(round.baskets, enterpriseId));
   const goods = getOrThrow(round.bills, enterpriseId).lines.filter(({ kind }) => kind === 'GOODS');
   const articles = listedArticles && withExtras(round, listedArticles);
   const wrongLines = goods.filter(({ code, quantity, minor }) => {
     // A line that names no article must have no quantity either.
     if (code === undefined) return quantity !== undefined;
-    if (takenQuantities.get(code) !== quantity) return true;
+    if (getKeptQuantity(round, enterpriseId, code) !== quantity) return true;
     const article = articles?.get(code);
     if (article === undefined) return false;
     const minorAtListPrice = minorAt(listPriceOf(article), orThrow(quantity, 'the billed quantity'));

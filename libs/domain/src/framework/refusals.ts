@@ -256,6 +256,9 @@ export const commonRefusals = {
     'ASK_SOMEBODY',
   ],
   INVOICE_RECORDED: ['An invoice of this supplier with this number is recorded already.', 'number', 'REFRESH'],
+  RETURN_ABOVE_TAKEN: 'At most {most} can go back here. Check the member, the quantity and earlier returns.',
+  CREDIT_ABOVE_BILL: 'This credit is higher than the bills of those who gave goods back. Check the amount.',
+  FREE_ABOVE_DELIVERED: 'More is free than has arrived. Enter all that arrived, including the free goods.',
   WRONG_TOTAL: [
     'The lines add up to {sum} with tax, and the total can differ from that only by rounding. Check the lines and the total.',
     'total',

@@ -24,6 +24,8 @@ import {
   titleSchema,
   unitPriceSchema,
   type Disclosure,
+  freeQuantityField,
+  returnedField,
 } from '@jointly/domain';
 import {
   moneySchema,
@@ -174,6 +176,7 @@ const inspection = defineDocument('Inspection', 'The result of an inspection.', 
 const delivery = defineDocument('Delivery', 'Goods that arrived, all or a part of them.', {
   id,
   quantity: described(quantitySchema, 'The quantity that arrived.'),
+  freeQuantity: freeQuantityField,
   reference: optional(nameSchema, 'The number of the delivery note.'),
   evidence: optional(evidence, 'The delivery note. Null if none was attached.'),
   recordedAt: described(instantSchema, 'When it arrived.'),
@@ -203,6 +206,7 @@ const invoice = defineDocument('Invoice', 'A supplier’s invoice.', {
   evidence: described(evidence, 'The invoice as the supplier sent it.'),
   invoicedAt: optional(instantSchema, 'Its own date, on which it counts in the books. Null if none was given.'),
   dueAt: dueAtSchema,
+  returned: returnedField,
   creditsId: nullable(idSchema, 'For a credit note: the invoice that it reduces.'),
   awaitsApproval: described(
     Type.Boolean(),

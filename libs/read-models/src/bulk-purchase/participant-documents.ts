@@ -45,7 +45,7 @@ export const commitmentShape = defineDocument('Commitment', 'What a member commi
 const allocation = defineDocument('Allocation', 'A member’s part of the costs, explained line by line.', {
   allocationId: described(idSchema, 'The id of the allocation, which all members’ parts have in common.'),
   chargeId: described(idSchema, 'The charge on the member’s account that follows from it.'),
-  acceptedQuantity: described(quantitySchema, 'What the member got.'),
+  acceptedQuantity: described(quantitySchema, 'What the member got, less what went back.'),
   lines: described(Type.Array(allocatedLineSchema), 'The member’s part of each line of the invoices.'),
   relief: described(moneySchema, 'The part above the member’s maximum price, which the association bears.'),
   amount: described(moneySchema, 'What the member is charged: the sum of the lines, less the relief.'),
@@ -77,6 +77,7 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
   prepayment: nullable(prepayment, 'What it pays before the goods are ordered. Null if nothing is asked for.'),
   confirmedCost: nullable(moneySchema, 'The cost of its part when the purchase was confirmed.'),
   acceptedQuantity: nullable(quantitySchema, 'Its part of the accepted goods, or what it took by a hand-out.'),
+  returnedQuantity: optional(quantitySchema, 'The part of it that went back to the supplier. Null if none did.'),
   isHandedOut: described(Type.Boolean(), 'Whether a hand-out states its quantity. Otherwise it is the planned part.'),
   isTakenOut: described(Type.Boolean(), 'Whether its quantity was corrected to zero after the goods were ordered.'),
   allocations: described(Type.Array(allocation), 'What it is charged, explained.'),

@@ -1,8 +1,14 @@
 // Keeps each member's own part of a purchase up to date: invitation, demand, commitment and costs.
 // `mended` records how officers last changed the member's order, so that the member can be notified. `isTakenOut` means
 // that its quantity was corrected to zero after the goods were ordered.
-import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/domain';
-import { money, type EnterpriseId, type EventMetadata, ifSet } from '@jointly/kernel';
+import {
+  sumBilledReturns,
+  type BulkPurchaseEvent,
+  type BulkPurchaseState,
+  type Consent,
+  type Purchase,
+} from '@jointly/domain';
+import { money, type EnterpriseId, type EventMetadata, ifSet, quantityFromDecimal } from '@jointly/kernel';
 import { withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { changeFolds, withChangesWhere, type FoldsInto } from '../documents';
 import { toConsentFields } from '../consent';
@@ -97,6 +103,18 @@ export function updateHandOut(
 ): void {
   const isHandedOut = (state as Purchase).handOut?.taken.has(event.data.enterpriseId) ?? false;
   updateParticipant(event, tables, { isHandedOut });
+}
+
+/** Stores what the member gave back, once its bill says so. */
+export function updateReturned(
+  event: RecordedOfType<BulkPurchaseEvent, 'MemberCostAllocated'>,
+  tables: BulkPurchaseTables,
+  state: BulkPurchaseState,
+): void {
+  const purchase = state as Purchase;
+  if (!purchase.invoices.some(({ returned }) => returned !== undefined)) return;
+  const returned = sumBilledReturns(purchase).get(event.data.enterpriseId);
+  updateParticipant(event, tables, { returnedQuantity: returned && quantityFromDecimal(returned, purchase.item.unit) });
 }
 
 /**

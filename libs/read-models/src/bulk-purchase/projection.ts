@@ -19,6 +19,7 @@ import {
   updateHandOut,
   updatePrepayment,
   updateWrongMember,
+  updateReturned,
 } from './participants';
 import { purchaseFolds } from './purchase';
 import { tables, type BulkPurchaseTables } from './tables';
@@ -74,6 +75,7 @@ export const bulkPurchases = defineProjection({
     const purchase = tables.purchases.getOrThrow(purchaseId);
     tables.actions.putLazily(purchaseId, () => toAction(event.association, after, purchase));
     if (event.type === 'MemberDeliveryShared') updateHandOut(event, tables, after);
+    if (event.type === 'MemberCostAllocated') updateReturned(event, tables, after);
     if (event.type === 'PurchasePartMoved') updateWrongMember(event, tables);
     if (changesPrepayment(event)) updatePrepayment(event, tables, after);
   },

@@ -47,7 +47,7 @@ function withDelivery(event: EventOfType<'DeliveryRecorded'>, { deliveries, acce
   const delivery = {
     id: data.deliveryId,
     quantity: data.quantity,
-    ...ifSet({ reference: data.reference, evidence, originalId }),
+    ...ifSet({ reference: data.reference, freeQuantity: data.freeQuantity, evidence, originalId }),
     recordedAt: data.arrivedAt ?? event.occurredAt,
     recordedById: event.metadata.actor,
     inspection: data.keepsInspection ? (oldDelivery?.inspection ?? null) : null,
@@ -217,7 +217,7 @@ const newInvoice = ({ data, ...event }: EventOfType<'InvoiceRecorded'>): Invoice
   number: data.number,
   lines: data.lines,
   total: data.total,
-  ...ifSet({ foreignAmount: data.foreignAmount }),
+  ...ifSet({ foreignAmount: data.foreignAmount, returned: data.returned }),
   evidence: withSealPlaces(data.evidence, event),
   ...ifSet({ invoicedAt: data.invoicedAt }),
   dueAt: data.dueAt,

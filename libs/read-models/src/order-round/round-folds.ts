@@ -1,7 +1,7 @@
 // How the events of a round change its document, and the list of who has answered. A round's field `work` is 'WAITS'
 // while an officer has a step to take. An answer's field `mended` records a correction that its member is told of.
 import { roundReference, type RoundEvent } from '@jointly/domain';
-import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
+import { parseStreamId, type EnterpriseId, ifSet } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import {
@@ -117,6 +117,7 @@ function newInvoice(event: Event<'RoundInvoiceRecorded'>): OrderRoundDocument['i
     dueAt,
     supplierId: event.data.supplierId,
     freeLines: event.data.freeLines ?? [],
+    ...ifSet({ returned: event.data.returned }),
     creditsId: credits ?? null,
     isCreditNote: total.minor < 0,
     status: grounds.length > 0 ? 'WAITING' : 'OWED',

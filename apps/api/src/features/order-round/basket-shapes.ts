@@ -60,6 +60,8 @@ const lineShape = defineDocument('BasketArticle', 'One article of a member in a 
     quantityValueSchema,
     'The planned quantity, unless a hand-out states another. Null before the order.',
   ),
+  returned: nullable(quantityValueSchema, 'The part of `taken` that went back to the supplier. Null before the order.'),
+  free: nullable(quantityValueSchema, 'The part of `taken` that costs nothing. Null before the order.'),
   unsigned: nullable(
     quantityValueSchema,
     'The part of `taken` that the member neither accepted in its basket nor signed for. Null before the order.',

@@ -17,6 +17,8 @@ import {
   type Basket,
   type BasketLine,
   type Sums,
+  getChargedQuantity,
+  getKeptQuantity,
 } from '@jointly/domain';
 import { Decimal, indexBy, money, sumAmounts, type Currency, type Money } from '@jointly/kernel';
 import type { BasketStatus } from './basket-shapes';
@@ -44,14 +46,36 @@ export function basketStatus(basket: Basket | undefined): BasketStatus {
   return basket.lines.length > 0 ? 'FILLED' : 'EMPTY';
 }
 
-const quantitiesBeforeOrder = { allotted: null, planned: null, taken: null, unsigned: null };
+const quantitiesBeforeOrder = {
+  allotted: null,
+  planned: null,
+  taken: null,
+  unsigned: null,
+  returned: null,
+  free: null,
+};
 
 /** The lines of a basket before the order. `most` is the largest quantity that the member accepts. */
 function listWantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
   return lines.map(({ article: code, quantity, most = quantity }) => {
     const article = requireListedArticle(articles, code);
-    return { article, quantity, most, ...quantitiesBeforeOrder, unitPrice: listPriceOf(article) };
+    return {
+      article,
+      quantity,
+      most,
+      ...quantitiesBeforeOrder,
+      kept: quantity,
+      charged: quantity,
+      unitPrice: listPriceOf(article),
+    };
   });
+}
+
+/** Says how much of a taken quantity went back, is kept, came for free and is charged. */
+function splitTaken(round: LoadedRound['round'], member: Basket['enterpriseId'], code: string, taken: string) {
+  const kept = getKeptQuantity(round, member, code);
+  const charged = getChargedQuantity(round, member, code);
+  return { kept, charged, returned: Decimal.sub(taken, kept).toFixed(), free: Decimal.sub(kept, charged).toFixed() };
 }
 
 /** The lines of a basket after the order, with the quantities that the member was allotted and takes. */
@@ -72,7 +96,17 @@ function listOrderedLines(
     const planned = plannedFor(round, member, code);
     // This is the part of `taken` that the member neither accepted in its basket nor signed for.
     const unsigned = calculateUnsigned(code, taken).toFixed();
-    return { article, quantity, most, allotted, planned, taken, unsigned, unitPrice };
+    return {
+      article,
+      quantity,
+      most,
+      allotted,
+      planned,
+      taken,
+      unsigned,
+      unitPrice,
+      ...splitTaken(round, member, code, taken),
+    };
   });
 }
 
@@ -117,10 +151,10 @@ function createContent(
   const lines = once(() =>
     priceLines().map((line) => ({
       ...line,
-      amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
+      amount: money(minorAt(line.unitPrice, line.charged), currency),
     })),
   );
-  const listChargedLines = () => lines().map((line) => ({ ...line, quantity: line.taken ?? line.quantity }));
+  const listChargedLines = () => lines().map((line) => ({ ...line, quantity: line.kept }));
   return {
     get lines() {
       return lines();

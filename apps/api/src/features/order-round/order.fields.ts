@@ -81,6 +81,7 @@ const lineShape = defineDocument('OrderedArticle', 'One article of a round, from
   unitPrice: described(unitPriceSchema, 'The agreed price: the tier that the order reaches.'),
   amount: described(moneySchema, 'The ordered quantity at that price.'),
   received: nullable(quantityValueSchema, 'What arrived. Null before the receipt.'),
+  free: nullable(quantityValueSchema, 'The part of it that costs nothing. Null if there is none.'),
   taken: nullable(quantityValueSchema, 'What members take. Null before the receipt.'),
   left: nullable(quantityValueSchema, 'What arrived and no member takes. Null before the receipt.'),
   membersPrice: nullable(
@@ -140,11 +141,12 @@ function describeReceipt(
   code: string,
   takenByArticle: ReturnType<typeof sumTakenQuantities> | undefined,
 ) {
-  if (!takenByArticle) return { received: null, taken: null, left: null };
+  if (!takenByArticle) return { received: null, free: null, taken: null, left: null };
   const received = getReceivedQuantity(round, code);
   const taken = takenByArticle.get(code) ?? new Decimal(0);
   const leftoverQuantity = Decimal.max(0, new Decimal(received).minus(taken));
-  return { received, taken: taken.toFixed(), left: leftoverQuantity.toFixed() };
+  const free = round.receipt?.free?.get(code)?.quantity ?? null;
+  return { received, free, taken: taken.toFixed(), left: leftoverQuantity.toFixed() };
 }
 
 /** Builds a line for each article that is wanted, received, taken or invoiced, in the order of the price list. */

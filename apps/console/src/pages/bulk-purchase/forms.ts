@@ -11,6 +11,8 @@ import { askAboutQuantities } from './planned-quantity';
 import { askAboutTotal } from './staff/invoices';
 import { askAboutEnclosedTotal, completeInvoice } from './known-price/accepting';
 import { askAboutRepeatedInvoice } from './staff/repeated-invoice';
+import { askAboutSharedCredit } from '../../parts/returns/signposts';
+import { requireReturnedRows } from '../../parts/returns/rows';
 
 export const bulkPurchaseForms = [
   defineForm('absorbExcessCost', { unguarded: 'confirmsShown' }),
@@ -59,8 +61,8 @@ export const bulkPurchaseForms = [
   defineForm('recordHandOut', { questions: [showCorrection] }),
   defineForm('recordInvoice', {
     unguarded: 'addsEntry',
-    checks: [citeEarlierPaper],
-    questions: [askAboutWaitingCorrection, askAboutRepeatedInvoice, askAboutTotal],
+    checks: [citeEarlierPaper, requireReturnedRows],
+    questions: [askAboutWaitingCorrection, askAboutRepeatedInvoice, askAboutSharedCredit, askAboutTotal],
   }),
   defineForm('recordLinksSent', { unguarded: 'takesStep' }),
   defineForm('recordOffer', {

@@ -17,6 +17,7 @@ import { correctRequest } from './mending/request';
 import { editTerms } from './mending/terms';
 import { withdrawInspection, withdrawRecord } from './mending/withdraw';
 import { correctPrice } from './known-price/form';
+import { returnGoods } from './mending/return';
 
 type Subpage = (visit: MemberVisit, id: string, recordId?: string) => Promise<PageContent | undefined>;
 
@@ -24,6 +25,7 @@ type Subpage = (visit: MemberVisit, id: string, recordId?: string) => Promise<Pa
 const subpages = new Map<string, Subpage>([
   ['answers', onPaper],
   ['hand-out', handOut],
+  ['return', returnGoods],
   ['cost', furtherCost],
   ['list', listToSign],
   ['again', openAgain],

@@ -80,6 +80,8 @@ export const basketFields = graphql(`
       planned
       taken
       unsigned
+      returned
+      free
       article {
         code
         name

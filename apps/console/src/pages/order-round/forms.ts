@@ -15,6 +15,7 @@ import { showCorrectedCount } from './staff/receipt';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { requireReturnedRows } from '../../parts/returns/rows';
 
 export const orderRoundForms = [
   defineForm('assignRoundPlace'),
@@ -43,7 +44,7 @@ export const orderRoundForms = [
   defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection] }),
   defineForm('recordRoundInvoice', {
     unguarded: 'addsEntry',
-    checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates, keepRecordedDueDate],
+    checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates, keepRecordedDueDate, requireReturnedRows],
     questions: [askAboutWaitingCorrection, showCorrection, askAboutDueDate],
   }),
   defineForm('recordRoundReceipt', { questions: [showCorrectedCount] }),

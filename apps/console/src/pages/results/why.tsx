@@ -1,3 +1,4 @@
+import Decimal from 'decimal.js';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Figure, Notice, SavingBar } from '../../components';
 import type { Page } from '../../page';
@@ -40,6 +41,10 @@ const document = graphql(
           }
         }
         part(enterpriseId: $firm) {
+          returnedQuantity {
+            value
+            unit
+          }
           acceptedQuantity {
             value
             unit
@@ -135,7 +140,11 @@ function Sources({ purchase, cost, costLabel }: SourcesProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const baselines = purchase.baselines.filter(({ status }) => status === 'VERIFIED');
-  const acceptedQuantity = purchase.part?.acceptedQuantity;
+  const { acceptedQuantity: received, returnedQuantity } = purchase.part ?? {};
+  const acceptedQuantity = received && {
+    ...received,
+    value: Decimal.sub(received.value, returnedQuantity?.value ?? 0).toFixed(),
+  };
   return (
     <>
       {acceptedQuantity && (

@@ -18,6 +18,7 @@ import { chargeOfOwnersPart } from '../../accounts/state/item-ids';
 import { bookOfCommand } from '../../framework/lookups';
 import { accountStream } from '../../framework/streams';
 import { afterHandOut, membersChangedBy } from '../../kinds/bulk-purchase/hand-out/rules';
+import type { ReturnedGoods } from '../../kinds/bulk-purchase/events/schemas';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
 import { findShortMembers, isReleased, participants } from '../../kinds/joint-sale/rules';
 import type { Sale } from '../../kinds/joint-sale/state';
@@ -146,12 +147,16 @@ function effectsOfHandOut(purchase: Purchase): MemberEffect[] {
 
 /**
  * Returns the effects of events that post nothing yet, but change what will be billed, paid or demanded:
- * - A supplier's credit note (an invoice with `credits`) favours all buyers.
+ * - A supplier's credit note (an invoice with `credits`) favours all buyers, or those who gave goods back.
  * - A new date for a sale favours the members that have delivered too little.
  * - The withdrawal of a share in an asset favours the other shareholders.
  * - A new tariff favours the member that owns the asset.
  */
 function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): MemberEffect[] {
+  if (type.endsWith('InvoiceRecorded') && data['returned'])
+    return listEffects(
+      (data['returned'] as Pick<ReturnedGoods, 'enterpriseId'>[]).flatMap(({ enterpriseId }) => enterpriseId ?? []),
+    );
   switch (type) {
     case 'InvoiceRecorded': {
       if (!data['credits']) return [];

@@ -14,6 +14,7 @@ import type { Commitment, Purchase } from './state/purchase';
 import { factsOfLeftTie, leftoverFacts, movedPartFacts } from './moved-facts';
 import { factIds } from '../../parts/fact-ids';
 import { withVerifiedBaseline } from './state/evolve/baseline';
+import { findKeptQuantity } from './state/returns';
 
 /** Each function gets the purchase as it was before the event, and the event. */
 export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
@@ -249,7 +250,7 @@ function listSavingStages(purchase: Purchase, enterprise: EnterpriseId): Reached
   const { quantity, estimatedCost } = getOrThrow(purchase.commitments, enterprise);
   const share = purchase.confirmation?.shares.get(enterprise);
   const { cost, includesGoods, invoicedQuantity } = memberCostOf(purchase, enterprise);
-  const receivedQuantity = purchase.accepted?.get(enterprise) ?? { ...quantity, value: invoicedQuantity };
+  const receivedQuantity = findKeptQuantity(purchase, enterprise) ?? { ...quantity, value: invoicedQuantity };
   const isRealised = includesGoods && areGoodsBilled(purchase) && receivedQuantity.value !== '0';
   const stages: ReachedStage[] = [{ stage: 'ESTIMATED', quantity, cost: estimatedCost }];
   if (share) stages.push({ stage: 'CONTRACTED', quantity: share.quantity, cost: share.cost });

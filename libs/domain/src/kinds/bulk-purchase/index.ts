@@ -22,3 +22,4 @@ export { hasUndecidedExcess } from './rules/excess';
 export { uninvoicedLines } from './rules/contract';
 export { termsWithDates } from './state/evolve/terms';
 export { isOpenToAllMembers, isPriceBeingCorrected, judgeBasis } from './known-price/rules';
+export { findKeptQuantity, sumBilledReturns } from './state/returns';

@@ -73,8 +73,8 @@ function invoiceEffects(data: InvoiceData, purchase: Purchase): Values {
 
 /** Describes the invoice that is to be voided. `invoiceId: undefined` hides the bare id from the approver. */
 function voidedInvoice({ invoiceId }: JsonObject, { invoices }: Purchase): Values {
-  const { supplierId, number, total, invoicedAt, lines } = invoices.get(invoiceId as string) ?? {};
-  return { invoiceId: undefined, supplierId, number, total, invoicedAt, lines };
+  const { supplierId, number, total, invoicedAt, lines, returned } = invoices.get(invoiceId as string) ?? {};
+  return { invoiceId: undefined, supplierId, number, total, invoicedAt, lines, returned };
 }
 
 const endedAward = (_input: JsonObject, purchase: Purchase): Values => ({

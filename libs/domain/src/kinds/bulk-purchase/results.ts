@@ -14,12 +14,13 @@ import {
 import type { ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { amountAt } from '../../framework/price';
-import { bookOf } from '../../framework/streams';
+import { bookOf, associationBook } from '../../framework/streams';
 import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent } from './events';
 import { sharedCost } from './rules/tax';
 import { memberCostOf } from './state/evolve/settlement';
 import type { Purchase } from './state/purchase';
+import { weighHolders } from './state/returns';
 
 export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
   // After a baseline is corrected or added, every bill is compared again.
@@ -100,13 +101,14 @@ function billsGoods({ invoices }: Purchase): boolean {
 }
 
 /** What the association paid for accepted goods that no member took, in minor units. */
-function calculateSurplusCost({ invoices }: Purchase): number {
-  return sumBy([...invoices.values()], (invoice) => {
-    const { accepted, surplus } = invoice.sharedBy ?? {};
-    if (invoice.allocationId === undefined || !accepted || !surplus) return 0;
-    const quantity = accepted.reduce((total, { value }) => total.plus(value), new Decimal(surplus.value));
+function calculateSurplusCost(purchase: Purchase): number {
+  return sumBy([...purchase.invoices.values()], (invoice) => {
+    if (invoice.allocationId === undefined || !invoice.sharedBy?.accepted) return 0;
+    const weights = weighHolders(purchase, invoice, invoice.sharedBy);
+    const surplus = weights.get(associationBook, 0);
+    const quantity = Decimal.sum(0, ...weights.values());
     const cost = sumBy(invoice.lines, (line) => (line.kind === 'GOODS' ? sharedCost(invoice, line).minor : 0));
-    return quantity.isZero() ? 0 : new Decimal(cost).times(surplus.value).divToInt(quantity).toNumber();
+    return quantity.isZero() ? 0 : new Decimal(cost).times(surplus).divToInt(quantity).toNumber();
   });
 }
 

@@ -142,6 +142,7 @@ function withReceipt(round: Round, data: RoundData<'RoundReceiptRecorded'>, at: 
       differences: byArticle(lines).map(({ quantity }) => quantity),
       ...(round.invoices.length > 0 && { isRecounted: true as const }),
       ...ifSet({ isCorrection }),
+      ...(data.freeGoods && { free: byArticle(data.freeGoods) }),
     },
     ...(isCorrection && forgetWeights(round)),
     allotting: pendingAllotment('RECEIPT', replanned),
@@ -246,7 +247,11 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   RoundOrderSkipped: (round, { occurredAt, metadata }) => withSkippedOrder(round, occurredAt, metadata.actor),
   RoundHandOutConfirmed: (round, { data, metadata }) => withConfirmation(round, data, metadata.actor),
   RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy, command } }) => {
-    const { lines, freight, freeLines, grounds, corrects, ...owed } = omit(data, ['agreed', 'excess', 'evidence']);
+    const { lines, freight, freeLines, returned, grounds, corrects, ...owed } = omit(data, [
+      'agreed',
+      'excess',
+      'evidence',
+    ]);
     // `grounds` are the reasons why a second person has to approve the invoice.
     const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
     // An entry that favours the officer's own firm is recorded by the command with which a second person approves it.
@@ -255,7 +260,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
       owed,
       lines,
       freight: freight.minor,
-      ...ifSet({ freeLines }),
+      ...ifSet({ freeLines, returned }),
       recordedBy,
       ...approval,
       ...seenByTwo,

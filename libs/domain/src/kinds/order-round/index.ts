@@ -51,3 +51,4 @@ export { createUnsignedMeter } from './rules/slips';
 export { calculateStock } from './rules/stock';
 export { heaviestFor, isWeighed, lightestFor } from './rules/weighing';
 export * from './state';
+export { returnedArticleSchema } from './events/returns';

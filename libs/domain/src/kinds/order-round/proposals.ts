@@ -11,7 +11,7 @@ import { versionIdOf, type Agreement } from './agreement/state';
 import type { RoundEvent } from './events';
 import { describeEmptiedBasket } from './rules/emptied-basket';
 import { describeMovedBasket } from './rules/moved-basket';
-import { getReceivedQuantity } from './rules/quantities';
+import { getPayableQuantity } from './rules/quantities';
 import { calculateInvoiceNet, standingPapers } from './rules/invoice';
 import type { Round } from './state';
 
@@ -84,7 +84,7 @@ export function describeFormerPrices(
   return {
     lines: lines.map(({ article }) => ({
       article,
-      quantity: invoiced.get(article)?.quantity ?? getReceivedQuantity(round, article),
+      quantity: invoiced.get(article)?.quantity ?? getPayableQuantity(round, article),
       unitPrice: (invoiced.get(article) ?? round.order?.lines.get(article))?.unitPrice,
     })),
     freight: creditedInvoice ? money(creditedInvoice.freight, round.currency) : round.order?.freight,
@@ -93,9 +93,9 @@ export function describeFormerPrices(
 
 /** Shows the paper's own details in place of its id. */
 function describeVoidedPaper({ invoiceId }: JsonObject, { invoices }: Round): Values {
-  const { supplierId, number, total, invoicedAt } =
-    invoices.find(({ owed }) => owed.invoiceId === invoiceId)?.owed ?? {};
-  return { invoiceId: undefined, supplierId, number, total, invoicedAt };
+  const paper = invoices.find(({ owed }) => owed.invoiceId === invoiceId);
+  const { supplierId, number, total, invoicedAt } = paper?.owed ?? {};
+  return { invoiceId: undefined, supplierId, number, total, invoicedAt, returned: paper?.returned };
 }
 
 export const roundProposals: ProposalsOf<RoundEvent, Round> = {

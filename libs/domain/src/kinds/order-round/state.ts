@@ -10,9 +10,10 @@ import type { BilledLine } from '../../invoices/content';
 import type { GrossAmounts } from '../../invoices/decision-lines';
 import type { Progress } from '../../parts/progress';
 import type { RoundData } from './events';
-import type { ArticleQuantity, FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
+import type { ArticleQuantity, FreeGoods, FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
 import type { LineChange } from './events/newer-prices';
 import type { BasketLine, OrderLine } from './events/ordering';
+import type { CreditedReturn } from './events/returns';
 import type { Extra } from './events/extras';
 import type { Absent } from '../../framework/existing';
 
@@ -52,6 +53,8 @@ interface Receipt {
   readonly recordedBy: PersonId;
   /** The quantities that differ from the order, by article. */
   readonly differences: Map<string, string>;
+  /** The parts of the received quantities that cost nothing, by article. */
+  readonly free?: Map<string, FreeGoods>;
   /** Set if it was corrected after an invoice, and no second person has approved an invoice or billed since. */
   readonly isRecounted?: true;
   /** Set if it replaces a wrong count, and no goods came late. */
@@ -77,6 +80,8 @@ export interface SupplierInvoice {
   readonly lines: readonly InvoicedLine[];
   readonly freight: number;
   readonly freeLines?: readonly FreeLine[];
+  /** The goods that went back with this credit note alone. */
+  readonly returned?: readonly CreditedReturn[];
   readonly recordedBy: PersonId;
   readonly approval?: 'AWAITED' | 'GIVEN';
   /** Set if it favoured the firm of the officer who entered it. `recordedBy` is then the person who approved that. */

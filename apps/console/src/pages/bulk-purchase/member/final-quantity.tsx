@@ -34,8 +34,10 @@ export function FinalQuantity({ purchase }: Parts) {
   const quantity = getFinalQuantity(purchase);
   if (!quantity)
     return phasesBeforeOrders.includes(purchase.phase) ? null : <Notice>{t('purchase.myOrder.none')}</Notice>;
+  const returned = purchase.part?.returnedQuantity;
   const notes = [
     compareWithOrder(visit, purchase, quantity.value),
+    returned && t('returns.part', { quantity: format.quantity(returned) }),
     purchase.phase === 'ORDERED' && t('purchase.myOrder.confirmed'),
   ];
   return (

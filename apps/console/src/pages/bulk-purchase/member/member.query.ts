@@ -95,6 +95,10 @@ export const memberDocument = graphql(
               currency
             }
           }
+          returnedQuantity {
+            value
+            unit
+          }
           acceptedQuantity {
             value
             unit

@@ -11,6 +11,7 @@ import type { StaffPurchase } from '../staff/data';
 import { AgreedTotal, readTotal, validInvoices } from '../staff/invoices';
 import { mendingPage } from './form-page';
 import { mayCorrectInvoice } from './links';
+import { ReturnedGoods } from './return';
 
 const document = graphql(`
   query InvoiceToCorrect($id: ID!, $invoiceId: ID) {
@@ -69,6 +70,7 @@ export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase
     purchase,
     { ...texts, mutation: 'recordInvoice', values: { corrects }, done: t('purchase.correct.done') },
     <KeepingTyped>
+      {listedInvoice.returned && <ReturnedGoods purchase={purchase} recorded={listedInvoice.returned} />}
       <InvoiceFields invoice={invoice} agreed={hasAgreedCosts ? details.uninvoiced : []} currency={purchase.currency} />
     </KeepingTyped>,
   );

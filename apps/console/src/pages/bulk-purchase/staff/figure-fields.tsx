@@ -70,9 +70,12 @@ export function calculateMissingQuantity(
   correctedDelivery?: Delivery,
 ): Decimal {
   let missingQuantity = new Decimal(confirmation?.quantity?.value ?? 0);
-  for (const { id, quantity, inspection } of deliveries ?? []) {
-    const receivedQuantity = inspection?.accepted ?? quantity;
-    if (id !== correctedDelivery?.id) missingQuantity = missingQuantity.minus(receivedQuantity.value);
+  for (const { id, quantity, freeQuantity, inspection } of deliveries ?? []) {
+    const payable = Decimal.min(
+      (inspection?.accepted ?? quantity).value,
+      Decimal.sub(quantity.value, freeQuantity?.value ?? 0),
+    );
+    if (id !== correctedDelivery?.id) missingQuantity = missingQuantity.minus(payable);
   }
   return missingQuantity;
 }
@@ -96,6 +99,7 @@ export function DeliveryFields({ purchase, delivery }: OfPurchase & { readonly d
         expected={expected}
       />
       {delivery && <RecordedFigure path="quantity.value" of={delivery.quantity} unit={item.unit} />}
+      <FreeGoods unit={item.unit} recorded={delivery?.freeQuantity} />
       <Input name="reference" label={t('purchase.fields.deliveryNote')} value={delivery?.reference} />
       <Input name="occurredAt" label={t('common.arrivedAt')} hint={timeHint} />
       <Input name="collection" label={t('purchase.collection.label')} value={delivery && collection} />
@@ -104,10 +108,33 @@ export function DeliveryFields({ purchase, delivery }: OfPurchase & { readonly d
   );
 }
 
+function FreeGoods({
+  unit,
+  recorded,
+}: {
+  readonly unit: string;
+  readonly recorded: Delivery['freeQuantity'] | undefined;
+}) {
+  const { t, refused } = useVisit();
+  return (
+    <details open={Boolean(recorded ?? refused)}>
+      <summary>{t('freeGoods.title')}</summary>
+      <Input
+        name="freeQuantity"
+        label={t('freeGoods.quantity', { unit })}
+        hint={t('freeGoods.hint')}
+        unit={unit}
+        value={recorded}
+        expected={null}
+      />
+    </details>
+  );
+}
+
 const rejectionReasons = ['DAMAGED', 'WRONG_SPECIFICATION', 'QUALITY', 'SHORT_WEIGHT', 'OTHER'] as const;
 
 export function InspectionFields({ purchase, delivery }: OfPurchase & { readonly delivery: Delivery | undefined }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
   const { unit } = purchase.item;
   // A new inspection begins with everything accepted.
   const { accepted = delivery?.quantity, rejected = '0', rejectionReason, remark } = delivery?.inspection ?? {};
@@ -130,6 +157,9 @@ export function InspectionFields({ purchase, delivery }: OfPurchase & { readonly
           expected={null}
         />
       </FieldGroup>
+      {delivery?.freeQuantity && (
+        <small>{t('freeGoods.part', { quantity: format.quantity(delivery.freeQuantity) })}</small>
+      )}
       {delivery?.inspection && (
         <>
           <RecordedFigure path="accepted.value" of={accepted} unit={unit} />

@@ -11,6 +11,8 @@ import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { isHandOutWaiting, loadStaffData, type OfPurchase, type Participant, type StaffPurchase } from './data';
 import { withHeader } from '../../../parts/page-content';
 import { chunk } from 'es-toolkit';
+import { ReturnHint } from '../../../parts/returns/signposts';
+import { validInvoices } from './invoices';
 
 /** The form for the quantities that differ from members' shares. The bills change once the hand-out is approved. */
 export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -34,6 +36,9 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
     },
     <KeepingTyped>
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.replaces')}</Notice>}
+      {validInvoices(purchase).length > 0 && (
+        <ReturnHint href={maySend(purchase, 'recordInvoice') && linkTo('purchases', id, 'return')} />
+      )}
       {/* Members can't open the photo of a signed list, since it shows what the others took. */}
       <Form
         mutation="recordHandOut"

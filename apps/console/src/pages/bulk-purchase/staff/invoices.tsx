@@ -1,6 +1,6 @@
 import { mapValues } from 'es-toolkit';
 import { FieldGroup, Hidden, Input } from '../../../components';
-import { useVisit, type Visit } from '../../../visit';
+import { useMemberVisit, type Visit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import type { Invoice, StaffPurchase, OfPurchase } from './data';
@@ -10,11 +10,12 @@ import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
 import { isZero, padToCurrencyDigits, subtract, sum, withoutSign } from '../../../parts/money/amounts';
 import { CostInputs } from '../cost-inputs';
+import { ReturnHint } from '../../../parts/returns/signposts';
 
 /** The fields of the supplier's invoice, or of a credit note for an earlier one. */
 export function NewInvoice({ purchase }: OfPurchase) {
   const { currency: ownCurrency, award, offers, uninvoiced } = purchase;
-  const { t, address } = useVisit();
+  const { t, address, linkTo } = useMemberVisit();
   // An invoice is usually in the currency of the offer.
   const winningOffer = offers?.find(({ id }) => id === award?.offerId);
   const offerCurrency = winningOffer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
@@ -29,6 +30,7 @@ export function NewInvoice({ purchase }: OfPurchase) {
   return (
     <>
       <SellerWarning missing={purchase.missingSellerDetails} />
+      {creditableInvoices.length > 0 && <ReturnHint href={linkTo('purchases', purchase.id, 'return')} />}
       <Hidden values={{ supplierId: award?.supplier?.id }} />
       <AgreedTotal of={sum(agreed.map(({ amount }) => amount))} />
       {offerCurrency !== ownCurrency && <Currencies all={[offerCurrency, ownCurrency]} named={currency} />}

@@ -45,6 +45,10 @@ const participantsDocument = graphql(`
               unit
             }
           }
+          returnedQuantity {
+            value
+            unit
+          }
           acceptedQuantity {
             value
             unit

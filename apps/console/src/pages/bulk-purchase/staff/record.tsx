@@ -73,11 +73,17 @@ function buildInvoiceEntry({ t, format, linkTo }: MemberVisit, purchase: StaffPu
   // An invoice has an `allocationId` once its costs were shared out among the members.
   const sharingNote = t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared');
   const name = t(creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice', { number });
+  const returns = (invoice.returned ?? []).map(({ enterprise, quantity }) =>
+    t('returns.entry', {
+      name: enterprise ? format.name(enterprise) : t('returns.nobody'),
+      quantity: format.quantity(quantity),
+    }),
+  );
   const party =
     invoice.supplier && !isOfAwardedSupplier(purchase, invoice) ? ` (${format.name(invoice.supplier)})` : '';
   return {
     text: `${name}${party}: ${format.money(total)}`,
-    note: awaitsApproval ? t('common.awaitingApproval') : sharingNote,
+    note: [...returns, awaitsApproval ? t('common.awaitingApproval') : sharingNote].join(' · '),
     menu: (
       <>
         {mayCreditCost(purchase, invoice) && (
@@ -98,7 +104,10 @@ function buildDeliveryEntry({ t, format }: MemberVisit, purchase: StaffPurchase,
   return {
     text: t('purchase.history.delivered', { quantity: format.quantity(delivery.quantity) }),
     at: delivery.recordedAt,
-    note: !delivery.inspection && t('purchase.history.notInspected'),
+    note: present([
+      delivery.freeQuantity && t('freeGoods.part', { quantity: format.quantity(delivery.freeQuantity) }),
+      !delivery.inspection && t('purchase.history.notInspected'),
+    ]).join(' · '),
     menu: (
       <MendLinks
         purchase={purchase}

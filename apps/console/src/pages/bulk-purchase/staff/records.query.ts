@@ -78,6 +78,10 @@ export const recordFields = graphql(`
       id
       recordedAt
       reference
+      freeQuantity {
+        value
+        unit
+      }
       recordedBy {
         id
       }
@@ -108,6 +112,20 @@ export const recordFields = graphql(`
         name
       }
       creditsId
+      lines {
+        kind
+        taxRate
+      }
+      returned {
+        enterprise {
+          id
+          name
+        }
+        quantity {
+          value
+          unit
+        }
+      }
       awaitsApproval
       allocationId
       total {

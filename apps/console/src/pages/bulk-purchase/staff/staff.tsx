@@ -25,6 +25,7 @@ import { MoveDates } from '../mending/terms';
 import { PurchaseWaiting } from './waiting';
 import { CorrectionStep } from '../known-price/correction-step';
 import { seesCostPage } from './further-cost';
+import { seesReturnPage } from '../mending/return';
 
 /** The page of a purchase for officers. It shows the current stage, the next step, and each member's answer. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -91,6 +92,7 @@ function Actions({ purchase }: OfPurchase) {
       <GroupMessage purchase={purchase} />
       {maySend(purchase, 'recordHandOut') && showHandOut('hand-out', t('purchase.handOut.title'))}
       {seesCostPage(visit, purchase) && entry('cost', t('purchase.cost.title'))}
+      {seesReturnPage(visit, purchase) && entry('return', t('returns.title'))}
       {canBeRepeated && isCoordinator(visit) && showRepeat('repeat', t('purchase.known.again'))}
       {maySend(purchase, 'changeTerms') && entry('terms', t('purchase.editTerms.title'))}
     </>

@@ -25,9 +25,14 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
   const { t, format } = visit;
   const isOrdered = lines.some(({ taken }) => taken !== null);
   // The unsigned part is what the member took beyond its basket without signing a slip.
-  const describeUnsigned = ({ unsigned, article: { unit } }: Basket['lines'][number]) => {
-    if (unsigned === null || !isPositive(unsigned)) return false;
-    return t('round.basket.unsigned', { quantity: format.quantity({ value: unsigned, unit }) });
+  const describeParts = ({ unsigned, free, returned, article: { unit } }: Basket['lines'][number]) => {
+    const describe = (text: 'round.basket.unsigned' | 'freeGoods.part' | 'returns.part', value: string | null) =>
+      value !== null && isPositive(value) && t(text, { quantity: format.quantity({ value, unit }) });
+    return present([
+      describe('round.basket.unsigned', unsigned),
+      describe('freeGoods.part', free),
+      describe('returns.part', returned),
+    ]).join(' · ');
   };
   return (
     <Table
@@ -62,7 +67,7 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
         },
         taken: isOrdered && {
           ...quantityColumn(t('round.toCollect'), 'taken'),
-          note: describeUnsigned,
+          note: describeParts,
         },
         amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
       }}

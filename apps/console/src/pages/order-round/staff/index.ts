@@ -20,6 +20,7 @@ import { loadRound } from './query';
 import { receiptPage } from './receipt';
 import type { RoundPage } from './head';
 import { invoiceCorrectionPage } from './invoice-correction';
+import { returnPage } from './return';
 
 /** The pages by the part of the path that follows the round's id. Any other part shows the overview. */
 const pagesByPart: Record<string, RoundPage> = {
@@ -39,6 +40,7 @@ const pagesByPart: Record<string, RoundPage> = {
   'empties-by-deposit': emptiesByDepositPage,
   invoice: invoicePage,
   correct: invoiceCorrectionPage,
+  return: returnPage,
   price: priceCorrectionPage,
   billing: billingPage,
 };

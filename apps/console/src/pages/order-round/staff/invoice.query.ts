@@ -60,6 +60,14 @@ export const paperFields = graphql(`
       status
       isCreditNote
       creditsId
+      returned {
+        article
+        quantity
+        enterprise {
+          id
+          name
+        }
+      }
       supplier {
         name
       }
@@ -67,6 +75,8 @@ export const paperFields = graphql(`
       dueAt
       evidence {
         path
+        uri
+        sha256
       }
       total {
         amount

@@ -18,7 +18,8 @@ import { subpage, type RoundPage } from './head';
 import { ArticleLines, FreeLines } from './invoice-lines';
 import { draftDocument } from './invoice.query';
 import type { StaffProps } from './query';
-import { useVisit, useMemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, keepsBooks } from '../../../visit';
+import { ReturnHint } from '../../../parts/returns/signposts';
 
 /** INVOICE is an invoice of the round's supplier, and OTHER is one of somebody else. */
 type PaperKind = 'INVOICE' | 'CREDIT_NOTE' | 'OTHER';
@@ -137,6 +138,7 @@ export const invoicePage: RoundPage = async (visit, round, pathPart) => {
         done={creditedInvoiceId && t('round.credit.done')}
       >
         <Stack>
+          {creditedInvoiceId && <ReturnHint href={keepsBooks(visit) && linkTo('rounds', id, 'return')} />}
           {isFromSomebodyElse && (
             <Card>
               <Input name="supplierId" options={suppliers} blank="" required />

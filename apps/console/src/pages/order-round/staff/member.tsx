@@ -19,6 +19,8 @@ import { TakeOutBasket } from './take-out';
 import { keepsBooks, useMemberVisit } from '../../../visit';
 import { LineInput, SlipInput, TreasurerWarning } from '../article-lines';
 import { graphql } from '../../../api/graphql';
+import { ReturnHint } from '../../../parts/returns/signposts';
+import { recordsRoundInvoices } from './supplier-invoices';
 
 const basketDocument = graphql(
   `
@@ -69,6 +71,7 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
           start={lines.length}
           articles={articlesNotInBasket}
         />
+        {round.billedAt && <ReturnHint href={recordsRoundInvoices(round) && linkTo('rounds', round.id, 'return')} />}
         <SlipInput />
         <TreasurerWarning />
       </Form>

@@ -116,6 +116,7 @@ const document = graphql(
               }
             }
             received
+            free
             taken
             left
             invoiced {

@@ -11,6 +11,7 @@ import { OtherArticles } from './other-articles';
 import type { OrderLine, StaffProps } from './query';
 import { useMemberVisit } from '../../../visit';
 import { articleColumn, LineInput, quantityColumn } from '../article-lines';
+import { FreeGoods } from './free-goods';
 
 /**
  * Asks the person to confirm a corrected count before it is saved. A form that was opened for the first count has the
@@ -49,6 +50,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt, billedAt
         start={lines.length}
         articles={articlesToChoose}
       />
+      <FreeGoods lines={lines} articles={[...lines.map(({ article }) => article), ...unorderedArticles]} />
       {isFirstCount && <input type="hidden" name="isFirstCount" value="true" />}
       {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}
       {billedAt && <Checkbox name="isCorrection">{t('round.receipt.miscounted')}</Checkbox>}

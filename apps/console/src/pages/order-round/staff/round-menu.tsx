@@ -1,7 +1,7 @@
 // The entries of a round's menu for officers. They are the same on all its tabs.
 import { maySend } from '../../../api/mutations';
 import { Input, MenuForm, MenuFormWithReason, MenuLink } from '../../../components';
-import { useMemberVisit } from '../../../visit';
+import { useMemberVisit, keepsBooks } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { actsAsCoordinator } from '../list';
 import { linkToArticle, mayTakeNewerPrices } from './newer-prices';
@@ -66,6 +66,9 @@ export function RoundMenu({ round }: StaffProps) {
       )}
       {receivedAt && maySend(round, 'recordRoundReceipt') && (
         <MenuLink href={linkTo('rounds', id, 'receipt')} label={t('round.receipt.correct')} />
+      )}
+      {receivedAt && !round.orderSkippedAt && keepsBooks(visit) && (
+        <MenuLink href={linkTo('rounds', id, 'return')} label={t('returns.title')} />
       )}
       {priceList?.hasPricesAlone && actsAsCoordinator(visit) && (
         <MenuLink href={linkTo('rounds', priceList.id)} label={t('code.CorrectPriceAlone')} />

@@ -30,7 +30,10 @@ function PaperMenu({ round, paper }: StaffProps & { readonly paper: Paper }) {
   return (
     <>
       {mayVoid && recordsRoundInvoices(round) && (
-        <MenuLink href={linkTo('rounds', round.id, 'correct', paper.id)} label={t('mend.correct')} />
+        <MenuLink
+          href={linkTo('rounds', round.id, paper.returned ? 'return' : 'correct', paper.id)}
+          label={t('mend.correct')}
+        />
       )}
       {mayCredit && <MenuLink href={linkTo('rounds', round.id, 'invoice', paper.id)} label={t('round.credit.title')} />}
       {mayVoid && (
@@ -59,6 +62,13 @@ export function SupplierInvoices({ round }: StaffProps) {
   const { t, format } = useMemberVisit();
   if (!round.invoices) return null;
   const mayRecord = isViewersStep(round, 'recordRoundInvoice');
+  const describeReturns = ({ returned }: Paper) =>
+    (returned ?? []).map(({ enterprise, article, quantity }) =>
+      t('returns.entry', {
+        name: enterprise ? format.name(enterprise) : t('returns.nobody'),
+        quantity: `${format.number(quantity)} × ${article}`,
+      }),
+    );
   const describePaper = ({ isCreditNote, number }: Paper) =>
     `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (
@@ -70,7 +80,7 @@ export function SupplierInvoices({ round }: StaffProps) {
         number: {
           label: t('invoices.number'),
           value: describePaper,
-          note: (paper) => format.name(paper.supplier),
+          note: (paper) => [format.name(paper.supplier), ...describeReturns(paper)].join(' · '),
           href: (paper) => paper.evidence.path,
         },
         status: {

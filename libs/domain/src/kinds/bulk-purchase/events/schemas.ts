@@ -22,6 +22,7 @@ import {
   objectSchema,
   positiveIntegerSchema,
   reasonSchema,
+  nonEmptyListSchema,
 } from '../../../framework/schemas';
 import { consentSchema } from '../../../parts/evidence';
 
@@ -235,3 +236,20 @@ export const withdrawalFromPurchase = {
   reason: personal(reasonSchema, 'enterpriseId'),
   consent: consentSchema,
 };
+
+export const returnedGoodsSchema = named(
+  'ReturnedGoods',
+  'Goods of a purchase that went back to the supplier.',
+  objectSchema({
+    enterpriseId: optional(enterpriseIdSchema, 'The member that gave them back. Absent for goods that nobody took.'),
+    quantity: described(quantitySchema, 'The quantity that went back.'),
+  }),
+);
+export type ReturnedGoods = Static<typeof returnedGoodsSchema>;
+
+export const returnedField = optional(
+  nonEmptyListSchema(returnedGoodsSchema, 100),
+  'For a credit note: the goods that went back. Only those who gave them back share the credit, by these quantities.',
+);
+
+export const freeQuantityField = optional(quantitySchema, 'The part of the quantity that the supplier gives for free.');

@@ -20,7 +20,14 @@ import {
   reasonSchema,
 } from '../../../framework/schemas';
 import { partsSchema } from '../../../parts/appends';
-import { allocatedLineSchema, invoiceLineSchema, rejectionReasonSchema, memberInPurchase } from './schemas';
+import {
+  allocatedLineSchema,
+  invoiceLineSchema,
+  rejectionReasonSchema,
+  memberInPurchase,
+  freeQuantityField,
+  returnedField,
+} from './schemas';
 
 /** The tax in an invoice's total that the association gets back. Members are not charged for it. */
 const recovered = optional(moneySchema);
@@ -49,6 +56,7 @@ export const DeliveryRecorded = defineEvent(
     purchaseId: idSchema,
     deliveryId: idSchema,
     quantity: quantitySchema,
+    freeQuantity: freeQuantityField,
     reference: optional(nameSchema),
     collection: optional(nameSchema, 'Where and when members collect it.'),
     corrects: optional(idSchema, 'The delivery that it replaces. With a quantity of zero, that one is withdrawn.'),
@@ -100,7 +108,7 @@ export const DeliveryCompleted = defineEvent(
 export const MemberDeliveryShared = defineEvent(
   'MemberDeliveryShared',
   'What a member receives of the accepted goods: its part by the shortage rule, or what a hand-out states.',
-  { ...memberInPurchase, quantity: quantitySchema },
+  { ...memberInPurchase, quantity: quantitySchema, freeQuantity: freeQuantityField },
 );
 
 export const InvoiceRecorded = defineEvent(
@@ -115,6 +123,7 @@ export const InvoiceRecorded = defineEvent(
     ),
     /** For a credit note: the invoice that it reduces. Its amounts are negative. */
     credits: optional(idSchema),
+    returned: returnedField,
     /**
      * Set if another person has to approve the invoice before it is owed: it exceeds the accepted goods at the agreed
      * price, or comes from another supplier.

@@ -29,6 +29,7 @@ import { requireRecordedHandOut } from '../state/required-parts';
 import { takenSchema } from './events';
 import { afterHandOut, membersChangedBy, mostToHandOut } from './rules';
 import { byMember, type Taken } from '../state/evolve/hand-out';
+import { belowReturnedRefusal } from '../rules/returns';
 
 export const newHandOutId = defineIdKind('handOut');
 
@@ -57,6 +58,9 @@ const isWithinAcceptedGoods: HandOutRule = (purchase, { data: { members } }) => 
     : refusal('ABOVE_ACCEPTED', { most: quantityFromDecimal(maximumQuantity, purchase.item.unit) });
 };
 
+const coversReturns: HandOutRule = (purchase, { data }) =>
+  belowReturnedRefusal(afterHandOut(purchase, byMember(data.members)));
+
 const changesSomething: HandOutRule = (purchase, { data: { members } }) =>
   membersChangedBy(purchase, byMember(members)).length > 0
     ? undefined
@@ -77,6 +81,7 @@ export const RecordHandOut = purchaseCommand({
     everyMemberIsRecorded,
     namesBuyersOnce,
     isWithinAcceptedGoods,
+    coversReturns,
     changesSomething,
   ],
   allowedWhenClosed: true,
@@ -91,6 +96,9 @@ const isNotOwnQuantity: PurchaseRule = (purchase, { actor }) => {
   return hasActedForMember ? refusal('OWN_MATTER') : undefined;
 };
 
+const stillCoversReturns: PurchaseRule = (purchase) =>
+  belowReturnedRefusal(afterHandOut(purchase, requireRecordedHandOut(purchase).taken));
+
 export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
   fields: { handOutId: described(idSchema, 'The hand-out.') },
   allowed: mayKeepBooks,
@@ -103,7 +111,7 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
     type: 'ApproveHandOut',
     description:
       'A treasurer or coordinator who did not record a hand-out approves it. Members that were billed already get a credit note or another invoice for the difference. It takes two people.',
-    rules: [everyMemberIsRecorded, isNotOwnQuantity],
+    rules: [everyMemberIsRecorded, isNotOwnQuantity, stillCoversReturns],
     decide: ({ data }, purchase) => {
       const purchaseAfter = afterHandOut(purchase, requireRecordedHandOut(purchase).taken);
       const memberEvents = deliveryEvents(purchaseAfter, totalAccepted(purchase));

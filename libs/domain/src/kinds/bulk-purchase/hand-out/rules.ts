@@ -10,7 +10,13 @@ import type { BulkPurchaseEvent } from '../events';
 import { allocateInvoices, invoicesToShareAgain, unallocatedInvoices } from '../rules/allocation';
 import { isReplaced } from '../rules/corrected-invoices';
 import { costAllocationEvents, mostLines } from '../rules/share-costs';
-import { totalAccepted, countLines, calculateMemberQuantities, calculateSurplusGoods } from '../rules/sharing';
+import {
+  totalAccepted,
+  countLines,
+  calculateMemberQuantities,
+  calculateSurplusGoods,
+  calculateFreeParts,
+} from '../rules/sharing';
 import { withCostsToShareAgain, byMember, type Taken } from '../state/evolve/hand-out';
 import type { Purchase } from '../state/purchase';
 
@@ -22,6 +28,7 @@ export function afterHandOut(purchase: Purchase, taken: Map<EnterpriseId, Quanti
   return {
     ...handedOut,
     accepted: Map(calculateMemberQuantities(handedOut, total)),
+    free: calculateFreeParts(handedOut, total),
     surplus: calculateSurplusGoods(handedOut, total),
   };
 }

@@ -11,7 +11,6 @@ import {
   money,
   orThrow,
   quantityFromDecimal,
-  quantityToDecimal,
   subtractMoney,
   sumMoney,
   type EnterpriseId,
@@ -28,6 +27,7 @@ import { associationBook } from '../../../framework/streams';
 import type { AllocatedLine } from '../events/schemas';
 import type { Accepted, Invoice, Purchase } from '../state/purchase';
 import { memberCostOf } from '../state/evolve/settlement';
+import { sumBilledReturns, weighHolders } from '../state/returns';
 
 export interface MemberAllocation {
   readonly enterpriseId: EnterpriseId;
@@ -115,10 +115,11 @@ export function allocateInvoices(
   const isCorrection = invoiceIds.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   // If invoices are only shared again, members whose part stays the same get no bill.
   const billedMembers = sortedById(linesByMember).filter(
-    ([, memberLines]) => !isCorrection || changesPart(memberLines),
+    ([id, memberLines]) => !isCorrection || changesPart(memberLines) || changesFreePart(passes, id),
   );
+  const returned = sumBilledReturns(purchase, invoiceIds);
   const members = billedMembers.map(([id, memberLines]) => {
-    const member = calculateMemberAllocation(purchase, id, memberLines);
+    const member = calculateMemberAllocation(purchase, id, memberLines, returned.get(id));
     return taxRate === undefined ? member : { ...member, tax: calculateAddedTax(purchase, member, taxRate) };
   });
   const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
@@ -150,6 +151,9 @@ function changesPart(lines: readonly AllocatedLine[]): boolean {
   });
 }
 
+const changesFreePart = (passes: readonly Pass[], member: EnterpriseId): boolean =>
+  new Set(passes.map(({ free }) => free?.get(member)?.value ?? '0')).size > 1;
+
 const feeLineId = 'fee';
 
 /**
@@ -172,9 +176,11 @@ function planPasses(purchase: Purchase, invoiceId: string): Pass[] {
 type Pass = ReturnType<typeof linesToShare>;
 
 /** The lines of an invoice with the association's fee, and the members who share them: those that received goods. */
-function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus }: Accepted, sign: 1 | -1) {
+function linesToShare(purchase: Purchase, invoiceId: string, goods: Accepted, sign: 1 | -1) {
   const invoice = getOrThrow(purchase.invoices, invoiceId);
-  const takers = sortedById(accepted?.filter(({ value }) => value !== '0') ?? []);
+  const weights = weighHolders(purchase, invoice, goods);
+  const takers = sortedById([...weights.delete(associationBook)] as [EnterpriseId, Decimal][]);
+  const surplus = weights.get(associationBook);
   const lines = invoice.lines.map((line) => {
     const { lineId, kind } = line;
     return { lineId, kind, lineAmount: money(sign * sharedCost(invoice, line).minor, purchase.currency) };
@@ -189,7 +195,14 @@ function linesToShare(purchase: Purchase, invoiceId: string, { accepted, surplus
   const isFromAssociation = invoice.supplierId === associationBook;
   const hasNoFee = fee.minor === 0 || takers.length === 0 || isFromAssociation;
   const feeLines = hasNoFee ? [] : [{ lineId: feeLineId, kind: 'FEE' as const, lineAmount: fee }];
-  return { invoiceId, takers, surplus, lines: [...lines, ...feeLines] };
+  return {
+    invoiceId,
+    takers,
+    surplus,
+    free: goods.free,
+    isReturn: Boolean(invoice.returned),
+    lines: [...lines, ...feeLines],
+  };
 }
 
 /** The part of each member in each line of an invoice. */
@@ -198,13 +211,13 @@ function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[Enterpri
   const { invoiceId, takers, surplus, lines } = pass;
   if (takers.length === 0) return;
   for (const { lineId, kind, lineAmount } of lines) {
-    const method = terms.allocation[kind];
+    const method = pass.isReturn ? 'PROPORTIONAL' : terms.allocation[kind];
     const weights = new Map<string, Decimal>(
-      takers.map(([id, quantity]) => [id, new Decimal(method === 'EQUAL' ? 1 : quantity.value)]),
+      takers.map(([id, quantity]) => [id, new Decimal(method === 'EQUAL' ? 1 : quantity)]),
     );
     // The surplus is what was accepted beyond the commitments. The association takes it, and bears its part of the
     // costs that go by quantity. It does not count as a member.
-    if (surplus && method !== 'EQUAL') weights.set(associationBook, quantityToDecimal(surplus));
+    if (surplus && method !== 'EQUAL') weights.set(associationBook, surplus);
     // The parts add up exactly. The purchase and the line determine who gets the odd cents, so an invoice that is
     // entered again moves none. Purchases of earlier releases go by the invoice's id, which their reversals must repeat.
     const tieBreaker = { action, line: `${roundsAlike ? kind : invoiceId}/${lineId}` };
@@ -226,18 +239,23 @@ const weightAsText = (weight: Decimal): string => quantityFromDecimal(weight, ''
 
 /**
  * Calculates what one member is charged for its lines. Over all allocations, a member pays at most its maximum price
- * times the quantity that it received. Example: with a maximum of 100.00, of which 90.00 was charged before, new lines
+ * times the quantity that it keeps. Example: with a maximum of 100.00, of which 90.00 was charged before, new lines
  * of 25.00 give an `amount` of 10.00 and a `relief` of 15.00.
  */
 function calculateMemberAllocation(
   purchase: Purchase,
   enterpriseId: EnterpriseId,
   lines: AllocatedLine[],
+  returned = new Decimal(0),
 ): MemberAllocation {
   const { currency, commitments, accepted, item } = purchase;
-  const acceptedQuantity = accepted?.get(enterpriseId) ?? { value: '0', unit: item.unit };
+  const received = new Decimal(accepted?.get(enterpriseId)?.value ?? 0);
+  const receivedLess = (part: Decimal) => quantityFromDecimal(Decimal.max(0, received.minus(part)), item.unit);
+  const acceptedQuantity = receivedLess(returned);
+  // Free goods don't raise the most that the member pays.
+  const payableQuantity = receivedLess(Decimal.max(returned, purchase.free?.get(enterpriseId)?.value ?? 0));
   const cost = sumNetOfLines(lines, currency);
-  const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, acceptedQuantity);
+  const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, payableQuantity);
   const earlierCost = memberCostOf(purchase, enterpriseId);
   const totalCost = addMoney(earlierCost.cost, cost);
   // The smaller amount is taken before it becomes a number, since a maximum price may be extremely high.

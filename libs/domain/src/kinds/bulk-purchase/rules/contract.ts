@@ -9,13 +9,14 @@ import { estimatedUnitPrice } from './pricing';
 import { totalAccepted } from './sharing';
 import { findStandingOriginal, isWaiting } from './waiting-invoices';
 import { type CostKind, type InvoiceLine } from '../events/schemas';
+import { totalFree } from './free-goods';
 
 /** The price of the accepted goods, or of the ordered ones while more are expected, and the charges in the offer. */
 function agreedLines(purchase: Purchase): { readonly kind: CostKind; readonly minor: Decimal }[] {
   const { accepted, item } = purchase;
   const { tiers, charges } = requireAwardedOffer(purchase);
   const ordered = quantityToDecimal(requireConfirmation(purchase).quantity);
-  const value = (accepted ? totalAccepted(purchase) : ordered).toFixed();
+  const value = (accepted ? totalAccepted(purchase).minus(totalFree(purchase)) : ordered).toFixed();
   const goods = exactAmount(estimatedUnitPrice(tiers, ordered), { value, unit: item.unit });
   return [
     { kind: 'GOODS', minor: goods },
@@ -30,9 +31,12 @@ function changesNothingYet(purchase: Purchase, invoice: Invoice, invoiceId: stri
   return creditsStandingInvoice || findStandingOriginal(purchase, invoice.credits ?? invoiceId) !== undefined;
 }
 
+/** A credit note for goods that went back is left out, since the supplier can't invoice those goods again. */
 function invoicedLines(purchase: Purchase): InvoiceLine[] {
   const counted = purchase.invoices
-    .filter(({ voided, supplierId }) => !voided && supplierId === purchase.confirmation?.supplierId)
+    .filter(
+      ({ voided, supplierId, returned }) => !voided && !returned && supplierId === purchase.confirmation?.supplierId,
+    )
     .filterNot((invoice, invoiceId) => changesNothingYet(purchase, invoice, invoiceId));
   return [...counted.values()].flatMap(({ lines }) => lines);
 }

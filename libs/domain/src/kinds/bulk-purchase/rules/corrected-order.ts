@@ -18,8 +18,15 @@ import type { Purchase } from '../state/purchase';
 import { allocateInvoices, invoicesToShareAgain } from './allocation';
 import { toMoney } from './bounds';
 import { awardedOffer, committedPool } from './pool';
-import { estimatedUnitPrice, landedTotal, sortedById, sumQuantities, toPool } from './pricing';
-import { shareContractedCosts, calculateMemberQuantities, calculateSurplusGoods, totalAccepted } from './sharing';
+import { estimatedUnitPrice, landedTotal, sortedById, toPool } from './pricing';
+import {
+  shareContractedCosts,
+  calculateMemberQuantities,
+  calculateSurplusGoods,
+  totalAccepted,
+  calculateFreeParts,
+} from './sharing';
+import { countPayable } from './free-goods';
 
 export interface CorrectedQuantity {
   readonly enterpriseId: EnterpriseId;
@@ -28,8 +35,7 @@ export interface CorrectedQuantity {
 
 /** The ordered goods that have arrived and were not rejected. They can't be taken out of the order any more. */
 function keptQuantity({ deliveries, confirmation }: Purchase): Decimal {
-  const keptQuantities = [...deliveries.values()].map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
-  return Decimal.min(sumQuantities(keptQuantities), confirmation?.quantity.value ?? 0);
+  return Decimal.min(sumDecimalsBy([...deliveries.values()], countPayable), confirmation?.quantity.value ?? 0);
 }
 
 /**
@@ -91,6 +97,7 @@ export function describeSharing(purchase: Purchase, member: EnterpriseId): Value
   const total = totalAccepted(purchase);
   const goods = {
     accepted: ImmutableMap(calculateMemberQuantities(purchase, total)),
+    free: calculateFreeParts(purchase, total),
     surplus: calculateSurplusGoods(purchase, total),
   };
   const purchaseWithNewQuantities = { ...withCostsToShareAgain(purchase), ...goods };

@@ -9,6 +9,9 @@ import { describeCommitment, describeSharing, withFollowingOrder } from './corre
 import { estimatedCost } from './estimate';
 import { awardedOffer } from './pool';
 import { totalAccepted } from './sharing';
+import { sumReturned } from '../state/returns';
+import { totalFree } from './free-goods';
+import { associationBook } from '../../../framework/streams';
 
 export interface Leftover {
   readonly enterpriseId: EnterpriseId;
@@ -18,8 +21,9 @@ export interface Leftover {
 
 /** The accepted goods that no member has ordered or taken. Giving away more would cut the others' parts. */
 export function countUnordered(purchase: Purchase): Decimal {
-  const unorderedQuantity = totalAccepted(purchase).minus(purchase.committedQuantity.value);
-  return Decimal.max(0, Decimal.min(unorderedQuantity, purchase.surplus?.value ?? 0));
+  const unorderedQuantity = totalAccepted(purchase).minus(totalFree(purchase)).minus(purchase.committedQuantity.value);
+  const returned = sumReturned(purchase.invoices.filter(({ voided }) => !voided).values()).get(associationBook, 0);
+  return Decimal.max(0, Decimal.min(unorderedQuantity, Decimal.sub(purchase.surplus?.value ?? 0, returned)));
 }
 
 export const buildLeftoverCommitment = (

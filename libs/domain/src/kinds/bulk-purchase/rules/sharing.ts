@@ -1,6 +1,7 @@
 // Three decisions share something among all members: the order, the delivered goods, and the costs. Each leaves one
 // event for each member. An append to the log has a limited size, so these events may take several appends.
 import { sumBy } from 'es-toolkit';
+import { Map as ImmutableMap } from 'immutable';
 import {
   addMoney,
   allocate,
@@ -13,6 +14,7 @@ import {
   sumDecimalsBy,
   type EnterpriseId,
   type Quantity,
+  ifSet,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { associationBook } from '../../../framework/streams';
@@ -27,6 +29,7 @@ import { requireAwardedOffer } from './pool';
 import { sortedById, poolCost, sumQuantities, toPool } from './pricing';
 import type { CostAllocation, Purchase, Sharing } from '../state/purchase';
 import { toMoney } from './bounds';
+import { shareFreeGoods, totalFree } from './free-goods';
 
 /**
  * The events of a decision about members. There is one event for each member, so that a member can be shown its own
@@ -93,23 +96,36 @@ export function shareContractedCosts(
 export const totalAccepted = ({ deliveries }: Purchase): Decimal =>
   sumQuantities([...deliveries.values()].flatMap(({ inspection }) => (inspection ? [inspection.accepted] : [])));
 
-/**
- * Calculates what each member gets. The accepted quantity is shared in proportion to the commitments. A hand-out
- * records what members really took. If it is about this quantity, it replaces the parts of the members that it names.
- */
-export function calculateMemberQuantities(purchase: Purchase, accepted: Decimal): [EnterpriseId, Quantity][] {
-  const { item, confirmation, handOut } = purchase;
-  const isHandOutCurrent = handOut !== undefined && accepted.eq(handOut.of.value);
-  const takenByMember = isHandOutCurrent ? handOut.taken : undefined;
-  const weights = sortedById(confirmation?.shares ?? []).map(([id, { quantity }]) => ({
+/** Shares the goods that are paid for in proportion to the commitments. Members get at most what they committed to. */
+function sharePaidGoods(purchase: Purchase, accepted: Decimal) {
+  const weights = sortedById(purchase.confirmation?.shares ?? []).map(([id, { quantity }]) => ({
     id,
     weight: quantityToDecimal(quantity),
   }));
-  // Members get at most what they are committed to.
   const committedQuantity = sumDecimalsBy(weights, ({ weight }) => weight);
-  const shares = shareGoodsByWeight(purchase, Decimal.min(accepted, committedQuantity), weights);
-  const plannedParts = [...shares] as [EnterpriseId, Decimal][];
-  return plannedParts.map(([id, planned]) => [id, takenByMember?.get(id) ?? quantityFromDecimal(planned, item.unit)]);
+  return shareGoodsByWeight(purchase, Decimal.min(accepted.minus(totalFree(purchase)), committedQuantity), weights);
+}
+
+/** A hand-out records what members really took. It counts only if it is about this accepted quantity. */
+const findTaken = ({ handOut }: Purchase, accepted: Decimal) =>
+  handOut && accepted.eq(handOut.of.value) ? handOut.taken : undefined;
+
+/** Calculates what each member gets: what a hand-out states, or else its part of the paid and the free goods. */
+export function calculateMemberQuantities(purchase: Purchase, accepted: Decimal): [EnterpriseId, Quantity][] {
+  const taken = findTaken(purchase, accepted);
+  const paidParts = sharePaidGoods(purchase, accepted);
+  const freeParts = shareFreeGoods(purchase, paidParts);
+  return [...paidParts].map(([id, paid]) => [
+    id,
+    taken?.get(id) ?? quantityFromDecimal(paid.plus(freeParts.get(id) ?? 0), purchase.item.unit),
+  ]);
+}
+
+/** The free part of each member's quantity. After a hand-out there is none, and all goods have their average price. */
+export function calculateFreeParts(purchase: Purchase, accepted: Decimal): Purchase['free'] {
+  if (totalFree(purchase).isZero() || findTaken(purchase, accepted)?.size) return undefined;
+  const parts = ImmutableMap(shareFreeGoods(purchase, sharePaidGoods(purchase, accepted)));
+  return parts.map((part) => quantityFromDecimal(part, purchase.item.unit));
 }
 
 /** The accepted goods that no member gets. */
@@ -118,11 +134,18 @@ export function calculateSurplusGoods(purchase: Purchase, accepted: Decimal): Qu
   return quantityFromDecimal(Decimal.max(0, accepted.minus(taken)), purchase.item.unit);
 }
 
-export const deliveryEvents = (purchase: Purchase, accepted: Decimal): MemberEvents =>
-  calculateMemberQuantities(purchase, accepted).map(([enterpriseId, quantity]) => ({
+export function deliveryEvents(purchase: Purchase, accepted: Decimal): MemberEvents {
+  const free = calculateFreeParts(purchase, accepted);
+  return calculateMemberQuantities(purchase, accepted).map(([enterpriseId, quantity]) => ({
     type: 'MemberDeliveryShared',
-    data: { purchaseId: purchase.purchaseId, enterpriseId, quantity },
+    data: {
+      purchaseId: purchase.purchaseId,
+      enterpriseId,
+      quantity,
+      ...ifSet({ freeQuantity: free?.get(enterpriseId) }),
+    },
   }));
+}
 
 /** The part of the member's charge for which it was asked before the order. */
 function prepaidField({ prepayments, currency }: Purchase, { enterpriseId, amount, tax }: MemberAllocation) {

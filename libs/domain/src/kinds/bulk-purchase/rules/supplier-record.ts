@@ -8,6 +8,7 @@ import { requireConfirmation } from '../state/required-parts';
 import { isAboveContract } from './contract';
 import { requireAwardedOffer } from './pool';
 import { totalAccepted } from './sharing';
+import { sumBilledReturns } from '../state/returns';
 
 const nullIfFewOrders = 'Null while too few orders are known.';
 
@@ -42,7 +43,8 @@ export const onTime = (purchase: Purchase): number[] => {
 
 const scoreAcceptedShare = (purchase: Purchase): number[] => {
   const orderedQuantity = quantityToDecimal(requireConfirmation(purchase).quantity);
-  return [Decimal.min(1, totalAccepted(purchase).div(orderedQuantity)).toNumber()];
+  const returned = Decimal.sum(0, ...sumBilledReturns(purchase).values());
+  return [Decimal.min(1, totalAccepted(purchase).minus(returned).div(orderedQuantity)).toNumber()];
 };
 
 const scorePriceHeld = (purchase: Purchase): number[] => {

@@ -8,7 +8,7 @@ import type { UnitPrice } from '../../../framework/price';
 import type { Tender } from '../tender/tender';
 import type { BaselineBasis } from '../../../joint-action/baseline';
 import type { Tier } from '../../../parts/tiers';
-import type { FrozenBaseline, InvoiceLine, MemberPrice } from '../events/schemas';
+import type { FrozenBaseline, InvoiceLine, MemberPrice, ReturnedGoods } from '../events/schemas';
 import type { demandFields, offerFields, RecordedBulkPurchaseEvent } from '../events';
 import type { Absent } from '../../../framework/existing';
 import type { FieldValues } from '../../../framework/schemas';
@@ -104,6 +104,7 @@ export interface Sharing {
 export interface Delivery {
   readonly arrivedAt: Instant;
   readonly quantity: Quantity;
+  readonly freeQuantity?: Quantity;
   readonly recordedBy: PersonId;
   readonly inspection?: { readonly accepted: Quantity; readonly rejected: Quantity };
   /** Set while a corrected delivery, of which goods had been accepted, waits for its new inspection. */
@@ -114,6 +115,8 @@ export interface Delivery {
 export interface Accepted {
   /** The quantities that are recorded so far. */
   readonly accepted?: Map<EnterpriseId, Quantity>;
+  /** The parts of these quantities that came for free, and bear no cost. */
+  readonly free?: Map<EnterpriseId, Quantity>;
   /** The accepted quantity above all commitments. */
   readonly surplus?: Quantity;
   /** Where and when members collect the latest delivery. */
@@ -142,6 +145,10 @@ export interface Invoice {
   readonly recordedBy: PersonId;
   /** For a credit note: the invoice that it reduces. */
   readonly credits?: string;
+  /** For a credit note: the goods that went back. */
+  readonly returned?: readonly ReturnedGoods[];
+  /** For a credit note that lowers the price: the earlier notes for goods that went back. Those goods get none of it. */
+  readonly afterReturns?: readonly string[];
   /** The invoice that it replaces. That one stands while this one waits for approval. */
   readonly corrects?: string;
   /**

@@ -17,11 +17,13 @@ import { articleLimits, articlesOf, type Articles } from '../price-list/price-li
 import { refusal } from '../refusals';
 import { requireOrder } from '../required-parts';
 import { allotmentEvents, onlyAddsLateGoods } from '../rules/allotment';
-import { getOrderedQuantity, getReceivedQuantity } from '../rules/quantities';
+import { getOrderedQuantity, getPayableQuantity } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
 import { isOrderSkipped, type Round } from '../state';
 import { decimalsRefusal, isNotBusy, linesRefusal, roundCommand, type RoundRule } from './round-command';
 import { valueAtListPrices } from '../rules/order';
+import { listSchema } from '../../../framework/schemas';
+import { byArticle } from '../evolve-hand-outs';
 
 const isOrdered: RoundRule = (round) => {
   if (!round.order) return refusal('ROUND_NOT_ORDERED');
@@ -46,20 +48,38 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
   linesRefusal(listDeliverableArticles(round, known), lines, 'lines', decimalsRefusal) ??
   amountRefusal(new Decimal(valueAtListPrices(listDeliverableArticles(round, known), lines)), 'lines');
 
+interface Count {
+  readonly lines: readonly ArticleQuantity[];
+  readonly freeGoods?: readonly ArticleQuantity[];
+}
+
+const hasValidFreeGoods: RoundRule<Count> = (round, { data: { lines, freeGoods = [] } }, known) =>
+  linesRefusal(listDeliverableArticles(round, known), freeGoods, 'freeGoods', (free, article, field) => {
+    const received =
+      lines.find((line) => line.article === free.article)?.quantity ?? getOrderedQuantity(round, free.article);
+    if (new Decimal(free.quantity).gt(received)) return refusal('FREE_ABOVE_DELIVERED', { field: `${field}.quantity` });
+    return decimalsRefusal(free, article, field);
+  });
+
+const listFreeGoods = (articles: Articles, lines: readonly ArticleQuantity[] = []) =>
+  lines
+    .filter(({ quantity }) => quantity !== '0')
+    .map((line) => ({ ...line, unitDecimals: getOrThrow(articles, line.article).unitDecimals }));
+
 /**
  * Lists the articles that have to be shared among the baskets again, because their quantity has changed. Once goods
  * were handed out or billed, the plan is fixed. Only articles that were short and came late are shared again then.
  */
 function articlesToReplan(roundBefore: Round, roundAfter: Round, articles: Articles): string[] {
   const cameLate = (code: string): boolean => {
-    const countBefore = new Decimal(getReceivedQuantity(roundBefore, code));
+    const countBefore = new Decimal(getPayableQuantity(roundBefore, code));
     const wasShort = countBefore.lt(getOrderedQuantity(roundBefore, code));
-    return wasShort && countBefore.lt(getReceivedQuantity(roundAfter, code));
+    return wasShort && countBefore.lt(getPayableQuantity(roundAfter, code));
   };
   // A surplus of counted goods is not shared, but a higher weight is.
   const quantityToShare = (round: Round, code: string): Decimal => {
     const limit = isWeighed(getOrThrow(articles, code)) ? Infinity : getOrderedQuantity(round, code);
-    return Decimal.min(limit, getReceivedQuantity(round, code));
+    return Decimal.min(limit, getPayableQuantity(round, code));
   };
   const hasChanged = (code: string): boolean =>
     !quantityToShare(roundBefore, code).eq(quantityToShare(roundAfter, code));
@@ -78,6 +98,10 @@ export const RecordRoundReceipt = roundCommand({
       Type.Array(articleQuantitySchema, { maxItems: articleLimits.inList, default: [] }),
       'What arrived in good condition, where it differs from the order: zero for a missing article, and any listed or delivered article of the round as a replacement. These lines replace those of an earlier receipt.',
     ),
+    freeGoods: optional(
+      listSchema(articleQuantitySchema, 100),
+      'The parts of what arrived that cost nothing. Members share them by their quantities. They replace those of an earlier receipt.',
+    ),
     evidence: optional(evidenceSchema, 'The delivery note.'),
     isCorrection: optional(
       Type.Boolean(),
@@ -91,20 +115,36 @@ export const RecordRoundReceipt = roundCommand({
     isNotBusy,
     didNotRecordInvoice,
     hasValidReceiptLines,
+    hasValidFreeGoods,
   ],
   replacesWaiting: withSameFigures,
-  decide: ({ data: { isCorrection, ...data }, actor: recordedBy, occurredAt: receivedAt }, round, known) => {
+  decide: (
+    { data: { isCorrection, freeGoods: statedFree, ...data }, actor: recordedBy, occurredAt: receivedAt },
+    round,
+    known,
+  ) => {
     const lines = data.lines.filter(({ article, quantity }) => quantity !== getOrderedQuantity(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
     const correction = isCorrection && { isCorrection };
-    const roundWithReceipt = { ...round, receipt: { receivedAt, recordedBy, differences, ...correction } };
+    const freeGoods = listFreeGoods(listDeliverableArticles(round, known), statedFree);
+    const roundWithReceipt = {
+      ...round,
+      receipt: { receivedAt, recordedBy, differences, free: byArticle(freeGoods), ...correction },
+    };
     const replanned = articlesToReplan(round, roundWithReceipt, articlesOf(known));
     // `allotting` names the articles that wait to be shared. None of them is done yet.
     const allotting = { of: 'RECEIPT' as const, articles: replanned, done: 0 };
     return accept<RoundEvent>(
       {
         type: 'RoundReceiptRecorded',
-        data: { ...data, ...correction, supplierId: round.supplierId, lines, replanned },
+        data: {
+          ...data,
+          ...correction,
+          supplierId: round.supplierId,
+          lines,
+          replanned,
+          ...(freeGoods.length > 0 && { freeGoods }),
+        },
       },
       ...allotmentEvents({ ...roundWithReceipt, allotting }, articlesOf(known)),
     );

@@ -1,6 +1,6 @@
 // What a treasurer enters of a supplier's invoice or credit note (a "paper"), and how that input is read.
 import { Type } from '@sinclair/typebox';
-import { described, named, optional, quantityValueSchema } from '@jointly/kernel';
+import { described, named, optional, quantityValueSchema, money } from '@jointly/kernel';
 import type { AccountLookups } from '../../../accounts/lookups';
 import type { SupplierLookups } from '../../../authority';
 import { unitPriceSchema } from '../../../framework/price';
@@ -13,6 +13,7 @@ import {
   objectSchema,
   shareSchema,
   type FieldValues,
+  nonEmptyListSchema,
 } from '../../../framework/schemas';
 import { evidenceSchema } from '../../../parts/evidence';
 import type { AgreementLookups } from '../agreement/state';
@@ -29,6 +30,8 @@ import {
 import { withoutPaper, type Round } from '../state';
 import { findInvoice } from './deciding-invoices';
 import type { RoundLookups } from './round-command';
+import { returnedArticleSchema } from '../events/returns';
+import { creditReturns, withoutReturned } from './returns';
 
 const restatedLineSchema = named(
   'RestatedLine',
@@ -48,6 +51,10 @@ export const invoiceFields = {
   supplierId: optional(idSchema, 'Who has sent it, such as a driver. Absent for the round’s supplier.'),
   number: described(nameSchema, 'The number of the invoice or credit note.'),
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
+  returned: optional(
+    nonEmptyListSchema(returnedArticleSchema, mostFreeLines),
+    'For a credit note: the goods that went back, in place of lines and freight. Those who gave them back get the whole `total` with the next billing.',
+  ),
   corrects: optional(
     idSchema,
     'A paper that was entered wrongly. It is voided once this one counts. Its dates stay unless new ones are given.',
@@ -84,13 +91,13 @@ export function readPaper(round: Round, articles: Articles, data: InvoiceInput) 
   const isFromRoundSupplier = findSender(round, data) === round.supplierId;
   const expectedInvoice = isFromRoundSupplier ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
   const before = credited ?? nothingInvoiced;
-  const after = applyStatedFigures(round, articles, credited ?? expectedInvoice, data);
-  return {
-    credited,
-    before,
-    after,
-    grossChange: calculateInvoiceGross(round, after) - calculateInvoiceGross(round, before),
-  };
+  const expected = data.returned ? withoutReturned(before, data.returned) : (credited ?? expectedInvoice);
+  const after = applyStatedFigures(round, articles, expected, data);
+  const grossChange = calculateInvoiceGross(round, after) - calculateInvoiceGross(round, before);
+  const returned =
+    data.returned &&
+    creditReturns(round, before, data.returned, money(0 - grossChange - data.total.minor, round.currency));
+  return { credited, before, after, grossChange, returned };
 }
 export type PaperReading = ReturnType<typeof readPaper>;
 

@@ -1,7 +1,7 @@
 // The rules that a supplier's invoice or credit note (a "paper") has to meet before it is recorded. A "free line" is a
 // line that is no article, such as packaging or a discount.
 import { compact } from 'es-toolkit';
-import { Decimal, money } from '@jointly/kernel';
+import { Decimal, money, inputRefusal, sumMinor } from '@jointly/kernel';
 import { usedNumberRefusal } from '../../../accounts/rules/supplier-invoice';
 import { supplierIsActive } from '../../../authority';
 import { findFirstRefusal } from '../../../framework/first-refusal';
@@ -16,6 +16,7 @@ import {
   calculateInvoiceNet,
   listSharedLines,
   countTaxedLines,
+  calculateInvoiceGross,
 } from '../rules/invoice';
 import { canBeVoided } from './deciding-invoices';
 import {
@@ -29,6 +30,10 @@ import {
   type InvoiceLookups,
 } from './invoice-input';
 import { decimalsRefusal, isNotBusy, isReceived, linesRefusal, type RoundRule } from './round-command';
+import { calculateRoundBills } from '../rules/billing';
+import { sumWithheld } from '../rules/returns';
+import { withPaper } from '../state';
+import { returnsRefusal } from './returns';
 
 type InvoiceRule = RoundRule<InvoiceInput, InvoiceLookups>;
 
@@ -88,6 +93,30 @@ const hasValidLines: InvoiceRule = (round, { data }, known) =>
       decimalsRefusal(line, article, field) ?? moneyRefusal(round, line.unitPrice, `${field}.unitPrice`),
   );
 
+const hasValidReturns: InvoiceRule = (round, { data }, known) => {
+  if (!data.returned) return undefined;
+  const invoice = findCredited(round, data);
+  if (!invoice || data.lines.length > 0 || data.freight || data.freeLines?.length)
+    return inputRefusal('returned', 'must be on a credit note without lines and freight');
+  return returnsRefusal(round, getRoundArticles(round, known), invoice, data.returned);
+};
+
+/** A supplier may credit more than returned goods were worth, but not more than its invoice or the member's bill. */
+const creditFitsBills: InvoiceRule = (round, { data }, known) => {
+  const articles = getRoundArticles(round, known);
+  const { credited, after, returned } = readPaper(round, articles, data);
+  if (!credited || !returned || sumWithheld(returned) >= 0) return undefined;
+  const note = { ...credited, ...after, returned };
+  const { bills } = calculateRoundBills(withPaper(round, note), articles);
+  const isAboveBill = bills.some(
+    ({ enterpriseId, lines }) =>
+      returned.some((goods) => goods.enterpriseId === enterpriseId) &&
+      sumMinor(lines.filter(({ kind }) => kind !== 'EMPTIES')) < 0,
+  );
+  const isAboveInvoice = data.total.minor > calculateInvoiceGross(round, credited);
+  return isAboveBill || isAboveInvoice ? refusal('CREDIT_ABOVE_BILL', { field: 'total' }) : undefined;
+};
+
 /** All invoices of the round, with this paper, must add up to an amount that is not too large. */
 const hasValidSum: InvoiceRule = (round, { data }, known) => {
   const { after: invoiceAfterPaper } = readPaper(round, getRoundArticles(round, known), data);
@@ -119,6 +148,7 @@ const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
   } = readPaper(round, getRoundArticles(round, known), data);
   const lowersInvoice = grossChange < 0 && data.total.minor !== 0;
   if (creditedInvoice && !lowersInvoice) return refusal('CREDIT_NOT_LOWER');
+  if (data.returned) return undefined;
 
   const chargesNothing = grossChange === 0 && !invoiceAfterPaper.freeLines;
   const isEmptyFurtherInvoice = chargesNothing && round.invoices.length > 0;
@@ -148,6 +178,8 @@ export const newPaperRules: readonly InvoiceRule[] = [
   afterVoiding(hasKnownSender),
   hasNewNumber,
   afterVoiding(hasValidFreeLines),
+  afterVoiding(hasValidReturns),
   afterVoiding(hasValidFigures),
   afterVoiding(totalMatchesLines),
+  afterVoiding(creditFitsBills),
 ];

@@ -35,6 +35,7 @@ import {
 } from './invoice-input';
 import { newPaperRules } from './invoice-rules';
 import { roundCommand, withRound } from './round-command';
+import { sumWithheld } from '../rules/returns';
 
 export const newRoundInvoiceId = defineIdKind('roundInvoice');
 
@@ -45,7 +46,7 @@ export const newRoundInvoiceId = defineIdKind('roundInvoice');
 function buildOwed(
   round: Round,
   { id, now, data }: Command<InvoiceInput & { readonly roundId: string }>,
-  { before, after, grossChange }: PaperReading,
+  { before, after, grossChange, returned }: PaperReading,
   correctedPaper: SupplierInvoice | undefined,
 ): Owed {
   const { terms, salesTax, currency } = round;
@@ -53,12 +54,12 @@ function buildOwed(
   const total = grossChange < 0 ? 0 - data.total.minor : data.total.minor;
   // An association that is registered for tax gets the tax back.
   const isRegisteredForTax = salesTax !== undefined;
-  const netChange = calculateInvoiceNet(after) - calculateInvoiceNet(before);
+  const netChange = calculateInvoiceNet(after) - calculateInvoiceNet(before) + sumWithheld(returned);
   const recoveredTax = isRegisteredForTax ? total - netChange : 0;
   return {
     invoicedAt: correctedPaper?.owed.invoicedAt ?? now,
     dueAt: correctedPaper?.owed.dueAt ?? dueByTerms(terms.payment, requireReceipt(round).receivedAt, now),
-    ...omit(data, ['lines', 'freight', 'freeLines', 'isPart', 'evidence', 'corrects']),
+    ...omit(data, ['lines', 'freight', 'freeLines', 'returned', 'isPart', 'evidence', 'corrects']),
     invoiceId: newRoundInvoiceId(id),
     supplierId: findSender(round, data),
     total: money(total, currency),
@@ -112,12 +113,12 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
     const { agreementId, currency } = round;
     const articles = getRoundArticles(round, known);
     const reading = readPaper(round, articles, data);
-    const { credited, after: invoice } = reading;
+    const { credited, after: invoice, returned } = reading;
     // A corrected paper either waits for approval, or is counted as owed already.
     const correctedPaper = replacedPapers.waiting ?? replacedPapers.counted;
     const owed = buildOwed(round, command, reading, correctedPaper);
 
-    const roundWithPaper = withPaper(round, { ...invoice, owed, recordedBy: recorder });
+    const roundWithPaper = withPaper(round, { ...invoice, returned, owed, recordedBy: recorder });
     const spendingRefusal = roundSpendingRefusal(presentRound, roundWithPaper, known);
     if (spendingRefusal) return refuse(spendingRefusal);
 
@@ -137,7 +138,8 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
       lines: [...invoice.lines],
       freight: money(invoice.freight, currency),
       ...(invoice.freeLines && { freeLines: [...invoice.freeLines] }),
-      agreed: money(agreedAmount(round, articles), currency),
+      ...(returned && { returned }),
+      agreed: money(agreedAmount(roundWithPaper, articles), currency),
       ...(!hasPlainInvoice(roundWithPaper) && {
         excess: money(calculateInvoicedExcess(roundWithPaper, articles), currency),
       }),

@@ -27,6 +27,7 @@ import { evidenceAbout } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
 import { articleCodeSchema } from '../price-list/article';
 import { goesOn, ofMember, ofRound } from './ordering';
+import { creditedReturnSchema } from './returns';
 
 export const articleQuantitySchema = named(
   'ArticleQuantity',
@@ -34,6 +35,10 @@ export const articleQuantitySchema = named(
   objectSchema({ article: articleCodeSchema, quantity: described(quantityValueSchema, 'In the article’s unit.') }),
 );
 export type ArticleQuantity = Static<typeof articleQuantitySchema>;
+
+/** Free goods are shared to the last decimal of their unit. */
+const freeGoodsSchema = objectSchema({ ...articleQuantitySchema.properties, unitDecimals: Type.Integer() });
+export type FreeGoods = Static<typeof freeGoodsSchema>;
 
 export const RoundReceiptRecorded = defineEvent(
   'RoundReceiptRecorded',
@@ -43,6 +48,8 @@ export const RoundReceiptRecorded = defineEvent(
     supplierId: idSchema,
     /** The articles whose quantity differs from the order. */
     lines: Type.Array(articleQuantitySchema),
+    /** The parts of the received quantities that cost nothing. */
+    freeGoods: optional(Type.Array(freeGoodsSchema)),
     /** The articles that are allotted again. */
     replanned: Type.Array(articleCodeSchema),
     isCorrection: optional(Type.Literal(true), 'The earlier count was wrong, and no goods came late.'),
@@ -148,6 +155,8 @@ export const RoundInvoiceRecorded = defineEvent(
     lines: Type.Array(invoicedLineSchema),
     freight: amountSchema,
     freeLines: optional(Type.Array(freeLineSchema)),
+    /** For a credit note: the goods that went back with it. */
+    returned: optional(Type.Array(creditedReturnSchema)),
     /**
      * The amount by which all papers together exceed `agreed`. Only set if there are several invoices or free lines.
      */

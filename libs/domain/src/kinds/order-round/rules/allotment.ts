@@ -7,16 +7,10 @@ import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { listCountingBaskets, type Basket, type Round } from '../state';
-import {
-  allottedTo,
-  getOrderedQuantity,
-  plannedFor,
-  getReceivedQuantity,
-  sumTakenQuantities,
-  getTakenQuantity,
-} from './quantities';
+import { allottedTo, getOrderedQuantity, getPayableQuantity, sumTakenQuantities, getTakenQuantity } from './quantities';
 import { createTieIds } from './ties';
 import { heaviestFor, isWeighed, lightestFor, countDeliveredSteps } from './weighing';
+import { findPaidPlan } from './free-goods';
 
 /** One basket's line for an article: the quantity that the member wants, and the most that it accepts. */
 interface Claim {
@@ -86,7 +80,7 @@ function allotSteps(
  */
 function allot(round: Round, article: Article, claims: readonly Claim[]): Allotment[] {
   const { code, step, unitDecimals } = article;
-  const received = getReceivedQuantity(round, code);
+  const received = getPayableQuantity(round, code);
   const availableSteps = countDeliveredSteps(article, getOrderedQuantity(round, code), received);
   const parts = allotSteps(round, article, claims, availableSteps);
   if (parts.length === 0) return [];
@@ -117,6 +111,12 @@ const hasHandOuts = ({ handOuts, extras }: Round): boolean =>
 export const onlyAddsLateGoods = (round: Round): boolean =>
   round.receipt?.isCorrection ? hasHandOuts(round) : isPlanFixed(round);
 
+/** Late goods are shared first. The free goods then follow the new plan. */
+const withoutFreeGoods = (round: Round): Round => ({
+  ...round,
+  receipt: round.receipt && { ...round.receipt, free: undefined },
+});
+
 /**
  * Shares goods that come late, in proportion to what each member lacks of its part of the order. A member that did not
  * collect all its planned goods lacks nothing, unless others took those goods. Such a member is not in the result and
@@ -132,15 +132,16 @@ function allotLateGoods(
   // Late goods that are weighed are shared to their last decimal.
   const step = isWeighed(article) ? Decimal.pow(10, -unitDecimals) : article.step;
   const ordered = getOrderedQuantity(round, code);
-  const received = Decimal.min(getReceivedQuantity(round, code), heaviestFor(article, ordered));
-  const plannedForAll = sumDecimalsBy(claims, ({ basket }) => plannedFor(round, basket.enterpriseId, code));
+  const received = Decimal.min(getPayableQuantity(round, code), heaviestFor(article, ordered));
+  const plan = findPaidPlan(round, code);
+  const plannedForAll = sumDecimalsBy(claims, ({ basket }) => plan?.get(basket.enterpriseId) ?? 0);
   const hasLeftovers = plannedForAll.gt(takenByAll);
 
   const shortfalls: (BasketSteps & { readonly quantitySoFar: Decimal | string })[] = [];
   for (const { basket } of claims) {
     const member = basket.enterpriseId;
-    const plannedQuantity = plannedFor(round, member, code);
-    const takenQuantity = getTakenQuantity(round, member, code);
+    const plannedQuantity = plan?.get(member) ?? '0';
+    const takenQuantity = getTakenQuantity(withoutFreeGoods(round), member, code);
     const hasUncollectedGoods = hasLeftovers && lightestFor(article, plannedQuantity).gt(takenQuantity);
     if (hasUncollectedGoods) continue;
 
@@ -191,7 +192,7 @@ export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] 
   const batch = takeItemsForOneAppend([...claimsByCode], ([, claims]) => claims.length / sharesPerLine);
   if (batch.length === 0) return [];
   const areGoodsLate = onlyAddsLateGoods(round);
-  const takenByCode = areGoodsLate ? sumTakenQuantities(round) : undefined;
+  const takenByCode = areGoodsLate ? sumTakenQuantities(withoutFreeGoods(round)) : undefined;
 
   return batch.map(([code, claims], index) => {
     const article = getOrThrow(articles, code);

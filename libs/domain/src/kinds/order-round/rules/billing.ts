@@ -19,6 +19,7 @@ import {
 import { createBasketPricer, calculateMemberBill, keepDeliveredGoods, noSums } from './member-bill';
 import { memberBillEvents } from './member-documents';
 import { calculateInvoiceWeights, createLineSharer } from './shared-lines';
+import { listReturns, sumWithheld } from './returns';
 
 type Billing = RoundData<'RoundBilled'>;
 
@@ -82,7 +83,8 @@ export function calculateAssociationCost(round: Round, articles: Articles, membe
   const awaited = isTaxCost
     ? calculateInvoiceGross(round, outstandingInvoice)
     : calculateInvoiceNet(outstandingInvoice);
-  const cost = isTaxCost ? supplierTotal - tax : calculateInvoiceNet(combineRecordedInvoices(round)) + awaited;
+  const invoicedNet = calculateInvoiceNet(combineRecordedInvoices(round)) + sumWithheld(listReturns(round));
+  const cost = isTaxCost ? supplierTotal - tax : invoicedNet + awaited;
   return { supplierTotal, awaited, borne: cost - goods - freight - otherCharges };
 }
 

@@ -10,7 +10,7 @@ import type { Articles } from '../price-list/price-list';
 import type { Basket, Round } from '../state';
 import { allotmentEvents, isPlanFixed } from './allotment';
 import { sumArticleDemands, orderedQuantity, priceOrderQuantities, type OrderFigures } from './order';
-import { getOrderedQuantity, getReceivedQuantity } from './quantities';
+import { getOrderedQuantity, getReceivedQuantity, getPayableQuantity } from './quantities';
 import { countDeliveredSteps } from './weighing';
 
 export type BasketCorrection = Pick<Basket, 'enterpriseId' | 'lines'>;
@@ -78,7 +78,7 @@ export function calculateCorrectedOrder(round: Round, articles: Articles, correc
     const neededShareOfCase = wasRoundedUp ? anyShareOfCase : fillFrom;
     const neededQuantity = orderedQuantity(article, after.get(article.code), neededShareOfCase);
     const arrivedSteps = round.receipt
-      ? countDeliveredSteps(article, ordered.toFixed(), getReceivedQuantity(round, article.code))
+      ? countDeliveredSteps(article, ordered.toFixed(), getPayableQuantity(round, article.code))
       : new Decimal(0);
     return Decimal.max(neededQuantity, arrivedSteps.times(article.step));
   });

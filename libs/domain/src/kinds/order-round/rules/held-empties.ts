@@ -13,7 +13,7 @@ import {
 import { orderRoundStream } from '../../../framework/streams';
 import { roundIdOf } from '../agreement/state';
 import type { Round, RoundState } from '../state';
-import { getTakenQuantity } from './quantities';
+import { getKeptQuantity } from './quantities';
 
 /** The "nearby" rounds are this many rounds before the present one, and as many after it. */
 const nearbyRoundCount = 26;
@@ -47,7 +47,7 @@ export const getReturnedEmpties = ({ empties }: Round, member: EnterpriseId, art
 /** What a member took of an article, also at other prices. */
 export function takenAtAnyPrice(round: Round, member: EnterpriseId, article: string): Decimal {
   const repricedCodes = round.extras?.filter(({ basedOn }) => basedOn === article).keys() ?? [];
-  return sumDecimalsBy([article, ...repricedCodes], (code) => getTakenQuantity(round, member, code));
+  return sumDecimalsBy([article, ...repricedCodes], (code) => getKeptQuantity(round, member, code));
 }
 
 /**

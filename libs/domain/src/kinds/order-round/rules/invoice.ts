@@ -20,8 +20,9 @@ import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { requireOrder } from '../required-parts';
 import { isForGoods, type Round, type SupplierInvoice } from '../state';
-import { deliveredArticles, getReceivedQuantity } from './quantities';
+import { deliveredArticles, getPayableQuantity } from './quantities';
 import { depositAmounts } from './order';
+import { countReturned, listReturns } from './returns';
 
 /** What one invoice charges, or several together. */
 export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight' | 'freeLines'>;
@@ -32,10 +33,13 @@ export const nothingInvoiced: Invoiced = { lines: [], freight: 0 };
 export const listSharedLines = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): FreeLine[] =>
   freeLines.filter(({ borneBy }) => borneBy === 'MEMBERS');
 
-/** The received quantity at the agreed price: the tier that the order reached, or else the list price. */
+/** The quantity that is paid for and kept, at the agreed price: the tier that the order reached, or else the list price. */
 export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
   article: article.code,
-  quantity: getReceivedQuantity(round, article.code),
+  quantity: Decimal.max(
+    0,
+    Decimal.sub(getPayableQuantity(round, article.code), countReturned(listReturns(round), article.code)),
+  ).toFixed(),
   unitPrice: round.order?.lines.get(article.code)?.unitPrice ?? listPriceOf(article),
   taxRate: article.taxRate,
   ...ifSet({ deposit: article.deposit, depositTaxRate: article.depositTaxRate }),
@@ -56,6 +60,23 @@ export const agreedInvoice = (round: Round, articles: Articles): Invoiced => ({
  */
 export const standingPapers = ({ invoices }: Pick<Round, 'invoices'>): Map<string, SupplierInvoice> =>
   new Map(invoices.map((paper) => [paper.owed.credits ?? paper.owed.invoiceId, paper]));
+
+/** The standing papers with the goods that went back. Prices and shares go by these, so a return moves no other bill. */
+export function papersBeforeReturns(round: Round): Map<string, SupplierInvoice> {
+  const papers = standingPapers(round);
+  for (const [id, paper] of papers) {
+    const invoices = round.invoices.filter(({ owed }) => (owed.credits ?? owed.invoiceId) === id);
+    const returns = listReturns({ invoices });
+    if (returns.length === 0) continue;
+    const formerLines = invoices.flatMap(({ lines }) => lines).map((line) => ({ ...line, quantity: '0' }));
+    const lines = [...indexBy([...formerLines, ...paper.lines], 'article').values()].map((line) => ({
+      ...line,
+      quantity: countReturned(returns, line.article).plus(line.quantity).toFixed(),
+    }));
+    papers.set(id, { ...paper, lines: lines.filter(hasQuantity) });
+  }
+  return papers;
+}
 
 export const combineInvoices = (...invoices: readonly Invoiced[]): Required<Invoiced> => ({
   lines: invoices.flatMap(({ lines }) => lines),
@@ -216,7 +237,7 @@ export const isHigherPrice = (price: UnitPrice, limit: UnitPrice): boolean =>
  * the invoiced rate of tax. An article that is not invoiced yet has its agreed price.
  */
 export function createMemberPriceLookup(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {
-  const invoiced = linesByArticle(combineRecordedInvoices(round));
+  const invoiced = linesByArticle(combineInvoices(...papersBeforeReturns(round).values()));
   return (article) => {
     const line = invoiced.get(article.code);
     const listPrice = listPriceOf(article);

@@ -8,11 +8,12 @@ import { isDepositOnly, sharesCharges } from '../extras/articles';
 import { minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, MemberBill, Round } from '../state';
-import { listTakenQuantities } from './quantities';
+import { listTakenQuantities, getChargedQuantity, getKeptQuantity, withoutFreePart } from './quantities';
 import { mergeBilledLines, reverseBilledLine } from './correction';
 import { createMemberPriceLookup } from './invoice';
 import { depositAmounts } from './order';
 import { reliefLines } from './relief';
+import { listReturnsOf } from './returns';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
@@ -29,7 +30,7 @@ export function createBasketPricer(round: Round, articles: Articles): (basket: B
       const article = getOrThrow(articles, code);
       const { name, unit } = article;
       const { unitPrice, taxRate } = findPrice(article);
-      const minor = minorAt(unitPrice, quantity);
+      const minor = minorAt(unitPrice, withoutFreePart(round, basket.enterpriseId, code, quantity));
       lines.push({ kind: 'GOODS', code, name, quantity, unit, unitPrice: unitPrice.amount, minor, taxRate });
     }
     return lines;
@@ -79,6 +80,30 @@ function listChargedLines(round: Round, articles: Articles, charges: MemberCharg
   ];
 }
 
+/** Takes the goods that went back off a member's lines. A line with free goods gets its average price. */
+function listKeptGoods(round: Round, { enterpriseId }: Basket, goods: readonly GoodsLine[]): GoodsLine[] {
+  const returnedCodes = new Set(listReturnsOf(round, enterpriseId).map(({ article }) => article));
+  return goods.flatMap((line) => {
+    if (!returnedCodes.has(line.code) && !round.receipt?.free?.has(line.code)) return line;
+    const quantity = getKeptQuantity(round, enterpriseId, line.code);
+    if (quantity === '0') return [];
+    const charged = getChargedQuantity(round, enterpriseId, line.code);
+    const { unitPrice: amount = '0' } = line;
+    const unitPrice = Decimal.mul(amount, charged).div(quantity).toDecimalPlaces(6).toFixed();
+    return { ...line, quantity, unitPrice, minor: minorAt({ amount, currency: round.currency }, charged) };
+  });
+}
+
+/** A member gets what the supplier credits. If that is not the goods' value, a line names article and credit note. */
+function listWithheldLines({ invoices }: Round, articles: Articles, { enterpriseId }: Basket): BilledLine[] {
+  return invoices.flatMap((paper) =>
+    listReturnsOf({ invoices: [paper] }, enterpriseId).flatMap(({ article, withheld, taxRate }) => {
+      const name = `${getOrThrow(articles, article).name.slice(0, 60)} (${paper.owed.number.slice(0, 30)})`;
+      return withheld ? { kind: 'OTHER', name, minor: withheld.minor, taxRate } : [];
+    }),
+  );
+}
+
 /** Calculates the member's whole bill. Without goods, it has only the empties that the member returned. */
 export function calculateMemberBill(
   round: Round,
@@ -86,7 +111,8 @@ export function calculateMemberBill(
   basket: Basket,
   charges: MemberCharges,
 ): Omit<MemberBill, 'billingId'> {
-  const { goodsLines, sharedLines } = charges;
+  const goodsLines = listKeptGoods(round, basket, charges.goodsLines);
+  const sharedLines = [...charges.sharedLines, ...listWithheldLines(round, articles, basket)];
   const goods = sumMinor(goodsLines);
   const sharedAmount = sumMinor(sharedLines);
   const deliveredLines = keepDeliveredGoods(round, goodsLines);

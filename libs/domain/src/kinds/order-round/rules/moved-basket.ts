@@ -5,7 +5,7 @@ import { withWaiver } from '../../../accounts/rules/waiver';
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { MovedBetween } from '../../../joint-action/moving';
-import { isInOrder, type Basket, type Round } from '../state';
+import { isInOrder, type Basket, type Round, type SupplierInvoice } from '../state';
 import { listTakenQuantities } from './quantities';
 
 /** Whether the member has a basket in the order, or takes leftovers. */
@@ -41,6 +41,13 @@ function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?
   };
 }
 
+function withMovedReturns(paper: SupplierInvoice, { fromEnterpriseId, enterpriseId }: MovedBetween): SupplierInvoice {
+  const returned = paper.returned?.map((goods) =>
+    goods.enterpriseId === fromEnterpriseId ? { ...goods, enterpriseId } : goods,
+  );
+  return { ...paper, ...ifSet({ returned }) };
+}
+
 /**
  * Returns the round after the move. The right member gets the basket, its goods and its part of the freight. Each of
  * the two members that was billed keeps at least an empty hand-out, so that the next billing corrects its bill.
@@ -62,6 +69,7 @@ export function withMovedBasket(round: Round, move: MovedBetween, eventId?: Even
   return {
     ...withWaiver(round, wrongMember, noWaiver),
     ...moveBaskets(round, move, eventId),
+    invoices: round.invoices.map((paper) => withMovedReturns(paper, move)),
     allotted: allotted.map(moveEntry),
     replanned: replanned.map(moveEntry),
     handOuts: emptyHandOuts.merge(moveEntry(handOuts)),

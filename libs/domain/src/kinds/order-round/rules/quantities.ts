@@ -6,6 +6,8 @@ import { findStockCode } from '../extras/articles';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { listTakerBaskets, type Basket, type Round } from '../state';
+import { findFreePart, findPaidPlan } from './free-goods';
+import { countReturned, listReturnsOf } from './returns';
 
 type WithGoods = Pick<Round, 'order' | 'receipt'>;
 
@@ -24,9 +26,11 @@ export const deliveredArticles = ({ order, receipt }: WithGoods, articles: Artic
 export const allottedTo = ({ allotted }: Round, member: EnterpriseId, article: string): string =>
   allotted.get(article)?.get(member) ?? '0';
 
-/** The member's part of what arrived. It is its part of the order, unless the article was shared again. */
-export const plannedFor = ({ allotted, replanned }: Round, member: EnterpriseId, article: string): string =>
-  (replanned.get(article) ?? allotted.get(article))?.get(member) ?? '0';
+/** The member's part of what arrived, with free goods. It is its part of the order, unless that was shared again. */
+export function plannedFor(round: Round, member: EnterpriseId, article: string): string {
+  const paid = findPaidPlan(round, article)?.get(member) ?? '0';
+  return findFreePart(round, member, article)?.plus(paid).toFixed() ?? paid;
+}
 
 /** What the member takes. A hand-out is recorded only where that differs from the plan. */
 export const getTakenQuantity = (round: Round, member: EnterpriseId, article: string): string =>
@@ -40,7 +44,10 @@ export function listTakenQuantities(round: Round, { enterpriseId, lines }: Baske
   return takenByCode;
 }
 
-/** What all members take of each article. Leftovers at a lower price also count for their listed article. */
+/**
+ * What all members take of each article. Leftovers at a lower price also count for their listed article. So do
+ * leftovers that went back to the supplier, since nobody can take them any more.
+ */
 export function sumTakenQuantities(round: Round): Map<string, Decimal> {
   const sums = new Map<string, Decimal>();
   for (const basket of listTakerBaskets(round))
@@ -48,5 +55,39 @@ export function sumTakenQuantities(round: Round): Map<string, Decimal> {
       const countedCodes = new Set([article, findStockCode(round, article)]);
       for (const code of countedCodes) sums.set(code, new Decimal(quantity).plus(sums.get(code) ?? 0));
     }
+  for (const { article, quantity } of listReturnsOf(round, undefined))
+    sums.set(article, Decimal.sum(quantity, sums.get(article) ?? 0));
   return sums;
+}
+
+/** What arrived of an article, without free goods. */
+export const getPayableQuantity = (round: WithGoods, article: string): string =>
+  Decimal.max(
+    0,
+    Decimal.sub(getReceivedQuantity(round, article), round.receipt?.free?.get(article)?.quantity ?? 0),
+  ).toFixed();
+
+/** What a member took of an article and did not give back. */
+export function getKeptQuantity(round: Round, member: EnterpriseId, article: string): string {
+  const returned = countReturned(listReturnsOf(round, member), article);
+  return Decimal.max(0, Decimal.sub(getTakenQuantity(round, member, article), returned)).toFixed();
+}
+
+/** The quantity that a member pays for when it takes `taken`. That has the same share of free goods as its plan. */
+export function withoutFreePart(round: Round, member: EnterpriseId, article: string, taken: string): string {
+  const free = round.receipt?.free?.get(article)?.quantity;
+  if (free === undefined) return taken;
+  const ownPart = findFreePart(round, member, article);
+  const whole = ownPart ? plannedFor(round, member, article) : Decimal.max(free, getReceivedQuantity(round, article));
+  return Decimal.sub(whole, ownPart ?? free)
+    .times(taken)
+    .div(whole)
+    .toDecimalPlaces(6)
+    .toFixed();
+}
+
+/** The quantity that a member pays for: what it took, without free goods and those that went back. */
+export function getChargedQuantity(round: Round, member: EnterpriseId, article: string): string {
+  const paid = withoutFreePart(round, member, article, getTakenQuantity(round, member, article));
+  return Decimal.max(0, Decimal.sub(paid, countReturned(listReturnsOf(round, member), article))).toFixed();
 }

@@ -8,7 +8,7 @@ import type { RoundData } from '../events';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
-import { listSharedLines, standingPapers, type Invoiced } from './invoice';
+import { listSharedLines, papersBeforeReturns, type Invoiced } from './invoice';
 import type { GoodsLine } from './member-bill';
 import { createTieIds } from './ties';
 
@@ -47,7 +47,7 @@ export function calculateInvoiceWeights(
   goodsByBasketNumber: ReadonlyMap<number, readonly GoodsLine[]>,
 ): InvoiceWeights {
   const invoiceWeights: InvoiceWeights = [];
-  for (const [invoiceId, paper] of standingPapers(round)) {
+  for (const [invoiceId, paper] of papersBeforeReturns(round)) {
     if (listSharedLines(paper).length === 0) continue;
     const pickGoods = createGoodsPicker(paper);
     const basketGoods = range(1, round.numbered + 1).map((number) => pickGoods(goodsByBasketNumber.get(number) ?? []));
@@ -100,7 +100,7 @@ function divideLines(
  * less than it was first billed for. It stays if only a price falls.
  */
 export function createLineSharer(round: Round, articles: Articles, invoiceWeights: InvoiceWeights = []) {
-  const papers = standingPapers(round);
+  const papers = papersBeforeReturns(round);
   const dividedLines = invoiceWeights.flatMap((sharing) =>
     divideLines(round, articles, getOrThrow(papers, sharing.invoiceId), sharing),
   );

@@ -9,6 +9,7 @@ import type { Articles } from '../price-list/price-list';
 import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
 import { plannedFor, getTakenQuantity } from './quantities';
 import { heaviestFor } from './weighing';
+import { findFreePart } from './free-goods';
 
 /** Lists the most that a basket accepts of each article. A basket that is not in the order accepts nothing. */
 export function listAcceptedQuantities(basket: Basket | undefined): Map<string, string> {
@@ -26,7 +27,8 @@ export function createUnsignedMeter(
     if (quantity === acceptedQuantities.get(article)) return new Decimal(0);
     const { quantity: handedOut = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
     const agreedAtHandOut = new Decimal(handedOut).minus(unsigned);
-    const agreedQuantity = Decimal.max(acceptedQuantities.get(article) ?? 0, agreedAtHandOut);
+    const withFreeGoods = Decimal.sum(acceptedQuantities.get(article) ?? 0, findFreePart(round, member, article) ?? 0);
+    const agreedQuantity = Decimal.max(withFreeGoods, agreedAtHandOut);
     return Decimal.max(0, new Decimal(quantity).minus(agreedQuantity));
   };
 }

@@ -11,6 +11,7 @@ import { minorAt } from '../price-list/article';
 import type { MemberBill, Round } from '../state';
 import { combineRecordedInvoices, linesByArticle } from './invoice';
 import { getReceivedQuantity } from './quantities';
+import { countReturned, listReturns } from './returns';
 
 const sumInBooks = ({ salesTax }: Round, amounts: readonly { minor: number; taxRate: string }[]): number =>
   salesTax === undefined ? sumWithTax(amounts) : sumMinor(amounts);
@@ -55,7 +56,9 @@ function calculateLeftovers(round: Round, bills: readonly MemberBill[]): number 
   const codes = union([...invoiced.keys()], [...(round.order?.lines.keys() ?? [])]);
   const amounts = codes.flatMap((code) => {
     const taken = sumDecimalsBy(takenByCode.get(code) ?? [], ({ quantity = '0' }) => quantity);
-    const rest = new Decimal(getReceivedQuantity(round, code)).minus(taken);
+    const rest = new Decimal(getReceivedQuantity(round, code))
+      .minus(taken)
+      .minus(countReturned(listReturns(round), code));
     const line = invoiced.get(code) ?? round.order?.lines.get(code);
     if (!line || rest.lte(0)) return [];
     return { minor: minorAt(line.unitPrice, rest.toFixed()), taxRate: invoiced.get(code)?.taxRate ?? '0' };

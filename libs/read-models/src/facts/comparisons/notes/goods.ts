@@ -1,6 +1,14 @@
 // Notes the goods that members got in rounds and purchases, at the agreed prices.
 import { sumBy } from 'es-toolkit';
-import { amountAt, listTakenQuantities, type Purchase, type Round } from '@jointly/domain';
+import {
+  amountAt,
+  listTakenQuantities,
+  type Purchase,
+  type Round,
+  findKeptQuantity,
+  getChargedQuantity,
+  getKeptQuantity,
+} from '@jointly/domain';
 import { daysAfter, groupBy, latest, sumMinor, type EnterpriseId } from '@jointly/kernel';
 import { daysToBill, type Note, type Supply } from './note';
 
@@ -28,12 +36,12 @@ export function noteBasket(round: Round, enterprise: EnterpriseId): Note<Supply>
   const goods = round.bills.get(enterprise)?.lines.filter(({ kind }) => kind === 'GOODS') ?? [];
   const goodsByCode = groupBy(goods, ({ code = '' }) => code);
   const sumBilled = (code: string) => sumBy(goodsByCode.get(code) ?? [], ({ quantity }) => Number(quantity));
-  const taken = [...listTakenQuantities(round, basket)].filter(([code]) => !isCrate(round, code));
+  const taken = [...listTakenQuantities(round, basket).keys()].filter((code) => !isCrate(round, code));
   const at = round.receipt.receivedAt;
   const supply = {
-    worth: sumBy(taken, ([code, quantity]) => valueAsAgreed(round, code, quantity)),
+    worth: sumBy(taken, (code) => valueAsAgreed(round, code, getChargedQuantity(round, enterprise, code))),
     billed: sumMinor(goods),
-    isOpen: taken.some(([code, quantity]) => Number(quantity) > sumBilled(code) + roundingError),
+    isOpen: taken.some((code) => Number(getKeptQuantity(round, enterprise, code)) > sumBilled(code) + roundingError),
     billBy: daysAfter(at, round.invoices.length > 0 ? daysToBill.known : daysToBill.awaited),
     lines: goods.map(({ code = '', name = code, quantity, unit, minor }) => {
       return { code: findComparedCode(round, code), name, quantity: Number(quantity), unit, minor };
@@ -43,8 +51,9 @@ export function noteBasket(round: Round, enterprise: EnterpriseId): Note<Supply>
 }
 
 /** Until the delivery is complete, each member counts with its part of what was accepted so far. */
-function findReceived({ accepted, confirmation, deliveries }: Purchase, enterprise: EnterpriseId): number {
-  if (accepted) return Number(accepted.get(enterprise)?.value ?? 0);
+function findReceived(purchase: Purchase, enterprise: EnterpriseId): number {
+  const { accepted, confirmation, deliveries } = purchase;
+  if (accepted) return Number(findKeptQuantity(purchase, enterprise)?.value ?? 0);
   const soFar = sumBy([...deliveries.values()], ({ inspection, quantity }) =>
     Number((inspection?.accepted ?? quantity).value),
   );
@@ -59,7 +68,8 @@ export function notePurchaseShare(purchase: Purchase, enterprise: EnterpriseId):
   const quantity = findReceived(purchase, enterprise);
   const share = confirmation.shares.get(enterprise);
   const order = share?.cost.minor ? share : { quantity: confirmation.quantity, cost: confirmation.landedCost };
-  const agreed = Math.round((order.cost.minor * quantity) / (Number(order.quantity.value) || 1));
+  const paidQuantity = Math.max(0, quantity - Number(purchase.free?.get(enterprise)?.value ?? 0));
+  const agreed = Math.round((order.cost.minor * paidQuantity) / (Number(order.quantity.value) || 1));
   const bill = memberCosts.get(enterprise);
   const billed = bill?.charged.minor ?? 0;
   const hasBill = bill?.includesGoods === true && billed > 0;

@@ -23,6 +23,7 @@ import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand } from '../purchase-command';
 import { deliveryCompletedEvents, isAllInspected } from '../settling/delivery';
 import { largestQuantityRefusal } from '../../known-price/rules';
+import { belowReturnedRefusal } from '../../rules/returns';
 
 type CorrectionRule = PurchaseRule<CorrectedQuantity, MemberLookups>;
 
@@ -159,6 +160,7 @@ export const CorrectCommitment = memberPurchaseCommand({
     isNotHandedOut,
     isValidNewQuantity,
     isWithinAward,
+    (purchase, { data }) => purchase.accepted && belowReturnedRefusal(withFollowingOrder(withQuantity(purchase, data))),
   ],
   allowedWhenClosed: true,
   decide: ({ id, data }, purchase) =>

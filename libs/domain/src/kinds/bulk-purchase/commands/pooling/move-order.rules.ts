@@ -14,6 +14,7 @@ import { sumQuantities } from '../../rules/pricing';
 import { currencyRefusal, type PurchaseRule } from '../../rules/purchase';
 import { calculateMemberQuantities, totalAccepted } from '../../rules/sharing';
 import { findOrder } from '../../state/evolve/commitment';
+import { belowReturnedRefusal } from '../../rules/returns';
 
 type MoveRule = PurchaseRule<Move>;
 
@@ -96,4 +97,15 @@ const fitsHandOut: MoveRule = (purchase, { data }) => {
     : refusal('HANDED_OUT_TO_OTHERS', { most: quantityFromDecimal(maximumQuantity, purchase.item.unit) });
 };
 
-export const canBeMoved = [hasPartToMove, rightMemberHasNone, noHandOutWaits, isWithinOrder, coversPrice, fitsHandOut];
+const coversReturns: MoveRule = (purchase, { data }) =>
+  purchase.accepted && belowReturnedRefusal(withFollowingOrder(withMovedOrder(purchase, data)));
+
+export const canBeMoved = [
+  hasPartToMove,
+  rightMemberHasNone,
+  noHandOutWaits,
+  isWithinOrder,
+  coversPrice,
+  fitsHandOut,
+  coversReturns,
+];

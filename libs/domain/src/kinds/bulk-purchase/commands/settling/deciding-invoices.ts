@@ -136,9 +136,16 @@ export const ApproveInvoice = purchaseCommand({
 const isNotCredited: PurchaseRule<OnInvoice> = ({ invoices }, { data }) =>
   findCreditNotes(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
 
+/** A later credit note may have been shared by what members kept after this return. */
+const isNotBuiltOn: PurchaseRule<OnInvoice> = ({ invoices }, { data }) =>
+  invoices.some(({ voided, afterReturns = [] }) => !voided && afterReturns.includes(data.invoiceId))
+    ? refusal('GOODS_WENT_BACK')
+    : undefined;
+
 export const canBeVoided: PurchaseRule<OnInvoice> = (purchase, command, known) =>
   invoiceStands(purchase, command, known) ??
   isNotCredited(purchase, command, known) ??
+  isNotBuiltOn(purchase, command, known) ??
   everyMemberIsRecorded(purchase, command, known);
 
 /** Lists the credit notes that are voided with this invoice. Only a waiting invoice takes its waiting notes along. */

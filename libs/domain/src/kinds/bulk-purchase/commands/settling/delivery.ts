@@ -10,8 +10,8 @@ import {
   quantitySchema,
   quantityToDecimal,
   described,
-  type Quantity,
   type Command,
+  sumDecimalsBy,
 } from '@jointly/kernel';
 import { requiresRole, coordinatorsOnly } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
@@ -38,21 +38,25 @@ import { hasAcceptedGoods, withDelivery } from '../../state/evolve/settlement';
 import type { Delivery, Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
+import { freeQuantityField } from '../../events/schemas';
+import { changesFreeGoods, countPayable } from '../../rules/free-goods';
+import { belowReturnedRefusal } from '../../rules/returns';
 
 export const newDeliveryId = defineIdKind('delivery');
 
-type DeliveryInput = Correcting & { readonly quantity: Quantity };
+type DeliveryInput = Correcting & Pick<Delivery, 'quantity' | 'freeQuantity'>;
 
 /** An inspection still holds after a correction if the quantity stays the same, or becomes the inspected quantity. */
-function inspectionHolds({ quantity, inspection }: Delivery, { value }: Quantity): boolean {
-  if (!inspection) return false;
+function inspectionHolds({ quantity, freeQuantity, inspection }: Delivery, correction: DeliveryInput): boolean {
+  if (!inspection || freeQuantity?.value !== correction.freeQuantity?.value) return false;
+  const { value } = correction.quantity;
   const inspectedQuantity = sumQuantities([inspection.accepted, inspection.rejected]);
   return value === quantity.value || (inspectedQuantity.gt(0) && inspectedQuantity.eq(value));
 }
 
 /**
  * All deliveries together must not exceed the order plus its tolerance. Rejected goods can be replaced, so they do not
- * count.
+ * count. Nor do free goods.
  */
 const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
   const isCorrection = data.corrects !== undefined;
@@ -62,12 +66,18 @@ const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
   const maximum = orderedQuantity.times(new Decimal(1).plus(purchase.terms.deliveryTolerance));
   // An inspected delivery counts with its accepted quantity, and any other with its whole quantity.
   const otherDeliveries = [...purchase.deliveries.delete(data.corrects ?? '').values()];
-  const otherQuantities = otherDeliveries.map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
   const correctedDelivery = purchase.deliveries.get(data.corrects ?? '');
   const keptInspection =
-    correctedDelivery && inspectionHolds(correctedDelivery, data.quantity) ? correctedDelivery.inspection : undefined;
-  const total = sumQuantities([...otherQuantities, keptInspection?.accepted ?? data.quantity]);
+    correctedDelivery && inspectionHolds(correctedDelivery, data) ? correctedDelivery.inspection : undefined;
+  const total = sumDecimalsBy([...otherDeliveries, { ...data, inspection: keptInspection }], countPayable);
   return total.lte(maximum) ? undefined : refusal('ABOVE_TOLERANCE');
+};
+
+const hasValidFreePart: PurchaseRule<DeliveryInput> = (purchase, { data: { quantity, freeQuantity } }) => {
+  if (!freeQuantity) return undefined;
+  if (quantityToDecimal(freeQuantity).gt(quantity.value))
+    return refusal('FREE_ABOVE_DELIVERED', { field: 'freeQuantity' });
+  return quantityRefusal(purchase, freeQuantity, 'freeQuantity', { zero: true });
 };
 
 /**
@@ -88,7 +98,7 @@ const canBeCorrected: PurchaseRule<DeliveryInput> = ({ deliveries }, { data }) =
  */
 function keptFields(correctedDelivery: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) {
   const namesNoTime = occurredAt === now;
-  const keepsInspection = inspectionHolds(correctedDelivery, data.quantity);
+  const keepsInspection = inspectionHolds(correctedDelivery, data);
   return {
     ...(namesNoTime && { arrivedAt: correctedDelivery.arrivedAt }),
     ...(keepsInspection && { keepsInspection: true as const }),
@@ -108,6 +118,7 @@ export const RecordDelivery = purchaseCommand({
     'A coordinator or a cluster development agent records that goods arrived: all of them, a part, or replacements for rejected ones. A delivery that is corrected to another quantity is inspected again. It takes two people.',
   fields: {
     quantity: described(quantitySchema, 'The quantity that arrived.'),
+    freeQuantity: freeQuantityField,
     reference: optional(nameSchema, 'The number of the delivery note.'),
     collection: optional(nameSchema, 'Where and when members collect it. They can read this.'),
     evidence: optional(evidenceSchema, 'The delivery note.'),
@@ -124,6 +135,7 @@ export const RecordDelivery = purchaseCommand({
     everyMemberIsRecorded,
     canBeCorrected,
     fitsTheOrder,
+    hasValidFreePart,
   ],
   allowedWhenClosed: true,
   decide: (command, purchase) => {
@@ -148,7 +160,9 @@ export const isUninspected = ({ inspection }: Delivery): boolean => inspection =
 
 /** Whether everything that was ordered has arrived, and no goods wait for inspection. */
 export function isAllInspected({ deliveries, confirmation }: Purchase): boolean {
-  const arrivedQuantity = sumQuantities([...deliveries.values()].map(({ quantity }) => quantity));
+  const arrivedQuantity = sumDecimalsBy([...deliveries.values()], ({ quantity, freeQuantity }) =>
+    countPayable({ quantity, freeQuantity }),
+  );
   return (
     confirmation !== undefined && !deliveries.some(isUninspected) && arrivedQuantity.gte(confirmation.quantity.value)
   );
@@ -165,7 +179,7 @@ export const DeclareDeliveryComplete = purchaseCommand({
   description:
     'A coordinator completes a delivery although some goods are missing. What arrived is shared by the shortage rule. One person is enough: only inspected goods are billed.',
   allowed: coordinatorsOnly,
-  rules: [isOrdered, isIncomplete, nothingWaitsForInspection],
+  rules: [isOrdered, isIncomplete, nothingWaitsForInspection, belowReturnedRefusal],
   decide: (_command, purchase) => accept(...deliveryCompletedEvents(purchase, 'COORDINATOR')),
 });
 
@@ -188,7 +202,8 @@ export function deliveryCompletedEvents(
   };
   // `acceptedBefore` is the quantity for which members were billed before a delivery or an inspection was corrected.
   const isRecounted = acceptedBefore !== undefined && !accepted.eq(acceptedBefore.value);
-  const sharesAgain = correctsQuantity || isRecounted || changesWhoPays(purchase, accepted);
+  const sharesAgain =
+    correctsQuantity || isRecounted || changesWhoPays(purchase, accepted) || changesFreeGoods(purchase);
   const data = {
     purchaseId,
     by,

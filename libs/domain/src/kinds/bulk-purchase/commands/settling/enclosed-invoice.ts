@@ -9,7 +9,8 @@ import type { PurchaseRule } from '../../rules/purchase';
 import { withEvents } from '../../state/evolve';
 import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
-import { purchaseInvoiceFields, RecordInvoice } from './invoice';
+import { RecordInvoice } from './invoice';
+import { purchaseInvoiceFields } from './invoice-input';
 
 const enclosedFields = pick(purchaseInvoiceFields, ['number', 'lines', 'total', 'invoicedAt', 'dueAt', 'evidence']);
 

@@ -19,6 +19,7 @@ import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
 import { deliveryCompletedEvents, isAllInspected, isUninspected } from './delivery';
 import { enclosedInvoiceSchema, hasValidInvoice, withEnclosedInvoice } from './enclosed-invoice';
+import { belowReturnedRefusal } from '../../rules/returns';
 
 interface InspectionInput {
   readonly deliveryId: string;
@@ -77,6 +78,11 @@ const endsRecount = ({ acceptedBefore, deliveries }: Purchase, deliveryId: strin
 const canBeLast: PurchaseRule<InspectionInput> = ({ deliveries }, { data }) =>
   data.isLast && deliveries.delete(data.deliveryId).some(isUninspected) ? refusal('UNINSPECTED_DELIVERY') : undefined;
 
+const coversReturns: PurchaseRule<InspectionInput> = (purchase, { data }) => {
+  const inspected = withInspection(purchase, data);
+  return inspected.deliveries.some(isUninspected) ? undefined : belowReturnedRefusal(inspected);
+};
+
 /** Completes the delivery if everything that was ordered has arrived and no goods wait for inspection. */
 export const InspectDelivery = purchaseCommand({
   type: 'InspectDelivery',
@@ -94,7 +100,15 @@ export const InspectDelivery = purchaseCommand({
     ),
   },
   allowed: [requiresRole('INSPECTOR')],
-  rules: [isStillOpen, isOrdered, mayBeInspectedByActor, isPossibleInspection, canBeLast, hasValidInvoice],
+  rules: [
+    isStillOpen,
+    isOrdered,
+    mayBeInspectedByActor,
+    isPossibleInspection,
+    canBeLast,
+    coversReturns,
+    hasValidInvoice,
+  ],
   allowedWhenClosed: true,
   decide: (command, purchase, known) => {
     const { isCorrection, isLast, invoice: _, ...data } = command.data;

@@ -2,19 +2,7 @@
 // is shared among the members. Any other invoice "waits" for a second person's approval. In the input, `credits` names
 // the invoice that a credit note reduces, and `corrects` names a wrongly entered invoice that the new one replaces.
 import { compact, sumBy } from 'es-toolkit';
-import {
-  accept,
-  daysAfter,
-  Decimal,
-  money,
-  defineIdKind,
-  optional,
-  described,
-  subtractMoney,
-  sumDecimalsBy,
-  type Money,
-  ifSet,
-} from '@jointly/kernel';
+import { accept, daysAfter, Decimal, defineIdKind, sumDecimalsBy, type Money, ifSet } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -27,19 +15,9 @@ import type { AccountLookups } from '../../../../accounts/lookups';
 import { findFirstRefusal } from '../../../../framework/first-refusal';
 import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
-import {
-  amountSchema,
-  idSchema,
-  instantSchema,
-  nameSchema,
-  nonEmptyListSchema,
-  type FieldValues,
-} from '../../../../framework/schemas';
 import { accountStream, associationBook } from '../../../../framework/streams';
 import { moneyRefusal } from '../../../../joint-action/amounts';
-import { evidenceSchema } from '../../../../parts/evidence';
 import { usedNumberRefusal } from '../../../../accounts/rules/supplier-invoice';
-import { newInvoiceLineSchema } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal } from '../../rules/bounds';
 import { isAboveContract } from '../../rules/contract';
@@ -54,11 +32,10 @@ import {
   type Correcting,
 } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
-import { withTotal, sumGrossOfLines, sumNetOfLines, allowedRounding, findOutputTax } from '../../rules/tax';
+import { sumGrossOfLines, sumNetOfLines, allowedRounding } from '../../rules/tax';
 import type { Purchase } from '../../state/purchase';
 import { requireConfirmation } from '../../state/required-parts';
 import { purchaseCommand } from '../purchase-command';
-import { type AssociationRules } from '../../../../party-states/association/rules';
 import { type BulkPurchaseEvent } from '../../events';
 import { withInvoice } from '../../state/evolve/settlement';
 import { findReplacedInvoices, findWaitingCorrection, isWaiting, tookTwoPeople } from '../../rules/waiting-invoices';
@@ -66,34 +43,8 @@ import { canBeVoided, invoiceVoidedEvent, isUndoneByTwo } from './deciding-invoi
 import { replacedReason } from '../../../../framework/approval';
 import { withSameFigures } from '../../../../framework/replacing';
 import { findSupplyingMember, ownSupplyRefusal } from '../../known-price/rules';
-
-export const purchaseInvoiceFields = {
-  supplierId: described(
-    idSchema,
-    'The supplier; "association" for the association’s own fee, which goes into its reserve.',
-  ),
-  number: described(nameSchema, 'The number that the supplier printed on it. A supplier uses each only once.'),
-  credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
-  corrects: optional(
-    idSchema,
-    'An invoice or credit note that was entered wrongly. It is voided once this one counts, and members are billed again. Its dates stay unless new ones are given.',
-  ),
-  lines: described(
-    nonEmptyListSchema(newInvoiceLineSchema, 50),
-    'Its lines. If the awarded offer is in another currency, they can all be in that one, and count at the offer’s rate.',
-  ),
-  total: optional(
-    amountSchema,
-    'The invoice’s total with tax, if it rounds tax in another way than line by line. It can differ from the sum by the currency’s smallest unit for each taxed line.',
-  ),
-  invoicedAt: optional(instantSchema, 'The invoice’s date, on which it counts in the books. Absent for now.'),
-  dueAt: optional(
-    instantSchema,
-    'When it is due. By default, as the supplier’s offer says or, if it says nothing, after the association’s usual payment period.',
-  ),
-  evidence: described(evidenceSchema, 'A photo or PDF of the supplier’s invoice.'),
-};
-type InvoiceInput = FieldValues<typeof purchaseInvoiceFields>;
+import { calculateRecordedAmounts, purchaseInvoiceFields, type InvoiceInput } from './invoice-input';
+import { returnRefusal } from '../../rules/returns';
 
 export const newInvoiceId = defineIdKind('invoice');
 
@@ -152,6 +103,12 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
     original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
   const total = data.total ?? sumGrossOfLines(data.lines, original.total.currency);
   return total.minor <= uncreditedMinor ? undefined : refusal('ABOVE_INVOICE');
+};
+
+const isPossibleReturn: PurchaseRule<InvoiceInput, AssociationLookups> = (purchase, { data }, { association }) => {
+  if (!data.returned) return undefined;
+  const amounts = calculateRecordedAmounts(purchase, data, getRules(association));
+  return returnRefusal(withoutCorrected(purchase, data), { ...data, ...amounts });
 };
 
 const isNotInFuture: PurchaseRule<InvoiceInput> = (_purchase, { data: { invoicedAt }, now }) =>
@@ -229,6 +186,7 @@ export const RecordInvoice = purchaseCommand({
     hasNotTooManyLines,
     isWithinBounds,
     fitsCreditedInvoice,
+    isPossibleReturn,
   ],
   allowedWhenClosed: true,
   replacesWaiting: withSameFigures,
@@ -273,24 +231,3 @@ export const RecordInvoice = purchaseCommand({
     );
   },
 });
-
-/** The lines and totals in the purchase's currency. Those of a credit note are negative. */
-function calculateRecordedAmounts(purchase: Purchase, input: InvoiceInput, rules: AssociationRules) {
-  const data = convertToPurchaseCurrency(purchase, input);
-  const isCreditNote = data.credits !== undefined;
-  const sign = isCreditNote ? -1 : 1;
-  const withSign = (amount: Money): Money => money(sign * amount.minor, amount.currency);
-  const numberedLines = data.lines.map((line, index) => ({
-    lineId: `line_${index + 1}`,
-    ...line,
-    amount: withSign(line.amount),
-  }));
-  const lines = data.total ? withTotal(numberedLines, withSign(data.total)) : numberedLines;
-  const total = sumGrossOfLines(lines, purchase.currency);
-  const tax = subtractMoney(total, sumNetOfLines(lines, purchase.currency));
-  // An association that adds tax to its members' charges gets the tax on its invoices back.
-  const getsTaxBack = findOutputTax(purchase, rules) !== undefined;
-  const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
-  const foreignAmountField = data.foreignAmount && { foreignAmount: withSign(data.foreignAmount) };
-  return { lines, total, ...recovered, ...foreignAmountField };
-}

@@ -16,7 +16,7 @@ export const handOutFolds: FoldTable<BulkPurchaseState, EventOf<typeof handOutEv
     ...purchase,
     recordedHandOut: { handOutId, taken: byMember(members), by: metadata.actor },
   }),
-  HandOutApproved: ({ recordedHandOut, ...purchase }, { data: { accepted, surplus, members } }) => {
+  HandOutApproved: ({ recordedHandOut, free: _, ...purchase }, { data: { accepted, surplus, members } }) => {
     const handOut = { of: accepted, taken: orThrow(recordedHandOut, 'the approved hand-out').taken };
     return withPendingEvents(
       { ...withCostsToShareAgain(purchase), handOut, accepted: Map(), surplus },

@@ -21,6 +21,7 @@ import type * as settlementEvents from '../../events/settlement';
 import { sumSupplierTax } from '../supplier-tax';
 import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
+import { findEarlierReturns } from '../returns';
 
 export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
   DeliveryRecorded: (purchase, { data, metadata, occurredAt }) =>
@@ -30,12 +31,19 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     const { inspection: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
     return { ...withRecount(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
   },
-  DeliveryCompleted: ({ acceptedBefore: _, ...before }, { data: { accepted, surplus, sharesAgain, members } }) => {
+  DeliveryCompleted: (
+    { acceptedBefore: _, free: _free, ...before },
+    { data: { accepted, surplus, sharesAgain, members } },
+  ) => {
     const purchase = withoutOutdatedHandOut(sharesAgain ? withCostsToShareAgain(before) : before, accepted);
     return withPendingEvents({ ...purchase, accepted: Map(), surplus }, 'DELIVERY', members);
   },
-  MemberDeliveryShared: (purchase, { data: { enterpriseId, quantity } }) =>
-    withoutOnePending({ ...purchase, accepted: (purchase.accepted ?? Map()).set(enterpriseId, quantity) }),
+  MemberDeliveryShared: (purchase, { data: { enterpriseId, quantity, freeQuantity } }) =>
+    withoutOnePending({
+      ...purchase,
+      accepted: (purchase.accepted ?? Map()).set(enterpriseId, quantity),
+      ...(freeQuantity && { free: (purchase.free ?? Map()).set(enterpriseId, freeQuantity) }),
+    }),
   InvoiceRecorded: (purchase, { data, metadata }) => {
     const { invoiceId, supplierId, number, lines, total, recovered, credits, awaitsApproval, dueAt } = data;
     const invoice: Invoice = {
@@ -53,6 +61,8 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
         invoicedAt: data.invoicedAt,
         credits,
         corrects: data.corrects,
+        returned: data.returned,
+        afterReturns: findEarlierReturns(purchase, data),
       }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
@@ -81,9 +91,9 @@ export function withAllocation(
   isAbsorbed: boolean,
 ): Purchase {
   const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: paidFromReserve } = data;
-  const { accepted, surplus } = purchase;
+  const { accepted, surplus, free } = purchase;
   // The quantities by which the invoices are shared. A later reversal uses the same ones.
-  const sharedBy = ifSet({ accepted, surplus });
+  const sharedBy = ifSet({ accepted, surplus, free });
   const absorbedField = isAbsorbed && { isAbsorbed: true as const };
   const invoices = purchase.invoices.withMutations((mutableInvoices) => {
     for (const id of invoiceIds) {
@@ -120,7 +130,7 @@ export function withCharge(
 }
 
 type RecordedDelivery = RecordedBulkPurchaseEvent<'DeliveryRecorded'>['data'];
-type Inspection = RecordedBulkPurchaseEvent<'DeliveryInspected'>['data'];
+type Inspection = Pick<RecordedBulkPurchaseEvent<'DeliveryInspected'>['data'], 'deliveryId' | 'accepted' | 'rejected'>;
 
 export const hasAcceptedGoods = ({ inspection, wasAccepted }: Delivery): boolean =>
   wasAccepted === true || (inspection !== undefined && inspection.accepted.value !== '0');
@@ -137,7 +147,13 @@ export function withDelivery(
   const correctsAcceptedGoods = correctedDelivery !== undefined && hasAcceptedGoods(correctedDelivery);
   const wasAcceptedField = correctsAcceptedGoods && { wasAccepted: true as const };
   const inheritedFields = keepsInspection ? correctedDelivery : wasAcceptedField;
-  const delivery = { ...inheritedFields, arrivedAt, quantity, recordedBy };
+  const delivery = {
+    ...inheritedFields,
+    arrivedAt,
+    quantity,
+    recordedBy,
+    ...ifSet({ freeQuantity: data.freeQuantity }),
+  };
 
   const otherDeliveries = purchase.deliveries.delete(corrects);
   const withdrawsDelivery = quantity.value === '0';

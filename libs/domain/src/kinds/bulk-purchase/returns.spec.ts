@@ -1,0 +1,144 @@
+import { etb, idIn, inspector, memberId, paper, price, PurchaseStory, supplierId, treasurer } from '../../testing';
+import type { PurchaseSetting } from '../../testing/purchase-story';
+import { InspectDelivery, RecordDelivery, RecordHandOut, RecordInvoice, VoidInvoice } from './commands';
+import { uninvoicedLines } from './rules/contract';
+
+const [ana, ben] = [memberId(1), memberId(2)];
+
+/** Two members order 60 and 40 kg at 8.00. */
+class Sugar extends PurchaseStory {
+  credits = '';
+
+  constructor(setting: PurchaseSetting = {}, maxima?: string[]) {
+    const terms = { minimumQuantity: { value: '1', unit: 'kg' } };
+    super({ wants: ['60', '40'], tiers: [{ from: '1', unitPrice: price('8') }], terms, ...setting });
+    this.order(undefined, maxima);
+  }
+
+  arrives(all: number, free = 0, correction = {}): this {
+    const delivery = this.does(RecordDelivery, { quantity: this.kg(all), freeQuantity: this.kg(free), ...correction });
+    this.does(
+      InspectDelivery,
+      { deliveryId: idIn(delivery, 'deliveryId'), accepted: this.kg(all), rejected: this.kg(0) },
+      inspector,
+    );
+    return this;
+  }
+
+  billed(amount = 800): this {
+    this.credits = this.invoice([{ kind: 'GOODS', minor: amount * 100 }]);
+    return this;
+  }
+
+  returns(goods: [typeof ana | null, number][], amount: number, correction = {}) {
+    const returned = goods.map(([enterpriseId, value]) => ({
+      ...(enterpriseId && { enterpriseId }),
+      quantity: this.kg(value),
+    }));
+    const note = {
+      supplierId,
+      credits: this.credits,
+      number: `C-${this.events.length}`,
+      evidence: paper,
+      ...correction,
+    };
+    return this.tries(RecordInvoice, { ...note, returned, lines: [{ kind: 'GOODS', amount: etb(amount) }] }, treasurer);
+  }
+
+  /** What each member owes, and the quantity that its invoices state. */
+  get bills(): string {
+    return [ana, ben]
+      .map((id) => `${this.owes(id) / 100} for ${this.purchase.memberCosts.get(id)?.invoicedQuantity}`)
+      .join(', ');
+  }
+}
+
+describe('Goods of a purchase that go back', () => {
+  it.each([80, 60, 95])('give the whole credit of %d to the member that returned them', (credit) => {
+    const story = new Sugar().arrives(100).billed();
+    story.returns([[ana, 10]], credit);
+    expect(story.bills).toBe(`${480 - credit} for 50, 320 for 40`);
+    expect(story.purchase.memberCosts.get(ben)?.billings).toHaveLength(1);
+    expect(uninvoicedLines(story.purchase)).toEqual([]);
+  });
+
+  it('take fee and tax back, and leave the freight where it was', () => {
+    const story = new Sugar({ rules: { purchaseFee: '0.05', salesTax: '0.1' } }).arrives(100).billed();
+    story.invoice([{ kind: 'FREIGHT', minor: 100_00 }], 'F-1');
+    story.returns([[ana, 10]], 80);
+    expect(story.bills).toBe('531.3 for 50, 415.8 for 40');
+  });
+
+  it('can be corrected to another member, and withdrawn', () => {
+    const story = new Sugar({}, ['8', '8']).arrives(100).billed();
+    const corrects = idIn(story.returns([[ana, 10]], 80), 'invoiceId');
+    story.returns([[ben, 5]], 40, { corrects });
+    expect(story.bills).toBe('480 for 60, 280 for 35');
+    const invoiceId = story.purchase.invoices.findKey((note) => note.corrects === corrects)!;
+    story.does(VoidInvoice, { invoiceId, reason: 'Wrong purchase.' }, treasurer);
+    expect(story.bills).toBe('480 for 60, 320 for 40');
+  });
+
+  it('never exceed what a member got or was billed', () => {
+    const story = new Sugar().arrives(100).billed();
+    story.returns(
+      [
+        [ana, 50],
+        [ben, 10],
+      ],
+      480,
+    );
+    expect(story.bills).toBe('80 for 10, 240 for 30');
+    const answers = [
+      story.returns(
+        [
+          [ana, 6],
+          [ana, 5],
+        ],
+        8,
+      ),
+      story.returns([[null, 1]], 8),
+      story.returns([[ana, 1]], 81),
+      story.tries(RecordHandOut, { members: [{ enterpriseId: ana, quantity: story.kg(49) }] }, inspector),
+    ];
+    expect(answers.map(({ refusal }) => refusal?.code)).toEqual([
+      'RETURN_ABOVE_TAKEN',
+      'RETURN_ABOVE_TAKEN',
+      'CREDIT_ABOVE_BILL',
+      'GOODS_WENT_BACK',
+    ]);
+  });
+
+  it('get no part of a later discount', () => {
+    const story = new Sugar().arrives(100).billed();
+    story.returns([[ana, 10]], 80);
+    story.invoice([{ kind: 'GOODS', minor: 90_00 }], 'D-1', { credits: story.credits });
+    expect(story.bills).toBe('350 for 50, 280 for 40');
+  });
+
+  it('relieve the association if nobody took them', () => {
+    const story = new Sugar().arrives(104).billed(832);
+    story.returns([[null, 4]], 32);
+    expect([story.bills, story.purchase.borne]).toEqual(['480 for 60, 320 for 40', 0]);
+  });
+
+  it('keep the rest within the member’s maximum price', () => {
+    const story = new Sugar({}, ['8', '8']).arrives(100).billed();
+    story.returns([[ana, 10]], 60);
+    expect([story.bear().bills, story.purchase.borne]).toEqual(['400 for 50, 320 for 40', 20_00]);
+  });
+});
+
+describe('Free goods in a purchase', () => {
+  it('change no amount, even if they don’t divide evenly', () => {
+    expect(new Sugar().arrives(110, 10).billed().bills).toBe('480 for 66, 320 for 44');
+    expect(new Sugar({ item: { unitDecimals: 0 } }).arrives(101, 1).billed().bills).toBe('480 for 61, 320 for 40');
+  });
+
+  it('can come after the bills, and be corrected', () => {
+    const story = new Sugar().arrives(100).billed().arrives(10, 10);
+    expect(story.bills).toBe('480 for 66, 320 for 44');
+    const corrects = story.purchase.deliveries.findKey(({ quantity }) => quantity.value === '10');
+    expect(story.arrives(5, 5, { corrects }).bills).toBe('480 for 63, 320 for 42');
+  });
+});

@@ -1,0 +1,71 @@
+// Reads and checks a credit note for goods that went back. Its lines follow from the returned quantities. If its total
+// is not their value, those who gave the goods back share the difference by value.
+import { allocate, Decimal, inputRefusal, money, orThrow, type Money, type Refusal } from '@jointly/kernel';
+import { findFirstRefusal } from '../../../framework/first-refusal';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { noSuch } from '../../../framework/refusals';
+import type { CreditedReturn, ReturnedArticle } from '../events/returns';
+import type { Articles } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { calculateInvoiceGross, linesByArticle, type Invoiced } from '../rules/invoice';
+import { getKeptQuantity, getReceivedQuantity, sumTakenQuantities } from '../rules/quantities';
+import { countReturned } from '../rules/returns';
+import type { Round } from '../state';
+import { decimalsRefusal } from './round-command';
+
+type Returns = readonly ReturnedArticle[];
+
+export const withoutReturned = (invoice: Invoiced, returns: Returns): Invoiced => ({
+  ...invoice,
+  lines: invoice.lines.map((line) => ({
+    ...line,
+    quantity: Decimal.sub(line.quantity, countReturned(returns, line.article)).toFixed(),
+  })),
+});
+
+/** Shares what the supplier withholds, with tax, among the returns. */
+export function creditReturns(round: Round, invoice: Invoiced, returns: Returns, withheld: Money): CreditedReturn[] {
+  const lines = linesByArticle(invoice);
+  const shares = returns.map((goods, index) => {
+    const line = { ...getOrThrow(lines, goods.article), quantity: goods.quantity };
+    const weight = Decimal.max(1, calculateInvoiceGross(round, { lines: [line], freight: 0 }));
+    return { id: String(index), weight, goods, taxRate: line.taxRate };
+  });
+  const parts = allocate(withheld, shares, { action: String(round.number), line: 'returned' });
+  // Suppliers round the tax of each line in their own way.
+  const isRounding = Math.abs(withheld.minor) <= shares.filter(({ taxRate }) => Number(taxRate) > 0).length;
+  return shares.map(({ id, goods, taxRate }) => {
+    const gross = isRounding ? 0 : orThrow(parts.get(id), 'a return’s part of the credit').minor;
+    const net = Decimal.div(gross, Decimal.sum(1, taxRate)).round().toNumber();
+    return { ...goods, taxRate, ...(net !== 0 && { withheld: money(net, round.currency) }) };
+  });
+}
+
+/** What the member still has of the article or, without a member, what is left over. */
+const countHeld = (round: Round, { enterpriseId, article }: ReturnedArticle): Decimal =>
+  enterpriseId
+    ? new Decimal(getKeptQuantity(round, enterpriseId, article))
+    : Decimal.sub(getReceivedQuantity(round, article), sumTakenQuantities(round).get(article) ?? 0);
+
+/** Nobody gives back more than it has, and no more goes back than the invoice charges. */
+export function returnsRefusal(
+  round: Round,
+  articles: Articles,
+  invoice: Invoiced,
+  returns: Returns,
+): Refusal | undefined {
+  const lines = linesByArticle(invoice);
+  return findFirstRefusal(returns, (goods, index) => {
+    const line = lines.get(goods.article);
+    if (!line) return noSuch('article on this invoice', `returned.${index}.article`);
+    const field = `returned.${index}.quantity`;
+    if (goods.quantity === '0') return inputRefusal(field, 'must be above zero');
+    const article = getOrThrow(articles, goods.article);
+    const earlier = returns.slice(0, index);
+    const ownEarlier = earlier.filter(({ enterpriseId }) => enterpriseId === goods.enterpriseId);
+    const held = countHeld(round, goods).minus(countReturned(ownEarlier, article.code));
+    const most = held.clamp(0, Decimal.sub(line.quantity, countReturned(earlier, article.code)));
+    if (most.gte(goods.quantity)) return decimalsRefusal(goods, article, `returned.${index}`);
+    return refusal('RETURN_ABOVE_TAKEN', { most: { value: most.toFixed(), unit: article.unit }, field });
+  });
+}

@@ -1,0 +1,32 @@
+// Free goods come on top of the plan. If 110 kg come for the price of 100, members that ordered 60 and 40 kg take 66
+// and 44 kg, and pay for 60 and 40.
+import { allocateQuantity, Decimal, oncePerState, type EnterpriseId } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import type { FreeGoods } from '../events/billing';
+import type { Round } from '../state';
+import { createTieIds } from './ties';
+
+/** Each member's part of the goods that are paid for. */
+export const findPaidPlan = ({ allotted, replanned }: Round, article: string) =>
+  replanned.get(article) ?? allotted.get(article);
+
+function shareArticle(round: Round, { article, ...free }: FreeGoods): Map<EnterpriseId, Decimal | undefined> {
+  const parts = [...(findPaidPlan(round, article) ?? [])]
+    .map(([member, paid]) => ({ member, number: getOrThrow(round.baskets, member).number, weight: new Decimal(paid) }))
+    .filter(({ weight }) => weight.gt(0));
+  if (parts.length === 0) return new Map();
+  const tieIdOf = createTieIds(
+    round,
+    parts.map(({ number }) => number),
+  );
+  const shares = parts.map(({ number, weight }) => ({ id: tieIdOf(number), weight }));
+  const tieBreaker = { action: String(round.number), line: article };
+  const quantities = allocateQuantity(new Decimal(free.quantity), shares, free.unitDecimals, tieBreaker);
+  return new Map(parts.map(({ member, number }) => [member, quantities.get(tieIdOf(number))]));
+}
+
+const shareFreeGoods = oncePerState((round: Round) => round.receipt?.free?.map((free) => shareArticle(round, free)));
+
+/** The member's part of an article's free goods. Undefined if there are none, or it has no part in the article. */
+export const findFreePart = (round: Round, member: EnterpriseId, article: string): Decimal | undefined =>
+  round.receipt?.free?.has(article) ? shareFreeGoods(round)?.get(article)?.get(member) : undefined;
