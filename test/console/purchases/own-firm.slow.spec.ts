@@ -38,7 +38,11 @@ test('Officers whose firms take part in a purchase need a member’s approval fo
     await herPage.goto(`${server.url}/village/purchases/${purchaseId}`);
     await choose(herPage, 'Record the supplier’s invoice');
     await herPage.locator('select[name$=credits]').selectOption(invoiceId);
-    await send(herPage, 'Record invoice', { 'Invoice number': 'C-1', 'Goods (ETB)': '40' });
+    await expect(send(herPage, 'Record invoice', { 'Invoice number': 'C-1', 'Goods (ETB)': '40' })).rejects.toThrow(
+      'All members will share',
+    );
+    await herPage.getByLabel('Yes, the credit is for all members').check();
+    await send(herPage, 'Record invoice');
     await herPage.getByText('A second person now has to approve it.').waitFor();
     expect(await listNumbers()).toEqual(['A-1']);
   });

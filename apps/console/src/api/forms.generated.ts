@@ -508,6 +508,10 @@ const QuantityTakenInput: Fields = [
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
 ];
 const AssetCondition = ['DAMAGED', 'GOOD'];
+const ReturnedGoodsInput: Fields = [
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+];
 const RecordedActionKind = ['CAMPAIGN', 'MACHINE', 'PURCHASE', 'SALE'];
 const RecordedRowInput: Fields = [
   { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
@@ -563,6 +567,11 @@ const RestatedLineInput: Fields = [
   { name: 'quantity', type: 'Decimal' },
   { name: 'taxRate', type: 'Decimal', isShare: true },
   { name: 'unitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+];
+const ReturnedArticleInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
 ];
 const SaleCostBearer = ['ALL', 'SHORT'];
 const SheetCostInput: Fields = [
@@ -1798,6 +1807,7 @@ export const forms = {
     { name: 'collection', type: 'String' },
     { name: 'corrects', type: 'ID' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'freeQuantity', type: 'QuantityInput', fields: QuantityInput },
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
@@ -1837,6 +1847,7 @@ export const forms = {
     { name: 'lines', type: 'InvoiceLineInput', isRequired: true, isList: true, fields: InvoiceLineInput },
     { name: 'number', type: 'String', isRequired: true },
     { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'returned', type: 'ReturnedGoodsInput', isList: true, fields: ReturnedGoodsInput },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'total', type: 'MoneyInput', fields: MoneyInput },
   ] as Fields,
@@ -1983,12 +1994,14 @@ export const forms = {
     { name: 'lines', type: 'RestatedLineInput', isList: true, defaultValue: '[]', fields: RestatedLineInput },
     { name: 'number', type: 'String', isRequired: true },
     { name: 'otherRoundIds', type: 'ID', isList: true },
+    { name: 'returned', type: 'ReturnedArticleInput', isList: true, fields: ReturnedArticleInput },
     { name: 'roundId', type: 'ID', isRequired: true },
     { name: 'supplierId', type: 'ID' },
     { name: 'total', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   ] as Fields,
   recordRoundReceipt: [
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'freeGoods', type: 'ArticleQuantityInput', isList: true, fields: ArticleQuantityInput },
     { name: 'isCorrection', type: 'Boolean' },
     { name: 'lines', type: 'ArticleQuantityInput', isList: true, defaultValue: '[]', fields: ArticleQuantityInput },
     { name: 'occurredAt', type: 'DateTime' },

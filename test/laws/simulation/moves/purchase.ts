@@ -9,6 +9,7 @@ import { leave } from './association';
 import { advance, anyBook, reason, type Course, type Detours } from './course';
 import { pay, settleAction } from './payments';
 import { afterDelivery, afterInvoice, afterOrder, deliver, invoiceGoods, purchaseOf } from './purchase-settling';
+import { purchaseReturns } from './returns';
 
 const termsOf = (play: Play): domain.Terms => ({
   ...new PurchaseStory({}, play.world).terms,
@@ -157,6 +158,6 @@ export const purchase: Course = {
     [commit, afterCommitment],
     [order, afterOrder],
     [deliver, afterDelivery],
-    [invoiceGoods, afterInvoice],
+    [invoiceGoods, { ...afterInvoice, ...purchaseReturns }],
   ],
 };

@@ -14,6 +14,7 @@ import { repeatForSomeWeeks } from './round-repeating';
 import { extrasAfterBilling, sellFromShelfAfterFailure, sellFromShelfOnly, withExtras } from './round-extras';
 import { articlesIn, changePrices } from './round-prices';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
+import { roundReturns } from './returns';
 
 const articles = [
   article('FLOUR', '8', { priceAlone: price('10') }),
@@ -183,6 +184,7 @@ export const round: Course = {
       invoiceAndBill,
       {
         ...afterBilling,
+        ...roundReturns,
         ...extrasAfterBilling,
         'the next round has the supplier’s own fee': orderWithOwnFee,
         'a basket is taken out after the bills': takeOutDeliveredBasket,

@@ -66,7 +66,8 @@ describe('Goods of a purchase that go back', () => {
     const story = new Sugar({ rules: { purchaseFee: '0.05', salesTax: '0.1' } }).arrives(100).billed();
     story.invoice([{ kind: 'FREIGHT', minor: 100_00 }], 'F-1');
     story.returns([[ana, 10]], 80);
-    expect(story.bills).toBe('531.3 for 50, 415.8 for 40');
+    // The fee of 45.00 was shared equally. Of her 20.00 on the goods, she gets a sixth back.
+    expect(story.bills).toBe('527.09 for 50, 420.75 for 40');
   });
 
   it('can be corrected to another member, and withdrawn', () => {

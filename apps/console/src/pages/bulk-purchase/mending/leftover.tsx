@@ -7,19 +7,24 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { isBound, loadStaffData, type OfPurchase, type StaffData, type StaffPurchase } from '../staff/data';
 import { mendingPage } from './form-page';
 import { mayPassOnGoods } from './move';
+import { validInvoices } from '../staff/invoices';
 
 /**
  * The accepted goods that are no member's share (`total`), and the part of them that nobody ordered (`unordered`).
  * If 110 kg were accepted, members ordered 100 kg and took 95 kg, then `total` is 15 kg and `unordered` is 10 kg.
  * The result is undefined if nothing is left over, or if the viewer doesn't see every share.
  */
-function findLeftover({ acceptedQuantity, committed, participants }: StaffPurchase) {
+function findLeftover(purchase: StaffPurchase) {
+  const { acceptedQuantity, committed, participants } = purchase;
   const shares = participants.filter(isBound).flatMap((participant) => participant.acceptedQuantity?.value ?? []);
   if (!acceptedQuantity || !committed) return undefined;
   const seesEveryShare = shares.length === committed.members;
   if (!seesEveryShare) return undefined;
   const acceptedTotal = new Decimal(acceptedQuantity.value);
-  const total = acceptedTotal.minus(Decimal.sum(0, ...shares));
+  const sentBack = validInvoices(purchase)
+    .flatMap(({ returned }) => returned ?? [])
+    .flatMap(({ enterprise, quantity }) => (enterprise ? [] : quantity.value));
+  const total = acceptedTotal.minus(Decimal.sum(0, ...shares, ...sentBack));
   if (!total.gt(0)) return undefined;
   const unorderedQuantity = Decimal.min(total, acceptedTotal.minus(committed.quantity.value));
   const toQuantity = (value: Decimal) => ({ ...acceptedQuantity, value: value.toFixed() });

@@ -189,6 +189,8 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         quantity: {
           label: t(areGoodsSharedOut ? 'purchase.handOut.share' : 'common.quantity'),
           value: 'quantity',
+          note: ({ returnedQuantity }) =>
+            returnedQuantity && t('returns.part', { quantity: visit.format.quantity(returnedQuantity) }),
           total: true,
           place: 'brief',
         },

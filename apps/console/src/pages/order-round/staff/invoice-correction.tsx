@@ -10,6 +10,7 @@ import { useVisit } from '../../../visit';
 import { subpage, type RoundPage } from './head';
 import { ArticleLines, FreeLines } from './invoice-lines';
 import { draftDocument } from './invoice.query';
+import { isReturn, returnPage } from './return';
 
 const document = graphql(`
   query RoundPapersToCorrect($id: ID!) {
@@ -61,6 +62,7 @@ function ownFreeLines(papers: readonly Paper[], { id, creditsId, freeLines }: Pa
 
 /** Shows the form that corrects the paper whose id is `corrects`. */
 export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) => {
+  if (isReturn(round, corrects)) return returnPage(visit, round, corrects);
   const { t, linkTo } = visit;
   const { id, currency, billedAt } = round;
   const { orderRound } = await visit.query(document, { id });

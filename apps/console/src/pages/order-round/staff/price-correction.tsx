@@ -15,6 +15,7 @@ import { invoicePage } from './invoice';
 import { invoiceCorrectionPage } from './invoice-correction';
 import { draftDocument } from './invoice.query';
 import type { StaffProps } from './query';
+import { isReturn } from './return';
 
 const document = graphql(
   `
@@ -189,7 +190,10 @@ export const priceCorrectionPage: RoundPage = async (visit, round) => {
   // If no invoice has the article yet, the person records an invoice with the right price. If the invoice has a credit
   // note, the person corrects that credit note.
   if (!invoicedArticle) return invoicePage(visit, round);
-  if (invoicedArticle.paper.creditsId) return invoiceCorrectionPage(visit, round, invoicedArticle.paper.id);
+  const { id: paperId, creditsId } = invoicedArticle.paper;
+  // A credit note for goods that went back has no prices to correct, so a further one lowers the price.
+  if (creditsId && isReturn(round, paperId)) return invoicePage(visit, round, creditsId);
+  if (creditsId) return invoiceCorrectionPage(visit, round, paperId);
   return subpage(
     visit,
     round,

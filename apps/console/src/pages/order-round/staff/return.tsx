@@ -13,6 +13,9 @@ import { recordsRoundInvoices } from './supplier-invoices';
 
 type Paper = NonNullable<StaffRound['invoices']>[number];
 
+export const isReturn = ({ invoices }: StaffRound, paperId: string | undefined): boolean =>
+  Boolean(invoices?.find(({ id }) => id === paperId)?.returned);
+
 /** With the id of a return's credit note, the page corrects that return. */
 export const returnPage: RoundPage = async (visit, round, corrects) => {
   const { t, linkTo } = visit;

@@ -30,10 +30,7 @@ function PaperMenu({ round, paper }: StaffProps & { readonly paper: Paper }) {
   return (
     <>
       {mayVoid && recordsRoundInvoices(round) && (
-        <MenuLink
-          href={linkTo('rounds', round.id, paper.returned ? 'return' : 'correct', paper.id)}
-          label={t('mend.correct')}
-        />
+        <MenuLink href={linkTo('rounds', round.id, 'correct', paper.id)} label={t('mend.correct')} />
       )}
       {mayCredit && <MenuLink href={linkTo('rounds', round.id, 'invoice', paper.id)} label={t('round.credit.title')} />}
       {mayVoid && (

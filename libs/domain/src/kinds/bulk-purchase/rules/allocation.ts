@@ -27,7 +27,7 @@ import { associationBook } from '../../../framework/streams';
 import type { AllocatedLine } from '../events/schemas';
 import type { Accepted, Invoice, Purchase } from '../state/purchase';
 import { memberCostOf } from '../state/evolve/settlement';
-import { sumBilledReturns, weighHolders } from '../state/returns';
+import { sumBilledReturns, weighHolders, findFeeRate } from '../state/returns';
 
 export interface MemberAllocation {
   readonly enterpriseId: EnterpriseId;
@@ -190,7 +190,7 @@ function linesToShare(purchase: Purchase, invoiceId: string, goods: Accepted, si
     purchase.currency,
   );
   // The fee is a fraction of the cost, rounded like a tax.
-  const fee = taxOn(cost, purchase.fee);
+  const fee = taxOn(cost, findFeeRate(purchase, invoice, goods));
   // An invoice of the association itself already is its fee.
   const isFromAssociation = invoice.supplierId === associationBook;
   const hasNoFee = fee.minor === 0 || takers.length === 0 || isFromAssociation;

@@ -61,3 +61,20 @@ export function findKeptQuantity(purchase: Purchase, member: EnterpriseId): Quan
   const kept = Decimal.sub(received.value, sumBilledReturns(purchase).get(member, zero));
   return quantityFromDecimal(Decimal.max(0, kept), received.unit);
 }
+
+/**
+ * The rate of the association's fee on a paper. If members share the fee equally, a large buyer has paid a lower rate,
+ * and a return gives no more than that back.
+ */
+export function findFeeRate(purchase: Purchase, note: Note, goods: Accepted): string | undefined {
+  const { fee, terms } = purchase;
+  if (!fee || !note.returned || terms.allocation.FEE !== 'EQUAL') return fee;
+  const quantities = weighHolders(purchase, {}, goods).delete(associationBook);
+  if (quantities.isEmpty()) return fee;
+  const average = Decimal.sum(...quantities.values()).div(quantities.size);
+  const largest = Decimal.max(
+    average,
+    ...note.returned.map(({ enterpriseId = '' }) => quantities.get(enterpriseId, zero)),
+  );
+  return average.div(largest).times(fee).toFixed();
+}

@@ -1,0 +1,141 @@
+import { sumBy } from 'es-toolkit';
+import { caughtUp } from '../../support/harness/caught-up';
+import { proposals, verdict } from '../../support/harness/client';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { opened, proposed } from '../../support/scenes/mill';
+import { birr, evidence, kg } from '../../support/scenes/village';
+import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
+import { choose, paper, send, signIn, type Page } from '../driver';
+import type { HttpPage } from '../driver/http-page';
+import { chooseInRow } from '../purchases/correcting';
+import { fill } from '../records/record-form';
+import { fillInSugar, foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
+import { expectHledgerAgrees } from './hledger';
+
+async function shot(page: any, name: string) {
+  for (const width of [1280, 360]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.screenshot({ path: `/tmp/ret-${name}-${width}.png`, fullPage: true });
+  }
+} //SHOT
+describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00', () => {
+  it('share free goods, and only the one who returns goods gets their credit', async () => {
+    const server = await SpawnedServer.here();
+    afterTest(() => server.discard());
+    const village = await foundWithTwoOfficers(server, 'village', true);
+    const { by, members } = village;
+    const buyers = [
+      { ...members[2]!, quantity: 60 },
+      { ...members[1]!, by: by.treasurer, quantity: 40 },
+    ];
+    const [coordinator, treasurer, member] = await signIn(server, village, [
+      by.coordinator,
+      by.treasurer,
+      members[2]!.by,
+    ]);
+    const phone = await openPhoneLike(treasurer as HttpPage);
+
+    async function readDebts() {
+      await caughtUp(server);
+      const answers = await Promise.all(buyers.map((buyer) => buyer.by.ask('{ myObligations { open { amount } } }')));
+      return answers.map(({ myObligations }) =>
+        sumBy(myObligations, (bill: { open: { amount: string } }) => Number(bill.open.amount)),
+      );
+    }
+    const chooseBuyer = (page: Page, index: number) =>
+      page.getByLabel('Given back by').first().selectOption(buyers[index]!.enterpriseId);
+    async function returnTenKilos(number: string) {
+      await chooseBuyer(phone, 0);
+      await fill(phone, { Quantity: '10', 'Amount credited': '80', 'Credit note number': number });
+      await phone
+        .locator('input[type=file]')
+        .first()
+        .setInputFiles({ ...paper, buffer: Buffer.from(`%PDF-1.7 ${number}`) });
+      await shot(phone, number); //SHOT
+      expect(await flawsOf(phone)).toEqual([]);
+      await submit(phone, 'Record return');
+      await shot(phone, number + 'after'); //SHOT
+    }
+
+    await coordinator.goto(`${server.url}/village/purchases/new`);
+    await fillInSugar(coordinator);
+    await send(coordinator, 'Send for approval', { Freight: '' });
+    const [purchase, purchaseId] = /.*(purchase_\w+)/.exec(coordinator.url())!;
+
+    await step('110 kg of a purchase come for the price of 100', async () => {
+      await by.treasurer.does('decide', verdict(await by.treasurer.ask(`{ ${proposals} }`)));
+      const order = { purchaseId, termsVersion: 1, maximumLandedUnitPrice: birr('8.80') };
+      for (const { by: buyer, enterpriseId, quantity } of buyers)
+        await buyer.does('makeCommitment', { ...order, enterpriseId, quantity: kg(quantity) });
+      await by.coordinator.does('confirmPurchase', { purchaseId });
+      await read(coordinator, purchase);
+      await coordinator.locator('[name="quantity.value"]').fill('110');
+      await coordinator.locator('summary', { hasText: 'Free goods' }).click();
+      await send(coordinator, 'Record delivery', { 'Of which free': '10' });
+      await read(treasurer, purchase);
+      await treasurer.getByLabel('Invoice number').fill('S-1');
+      await treasurer.getByLabel('PDF of the invoice').setInputFiles({ ...paper, buffer: Buffer.from('%PDF-1.7 S-1') });
+      await submit(treasurer, 'Accept delivery');
+      expect(await readDebts()).toEqual([480, 320]);
+    });
+
+    await step('10 kg go back', async () => {
+      await read(treasurer, purchase);
+      await choose(treasurer, 'Goods went back');
+      await read(phone, treasurer.url());
+      await returnTenKilos('C-1');
+      expect(await readDebts()).toEqual([400, 320]);
+      expect(await read(member, purchase)).toMatch(/10\skg of this went back[^]*66/);
+    });
+
+    await step('a correction to the treasurer’s firm needs the other officer', async () => {
+      await read(treasurer, purchase);
+      await chooseInRow(treasurer, 'C-1');
+      await chooseBuyer(treasurer, 1);
+      await send(treasurer, 'Save correction');
+      console.log(await read(coordinator, purchase)); //SHOT
+      expect(await read(coordinator, purchase)).toMatch(/Goods that went back[^]*Presser 1[^]*10\skg/);
+      await send(coordinator, 'Approve');
+      expect(await readDebts()).toEqual([480, 240]);
+    });
+
+    const { proposal, agreementId } = await proposed(village, 'Code\tName\tUnit\tPrice\nR1\tRice\tkg\t8.00', {
+      freight: birr(0),
+      ceiling: birr(1000),
+    });
+    await by.treasurer.does('decide', verdict(proposal));
+    const roundId = await opened(village, agreementId, 1);
+    const round = `${server.url}/village/rounds/${roundId}`;
+
+    await step('a round has free goods too', async () => {
+      for (const { by: buyer, enterpriseId, quantity } of buyers)
+        await buyer.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'R1', quantity: `${quantity}` }] });
+      await by.coordinator.does('changeRoundDeadline', { roundId });
+      await by.coordinator.does('placeRoundOrder', { roundId });
+      await read(coordinator, `${round}/receipt`);
+      await coordinator.locator('summary', { hasText: 'Free goods' }).click();
+      await coordinator.getByLabel('What came for free').first().selectOption('R1');
+      await send(coordinator, 'Confirm delivery', { ': Rice': '110', 'Of which free': '10' });
+      await by.treasurer.does('recordRoundInvoice', { roundId, number: 'R-1', total: birr(800), evidence });
+      await by.treasurer.does('billRound', { roundId });
+      expect(await readDebts()).toEqual([960, 560]);
+    });
+
+    await step('10 kg of the round go back, and their credit is corrected', async () => {
+      await read(phone, `${round}/return`);
+      await phone.locator('[name="returned.0.article"]').selectOption('R1');
+      await returnTenKilos('C-2');
+      await by.treasurer.does('billRound', { roundId });
+      expect(await readDebts()).toEqual([880, 560]);
+      await read(treasurer, `${round}/billing`);
+      await chooseInRow(treasurer, 'C-2');
+      await send(treasurer, 'Save correction', { 'Amount credited': '60' });
+      await by.treasurer.does('billRound', { roundId });
+      expect(await readDebts()).toEqual([900, 560]);
+      console.log(await read(member, round)); //SHOT
+    });
+
+    await expectHledgerAgrees(server, village);
+  });
+});
