@@ -13,12 +13,6 @@ import { fill } from '../records/record-form';
 import { fillInSugar, foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
 import { expectHledgerAgrees } from './hledger';
 
-async function shot(page: any, name: string) {
-  for (const width of [1280, 360]) {
-    await page.setViewportSize({ width, height: 800 });
-    await page.screenshot({ path: `/tmp/ret-${name}-${width}.png`, fullPage: true });
-  }
-} //SHOT
 describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00', () => {
   it('share free goods, and only the one who returns goods gets their credit', async () => {
     const server = await SpawnedServer.here();
@@ -52,10 +46,8 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
         .locator('input[type=file]')
         .first()
         .setInputFiles({ ...paper, buffer: Buffer.from(`%PDF-1.7 ${number}`) });
-      await shot(phone, number); //SHOT
       expect(await flawsOf(phone)).toEqual([]);
       await submit(phone, 'Record return');
-      await shot(phone, number + 'after'); //SHOT
     }
 
     await coordinator.goto(`${server.url}/village/purchases/new`);
@@ -94,8 +86,7 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       await chooseInRow(treasurer, 'C-1');
       await chooseBuyer(treasurer, 1);
       await send(treasurer, 'Save correction');
-      console.log(await read(coordinator, purchase)); //SHOT
-      expect(await read(coordinator, purchase)).toMatch(/Goods that went back[^]*Presser 1[^]*10\skg/);
+      expect(await read(coordinator, purchase)).toMatch(/Quantity that went back[^]*Presser 1[^]*10\skg/);
       await send(coordinator, 'Approve');
       expect(await readDebts()).toEqual([480, 240]);
     });
@@ -133,7 +124,6 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       await send(treasurer, 'Save correction', { 'Amount credited': '60' });
       await by.treasurer.does('billRound', { roundId });
       expect(await readDebts()).toEqual([900, 560]);
-      console.log(await read(member, round)); //SHOT
     });
 
     await expectHledgerAgrees(server, village);

@@ -259,6 +259,8 @@ export const commonRefusals = {
   RETURN_ABOVE_TAKEN: 'At most {most} can go back here. Check the member, the quantity and earlier returns.',
   CREDIT_ABOVE_BILL: 'This credit is higher than the bills of those who gave goods back. Check the amount.',
   FREE_ABOVE_DELIVERED: 'More is free than has arrived. Enter all that arrived, including the free goods.',
+  GOODS_WENT_BACK:
+    'This conflicts with goods that went back to the supplier. Withdraw the latest credit note first, and enter it again afterwards.',
   WRONG_TOTAL: [
     'The lines add up to {sum} with tax, and the total can differ from that only by rounding. Check the lines and the total.',
     'total',

@@ -39,6 +39,7 @@ import {
   type AssociationId,
   type Instant,
   type PersonId,
+  managersOnly,
 } from '@jointly/kernel';
 import {
   bookId,
@@ -206,7 +207,7 @@ const invoice = defineDocument('Invoice', 'A supplier’s invoice.', {
   evidence: described(evidence, 'The invoice as the supplier sent it.'),
   invoicedAt: optional(instantSchema, 'Its own date, on which it counts in the books. Null if none was given.'),
   dueAt: dueAtSchema,
-  returned: returnedField,
+  returned: managersOnly(returnedField, 'The goods that went back with this credit note, if any.'),
   creditsId: nullable(idSchema, 'For a credit note: the invoice that it reduces.'),
   awaitsApproval: described(
     Type.Boolean(),

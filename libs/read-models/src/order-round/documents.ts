@@ -29,6 +29,7 @@ import {
   type EnterpriseId,
   type Instant,
   type SealedAt,
+  managersOnly,
 } from '@jointly/kernel';
 import {
   bookId,
@@ -123,7 +124,10 @@ const invoiceShape = defineDocument('RoundInvoice', 'The supplier’s invoice fo
   number: described(nameSchema, 'The number that the supplier printed on it.'),
   supplierId: described(idSchema, 'Who has sent it.'),
   creditsId: nullable(idSchema, 'The invoice that it reduces. Null for an invoice.'),
-  returned: optional(Type.Array(returnedArticleSchema), 'The goods that went back with this credit note.'),
+  returned: managersOnly(
+    optional(Type.Array(returnedArticleSchema)),
+    'The goods that went back with this credit note, if any.',
+  ),
   isCreditNote: described(Type.Boolean(), 'True if the supplier takes back a part of an earlier invoice with it.'),
   status: enumSchema('RoundInvoiceStatus', 'Whether a supplier’s invoice for a round is owed.', {
     WAITING: 'It waits for another person’s approval.',

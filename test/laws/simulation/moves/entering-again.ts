@@ -4,7 +4,7 @@ import * as domain from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { Deed, Play } from '../play';
 import { reason } from './course';
-import { billRound } from './round-billing';
+import { billRound, roundOf } from './round-billing';
 
 type RoundPaper = Parameters<typeof domain.RecordRoundInvoice.decide>[0]['data'];
 
@@ -58,6 +58,11 @@ export function enterAgain(play: Play, actionId: string): void {
   const [invoiceId = ''] = play.ids(actionId, 'invoiceId');
   const entry = findEntry(play, record.type, actionId, invoiceId);
   if (!entry) return;
+  // The returns of a moved basket belong to its new member.
+  const paper = isPurchase(actionId)
+    ? undefined
+    : roundOf(play, actionId).invoices.find(({ owed }) => owed.invoiceId === invoiceId);
+  const returned = paper?.returned?.map((goods) => omit(goods, ['withheld', 'taxRate']));
   const voided = isPurchase(actionId)
     ? play.officer(domain.VoidInvoice, { purchaseId: actionId, invoiceId, reason })
     : play.officer(domain.VoidRoundInvoice, { roundId: actionId, invoiceId, reason });
@@ -70,6 +75,7 @@ export function enterAgain(play: Play, actionId: string): void {
   const again = {
     ...omit(entry.data as { corrects?: string }, ['corrects']),
     ...withoutLaterGoods(play, entry, invoiceId),
+    ...(returned && { returned }),
   };
   play.officer(record as typeof domain.RecordInvoice, again as never);
   billMembers(play, actionId);

@@ -39,8 +39,8 @@ export const withVisibleTotals = <Action extends { readonly id: string }>(
   actions: readonly Action[],
 ): Promise<Action[]> =>
   mapAsync(actions, async (action) => {
-    const { seesTotals } = await viewer.within(action.id);
-    return visiblePart({ totals: seesTotals }, shape, action);
+    const { seesTotals, seesMembers } = await viewer.within(action.id);
+    return visiblePart({ totals: seesTotals, all: seesTotals && seesMembers }, shape, action);
   });
 
 function hideRestricted(visibility: Visibility, shape: TSchema, value: unknown): unknown {

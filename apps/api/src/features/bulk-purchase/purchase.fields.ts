@@ -112,8 +112,9 @@ export const purchaseDetails = defineFields(bulkPurchaseShape, purchaseDetailsSh
   async answer(viewer, { id }, models): Promise<PurchaseDocument> {
     const purchase = await models.bulkPurchases.purchase(id);
     if (!purchase) throw notFound('bulk purchase');
-    const maySeeTotals = seesTotals(await viewer.withRightsIn(id), purchase);
-    return visiblePart({ totals: maySeeTotals }, purchaseDetailsShape, purchase);
+    const rights = await viewer.withRightsIn(id);
+    const totals = seesTotals(rights, purchase);
+    return visiblePart({ totals, all: totals && rights.seesMembers }, purchaseDetailsShape, purchase);
   },
 });
 

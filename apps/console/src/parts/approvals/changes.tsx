@@ -189,7 +189,7 @@ function Rows({ rows, oldLabel }: { readonly rows: FieldGroup<Change>; readonly 
   const buildColumn = (firstCell: Value, { isFirst }: { readonly isFirst: boolean }): Column<Change> => {
     const valuesInColumn = (values: readonly Value[]) => values.filter(({ field }) => field === firstCell.field);
     return {
-      label: getLabel(visit, firstCell),
+      label: visit.t.optional(`change.column.${rows[0].field}.${firstCell.field}`) ?? getLabel(visit, firstCell),
       cell: ({ before, after }) => {
         const sides = { field: firstCell.field, before: valuesInColumn(before), after: valuesInColumn(after) };
         const isRemovedRow = after.length === 0 && oldLabel !== 'change.agreed';

@@ -180,8 +180,6 @@ export const purchaseRefusals = {
   DELIVERY_COMPLETE: 'The delivery is complete already. If more goods arrive, record them.',
   DELIVERY_INCOMPLETE: 'The delivery is not complete. Complete it before you hand out goods or share costs.',
 
-  GOODS_WENT_BACK:
-    'This conflicts with goods that went back to the supplier. Withdraw the latest credit note first, and enter it again afterwards.',
   NOTHING_TO_ALLOCATE: 'No cost is left to decide on: every invoice is shared or waits for approval.',
   RESERVE_SHORT: [
     'This needs {excess}, but the association’s free reserve is {reserve}. If the association has more money that its books do not contain yet, enter it as a transfer from RESERVE to BANK. Otherwise, accept the rest as the association’s loss.',

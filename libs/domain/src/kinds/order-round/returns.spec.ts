@@ -44,6 +44,7 @@ describe('Goods of a round that go back', () => {
   it('never exceed what a member got or was billed', () => {
     const story = ordered().received().billed();
     giveBack(story, 50, 400);
+    expect(() => story.handedOut(ana, { RICE: 49 })).toThrow('GOODS_WENT_BACK');
     const answers = [giveBack(story, 11, 88), giveBack(story, 1, 8, {}), giveBack(story, 1, 81)];
     expect(answers.map(({ refusal }) => refusal?.code)).toEqual([
       'RETURN_ABOVE_TAKEN',

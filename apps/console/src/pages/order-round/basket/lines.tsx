@@ -28,11 +28,11 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
   const describeParts = ({ unsigned, free, returned, article: { unit } }: Basket['lines'][number]) => {
     const describe = (text: 'round.basket.unsigned' | 'freeGoods.part' | 'returns.part', value: string | null) =>
       value !== null && isPositive(value) && t(text, { quantity: format.quantity({ value, unit }) });
-    return present([
+    return joinWithDots(
       describe('round.basket.unsigned', unsigned),
       describe('freeGoods.part', free),
       describe('returns.part', returned),
-    ]).join(' · ');
+    );
   };
   return (
     <Table

@@ -237,7 +237,7 @@ export const withdrawalFromPurchase = {
   consent: consentSchema,
 };
 
-export const returnedGoodsSchema = named(
+const returnedGoodsSchema = named(
   'ReturnedGoods',
   'Goods of a purchase that went back to the supplier.',
   objectSchema({

@@ -3,7 +3,7 @@
 // again.
 import { Type } from '@sinclair/typebox';
 import { Map } from 'immutable';
-import { accept, Decimal, described, optional } from '@jointly/kernel';
+import { accept, Decimal, described, optional, refuse } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withSameFigures } from '../../../framework/replacing';
@@ -24,6 +24,8 @@ import { decimalsRefusal, isNotBusy, linesRefusal, roundCommand, type RoundRule 
 import { valueAtListPrices } from '../rules/order';
 import { listSchema } from '../../../framework/schemas';
 import { byArticle } from '../evolve-hand-outs';
+import { belowReturnedRefusal } from './returns';
+import { withAllotment } from '../evolve';
 
 const isOrdered: RoundRule = (round) => {
   if (!round.order) return refusal('ROUND_NOT_ORDERED');
@@ -88,6 +90,9 @@ function articlesToReplan(roundBefore: Round, roundAfter: Round, articles: Artic
   return orderedCodes.filter(needsNewPlan).sort();
 }
 
+const withNewPlan = (round: Round, event: RoundEvent): Round =>
+  event.type === 'ArticleAllotted' ? withAllotment(round, event.data) : round;
+
 export const RecordRoundReceipt = roundCommand({
   type: 'RecordRoundReceipt',
   mayBeRecordedLater: true,
@@ -134,6 +139,9 @@ export const RecordRoundReceipt = roundCommand({
     const replanned = articlesToReplan(round, roundWithReceipt, articlesOf(known));
     // `allotting` names the articles that wait to be shared. None of them is done yet.
     const allotting = { of: 'RECEIPT' as const, articles: replanned, done: 0 };
+    const allotments = allotmentEvents({ ...roundWithReceipt, allotting }, articlesOf(known));
+    const conflict = belowReturnedRefusal(allotments.reduce(withNewPlan, roundWithReceipt));
+    if (conflict) return refuse(conflict);
     return accept<RoundEvent>(
       {
         type: 'RoundReceiptRecorded',
@@ -146,7 +154,7 @@ export const RecordRoundReceipt = roundCommand({
           ...(freeGoods.length > 0 && { freeGoods }),
         },
       },
-      ...allotmentEvents({ ...roundWithReceipt, allotting }, articlesOf(known)),
+      ...allotments,
     );
   },
 });

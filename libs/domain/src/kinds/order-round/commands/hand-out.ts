@@ -35,6 +35,9 @@ import {
   type RoundLookups,
   type RoundRule,
 } from './round-command';
+import { belowReturnedRefusal } from './returns';
+import { listReturns } from '../rules/returns';
+import { withHandOut, withTaker } from '../evolve-hand-outs';
 
 /**
  * `most` limits the lines in one command, and `each` limits the articles of one member. `each` is so low that a
@@ -159,6 +162,14 @@ const hasSlips: HandOutRule = (round, { data }, known) => {
   });
 };
 
+const coversReturns: HandOutRule = (round, { data, actor }) => {
+  if (listReturns(round).length === 0) return undefined;
+  let roundAfter = round;
+  for (const taking of listWholeTakings(round, data))
+    roundAfter = withHandOut(withTaker(roundAfter, taking.enterpriseId), { roundId: round.roundId, ...taking }, actor);
+  return belowReturnedRefusal(roundAfter);
+};
+
 /** Checks a hand-out that `RecordRoundExtra` records together with an article that is not on the price list. */
 export const handOutRefusal: HandOutRule = (round, command, known) =>
   findFirstRefusal([areMembers, isWithinLimits, hasValidLines, hasSlips], (rule) => rule(round, command, known));
@@ -189,7 +200,16 @@ export const RecordRoundHandOut = roundCommand<RoundLookups & Enterprises, typeo
     ),
   }),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
-  rules: [isReceived, isNotBusy, areMembers, isWithinLimits, hasValidLines, addsOnlyWhatIsLeft, hasSlips],
+  rules: [
+    isReceived,
+    isNotBusy,
+    areMembers,
+    isWithinLimits,
+    hasValidLines,
+    addsOnlyWhatIsLeft,
+    coversReturns,
+    hasSlips,
+  ],
   replacesWaiting: withSameFigures,
   decide: ({ data }, round, known) => accept(...handOutEvents(round, data, known)),
 });

@@ -8,8 +8,8 @@ import type { CreditedReturn, ReturnedArticle } from '../events/returns';
 import type { Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { calculateInvoiceGross, linesByArticle, type Invoiced } from '../rules/invoice';
-import { getKeptQuantity, getReceivedQuantity, sumTakenQuantities } from '../rules/quantities';
-import { countReturned } from '../rules/returns';
+import { getKeptQuantity, getReceivedQuantity, sumTakenQuantities, getTakenQuantity } from '../rules/quantities';
+import { countReturned, listReturns, listReturnsOf } from '../rules/returns';
 import type { Round } from '../state';
 import { decimalsRefusal } from './round-command';
 
@@ -42,7 +42,7 @@ export function creditReturns(round: Round, invoice: Invoiced, returns: Returns,
 }
 
 /** What the member still has of the article or, without a member, what is left over. */
-const countHeld = (round: Round, { enterpriseId, article }: ReturnedArticle): Decimal =>
+const countHeld = (round: Round, { enterpriseId, article }: Omit<ReturnedArticle, 'quantity'>): Decimal =>
   enterpriseId
     ? new Decimal(getKeptQuantity(round, enterpriseId, article))
     : Decimal.sub(getReceivedQuantity(round, article), sumTakenQuantities(round).get(article) ?? 0);
@@ -68,4 +68,15 @@ export function returnsRefusal(
     if (most.gte(goods.quantity)) return decimalsRefusal(goods, article, `returned.${index}`);
     return refusal('RETURN_ABOVE_TAKEN', { most: { value: most.toFixed(), unit: article.unit }, field });
   });
+}
+
+/** Refuses a count or a hand-out after which more would have gone back than a member took, or than was left over. */
+export function belowReturnedRefusal(roundAfter: Round): Refusal | undefined {
+  const isUncovered = listReturns(roundAfter).some(({ enterpriseId, article }) => {
+    if (!enterpriseId) return countHeld(roundAfter, { article }).lt(0);
+    return countReturned(listReturnsOf(roundAfter, enterpriseId), article).gt(
+      getTakenQuantity(roundAfter, enterpriseId, article),
+    );
+  });
+  return isUncovered ? refusal('GOODS_WENT_BACK') : undefined;
 }
