@@ -95,6 +95,7 @@ const someBirr = '{ amount: "10", currency: "ETB" }';
 const valuesByField: Readonly<Record<string, Given>> = {
   contractCorrection: { prices: '["3"]' },
   knownArticles: { supplierId: '"supplier_1"' },
+  pickupSheet: { roundIds: '["round_1"]' },
   recordShares: {
     figures: `{ kind: PURCHASE, happenedAt: ${someDay}, amount: ${someBirr}, rows: [{ enterpriseId: "enterprise_1", quantity: "1" }] }`,
   },

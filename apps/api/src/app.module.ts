@@ -39,6 +39,7 @@ import { PapersModule } from './features/papers/papers.module';
 import { LogExportModule } from './features/log-export/log-export.module';
 import { LenderRecordModule } from './features/lender-record/lender-record.module';
 import { MessagesModule } from './features/messages/messages.module';
+import { NoticesModule } from './features/notices/notices.module';
 import { CalendarFeedModule } from './features/calendar-feed/calendar-feed.module';
 import { EventFeedModule } from './features/event-feed/event-feed.module';
 import { ProgramKeysModule } from './features/program-keys/program-keys.module';
@@ -105,6 +106,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
 
     // How people are reached
     MessagesModule,
+    NoticesModule,
     CalendarFeedModule,
     ConsoleModule,
 

@@ -9,6 +9,7 @@ import type { Sheet } from './downloads/sheet';
 import { redirectTo } from './forms/sent-to';
 import { renderPage } from './frame';
 import { declaredForms, pages } from './pages';
+import { withNotices } from './pages/notices/board';
 import { choiceOfFirm } from './pages/sign-in/choose-firm';
 import { withOwnEntries } from './parts/approvals/own-entries.query';
 import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
@@ -45,7 +46,7 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   const viewer = page ? await withOwnEntries(visitWithBook, subjectId) : member;
   // The leader of a network who has no firm of their own first has to choose for whom they act.
   const firmChoice = page && choiceOfFirm(viewer, path);
-  const content = firmChoice ?? (await page?.(viewer, ...rest)) ?? missingPage(member, path);
+  const content = firmChoice ?? (page && (await withNotices(name, page)(viewer, ...rest))) ?? missingPage(member, path);
   const { file, movedTo } = content;
   if (movedTo) return redirectTo(movedTo);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);

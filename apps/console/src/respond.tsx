@@ -41,6 +41,7 @@ import { readDone, clearDoneCookie, buildDoneHeader } from './forms/done';
 import { takesPart, type MemberVisit, type Visit } from './visit';
 import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
+import { noticeMessage } from './messages/notice';
 import { adoptLanguage, switchLanguage } from './language/chosen-language';
 import { waitingPage } from './waiting';
 import { readCookie, withCookie } from './cookies/cookies';
@@ -54,6 +55,7 @@ export const consoleApp: ConsoleApp = {
   messageOf,
   codeMessage,
   bidReminder,
+  noticeMessage,
 };
 
 /** The response to a request for a page, or for a file that belongs to one. */

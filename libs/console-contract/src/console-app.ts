@@ -127,6 +127,15 @@ export type BidReminderParts = Readonly<Record<'association' | 'title' | 'closes
   readonly movedAt?: string;
 };
 
+/** An officer's notice to one person. */
+export interface NoticeInput extends Pick<MessageInput, 'language' | 'to' | 'stop'> {
+  /** `title` is that of the joint action, or empty. `short` is the whole text message. */
+  readonly words: Readonly<Record<'association' | 'title' | 'author' | 'text' | 'short', string>>;
+  /** The address of the association's home page. */
+  readonly home: string;
+  readonly actionId: string | undefined;
+}
+
 /** The pages and the words of messages. */
 export interface ConsoleApp {
   /** The response to a request at one of the `routes`. */
@@ -143,6 +152,8 @@ export interface ConsoleApp {
   messageOf(server: Asker, to: MessageInput): Promise<Letter | undefined>;
   /** The message with a code to sign in. */
   codeMessage(language: string, parts: CodeParts): Letter;
+  /** The message with an officer's notice. */
+  noticeMessage(input: NoticeInput): Letter;
   /** Reminds a supplier of the deadline for bids. */
   bidReminder(language: string, parts: BidReminderParts): Letter;
 }

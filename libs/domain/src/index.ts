@@ -61,6 +61,8 @@ export * from './parties/messages/commands';
 export * from './parties/messages/events';
 export * from './parties/messages/state';
 export * from './parties/messages/message-due';
+export * from './parties/notices/commands';
+export * from './parties/notices/state';
 export * from './parties/network';
 export * from './parties/contact/commands';
 export * from './parties/contact/own';

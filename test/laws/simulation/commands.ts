@@ -11,7 +11,7 @@ const reasons: Readonly<Record<string, string>> = {
     AppointDelegate ConfirmMandate EndMandate TakeMandateBack MoveMandate
     StateConflictOfInterest EndConflictOfInterest StateSupplierInterest EndSupplierInterest`,
   'They keep names, settings, notes and copies, and move no money and no figure.': `
-    supplier messages finding listChoices billingDetails rulePack paymentRecord
+    supplier messages notices finding listChoices billingDetails rulePack paymentRecord
     ChangeLanguage ProposePaymentAccount ConfirmPaymentAccount RejectPaymentAccount LocatePlot
     CorrectRegistration SetAccountNumbers SetCategory ChangeRoundCollection`,
   'It changes only which rate of dues applies later. The simulation has one rate and one cluster.':

@@ -2311,6 +2311,10 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'reason', type: 'String' },
   ] as Fields,
+  sendNotice: [
+    { name: 'actionId', type: 'ID' },
+    { name: 'text', type: 'String', isRequired: true },
+  ] as Fields,
   sendSaleLot: [
     { name: 'deliveries', type: 'LotDeliveryInput', isRequired: true, isList: true, fields: LotDeliveryInput },
     { name: 'lotId', type: 'ID' },
@@ -2546,6 +2550,9 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'markId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawNotice: [
+    { name: 'noticeId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawOfficerDecision: [
     { name: 'decisionId', type: 'ID', isRequired: true },

@@ -53,22 +53,29 @@ const BackLink = ({ to: [href, name] }: { readonly to: NonNullable<PageHeaderPro
   </a>
 );
 
+/** Lets a wrapper put content, such as notices, between a page's header and its body. */
+export const BelowHeader = createContext<ComponentChildren>(null);
+
 export const PageHeader = ({ back, title, note, badge, actions, children }: PageHeaderProps) => (
-  <header class="head">
-    <div>
-      {back && <BackLink to={back} />}
-      <div class="row">
-        <h1>{title}</h1>
-        {badge}
+  <>
+    {' '}
+    <header class="head">
+      <div>
+        {back && <BackLink to={back} />}
+        <div class="row">
+          <h1>{title}</h1>
+          {badge}
+        </div>
+        {note && <p>{note}</p>}
+        <WhoseBook />
+        <TitleExtra title={title} />
+        {children}
       </div>
-      {note && <p>{note}</p>}
-      <WhoseBook />
-      <TitleExtra title={title} />
-      {children}
-    </div>
-    {actions && <div class="actions">{actions}</div>}
-    <PageMenuSlot />
-  </header>
+      {actions && <div class="actions">{actions}</div>}
+      <PageMenuSlot />
+    </header>
+    {useContext(BelowHeader)}
+  </>
 );
 
 /** A button that unfolds a choice, such as of a year or a format. Steps go into the "⋯" menu. */

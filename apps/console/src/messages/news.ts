@@ -1,26 +1,11 @@
 // Writes the paragraphs of a message that tell a member what has happened. The field `became` of a piece of news says
 // what happened, such as `ARRIVED` or `INVOICE`, and selects its texts.
 import type { MessageInput, News } from '@jointly/console-contract';
+import { findPathOfAction, getIdPrefix } from '../parts/joint-actions/folders';
 import { padToCurrencyDigits } from '../parts/money/amounts';
 import type { MemberVisit } from '../visit';
 import { withFullStop, type Paragraph } from './letter';
 import { describePhoneOrder } from '../parts/phone-orders/words';
-
-/** Maps the prefix of an id to the page that shows it. For example, "round_7f3a" is shown at `/rounds/round_7f3a`. */
-const pagesByIdPrefix: Readonly<Record<string, string>> = {
-  purchase: 'purchases',
-  round: 'rounds',
-  sale: 'sales',
-  asset: 'equipment',
-  campaign: 'campaigns',
-  recorded: 'recorded',
-  consortium: 'consortia',
-  meeting: 'meetings',
-  mark: 'marks',
-};
-
-/** Returns the kind with which an id begins, such as "round" for "round_7f3a". */
-const getIdPrefix = (id: string): string => id.replace(/_.*/s, '');
 
 /**
  * Returns the path of the page that a piece of news links to. News with an invoice number links to the invoice. Other
@@ -30,8 +15,7 @@ function getPagePath({ subjectId: id, number: invoiceNumber, became }: News): st
   if (became === 'USE_ENTERED') return ['equipment', id, 'uses'];
   if (became === 'RECORDS_ENTERED') return ['recorded'];
   if (invoiceNumber) return ['invoices', id];
-  const page = pagesByIdPrefix[getIdPrefix(id)];
-  return page ? [page, id] : ['money'];
+  return findPathOfAction(id) ?? ['money'];
 }
 
 /**

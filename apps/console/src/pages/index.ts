@@ -24,6 +24,8 @@ import { books } from './money/books';
 import { dispute } from './money/disputes';
 import { invoices } from './money/invoices';
 import { receipt } from './money/items/receipt';
+import { noticeForms } from './notices/forms';
+import { noticePage } from './notices/write';
 import { rounds } from './order-round';
 import { clusters } from './programme';
 import { marks } from './quality-mark';
@@ -87,6 +89,7 @@ export const pages: Readonly<Record<string, Page>> = {
   home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
   actions, // redirects old links to the pages of joint actions
   tasks,
+  notice: noticePage,
   edit: needsId(edit), // corrects the title and the other texts of anything
   rounds: withPhoneOrders('rounds', withEdit(rounds)),
   invoices,
@@ -129,6 +132,7 @@ export const declaredForms = collectForms([
   ...jointSaleForms,
   ...memberForms,
   ...moneyForms,
+  ...noticeForms,
   ...orderRoundForms,
   ...phoneOrderForms,
   ...programmeForms,

@@ -16,6 +16,7 @@ import { lenderRecordKind } from '../accounts/lender-record/kind';
 import { joinKind } from '../parties/duplicates/kind';
 import { programmeKind } from '../programme/kind';
 import { programKeyKind } from '../parties/program-key/kind';
+import { noticeKind } from '../parties/notices/kind';
 import { invoiceKind } from '../invoices/kind';
 
 /**
@@ -43,4 +44,5 @@ export const kinds = [
   joinKind,
   programKeyKind,
   recordedActionKind,
+  noticeKind,
 ];

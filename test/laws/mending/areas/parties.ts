@@ -48,6 +48,8 @@ export const parties: Area = {
   PrepareSignInSheet: by('SignOutEverywhere'),
   GiveOwnSignInCode: by('SignOutEverywhere'),
   ChooseMessages: sentAgain(),
+  SendNotice: by('WithdrawNotice'),
+  WithdrawNotice: by('SendNotice'),
 
   CreateProgramKey: by('RevokeProgramKey'),
   ApproveProgramKey: by('RevokeProgramKey'),

@@ -17,6 +17,7 @@ import type { AssociationPerson } from '../../core/auth/viewers.service';
 import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import { openConsole } from '../../core/pages/console';
 import type { Settings } from '../../core/settings/settings';
+import type { DueNotice } from './notices';
 import type { Topic } from './tasks';
 
 /**
@@ -130,6 +131,13 @@ export class Letters {
         { holder, correlationId: randomUUID(), association, reader },
         variables as never,
       ) as Promise<Answer>;
+  }
+
+  /** Writes the letter with an officer's notice. */
+  async notice({ words, actionId }: DueNotice, association: AssociationId, person: PersonId, language: string) {
+    const { choicePage } = await this.linksOf(association, person);
+    const links = { home: `${this.origin}/${association}`, stop: `${this.origin}/my-messages/${choicePage}` };
+    return openConsole().noticeMessage({ language, words, actionId, to: shortId(person), ...links });
   }
 
   /** Writes the letter that reminds a supplier of the deadline for bids. */

@@ -10,27 +10,30 @@ import {
   pauseBeforeApproval,
   localTime,
   nextTry,
+  noticeDeliveryId,
   RecordMessageRefused,
   RecordMessageSent,
   sendingMark,
   type Contact,
   type MessagesState,
 } from '@jointly/domain';
-import { orThrow, type Instant, type PersonId } from '@jointly/kernel';
+import { ifSet, orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
 import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
+import { loadMessages } from '../../core/queries/messages';
 import { remindSuppliers } from './bid-reminders';
 import type { Letters } from './letters.service';
+import { chooseNoticeContact, isNoticeWithdrawn, loadDueNotices, type DueNotice } from './notices';
 import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
 import { topicsFor } from './tasks';
 
 /** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
 export const noRetryTime = '~';
 
-type WrittenMessage = NonNullable<Awaited<ReturnType<Letters['about']>>>;
+type WrittenMessage = Omit<NonNullable<Awaited<ReturnType<Letters['about']>>>, 'link'> & { readonly noticeId?: string };
 
 interface Parts {
   readonly installation: Installation;
@@ -70,18 +73,25 @@ export class Outbox {
     const { installation, log, letters } = this.parts;
     this.retryAt = noRetryTime;
     for (const association of await this.associations()) {
+      await this.forEachNotice(association, (notice, context, recipient) =>
+        this.sendNotice(notice, context, recipient),
+      );
       await remindSuppliers(association, { ...installation, log, letters, channel: this.channel });
       await this.forEveryone(association, (context, recipient) => this.writeTo(context, recipient));
     }
   }
 
-  /** Records all open tasks and news as known to their people, without sending a message. */
+  /** Records all open tasks, news and notices as known to their people, without sending a message. */
   async noteAll(): Promise<void> {
-    for (const association of await this.associations())
+    for (const association of await this.associations()) {
+      await this.forEachNotice(association, ({ noticeId }, { models }, { personId }) =>
+        sendAsSystem(ClaimMessage, { personId, noticeId, about: [], isOld: true }, models),
+      );
       await this.forEveryone(association, async ({ models }, { personId }) => {
         const about = (await this.search(personId, models)).map(({ key }) => key);
         if (about.length > 0) await sendAsSystem(ClaimMessage, { personId, about, isOld: true }, models);
       });
+    }
   }
 
   private async associations(): Promise<AssociationDocument[]> {
@@ -109,6 +119,42 @@ export class Outbox {
         this.fault = `A message to ${person.id} is not delivered yet: ${describeFailure(error as Error)}`;
       });
     });
+  }
+
+  /** Calls `visit` for each recipient of each recent notice. */
+  private async forEachNotice(
+    association: AssociationDocument,
+    visit: (notice: DueNotice, context: AssociationContext, to: Recipient) => Promise<unknown>,
+  ) {
+    const notices = await loadDueNotices(this.parts.installation.models.of(association.id));
+    if (notices.length === 0) return;
+    await this.forEveryone(association, async (context, recipient) => {
+      await this.nextTurn();
+      for (const notice of notices)
+        if (notice.recipientIds.has(recipient.personId)) await visit(notice, context, recipient);
+    });
+  }
+
+  /** Claims and delivers a notice to one person, unless they have got it. */
+  private async sendNotice(notice: DueNotice, context: AssociationContext, recipient: Recipient): Promise<void> {
+    const { id: association, models, hour, locale } = context;
+    const { personId, state } = recipient;
+    const { noticeId } = notice;
+    const now = models.clock.now();
+    const delivery = await loadMessages(noticeDeliveryId(noticeId, personId), models);
+    this.noteRetry(delivery, now);
+    if (delivery.last?.isDone || !isTimeForMessage(delivery, now, hour)) return;
+    if (await isNoticeWithdrawn(noticeId, models)) return;
+    const letter = await this.parts.letters.notice(
+      notice,
+      association,
+      personId,
+      state.choice.language ?? locale ?? 'en',
+    );
+    const claim = { personId, noticeId, about: [], seen: sendingMark(delivery) };
+    const [claimEvent] = (await sendAsSystem(ClaimMessage, claim, models)).events;
+    if (!claimEvent) return;
+    await this.deliver({ letter, whenSent: [], noticeId }, context, personId, claimEvent.data['messageId'] as string);
   }
 
   /** Writes, claims and delivers one person's message, if a message is due. */
@@ -163,18 +209,20 @@ export class Outbox {
    * or stopped messages in the meantime.
    */
   private async deliver(
-    { letter, whenSent }: WrittenMessage,
+    { letter, whenSent, noticeId }: WrittenMessage,
     context: AssociationContext,
     personId: PersonId,
     messageId: string,
   ): Promise<void> {
     const { models } = context;
     const [person] = await models.directory.personsById([personId]);
-    const { contacts, isWarned } = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
-    const [preferredContact, ...otherContacts] = contacts;
+    const recipient = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
+    const [preferredContact, ...otherContacts] = noticeId
+      ? ([chooseNoticeContact(recipient)] as const)
+      : recipient.contacts;
     if (!preferredContact) return;
     // A warning about a lost phone also goes to the person's other contacts.
-    if (isWarned) {
+    if (recipient.isWarned) {
       for (const { contact, address } of otherContacts) {
         const sendCopy = this.requireChannel(contact);
         sendCopy(address, messageId, letter).catch(() => this.parts.log.warn('a copy of a warning was not sent'));
@@ -199,7 +247,7 @@ export class Outbox {
     } else {
       for (const command of whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
     }
-    await sendAsSystem(RecordMessageSent, sentMessage, models, messageId);
+    await sendAsSystem(RecordMessageSent, { ...sentMessage, ...ifSet({ noticeId }) }, models, messageId);
   }
 
   private requireChannel(contact: Contact) {

@@ -30,7 +30,7 @@ const waitsFor = [orderRounds, directory];
  * Builds the baskets of these members as the API shows them. A member's credit, its bill and the reason why its basket
  * was left out are shown only to a viewer who may see that member's account.
  */
-async function describeBaskets(
+export async function describeBaskets(
   loadedRound: LoadedRound,
   members: readonly EnterpriseId[],
   viewer: Viewer,

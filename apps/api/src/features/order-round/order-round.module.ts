@@ -23,6 +23,8 @@ import * as newerPricesFields from './newer-prices.fields';
 import * as nextStepFields from './next-step.fields';
 import * as orderFields from './order.fields';
 import * as papersFields from './papers.fields';
+import * as openBasketsFields from './open-baskets.fields';
+import * as pickupFields from './pickup.fields';
 import * as placesFields from './places.fields';
 import * as rhythmFields from './rhythm.fields';
 import { agreementReturns, returns, roundMutations } from './round.mutations';
@@ -40,6 +42,8 @@ import { PapersModule } from '../papers/papers.module';
     ...collectFields(
       agreementFields,
       basketFields,
+      openBasketsFields,
+      pickupFields,
       billingFields,
       comparisonFields,
       confirmationFields,

@@ -5,7 +5,7 @@ import { renderToString } from 'preact-render-to-string';
 import { VisitContext, type MemberVisit, type Visit } from '../../visit';
 import type { FormIdentity } from '../draft';
 import { isRefused } from '../form-identity';
-import { PageHeader } from '../layout';
+import { BelowHeader, PageHeader } from '../layout';
 import { PageState, PageStateContext, type OpenedStep } from '../page-state';
 import { Notice } from '../status';
 import { TypedValues } from '../typed-values';
@@ -46,10 +46,10 @@ const pageOfStep = (visit: Visit, page: Content, { title, note, body, isWide }: 
   title,
   isNarrow: !isWide,
   body: (
-    <>
+    <BelowHeader.Provider value={null}>
       <PageHeader back={[addressWithForm(visit), page.title]} title={title} note={note} />
       {body}
-    </>
+    </BelowHeader.Provider>
   ),
 });
 

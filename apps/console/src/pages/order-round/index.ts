@@ -3,6 +3,8 @@ import { forOfficersOfBook, route, type Page } from '../../page';
 import { isStaff } from '../../visit';
 import { memberPage } from './basket/member';
 import { roundList } from './list';
+import { pickupPage } from './pickup/day';
+import { ownBasketsPage } from './pickup/own-baskets';
 import { agreementPage } from './prices/agreement';
 import { comparisonPage } from './prices/compare';
 import { importPage } from './prices/import';
@@ -29,6 +31,8 @@ export const rounds = route(
     import: forOfficersOfBook(importPage),
     compare: comparisonPage,
     empties: latestEmptiesPage,
+    baskets: ownBasketsPage,
+    pickup: pickupPage,
   },
   pageById,
 );

@@ -13,6 +13,7 @@ import {
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadBooks, startButtons, whoseBook, type Books } from '../../parts/joint-actions/books';
 import { joinWithDots } from '../../texts/join';
+import { handsOutGoods } from './pickup/day';
 
 const document = graphql(`
   query OrderRounds($first: Int!, $after: String, $agreementId: ID, $phases: [OrderRoundPhase!]) {
@@ -119,6 +120,10 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
   const mayStartInAssociation = false;
   const actions = (
     <>
+      {visit.firm && !isStaff(visit) && (
+        <LinkButton href={linkTo('rounds', 'baskets')}>{t('pickup.ownBaskets')}</LinkButton>
+      )}
+      {handsOutGoods(visit) && <LinkButton href={linkTo('rounds', 'pickup')}>{t('pickup.title')}</LinkButton>}
       {linksToInvoices && <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>}
       {actsAsCoordinator(visit) && (
         <LinkButton href={linkTo('rounds', 'import')} look={stressesImport ? 'primary' : undefined} icon="add">

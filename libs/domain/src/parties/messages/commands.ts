@@ -7,6 +7,7 @@ import {
   defineCommand,
   defineIdKind,
   optional,
+  partId,
   recordAs,
   type Aggregate,
 } from '@jointly/kernel';
@@ -21,10 +22,15 @@ import { commandsIn } from '../../framework/commands-in';
 
 const newMessageId = defineIdKind('message');
 
+/** The id of the stream that records how one notice is sent to one person. */
+export const noticeDeliveryId = (noticeId: string, personId: string): string => partId('delivery', noticeId, personId);
+
 /** Defines a command that only a server sends. It goes to the person's stream, or to "main" if it names no person. */
 const { command: serverCommand } = commandsIn<MessagesState, MessageEvent, Record<never, never>>({
-  stream: ({ association, data }) =>
-    messagesStream(association, (data as { readonly personId?: string }).personId ?? 'main'),
+  stream: ({ association, data }) => {
+    const { personId = 'main', noticeId } = data as { readonly personId?: string; readonly noticeId?: string };
+    return messagesStream(association, noticeId ? noticeDeliveryId(noticeId, personId) : personId);
+  },
   allowed: [systemOnly],
 });
 

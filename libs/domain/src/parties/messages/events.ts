@@ -21,6 +21,9 @@ export const MessagesBegun = defineEvent(
   { log: idSchema },
 );
 
+/** Set if the message carries an officer's notice. Its events then have a stream of their own. */
+const noticeId = optional(idSchema);
+
 export const MessageClaimed = defineEvent(
   'MessageClaimed',
   'A server took over sending a message to a person or a supplier. No other server sends it.',
@@ -35,20 +38,22 @@ export const MessageClaimed = defineEvent(
     isOld: optionalFlag(),
     /** The short link of a text message: a keyed hash of its random code, and the page that it opens. */
     link: optional(objectSchema({ code: Type.String({ maxLength: 16 }), path: Type.String({ maxLength: 400 }) })),
+    noticeId,
   },
 );
 
+const handedOver = { personId: personIdSchema, messageId: idSchema, channel: contactSchema };
+
 export const MessageSent = defineEvent('MessageSent', 'The mail server or the message hook accepted a message.', {
-  personId: personIdSchema,
-  messageId: idSchema,
-  channel: contactSchema,
+  ...handedOver,
+  noticeId,
 });
 
 export const MessageRefused = defineEvent(
   'MessageRefused',
   'The mail server or the message hook said that the person’s address does not exist.',
   {
-    ...MessageSent.schema.properties,
+    ...handedOver,
     /**
      * Set if the address really does not exist. Earlier versions lack it, and used this event for server faults too.
      */

@@ -19,6 +19,8 @@ const millisecondsBetweenMessages = 3_600_000;
 /** The shorter pause before a message that asks for an approval, in milliseconds. */
 export const pauseBeforeApproval = 5 * 60_000;
 
+export const isHourForMessages = (hour: number): boolean => hour >= firstHour && hour <= lastHour;
+
 /**
  * Whether a person can get any message now: not between 21 and 7 o'clock, and only after a pause. A message that could
  * not be sent is tried again earlier. `hour` is the hour in the association's time zone.
@@ -29,7 +31,7 @@ export function isTimeForMessage(
   hour: number,
   pause = millisecondsBetweenMessages,
 ): boolean {
-  if (hour < firstHour || hour > lastHour) return false;
+  if (!isHourForMessages(hour)) return false;
   // A message that `isOld` was never sent, so it does not use up the hour.
   if (!last || last.isOld) return true;
   const earliestTime = isStillToBeSent(last, now) ? nextTry(last) : later(last.triedAt, pause);

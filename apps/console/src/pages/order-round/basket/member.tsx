@@ -218,6 +218,7 @@ function Summary({ round, changes }: Props) {
       )}
       {orderedAt && disclosure === 'OPEN' && <a href={linkTo('rounds', id, 'sheet')}>{t('round.sheet.title')}</a>}
       {isFilled && phase !== 'BILLED' && <WhatHappensNext round={round} />}
+      {isFilled && phase !== 'BILLED' && <a href={linkTo('rounds', 'baskets')}>{t('pickup.ownBaskets')}</a>}
     </>
   );
 }

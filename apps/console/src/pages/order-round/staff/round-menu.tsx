@@ -4,6 +4,7 @@ import { Input, MenuForm, MenuFormWithReason, MenuLink } from '../../../componen
 import { useMemberVisit, keepsBooks } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { actsAsCoordinator } from '../list';
+import { handsOutGoods, linkToPickup } from '../pickup/day';
 import { linkToArticle, mayTakeNewerPrices } from './newer-prices';
 import type { StaffProps } from './query';
 
@@ -58,6 +59,9 @@ export function RoundMenu({ round }: StaffProps) {
   const placesLabel = t(places.length > 0 ? 'round.places.edit' : 'round.places.offer');
   return (
     <>
+      {round.orderedAt && handsOutGoods(visit) && (
+        <MenuLink href={linkToPickup(visit, round)} label={t('pickup.title')} />
+      )}
       {maySend(round, 'changeRoundDeadline') && <MoveDeadline round={round} />}
       {maySend(round, 'changeRoundCollection') && <ChangeCollection round={round} />}
       {maySend(round, 'setRoundPlaces') && <MenuLink href={linkTo('rounds', id, 'edit-places')} label={placesLabel} />}
