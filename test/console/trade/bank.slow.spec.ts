@@ -79,7 +79,7 @@ async function importBothStatements(): Promise<void> {
   await select(/^Or record as income/, 'Interest received');
   await press(/^Enter/);
   const shown = await approveEntries();
-  expect(shown).toContain('+600.00 Savings');
+  expect(shown).toContain('−600.00 Main bank account, +600.00 Savings');
   expect(shown).toMatch(/Bank account:? Savings/);
 }
 
@@ -106,6 +106,7 @@ test('A treasurer moves 600 to a savings account, and both statements agree with
   await importBothStatements();
   for (const account of [main, 'Savings'] as const) expect(await preview(account)).toContain('have the same balance');
   expect(await open('money')).toMatch(/Main bank account 395\S* Savings 798.*Money in 3\S* Money out 10/);
+  await choose(treasurer, 'Bank accounts');
   await treasurer.getByRole('link', { name: 'Savings', exact: true }).click();
   expect(await read()).toMatch(/Money in 3\S* Money out 5\S* Transfers between own accounts 600.*800\.00.*798\.00/);
   await moveCashAndCorrectIt();

@@ -83,7 +83,8 @@ describe.each(['en', 'fr', 'es'])('In the language "%s", the sentence that descr
 
 describe('The text templates for events', () => {
   const texts = pickBy(readLanguageFile('en'), (_, key) => key.startsWith('event.')) as Record<string, string>;
-  const derived = /^(actor|item|isDebit|isReplaced|total|(income|expense)Category|former_\w+|said_\w+)$/;
+  const derived =
+    /^(actor|item|isDebit|(against|to)Name|isReplaced|total|(income|expense)Category|former_\w+|said_\w+)$/;
 
   /** With those of the texts that it inserts. */
   const placeholdersOf = (text: string): string[] => [

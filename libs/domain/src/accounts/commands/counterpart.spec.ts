@@ -4,6 +4,7 @@ import { ConsortiumStory, idIn, secondTreasurer, testAssociation, theCompany } f
 import type { OpenAccount } from '../state/account';
 import { netDebt } from '../state/balances';
 import { ConfirmItem } from './deciding';
+import { SetBankAccount } from '../years';
 
 const association = { kind: 'BOOK', id: 'association' } as const;
 
@@ -18,9 +19,9 @@ class TwoBooks extends ConsortiumStory {
     return [-netDebt(this.account(theCompany)) || 0, netDebt(this.other)];
   }
 
-  passesOn(minor: number) {
+  passesOn(minor: number, details = {}) {
     const counterpart = { party: association, book: this.id };
-    return this.pay(theCompany, minor, { direction: 'OUT', counterpart });
+    return this.pay(theCompany, minor, { direction: 'OUT', counterpart, ...details });
   }
 
   confirmsAll(): void {
@@ -36,6 +37,14 @@ describe('A payment from the association’s accounts to a consortium’s accoun
     expect(story.debts).toEqual([0, 80_000_00]);
     story.confirmsAll();
     expect([story.debts, story.account(theCompany).entered.size]).toEqual([[0, 0], 0]);
+  });
+
+  it('reaches the consortium’s main bank account, even from a savings account', () => {
+    const story = new TwoBooks();
+    const bankAccount = 'bank:savings';
+    story.does(SetBankAccount, { account: bankAccount, name: 'Savings' }, secondTreasurer);
+    story.passesOn(80_000_00, { bankAccount });
+    expect([...story.other.entered.values()].map(({ against = 'bank' }) => against)).toEqual(['bank']);
   });
 
   it('gets its own matching entry in the consortium’s accounts, even after an equal payment', () => {

@@ -121,44 +121,46 @@ function listPaidBills(state: AccountState, payment: PaymentInput & { readonly r
 
 const mostFurtherBills = 50;
 
-export const EnterPayment = accountCommand({
+const paymentFields = {
+  direction: paymentDirectionSchema,
+  amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),
+  through: optional(tillSchema, 'The account of the money. Absent for the bank.'),
+  bankAccount: bankAccountFor('through'),
+  paidAt: described(instantSchema, 'When the payment was made or ordered.'),
+  reference: described(nameSchema, 'The payment’s reference, as on the bank statement.'),
+  evidence: optional(
+    evidenceSchema,
+    'The bank statement or receipt. Without it, a member’s payment counts for its reliability as made 7 days before its entry at the earliest.',
+  ),
+  obligationId: optional(
+    idSchema,
+    'Any bill of the debt that it pays. Absent for the written-off bills whose payment references are in `reference`, or else for the item that is due first.',
+  ),
+  furtherObligationIds: optional(
+    listSchema(idSchema, mostFurtherBills),
+    'For one payment of several items: those that it pays after `obligationId`, in this order.',
+  ),
+  ...foreignFields,
+  payer: optional(
+    paidPartySchema,
+    'Who pays for the party, such as its guarantor. Requires `obligationId`, which then counts as paid but not as kept. The payer gets back what is not needed.',
+  ),
+  advanceFor: optional(
+    jointActionSchema,
+    'The joint action that this is a deposit or an advance for. It pays nothing else until the party’s part of that joint action is settled. A consortium, if it lends this amount to the party.',
+  ),
+  counterpart: ItemEntered.schema.properties.counterpart,
+  ...replacesField,
+  ...formerPartyField,
+  ...loanFields,
+  ...statementFields,
+};
+
+export const EnterPayment = accountCommand<typeof paymentFields, PartyLookups & CategoryLookups>({
   type: 'EnterPayment',
   description:
     'A treasurer or coordinator enters a payment that was received, or orders a payment. It counts once another person confirms it.',
-  fields: {
-    direction: paymentDirectionSchema,
-    amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),
-    through: optional(tillSchema, 'The account of the money. Absent for the bank.'),
-    bankAccount: bankAccountFor('through'),
-    paidAt: described(instantSchema, 'When the payment was made or ordered.'),
-    reference: described(nameSchema, 'The payment’s reference, as on the bank statement.'),
-    evidence: optional(
-      evidenceSchema,
-      'The bank statement or receipt. Without it, a member’s payment counts for its reliability as made 7 days before its entry at the earliest.',
-    ),
-    obligationId: optional(
-      idSchema,
-      'Any bill of the debt that it pays. Absent for the written-off bills whose payment references are in `reference`, or else for the item that is due first.',
-    ),
-    furtherObligationIds: optional(
-      listSchema(idSchema, mostFurtherBills),
-      'For one payment of several items: those that it pays after `obligationId`, in this order.',
-    ),
-    ...foreignFields,
-    payer: optional(
-      paidPartySchema,
-      'Who pays for the party, such as its guarantor. Requires `obligationId`, which then counts as paid but not as kept. The payer gets back what is not needed.',
-    ),
-    advanceFor: optional(
-      jointActionSchema,
-      'The joint action that this is a deposit or an advance for. It pays nothing else until the party’s part of that joint action is settled. A consortium, if it lends this amount to the party.',
-    ),
-    counterpart: ItemEntered.schema.properties.counterpart,
-    ...replacesField,
-    ...formerPartyField,
-    ...loanFields,
-    ...statementFields,
-  },
+  fields: paymentFields,
   foundByServer: ['formerParty'],
   lookups: withPartyAndBanks,
   rules: [
@@ -172,7 +174,7 @@ export const EnterPayment = accountCommand({
     onceReplaced(fitsForeignBill),
     isCovered,
   ],
-  decide: (command, state, known: PartyLookups & CategoryLookups) => {
+  decide: (command, state, known) => {
     const { id, now, data } = command;
     const isForOwnFirm = isNotOwnAccount(command, state, known) !== undefined;
     const { advanceFor: action, ...paymentInput } = omit(data, ['obligationId', 'furtherObligationIds']);

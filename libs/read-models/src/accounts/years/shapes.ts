@@ -130,7 +130,7 @@ export const accountAmountShape = defineDocument(
 export type AccountAmount = DocumentOf<typeof accountAmountShape>;
 
 const bankBalanceShape = defineDocument('BankAccountBalance', 'What a bank account holds at the end of a year.', {
-  account: described(Type.String(), 'One of `bankAccounts`.'),
+  account: described(Type.String(), 'Its key in the ledger, such as bank:savings.'),
   name: nullable(Type.String(), 'What the book calls it, or called it at the closing. Null if it has no name.'),
   amount: described(moneySchema, 'The balance. Below zero for an overdraft.'),
 });

@@ -84,7 +84,7 @@ function OnHand({ book, of: { onHand: balances, banks } }: { readonly book: Book
       <Stats>
         <Stat label={t('money.onHand')} value={total} unit="" />
         {shownBanks.map(({ account, balance }) => (
-          <Stat label={nameTill(visit, book, toTill(account))} value={balance} unit="" />
+          <Stat label={nameTill(visit, book, toTill(account)) ?? account} value={balance} unit="" />
         ))}
         {(['CASH', 'MOBILE'] as const).map((till) => (
           <Stat label={t(`money.till.${till}`)} value={balances[till]} unit="" />

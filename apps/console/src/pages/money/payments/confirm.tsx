@@ -91,11 +91,14 @@ const signedAmount = (entry: Entry): Money | null =>
 
 /** Describes what a transfer changes in its two accounts, such as "−50.00 in the bank, +50.00 in cash". */
 function describeTransfer(visit: MemberVisit, entry: Entry): string {
-  const changes = (['from', 'to'] as const).map((side) => {
+  const sides = ['from', 'to'] as const;
+  const isBetweenBanks = sides.every((side) => getEnteredValue(entry, side) === 'BANK');
+  const changes = sides.map((side) => {
     const account = getEnteredValue(entry, side);
     if (!account || !entry.amount) return undefined;
     const increases = getTransferSign(side, account) > 0;
-    const name = getEnteredValue(entry, `${side}AccountName`) ?? nameChangedAccount(visit, account);
+    const usualName = isBetweenBanks ? visit.t('money.banks.main') : nameChangedAccount(visit, account);
+    const name = getEnteredValue(entry, `${side}AccountName`) ?? usualName;
     return `${increases ? '+' : '−'}${visit.format.exact(entry.amount)} ${name}`;
   });
   return joinWithCommas(...changes);
@@ -213,7 +216,9 @@ function Details({ entry, isDayStated }: { readonly entry: Entry; readonly isDay
   const { reference, doubts } = entry;
   // These fields are left out here, since the row shows them elsewhere or they say nothing.
   const shownElsewhere = ['party', 'amount', 'kind'];
-  if (getKind(entry) === 'TRANSFER') shownElsewhere.push('from', 'to', 'fromAccountName', 'toAccountName');
+  const namesAccount = hasField(entry, 'fromAccountName') || hasField(entry, 'toAccountName');
+  if (getKind(entry) === 'TRANSFER' || namesAccount)
+    shownElsewhere.push('from', 'to', 'fromAccountName', 'toAccountName');
   if (isDayStated) shownElsewhere.push('paidAt');
   if (reference === noReference) shownElsewhere.push('reference');
   if (reference === getEnteredValue(entry, 'reason')) shownElsewhere.push('reason');

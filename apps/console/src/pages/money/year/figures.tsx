@@ -20,6 +20,7 @@ export const balanceDay = ({ format }: Visit, { year }: Statement): string =>
 
 interface PartProps {
   readonly part: Part;
+  readonly omitsPreviousYear?: boolean;
   readonly statement: Statement;
 }
 
@@ -30,12 +31,13 @@ const hasPreviousAmount = (rows: readonly Pick<Line, 'previous'>[]): boolean =>
  * Shows one part of a statement as a table. The previous year has a column unless the book was empty then. If the
  * previous year has only opening balances, its income and expenses are unknown, and are shown as a dash.
  */
-function PartTable({ part, statement }: PartProps) {
+function PartTable({ part, statement, omitsPreviousYear }: PartProps) {
   const visit = useVisit();
   const { title, lines, total, result } = part;
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;
   const wasKeptLastYear = hasPreviousAmount([...income.rows, ...expenses.rows, ...membersSaved]);
-  const showsPreviousYear = wasKeptLastYear || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
+  const hasPreviousYear = wasKeptLastYear || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
+  const showsPreviousYear = hasPreviousYear && !omitsPreviousYear;
   const [name, previousName] = yearNames(visit, statement);
   // `isOfYear` marks an amount that arose during the year, such as an income, as opposed to a balance.
   const showLine = ({ label, amount, previous, isSubtotal, isOfYear = part.isOfYear }: Line) => {
@@ -84,7 +86,7 @@ export function PartTables({
     .map((name) => (
       <>
         <PartTable part={allParts[name]} statement={statement} />
-        {name === 'assets' && <BankBalances statement={statement} />}
+        {name === 'liabilities' && <BankBalances statement={statement} />}
       </>
     ));
 }
@@ -95,7 +97,7 @@ function BankBalances({ statement }: { readonly statement: Statement }) {
   const { bankBalances } = statement;
   if (bankBalances.every(({ account }) => account === 'bank')) return null;
   const lines = bankBalances.map(({ name, amount }) => ({ label: name ?? t('money.banks.main'), amount }));
-  return <PartTable part={{ title: t('money.banks.title'), lines }} statement={statement} />;
+  return <PartTable part={{ title: t('money.banks.title'), lines }} statement={statement} omitsPreviousYear />;
 }
 
 /** The cash that was counted when the year was closed, beside the cash in the books. */
