@@ -144,7 +144,9 @@ test('Pages and downloads show a treasurer matching balances before and after th
       evidence,
     });
     expect(await words('/money')).toContain('Money in 309.50 Money out 380.00');
-    expect(await words('/money?show=CASH')).toContain('Money in 340.00 Money out 380.00');
+    expect(await words('/money?show=CASH')).toContain(
+      'Money in 40.00 Money out 380.00 Transfers between own accounts 300.00',
+    );
     const transfer = rowsIn(await file('/money/cashbook?download=csv')).find((row) => row[1]!.includes('Change.'))!;
     expect([transfer[3], transfer.at(-1)]).toEqual(['', '300.00']);
   });

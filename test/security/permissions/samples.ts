@@ -47,6 +47,7 @@ const alsoNeeded: ReadonlySet<string> = new Set(['GrantRoleInput.personId', 'Pho
 /** Inputs whose required fields are not enough. */
 const wholeInputs: Readonly<Record<string, object>> = {
   ImportPastActionsInput: { text: 'Date,Kind,Title,Member,Amount\n2025-11-14,Purchase,Salt,Presser 0,10' },
+  SetBankAccountInput: { idempotencyKey: 'something', account: 'bank:savings', name: 'Savings' },
 };
 
 /** Builds a valid value for a field. An input object gets its required fields, and `evidence` if it takes that. */
