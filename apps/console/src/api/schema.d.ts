@@ -1255,7 +1255,7 @@ export type introspection_types = {
       'ties': { name: 'ties'; type: { kind: 'OBJECT'; name: 'Ties'; ofType: null; } };
       'trainings': { name: 'trainings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Training'; ofType: null; }; }; }; } };
       'twins': { name: 'twins'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TwinCluster'; ofType: null; }; }; }; } };
-      'visibleUntil': { name: 'visibleUntil'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
+      'visiblePeriodEndsAt': { name: 'visiblePeriodEndsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
     'ClusterActivity': { kind: 'OBJECT'; name: 'ClusterActivity'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; }; }; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };

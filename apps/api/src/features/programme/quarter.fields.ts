@@ -74,7 +74,7 @@ export const quarters = defineField(clusterShape, 'quarters', {
   },
 });
 
-export const visibleUntil = defineField(clusterShape, 'visibleUntil', {
+export const visiblePeriodEndsAt = defineField(clusterShape, 'visiblePeriodEndsAt', {
   description:
     'For a viewer who sees its figures only through the role PROGRAMME: the end of the last finished quarter. Null for others.',
   type: instantSchema,

@@ -85,7 +85,7 @@ function ActivitiesDue({ of: { id, activities } }: Props) {
           note={joinWithDots(t('programme.deadline', { day: format.lastDay(dueAt) }), responsible)}
           href={linkTo('clusters', id)}
         >
-          {isOverdue && <Badge tone="bad">{t('agent.due.overdue')}</Badge>}
+          {isOverdue && <Badge tone="bad">{t('programme.activity.overdue')}</Badge>}
         </Task>
       ))}
       {dueActivities.length === 0 && <Task title={t('agent.due.none')} />}

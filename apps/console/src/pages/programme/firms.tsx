@@ -238,7 +238,7 @@ export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Pro
   }));
   const body = (
     <>
-      <ClusterHeader cluster={cluster} seesTotals={seesTotals} />
+      <ClusterHeader cluster={cluster} />
       <Tabs label={t('common.year')} tabs={tabs} />
       <Columns>
         {isPublished && <Totals of={totals} />}

@@ -30,14 +30,12 @@ export const mayPlan = ({ who }: MemberVisit): boolean =>
 
 interface HeaderProps {
   readonly cluster: ChosenCluster;
-  /** Whether the viewer may see totals of all members. */
-  readonly seesTotals: boolean;
   readonly badge?: ComponentChildren;
   readonly actions?: ComponentChildren;
 }
 
 /** The title and the tabs of a cluster's pages. */
-export function ClusterHeader({ cluster: chosen, seesTotals, badge, actions }: HeaderProps) {
+export function ClusterHeader({ cluster: chosen, badge, actions }: HeaderProps) {
   const { id, name, others, seesAll, hasIncompleteSums } = chosen;
   const visit = useMemberVisit();
   const { t, linkTo, address } = visit;

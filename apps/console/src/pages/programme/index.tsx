@@ -93,7 +93,7 @@ async function clusterPage(
   const badge = <Badge>{t(`code.${cluster.stage}`)}</Badge>;
   const body = (
     <>
-      <ClusterHeader cluster={chosenCluster} seesTotals={seesTotals} badge={badge} actions={headerLinks} />
+      <ClusterHeader cluster={chosenCluster} badge={badge} actions={headerLinks} />
       {tab === 'organisation' ? (
         <OrganisationTab cluster={cluster} isPlanner={isPlanner} suppliers={data.suppliers} />
       ) : (

@@ -15,7 +15,7 @@ export const clustersDocument = graphql(`
         id
         name
         isFollowed
-        visibleUntil
+        visibleUntil: visiblePeriodEndsAt
       }
     }
   }

@@ -11,7 +11,7 @@ const document = graphql(`
         id
         name
         isFollowed
-        visibleUntil
+        visibleUntil: visiblePeriodEndsAt
       }
     }
   }

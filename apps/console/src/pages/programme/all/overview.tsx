@@ -43,7 +43,7 @@ const document = graphql(`
         id
         name
         stage
-        visibleUntil
+        visibleUntil: visiblePeriodEndsAt
         study {
           studiedAt
           weaknesses
@@ -135,7 +135,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
     if (!targets) return [t('programme.all.onItsPage')];
     return targets.map((target) => `${getTargetName(visit, target)}: ${describeProgress(visit, target)}`);
   };
-  const behindBadge = <Badge tone="bad">{t('agent.behind.badge')}</Badge>;
+  const behindBadge = <Badge tone="bad">{t('programme.standings.BEHIND')}</Badge>;
   const title = t('programme.all.title');
   const isIncomplete = await hasIncompleteSums(visit);
   const body = (

@@ -92,7 +92,7 @@ export async function networkPage(visit: MemberVisit, cluster: ChosenCluster): P
   const download = !hidesNames && <Download isBare sheet={() => buildEdgeList(`${title} ${current.days}`, current)} />;
   const body = (
     <>
-      <ClusterHeader cluster={cluster} seesTotals actions={download} />
+      <ClusterHeader cluster={cluster} actions={download} />
       <PeriodForm usual={{ from: format.field(period.start), until: format.field(lastMomentBefore(period.end)) }} />
       {hidesNames ? <p>{t('programme.network.noNames')}</p> : <NamedNetworks current={current} previous={previous} />}
       <FiguresTable current={current} previous={previous} />

@@ -20,7 +20,7 @@ export async function progressPage(visit: MemberVisit, cluster: ChosenCluster): 
   const months = !isAgency && (await loadMonths(visit, cluster.id, period));
   const body = (
     <>
-      <ClusterHeader cluster={cluster} seesTotals={!isAgency} />
+      <ClusterHeader cluster={cluster} />
       {!isAgency && <PeriodForm />}
       <h2>{t('programme.report.targets')}</h2>
       <TargetCharts {...progress} />
