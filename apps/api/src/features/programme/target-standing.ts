@@ -56,9 +56,8 @@ export function judgeTarget(target: MeasuredTarget, plan: Plan, now: Now): Judge
   const way = new Decimal(goal).minus(start);
   const lineAt = (share: number) => start.plus(way.times(share));
   const elapsed = computeElapsedShare(target, plan, now);
-  const expected = lineAt(elapsed)
-    .toDecimalPlaces(target.indicator ? 0 : 2)
-    .toFixed();
+  const decimals = Math.max(...[goal, start, achieved ?? 0].map((figure) => new Decimal(figure).decimalPlaces()));
+  const expected = lineAt(elapsed).toDecimalPlaces(decimals).toFixed();
   if (achieved === null) return { expected, standing: 'UNKNOWN' };
   const misses = (mark: Decimal) => (way.lt(0) ? mark.lt(achieved) : mark.gt(achieved));
   if (!misses(lineAt(1))) return { expected, standing: 'REACHED' };
