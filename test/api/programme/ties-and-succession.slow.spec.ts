@@ -78,10 +78,11 @@ describe('Established clusters', () => {
     expect(await ties()).toEqual(grown);
     await caughtUp(server);
     const fields =
-      'ties { partners { role supplier { name } } } months(start: "2026-02-02T00:00:00Z", end: "2026-02-20T00:00:00Z") { withoutAgent }';
+      'ties { partners { role supplier { name } } } months(start: "2026-02-02T00:00:00Z", end: "2026-02-20T00:00:00Z") { withoutAgent } independence { withoutAgent { k n } }';
     expect((await coordinator.ask(`{ cluster(id: "${clusterId}") { ${fields} } }`)).cluster).toEqual({
       ties: { partners: [{ role: 'SUPPLIER', supplier: { name: 'Seed Union' } }] },
       months: [{ withoutAgent: 1 }],
+      independence: [{ withoutAgent: { k: 1, n: 2 } }],
     });
   });
 

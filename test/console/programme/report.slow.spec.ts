@@ -87,7 +87,7 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
   await reportWaste('30', '2026-01-03');
   await reportWaste('29', '2026-03-01');
   await reportWaste('20', '2026-04-01');
-  const [agent, agency] = await signIn(server, village, [by.agent, programme]);
+  const [agent, agency, coordinator] = await signIn(server, village, [by.agent, programme, by.coordinator]);
 
   await step('the report has an activity’s status from its day on, also after the plan is revised', async () => {
     const mark = async (entry: string, fields = {}) => {
@@ -108,6 +108,13 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
     await shows(agent, home, /Dropped on 10 April/);
   });
 
+  await step('the plan’s form refuses two activities of the same name', async () => {
+    await agent.goto(`${home}?revise=true`);
+    await agent.getByRole('group', { name: 'Activity' }).first().getByLabel('What').fill('Trade fair');
+    await agent.getByRole('button', { name: 'Adopt this plan' }).click();
+    expect(await agent.getByRole('alert').innerText()).toContain('Two activities are called “Trade fair”');
+  });
+
   await step('a past quarter has its own plan and figures, for both readers', async () => {
     for (const page of [agent, agency]) {
       await page.goto(`${home}/report`);
@@ -115,6 +122,7 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
       await page.getByRole('link', { name: 'Q1 2026' }).click();
       const text = await shows(page, page.url(), /Report · Q1 2026[^]*Clean oil[^]*Waste\s+29\s+10\s+Behind/);
       expect(text).not.toContain('Bottles');
+      expect((await countSheets(page)) ?? 2).toBe(2);
     }
     await shows(agency, `${home}/report?from=2026-04-01&until=2026-04-09`, /Report · Q1 2026/);
   });
@@ -145,7 +153,7 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
     expect((await members[0]!.by.ask(query)).cluster).toMatchObject({ targetCourses: null, independence: null });
   });
 
-  await step('the fullest reports print on two sheets in each language', async () => {
+  await step('the fullest reports print on two sheets in the wordiest languages', async () => {
     for (const place of range(7)) {
       await buy(longName(place), '2026-04-06');
       const training = { clusterId, topic: longName(place), place: 'Adama', heldAt: midnight('2026-04-02'), evidence };
@@ -162,12 +170,12 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
         activities: range(50).map((place) => ({ name: longName(place), responsible: 'Chamber of commerce' })),
       });
       for (const [language, title] of [
-        ['en', /Report/],
         ['fr', /Rapport/],
         ['es', /Informe/],
       ] as const) {
-        await shows(agent, `${home}/report?from=2026-04-01&until=2026-06-30&language=${language}`, title);
-        expect([count, language, (await countSheets(agent)) ?? 2]).toEqual([count, language, 2]);
+        // The coordinator's report also has the seal.
+        await shows(coordinator, `${home}/report?from=2026-04-01&until=2026-06-30&language=${language}`, title);
+        expect([count, language, (await countSheets(coordinator)) ?? 2]).toEqual([count, language, 2]);
       }
     }
   });

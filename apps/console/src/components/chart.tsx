@@ -86,11 +86,11 @@ function Frame({ draw, reaches = 0, ...chart }: FrameProps) {
   const y = (value: number) => Math.round(topMargin + ((high - value) / (high - low)) * plotHeight);
   const x = (index: number) => (index + 0.5) / months.length;
   const writeTick = (tick: number) =>
-    isSmall && high >= 1e6 ? format.number(tick, { notation: 'compact' }) : write(tick);
+    isSmall && high >= 1e4 && by ? format.number(tick, { notation: 'compact' }) : write(tick);
   // The class `slim` or `broad` fits the margin to the longest label of the vertical axis.
   const digits = Math.max(...ticks.map((tick) => writeTick(tick).length));
   return (
-    <figure class={classes('chart', digits <= 4 && 'slim', digits > 9 && 'broad')}>
+    <figure class={classes('chart', (isShare || digits <= 4) && 'slim', digits > 9 && 'broad')}>
       <svg height={height} role="img" aria-label={t(by ? 'chart.overTime' : 'results.byMonth', { what: label })}>
         {ticks.map((tick) => (
           <>

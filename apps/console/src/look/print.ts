@@ -66,12 +66,13 @@ export const print = `
 .tight-sheets .print { --plot: #23705f; --field: #777; --wait: #1f4f8f; --good-bg: #e6f4ec; --bad-bg: #fbeae6; --wait-bg: #e8f0fa }
 .tight-sheets .card:not(.strip) { --pad: 0; border: 0; box-shadow: none }
 .tight-sheets .stats.charts { grid-template-columns: repeat(auto-fill, minmax(min(14rem, 100%), 1fr)) }
+@media print, (min-width: 48rem) { .tight-sheets .print .table tr > :last-child { padding-inline: 1rem 0 } }
 @media print {
   main:has(> .tight-sheets) > :not(.tight-sheets) { display: none }
   .tight-sheets, .tight-sheets > .print { margin: 0; gap: .5rem; line-height: 1.25 }
   .tight-sheets .print > header { flex-wrap: nowrap; padding-block-end: .25rem; white-space: nowrap }
   .tight-sheets .print > p { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; overflow: hidden }
-  .tight-sheets :is(.print > header > :first-child, header p, .lead, dt, .stat > p) { overflow: hidden; white-space: nowrap; text-overflow: ellipsis }
+  .tight-sheets :is(.print > header > :first-child, header p, .lead, dt, .stat > :first-child) { overflow: hidden; white-space: nowrap; text-overflow: ellipsis }
   .tight-sheets .print :is(.stat > p:not(.figure), .facts > div, table, thead th, small, .badge, .chart > svg) { font-size: .6875rem; line-height: 1.25 }
   .tight-sheets .print .table tr > :is(th, td), .tight-sheets .facts > div { padding-block: .0625rem }
   .tight-sheets .table td { white-space: nowrap }
@@ -79,13 +80,14 @@ export const print = `
   .tight-sheets .print .table .lead { inline-size: 50%; max-inline-size: 0; font-weight: 400 }
   .tight-sheets .badge { padding: 0; background: none }
   .tight-sheets .stat { padding: .25rem .5rem; gap: 0; border-radius: .25rem; box-shadow: none }
-  .tight-sheets .figure { flex-wrap: nowrap; font-size: 1rem }
+  .tight-sheets .figure { font-size: 1rem }
   .tight-sheets .strip { flex-wrap: nowrap }
   .tight-sheets .cols { grid-template-columns: repeat(auto-fit, minmax(40%, 1fr)); gap: 1.5rem }
   .tight-sheets .card > header { padding-block: .125rem }
   .tight-sheets .card > header :is(h2, small) { display: inline }
   .tight-sheets .card h2 { margin-inline-end: .5rem; font-size: .875rem }
-  .tight-sheets .body > small { display: none }
+  .tight-sheets .print :is(.body, .lead) > small { display: none }
+  .tight-sheets .cols > :first-child dt, .tight-sheets .strip .stat > p { white-space: normal }
   .tight-sheets a { text-decoration: none }
   .tight-sheets .seal { grid-template-columns: 8rem 1fr }
 }

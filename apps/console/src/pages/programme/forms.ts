@@ -1,10 +1,20 @@
 // The mutations that this folder's pages may send. forms/define-form.ts explains the options.
-import { defineForm } from '../../forms/define-form';
+import { defineForm, type Check } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { unclear } from '../../texts/typed';
+
+/** An activity's status, trainings and readiness go by its name, so two activities can't share one. */
+const requireDistinctActivities: Check = (form) => {
+  const names = [...form].flatMap(([field, text]) =>
+    /^activities\.\d+\.name$/.test(field) && typeof text === 'string' ? text.trim() : [],
+  );
+  const repeated = names.find((name, index) => name !== '' && names.indexOf(name) < index);
+  return repeated ? unclear('ACTIVITY_REPEATED', { name: repeated }) : form;
+};
 
 export const programmeForms = [
-  defineForm('adoptClusterPlan'),
+  defineForm('adoptClusterPlan', { checks: [requireDistinctActivities] }),
   defineForm('adoptProgrammeStrategy'),
   defineForm('agreeOnDuty', { checks: [citeEarlierPaper] }),
   defineForm('changeClusterStage', { unguarded: 'statesChoice' }),

@@ -40,6 +40,13 @@ const document = graphql(
             title
           }
         }
+        network(periodStartsAt: $start, periodEndsAt: $end) {
+          members
+          linked
+          withoutAgent
+          withoutFirst
+          alone
+        }
         attendance(start: $start, end: $end) {
           members
           guests
@@ -73,6 +80,7 @@ export async function loadReport(visit: MemberVisit, id: string, { start, end }:
     checkpoint: data.checkpoint,
     quarter: cluster.quarters?.find(isPeriod),
     results: cluster.results ?? [],
+    network: cluster.network,
     attendance: cluster.attendance,
     trainings: cluster.trainings.filter(({ heldAt }) => (!start || heldAt >= start) && (!end || heldAt < end)),
   };

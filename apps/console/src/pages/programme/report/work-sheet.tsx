@@ -1,6 +1,6 @@
 // The report's second sheet: what was done, and how the cluster and its firms have grown.
 import { orderBy } from 'es-toolkit';
-import { Card, ChartGrid, Columns, ShortenedFacts, Stack, type WithChildren } from '../../../components';
+import { Card, ChartGrid, Columns, Facts, ShortenedFacts, Stack } from '../../../components';
 import { folders } from '../../../parts/joint-actions/folders';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
@@ -61,8 +61,18 @@ function Trainings({ trainings, attendance }: ClusterReport) {
   );
 }
 
-/** The children are the network's figures. */
-export function WorkSheet({ children, ...report }: ClusterReport & WithChildren) {
+function Network({ network }: ClusterReport) {
+  const { t, format } = useVisit();
+  if (!network) return null;
+  const figures = ['members', 'linked', 'withoutAgent', 'withoutFirst', 'alone'] as const;
+  return (
+    <Card title={t('programme.network.title')}>
+      <Facts of={figures.map((name) => [t(`programme.network.figures.${name}`), format.number(network[name])])} />
+    </Card>
+  );
+}
+
+export function WorkSheet(report: ClusterReport) {
   const { independence, firmTotals, activities, results, trainings } = report;
   return (
     <>
@@ -76,7 +86,7 @@ export function WorkSheet({ children, ...report }: ClusterReport & WithChildren)
       <Columns>
         {firmTotals[0] && <Totals of={firmTotals[0]} />}
         <Stack isTight>
-          {children}
+          <Network {...report} />
           {trainings.length > 0 && <Trainings {...report} />}
         </Stack>
       </Columns>
