@@ -137,8 +137,8 @@ export const targetResults = defineField(clusterShape, 'targets', {
   nullable: true,
   args: TargetsArgs,
   cost: 2_000,
-  // `facts` holds what `indicators` and `ties` read.
-  waitsFor: [facts, directory, ...jointActions.waitsFor],
+  // `facts` holds what `indicators` and `ties` read. `history` says when a joint action changed its cluster.
+  waitsFor: [facts, directory, history, ...jointActions.waitsFor],
   async answer(viewer, { id, version, ...period }, models): Promise<TargetResult[] | null> {
     const isFollower = followsCluster(viewer);
     if (!isFollower && (await viewer.ownEnterprises()).length === 0) return null;

@@ -66,19 +66,21 @@ async function loadCluster({ t, query, linkTo }: MemberVisit, { id, name }: Foll
         </Row>
       </div>
       {data.hasIncompleteSums && <IncompleteSums />}
-      <QuarterFigures quarters={cluster.quarters ?? []} href={results} />
-      <Columns>
-        {cluster.inactivity ? (
-          <>
-            <FirstToVisit of={cluster.inactivity} href={`${results}#to-visit`} />
-            <Stack>
-              <PlanState of={cluster} />
-            </Stack>
-          </>
-        ) : (
-          <PlanState of={cluster} />
-        )}
-      </Columns>
+      <Stack>
+        <QuarterFigures quarters={cluster.quarters ?? []} href={results} />
+        <Columns leadsOnPhone>
+          {cluster.inactivity ? (
+            <>
+              <FirstToVisit of={cluster.inactivity} href={`${results}#to-visit`} />
+              <Stack>
+                <PlanState of={cluster} />
+              </Stack>
+            </>
+          ) : (
+            <PlanState of={cluster} />
+          )}
+        </Columns>
+      </Stack>
     </>
   );
 }

@@ -28,11 +28,7 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
   ];
   const body = (
     <>
-      <ClusterHeader
-        cluster={cluster}
-        seesTotals={!isAgency}
-        actions={<QuarterMenu cluster={cluster} covers={covered} />}
-      />
+      <ClusterHeader cluster={cluster} actions={<QuarterMenu cluster={cluster} covers={covered} />} />
       {!isAgency && <PeriodForm />}
       <TightSheets>
         <PrintSheet from={from} title={title} details={days}>
