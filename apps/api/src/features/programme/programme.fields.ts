@@ -15,6 +15,7 @@ import {
   defineDocument,
   directory,
   facts,
+  history,
   type ClusterDocument,
 } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
