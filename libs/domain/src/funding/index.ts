@@ -10,4 +10,4 @@ export * from './pledges';
 export { newFundingId, OpenFunding, MoveFundingDeadline, CloseFunding } from './opening';
 export { currentFunding } from './rules';
 export { fundingSettlementProcess } from './settlement';
-export type { FundingHistory, Funding } from './state';
+export type { FundingHistory, Funding, FundingState } from './state';

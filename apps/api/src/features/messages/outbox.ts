@@ -1,6 +1,6 @@
 // Sends the messages of one channel.
 import { setImmediate as turn } from 'node:timers/promises';
-import { mapAsync } from 'es-toolkit';
+import { compact, mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
 import {
   ClaimMessage,
@@ -218,7 +218,7 @@ export class Outbox {
     const [person] = await models.directory.personsById([personId]);
     const recipient = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
     const [preferredContact, ...otherContacts] = noticeId
-      ? ([chooseNoticeContact(recipient)] as const)
+      ? compact([chooseNoticeContact(recipient)])
       : recipient.contacts;
     if (!preferredContact) return;
     // A warning about a lost phone also goes to the person's other contacts.

@@ -33,8 +33,8 @@ function Goods({ basket, rounds }: Pick<SheetProps, 'rounds'> & { readonly baske
       <ul class="goods">
         {lines.map(({ article: { name, unit }, quantity, taken }) => (
           <li>
-            {name}: <b>{format.quantity({ value: taken ?? quantity, unit })}</b>{' '}
-            {Number(taken) < Number(quantity) && t('pickup.wanted', { quantity: format.number(quantity) })}
+            {name}: <b>{format.quantity({ value: taken ?? quantity, unit })}</b>
+            {Number(taken) < Number(quantity) && <p>{t('pickup.wanted', { quantity: format.number(quantity) })}</p>}
           </li>
         ))}
       </ul>
