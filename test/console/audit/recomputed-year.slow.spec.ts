@@ -94,7 +94,7 @@ describe('An auditor with a permit for only the second of three years', () => {
     expect(await text()).toMatch(figures);
     expect(await replayed()).not.toMatch(/Early salt|Late tea|777\.77|555\.55|Next event/);
     await page.goto(`${server.url}/village/audit/replay?of=${of}&day=2026-06-01`);
-    expect(await replayed()).toMatch(/figures .* Nothing was recorded until/);
+    expect(await replayed()).toMatch(/can differ\. Nothing was recorded until/);
   });
 
   it.each(['replay', 'history', 'savings'])(
