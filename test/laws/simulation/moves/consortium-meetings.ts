@@ -25,11 +25,10 @@ function call(play: Play, consortiumId: string, agenda: domain.Motion[], byTelle
 
 /** Nearly all members vote for these motions. */
 export function resolve(play: Play, consortiumId: string, ...agenda: domain.Motion[]): void {
-  const { meetingId, itemIds } = call(play, consortiumId, agenda);
+  const { itemIds } = call(play, consortiumId, agenda);
   play.wait(2);
   for (const enterpriseId of members.filter(() => !play.dice.oneIn(8)))
     for (const itemId of itemIds) play.member(domain.CastBallot, { consortiumId, enterpriseId, itemId, choice: 'FOR' });
-  if (play.dice.oneIn(2)) play.officer(domain.CountVotes, { consortiumId, meetingId });
   play.wait(0.125);
 }
 
@@ -50,6 +49,14 @@ export const meetingDetours: Detours = {
       play.officer(domain.WithdrawAgendaItem, { consortiumId, itemId });
     }
     play.officer(domain.CancelMeeting, { consortiumId, meetingId });
+  },
+  'all vote at once, and the votes are counted early': (play, consortiumId) => {
+    const { meetingId, itemIds } = call(play, consortiumId, [question]);
+    play.wait(2);
+    for (const enterpriseId of consortiumOf(play, consortiumId).shares.keys())
+      for (const itemId of itemIds)
+        play.member(domain.CastBallot, { consortiumId, enterpriseId, itemId, choice: 'FOR' });
+    play.officer(domain.CountVotes, { consortiumId, meetingId });
   },
   'tellers count the votes': (play, consortiumId) => {
     const { meetingId, itemIds } = call(play, consortiumId, [question], true);
