@@ -91,7 +91,7 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       expect(await readDebts()).toEqual([480, 240]);
     });
 
-    const { proposal, agreementId } = await proposed(village, 'Code\tName\tUnit\tPrice\nR1\tRice\tkg\t8.00', {
+    const { proposal, agreementId } = await proposed(village, 'Code\tName\tUnit\tPrice\tVAT\nR1\tRice\tkg\t8.00\t0%', {
       freight: birr(0),
       ceiling: birr(1000),
     });
