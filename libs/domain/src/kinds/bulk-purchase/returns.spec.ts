@@ -3,7 +3,8 @@ import type { PurchaseSetting } from '../../testing/purchase-story';
 import { InspectDelivery, RecordDelivery, RecordHandOut, RecordInvoice, VoidInvoice } from './commands';
 import { uninvoicedLines } from './rules/contract';
 
-const [ana, ben] = [memberId(1), memberId(2)];
+const ana = memberId(1);
+const ben = memberId(2);
 
 /** Two members order 60 and 40 kg at 8.00. */
 class Sugar extends PurchaseStory {
@@ -15,11 +16,11 @@ class Sugar extends PurchaseStory {
     this.order(undefined, maxima);
   }
 
-  arrives(all: number, free = 0, correction = {}): this {
-    const delivery = this.does(RecordDelivery, { quantity: this.kg(all), freeQuantity: this.kg(free), ...correction });
+  arrives(total: number, free = 0, correction = {}): this {
+    const delivery = this.does(RecordDelivery, { quantity: this.kg(total), freeQuantity: this.kg(free), ...correction });
     this.does(
       InspectDelivery,
-      { deliveryId: idIn(delivery, 'deliveryId'), accepted: this.kg(all), rejected: this.kg(0) },
+      { deliveryId: idIn(delivery, 'deliveryId'), accepted: this.kg(total), rejected: this.kg(0) },
       inspector,
     );
     return this;

@@ -2,7 +2,8 @@ import { etb, idIn, memberId, price, treasurer } from '../../testing';
 import { article, RoundStory } from '../../testing/round-story';
 import { RecordRoundReceipt, VoidRoundInvoice, type Article } from '.';
 
-const [ana, ben] = [memberId(1), memberId(2)];
+const ana = memberId(1);
+const ben = memberId(2);
 
 const ordered = (rice: Partial<Article> = {}, freight = 0, rules = {}) =>
   new RoundStory({ rules })
