@@ -32,7 +32,7 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
       {!isAgency && <PeriodForm />}
       <TightSheets>
         <PrintSheet from={from} title={title} details={days}>
-          <TargetsSheet {...report} />
+          <TargetsSheet {...report} isAgency={isAgency} />
           {cluster.hasIncompleteSums && <small class="print-only">{t('programme.incompleteSums')}</small>}
           {isAgency && <small class="print-only">{t('programme.report.agencyRule')}</small>}
         </PrintSheet>

@@ -8,13 +8,18 @@ import type { ChartedTarget } from '../progress/query';
 import { Standing, TargetCharts } from '../progress/target-charts';
 import type { ClusterReport } from './query';
 
+interface Reader {
+  /** The agency's savings count by when they were recorded, so they have another label. */
+  readonly isAgency: boolean;
+}
+
 /** The table lists all targets. The room that is left takes one to three rows of charts. */
 function countCharts(targets: number): number {
   if (targets <= 9) return targets;
   return targets <= 18 ? 6 : 3;
 }
 
-export function TargetsSheet({ plan, targets, quarter }: ClusterReport) {
+export function TargetsSheet({ plan, targets, quarter, isAgency }: ClusterReport & Reader) {
   const { t } = useVisit();
   const byUrgency = sortBy(targets, [
     ({ standing }) => standing !== 'BEHIND',
@@ -28,7 +33,7 @@ export function TargetsSheet({ plan, targets, quarter }: ClusterReport) {
           <b>{plan.vision}</b> {joinWithDots(...plan.objectives)}
         </p>
       )}
-      {quarter && <QuarterFigures {...quarter} />}
+      {quarter && <QuarterFigures {...quarter} isAgency={isAgency} />}
       {targets.length > 0 && <TargetsTable targets={targets} />}
       <TargetCharts plan={plan} targets={charted} />
       {charted.length < targets.length && <small>{t('programme.report.moreCharts')}</small>}
@@ -36,8 +41,16 @@ export function TargetsSheet({ plan, targets, quarter }: ClusterReport) {
   );
 }
 
-function QuarterFigures({ actions, participants, kept, saved, isOver }: NonNullable<ClusterReport['quarter']>) {
+function QuarterFigures({
+  actions,
+  participants,
+  kept,
+  saved,
+  isOver,
+  isAgency,
+}: NonNullable<ClusterReport['quarter']> & Reader) {
   const { t } = useVisit();
+  const savedLabel = t(isAgency ? 'programme.report.savingsRecorded' : 'programme.report.savedInQuarter');
   const withheld = { value: '–', note: t('programme.firms.withheld') };
   const showShare = (share: typeof kept) =>
     share ? { value: share.n > 0 ? t('results.share', share) : '–' } : withheld;
@@ -46,7 +59,7 @@ function QuarterFigures({ actions, participants, kept, saved, isOver }: NonNulla
       <Stat label={t('programme.report.actionsInQuarter')} value={actions} />
       <Stat label={t('programme.report.reached')} {...showShare(participants)} />
       <Stat label={t('programme.indicators.KEPT')} {...showShare(kept)} />
-      {isOver && <Stat label={t('programme.report.savedInQuarter')} {...(saved ? { value: saved } : withheld)} />}
+      {isOver && <Stat label={savedLabel} {...(saved ? { value: saved } : withheld)} />}
     </Stats>
   );
 }
