@@ -5,6 +5,7 @@ export interface Element {
   readonly nodeType: number;
   readonly localName: string;
   readonly textContent: string;
+  readonly innerHTML: string;
   readonly outerHTML: string;
   readonly childNodes: Iterable<Element>;
   readonly children: Iterable<Element>;

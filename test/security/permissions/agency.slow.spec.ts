@@ -46,7 +46,7 @@ test('The agency and a development agent follow their clusters', async () => {
   async function readPages(reader: Client, paths = ['', '/results']): Promise<string> {
     const open = await signedIn(server, reader);
     const pages = await Promise.all(paths.map(async (path) => (await open(`/village${path}`)).text()));
-    return pages.map((page) => parse(page).querySelector('main')?.innerHTML).join(' ');
+    return pages.map((page) => [...parse(page).querySelectorAll('main')][0]?.innerHTML).join(' ');
   }
 
   await step('by finished quarters of three members, also after subtracting clusters', async () => {
