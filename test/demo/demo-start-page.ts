@@ -23,10 +23,10 @@ export async function expectStartPage({ startPage: page }: Ready): Promise<void>
   const roles = linksIn(html).filter((link) => link.startsWith('/as/'));
   const server = { url: /<pre>(\S+)\/graphql</.exec(html)![1]! };
 
-  await step('offers six roles and GraphiQL first', async () => {
+  await step('offers eight roles and GraphiQL first', async () => {
     const first = linksIn(html.split('What members do together')[0]!);
-    expect(first).toEqual([...roles.slice(0, 6), expect.stringContaining('/graphiql#token=')]);
-    expect((await fetch(first[6]!)).status).toBe(200);
+    expect(first).toEqual([...roles.slice(0, 8), expect.stringContaining('/graphiql#token=')]);
+    expect((await fetch(first[8]!)).status).toBe(200);
   });
 
   await step('signs in as each person, and as the first one again', async () => {

@@ -281,7 +281,7 @@ describe('The demo installation', () => {
   it('prints the example query, and a working token for each person', async () => {
     expect(ready.query).toBe(example('results'));
     const { tokens, members } = ready;
-    expect(Object.values(members).map(({ length }) => length)).toEqual([50, 6, 4, 8, 50, 17, 10, 8]);
+    expect(Object.values(members).map(({ length }) => length)).toEqual([50, 6, 4, 8, 50, 17, 10, 8, 22]);
     for (const [association, ids] of Object.entries(members)) {
       const inAssociation = [association, ...ids].flatMap((party) => Object.values(tokens[party]!));
       // Each association has seven officers, and the first one an auditor too.

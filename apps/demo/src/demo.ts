@@ -20,6 +20,7 @@ import { planAhead, prepareRefinery, revisePlan } from './play/programme';
 import { orderSupplies } from './play/rounds';
 import { sellCocoa } from './play/sale';
 import { playOilPressersYear } from './play/story';
+import { foundWeavers } from './play/weavers';
 import { choosePort, startServer, type ServerProcess } from './server-process';
 import { serveStartPage } from './start-page/server';
 import { oilProducers } from './story/association';
@@ -38,7 +39,8 @@ const logSecret = Buffer.alloc(32, 'demonstration');
 
 /**
  * A Monday. The story begins with the founding of companies, an association and a quality mark; then members share
- * machines and a nursery, sell cocoa and go to a fair; then oil pressers buy seed and packaging for a year.
+ * machines and a nursery, sell cocoa and go to a fair; then oil pressers buy seed and packaging for a year. Weavers
+ * follow their plan during all that time.
  */
 const storyBegins = '2024-01-01T06:00:00.000Z';
 const sharingBegins = instant('2025-03-03T06:00:00.000Z');
@@ -86,6 +88,7 @@ async function playAllStories(url: string, directory: string, progress: Progress
   const { token: operatorToken } = await createActor(oilProducers.association.id, 'operator');
   const clock = await ServerClock.of(url, operatorToken);
   const playScene = createScenePlayer(createActor, clock, progress);
+  const weavers = await foundWeavers(playScene, createActor);
   const consortia = await foundConsortia(playScene);
   const mark = await markShoes(consortia.guarantees.cast, clock, progress);
   const exporters = await foundExportCompany(playScene);
@@ -117,6 +120,7 @@ async function playAllStories(url: string, directory: string, progress: Progress
     auditor,
     consortia,
     exporters,
+    weavers,
     equipment,
     saleId,
     campaignId,

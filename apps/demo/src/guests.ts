@@ -7,9 +7,11 @@ import type { SharedEquipment } from './play/equipment/story';
 import type { ExportCompany } from './play/export-company/company';
 import type { Mark } from './play/mark';
 import type { Story } from './play/story';
+import type { Weavers } from './play/weavers';
 import { auditor as auditorPlan } from './story/habits';
 import { offices, type Office } from './story/plan';
 import { committedUnderway } from './story/purchases';
+import { agencyOfficer } from './story/weavers';
 
 /** The result of playing all stories: the server, the people, and the ids of what they created. */
 export interface Played {
@@ -24,6 +26,7 @@ export interface Played {
   readonly auditor: Actor;
   readonly consortia: Consortia;
   readonly exporters: ExportCompany;
+  readonly weavers: Weavers;
   readonly equipment: SharedEquipment;
   /** The sale of the cocoa families. */
   readonly saleId: string;
@@ -58,7 +61,14 @@ export const officer = ({ plan, by }: Cast, office: Office, role: string = offic
   by: by[office],
 });
 
-export function listGuests({ cast: oilPressers, consortia, equipment, leader, auditor }: Played): readonly Guest[] {
+export function listGuests({
+  cast: oilPressers,
+  consortia,
+  equipment,
+  leader,
+  auditor,
+  weavers,
+}: Played): readonly Guest[] {
   const garmentMakers = equipment.cuttingTable.cast;
   const cocoaFamilies = equipment.nursery.cast;
   const shoemakers = consortia.guarantees.cast;
@@ -75,15 +85,18 @@ export function listGuests({ cast: oilPressers, consortia, equipment, leader, au
     member('member who orders from a price list', requireMember(shoemakers, 0)),
     officer(shoemakers, 'coordinator', 'coordinator of order rounds'),
     officer(shoemakers, 'treasurer', 'treasurer of order rounds'),
+    officer(weavers.cast, 'agent', 'development agent'),
+    { role: 'development agency', who: agencyOfficer, by: weavers.agency },
   ];
 }
 
 /** The people of each association, the oil pressers first. */
-export const listCasts = ({ cast, equipment, consortia, exporters }: Played): Cast[] => [
+export const listCasts = ({ cast, equipment, consortia, exporters, weavers }: Played): Cast[] => [
   cast,
   ...Object.values(equipment).map((sharing) => sharing.cast),
   ...Object.values(consortia).map((consortium) => consortium.cast),
   exporters.cast,
+  weavers.cast,
 ];
 
 /**

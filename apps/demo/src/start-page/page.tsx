@@ -15,6 +15,8 @@ const tours: Readonly<Record<string, string>> = {
   auditor: 'Open Audit to check the history. Find the dues that were entered late, and a receipt that was used twice.',
   'member who orders from a price list': 'Fill a shoemaker’s basket in the open round, and read your last invoice.',
   'member who shares a machine': 'Book the garment makers’ cutting table, and see what your hours cost.',
+  'development agent': 'See which weavers to visit. Then open Network and Progress: three villages grow together.',
+  'development agency': 'Follow the weavers’ targets by quarter, and print the report. You see no single firm.',
 };
 
 /** Lists everybody whom a visitor can sign in as. All coordinators are included, since the API's examples need them. */

@@ -16,6 +16,9 @@ export const daysLate: Readonly<Record<string, readonly number[]>> = {
   'Kolfe Seed Oil': [0, 22, 7],
   'Rift Oil Press': [0, 0, 10],
   'Lega Oil Press': [0, 9, 21, Infinity],
+  // These two are weavers.
+  'Amara Cotton': [9, 4],
+  'Kogo Cloth': [15],
 };
 
 /** This member pays later and later, leaves its fourth bill unpaid, and orders nothing after that. */
