@@ -2,7 +2,7 @@ import { range } from 'es-toolkit';
 import { daysBefore, instant } from '@jointly/kernel';
 import { caughtUp } from '../support/harness/caught-up';
 import { signedIn } from '../support/harness/sign-in';
-import { SpawnedServer } from '../support/harness/spawned-server';
+import { freshDirectory, SpawnedServer } from '../support/harness/spawned-server';
 import { boughtTogether } from '../support/scenes/ties';
 import { found, type Village } from '../support/scenes/village';
 import type { Bench } from './figures';
@@ -23,7 +23,10 @@ async function recordTwoYears(village: Village): Promise<void> {
 /** A coordinator opens the page with the networks of two years. */
 export const bench: Bench = {
   async run(memberCount = 600) {
-    const server = await SpawnedServer.start();
+    const server = await SpawnedServer.start(freshDirectory(), {
+      JOINTLY_WORK_PER_PERSON: '1000000',
+      JOINTLY_LOG_LEVEL: 'error',
+    });
     try {
       const village = await found(server, 'village', memberCount);
       await recordTwoYears(village);

@@ -1,6 +1,6 @@
 /** The picture of a cluster's network, and its key. */
 export const network = `
-.network { inline-size: 100%; max-inline-size: 32rem; margin-inline: auto; overflow: visible; font-size: 11px; text-anchor: middle }
+.network { inline-size: calc(100% + 1rem); max-inline-size: 28rem; margin-inline: -.5rem; place-self: center; overflow: visible; font-size: 11px; text-anchor: middle }
 .network path { fill: none; stroke-linecap: round }
 .network .area { stroke: var(--sunk); stroke-width: 36 }
 .network .ties { stroke: var(--field); stroke-width: .7 }

@@ -1,7 +1,8 @@
 // Counts who acted together with whom. A tie says that some parties acted together in a joint action.
 // For speed, a set of members is a number with one bit for each member. A member's "place" is its index in the list of
 // all members, and so the position of its bit. With the members A, B and C, the set of A and C is 0b101. So `&`
-// intersects two sets, and `|` unites them.
+// intersects two sets, and `|` unites them. Ten years of months are counted faster this way than graphology builds
+// their graph. The measures in `network/` use that library.
 import { maxBy, partition, sumBy } from 'es-toolkit';
 import type { Tie } from '@jointly/read-models';
 

@@ -3,7 +3,7 @@ import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY
 import { clamp } from 'es-toolkit';
 import type { Mark, Sketch } from './sketch';
 
-export const canvas = { width: 380, height: 380 };
+export const canvas = { width: 350, height: 400 };
 const margin = 18;
 
 export interface PlacedMark extends Mark {
@@ -18,11 +18,25 @@ function chooseRadius({ members }: Mark): number {
   return members.some(({ isHub, isLinking }) => isHub || isLinking) ? 12 : 10;
 }
 
-/** Each group starts in a direction of its own, so that groups don't get tangled. */
-function placeAtStart(marks: readonly Mark[]): PlacedMark[] {
-  const groupCount = Math.max(1, ...marks.map(({ group }) => group ?? 0));
-  return marks.map((mark, index) => {
-    const angle = 2 * Math.PI * (0.625 + ((mark.group ?? 1) - 1) / groupCount);
+/** Lists the groups so that each one follows a group to which it has a line, where that is possible. */
+function orderGroups({ marks, lines }: Sketch): Mark['group'][] {
+  const pairs = lines.map(({ source, target }) => [marks[source]?.group, marks[target]?.group]);
+  const ordered = new Set<number>();
+  function follow(group: number | null | undefined): void {
+    if (!group || ordered.has(group)) return;
+    ordered.add(group);
+    for (const neighbour of pairs.filter((pair) => pair.includes(group)).flat()) follow(neighbour);
+  }
+  for (const { group } of marks) follow(group);
+  return [...ordered];
+}
+
+/** The groups start on a circle, so that they don't get tangled. */
+function placeAtStart(sketch: Sketch): PlacedMark[] {
+  const groups = orderGroups(sketch);
+  const topLeft = 0.625;
+  return sketch.marks.map((mark, index) => {
+    const angle = 2 * Math.PI * (topLeft + groups.indexOf(mark.group) / groups.length);
     const distance = mark.group ? 120 : 0;
     const x = distance * Math.cos(angle) + 20 * Math.cos(index);
     const y = distance * Math.sin(angle) + 20 * Math.sin(index);
@@ -49,7 +63,7 @@ function keepOnCanvas(marks: readonly PlacedMark[]): void {
 const keepApart = (gap: number) => forceCollide<PlacedMark>(({ radius }) => radius + gap);
 
 export function placeMarks({ marks, lines }: Sketch): PlacedMark[] {
-  const placed = placeAtStart(marks);
+  const placed = placeAtStart({ marks, lines });
   // d3-force changes the links that it gets.
   const links = lines.map((line) => ({ ...line, isInGroup: marks[line.source]?.group === marks[line.target]?.group }));
   const pull = forceLink<PlacedMark, (typeof links)[number]>(links).distance(({ isInGroup }) => (isInGroup ? 40 : 100));

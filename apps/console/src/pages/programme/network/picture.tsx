@@ -10,7 +10,7 @@ import { sketchNetwork, type Mark, type Sketch } from './sketch';
 
 /** With more marks of members, only hubs, linking members and groups are named. The others have their numbers. */
 const mostNamed = 14;
-const aloneRow = { height: 36, step: 26, most: 12 };
+const aloneRow = { height: 36, step: 30, most: 10 };
 
 const isNotable = ({ members }: Mark) =>
   members.length > 1 || members.some(({ isHub, isLinking }) => isHub || isLinking);
@@ -60,7 +60,7 @@ function AloneRow({ members, numbers }: { readonly members: readonly Member[]; r
   return (
     <>
       {shown.map((member, index) => (
-        <Shape mark={{ members: [member], ties: [], group: null, x: xOf(index), y, radius: 11 }} numbers={numbers} />
+        <Shape mark={{ members: [member], ties: [], group: null, x: xOf(index), y, radius: 13 }} numbers={numbers} />
       ))}
       {members.length > shown.length && (
         <text x={xOf(shown.length + 0.5)} y={y}>{`+${members.length - shown.length}`}</text>

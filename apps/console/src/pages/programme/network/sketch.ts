@@ -56,8 +56,9 @@ export function sketchNetwork({ nodes, ties: allTies }: Pick<Network, 'nodes' | 
 
   const detailed = sketchBy((tie) => listMarksIn(tie).map(String).sort().join());
   const hasFewLines = detailed.lines.length <= Math.min(most.lines, most.linesPerMember * memberMarks.length);
-  if (hasFewLines && detailed.marks.length - memberMarks.length <= most.actions) return detailed;
-  // Members with marks of their own must not seem tied merely because their groups are small.
   const areAllSingle = memberMarks.every(({ members }) => members.length === 1);
+  const mostActionMarks = areAllSingle ? most.actions : most.groups;
+  if (hasFewLines && detailed.marks.length - memberMarks.length <= mostActionMarks) return detailed;
+  // Members with marks of their own must not seem tied merely because their groups are small.
   return sketchBy(areAllSingle ? ({ group }) => String(group) : groupKey);
 }

@@ -25,6 +25,15 @@ export function FiguresTable({ current, previous }: Compared) {
   );
 }
 
+const mostActionNames = 3;
+
+/** Says in words where a member's lines in the picture lead. */
+function nameLatestActions(member: Member, { nodes, ties }: Network): string[] {
+  const place = nodes.indexOf(member);
+  const names = ties.flatMap(({ name, places }) => (places.includes(place) ? name : [])).toReversed();
+  return names.length > mostActionNames ? [...names.slice(0, mostActionNames), '…'] : names;
+}
+
 interface MembersProps extends Compared {
   /** The members of either period. */
   readonly members: readonly Member[];
@@ -39,7 +48,7 @@ export function MembersTable({ current, previous, members, numbers }: MembersPro
   const describe = (member: Member) => {
     if (!now.has(member.id)) return t('programme.network.left');
     const words = listRoles(member).map((role) => t(`programme.network.key.${role}`));
-    return words.join(' · ');
+    return [...words, ...nameLatestActions(member, current)].join(' · ');
   };
   const filterBy = (role: keyof typeof roles) => ({
     label: t(`programme.network.roles.${role}`),
