@@ -77,7 +77,7 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
   prepayment: nullable(prepayment, 'What it pays before the goods are ordered. Null if nothing is asked for.'),
   confirmedCost: nullable(moneySchema, 'The cost of its part when the purchase was confirmed.'),
   acceptedQuantity: nullable(quantitySchema, 'Its part of the accepted goods, or what it took by a hand-out.'),
-  returnedQuantity: optional(quantitySchema, 'The part of it that went back to the supplier. Null if none did.'),
+  returnedQuantity: nullable(quantitySchema, 'The part of it that went back to the supplier. Null if none did.'),
   isHandedOut: described(Type.Boolean(), 'Whether a hand-out states its quantity. Otherwise it is the planned part.'),
   isTakenOut: described(Type.Boolean(), 'Whether its quantity was corrected to zero after the goods were ordered.'),
   allocations: described(Type.Array(allocation), 'What it is charged, explained.'),

@@ -45,6 +45,7 @@ const newParticipant = {
   prepayment: null,
   confirmedCost: null,
   acceptedQuantity: null,
+  returnedQuantity: null,
   isHandedOut: false,
   isTakenOut: false,
   allocations: [],
@@ -114,7 +115,9 @@ export function updateReturned(
   const purchase = state as Purchase;
   if (!purchase.invoices.some(({ returned }) => returned !== undefined)) return;
   const returned = sumBilledReturns(purchase).get(event.data.enterpriseId);
-  updateParticipant(event, tables, { returnedQuantity: returned && quantityFromDecimal(returned, purchase.item.unit) });
+  updateParticipant(event, tables, {
+    returnedQuantity: returned ? quantityFromDecimal(returned, purchase.item.unit) : null,
+  });
 }
 
 /**

@@ -57,7 +57,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
 export const bulkPurchases = defineProjection({
   // The database file has this name. With another name, every server would fold all purchases again.
   name: 'action-board',
-  foldVersion: 15,
+  foldVersion: 16,
   categories: [bulkPurchase.category],
   aggregates: [bulkPurchase],
   tables,

@@ -20,7 +20,8 @@ export function shareFreeGoods(purchase: Purchase, paidParts: ReadonlyMap<Enterp
   const free = totalFree(purchase);
   const weights = [...paidParts].map(([id, weight]) => ({ id, weight })).filter(({ weight }) => weight.gt(0));
   if (free.isZero() || weights.length === 0) return new Map<EnterpriseId, Decimal>();
-  return allocateQuantity(free, weights, purchase.item.unitDecimals, { action: purchase.purchaseId, line: 'free' });
+  const tieBreaker = { action: purchase.purchaseId, line: 'free' };
+  return allocateQuantity(free, weights, purchase.item.unitDecimals, tieBreaker) as Map<EnterpriseId, Decimal>;
 }
 
 /** Whether members were billed with other free goods than there are now. */

@@ -103,7 +103,8 @@ function sharePaidGoods(purchase: Purchase, accepted: Decimal) {
     weight: quantityToDecimal(quantity),
   }));
   const committedQuantity = sumDecimalsBy(weights, ({ weight }) => weight);
-  return shareGoodsByWeight(purchase, Decimal.min(accepted.minus(totalFree(purchase)), committedQuantity), weights);
+  const paidQuantity = Decimal.min(accepted.minus(totalFree(purchase)), committedQuantity);
+  return shareGoodsByWeight(purchase, paidQuantity, weights) as Map<EnterpriseId, Decimal>;
 }
 
 /** A hand-out records what members really took. It counts only if it is about this accepted quantity. */

@@ -104,7 +104,7 @@ export interface Sharing {
 export interface Delivery {
   readonly arrivedAt: Instant;
   readonly quantity: Quantity;
-  readonly freeQuantity?: Quantity;
+  readonly freeQuantity?: Quantity | undefined;
   readonly recordedBy: PersonId;
   readonly inspection?: { readonly accepted: Quantity; readonly rejected: Quantity };
   /** Set while a corrected delivery, of which goods had been accepted, waits for its new inspection. */
@@ -116,7 +116,7 @@ export interface Accepted {
   /** The quantities that are recorded so far. */
   readonly accepted?: Map<EnterpriseId, Quantity>;
   /** The parts of these quantities that came for free, and bear no cost. */
-  readonly free?: Map<EnterpriseId, Quantity>;
+  readonly free?: Map<EnterpriseId, Quantity> | undefined;
   /** The accepted quantity above all commitments. */
   readonly surplus?: Quantity;
   /** Where and when members collect the latest delivery. */

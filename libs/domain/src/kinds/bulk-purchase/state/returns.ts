@@ -36,7 +36,7 @@ export const listHoldings = ({ accepted, surplus }: Accepted): ByHolder =>
 /** The quantities by which holders share an invoice or a credit note. Holders without a part are left out. */
 export function weighHolders({ invoices }: Purchase, note: Note, goods: Accepted): ByHolder {
   if (note.returned) return sumReturned([note]);
-  const free = listHoldings({ accepted: goods.free });
+  const free = listHoldings({ accepted: goods.free ?? Map() });
   const returned = sumReturned(note.afterReturns?.map((id) => getOrThrow(invoices, id)) ?? []);
   return listHoldings(goods)
     .map((quantity, holder) => quantity.minus(free.get(holder, zero)).minus(returned.get(holder, zero)))

@@ -118,7 +118,7 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
     const correctedPaper = replacedPapers.waiting ?? replacedPapers.counted;
     const owed = buildOwed(round, command, reading, correctedPaper);
 
-    const roundWithPaper = withPaper(round, { ...invoice, returned, owed, recordedBy: recorder });
+    const roundWithPaper = withPaper(round, { ...invoice, ...(returned && { returned }), owed, recordedBy: recorder });
     const spendingRefusal = roundSpendingRefusal(presentRound, roundWithPaper, known);
     if (spendingRefusal) return refuse(spendingRefusal);
 

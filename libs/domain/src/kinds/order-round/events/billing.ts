@@ -25,7 +25,7 @@ import {
 import { memberInvoiceSchema } from '../../../invoices/content';
 import { evidenceAbout } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
-import { articleCodeSchema } from '../price-list/article';
+import { articleCodeSchema, articleSchema } from '../price-list/article';
 import { goesOn, ofMember, ofRound } from './ordering';
 import { creditedReturnSchema } from './returns';
 
@@ -37,7 +37,10 @@ export const articleQuantitySchema = named(
 export type ArticleQuantity = Static<typeof articleQuantitySchema>;
 
 /** Free goods are shared to the last decimal of their unit. */
-const freeGoodsSchema = objectSchema({ ...articleQuantitySchema.properties, unitDecimals: Type.Integer() });
+const freeGoodsSchema = objectSchema({
+  ...articleQuantitySchema.properties,
+  unitDecimals: articleSchema.properties.unitDecimals,
+});
 export type FreeGoods = Static<typeof freeGoodsSchema>;
 
 export const RoundReceiptRecorded = defineEvent(

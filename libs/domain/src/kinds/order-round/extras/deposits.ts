@@ -7,7 +7,7 @@ import type { UnitPrice } from '../../../framework/price';
 import type { Extra } from '../events/extras';
 import type { Articles } from '../price-list/price-list';
 import { depositAmounts } from '../rules/order';
-import { listTakenQuantities } from '../rules/quantities';
+import { listKeptQuantities } from '../rules/quantities';
 import type { Round } from '../state';
 
 const codePrefix = '+E-';
@@ -46,7 +46,7 @@ const sumDeposits = (articles: Articles, quantities: Iterable<[code: string, qua
  */
 export function sumHeldDeposits(round: Round, articles: Articles, member: EnterpriseId): number {
   const basket = round.baskets.get(member);
-  const paid = sumDeposits(articles, basket ? listTakenQuantities(round, basket) : []);
+  const paid = sumDeposits(articles, basket ? listKeptQuantities(round, basket) : []);
   const refunded = sumDeposits(articles, round.empties?.get(member)?.map(({ quantity }) => quantity) ?? []);
   return paid - refunded + (round.beyondDeposits?.get(member)?.minor ?? 0);
 }

@@ -114,7 +114,7 @@ export const onlyAddsLateGoods = (round: Round): boolean =>
 /** Late goods are shared first. The free goods then follow the new plan. */
 const withoutFreeGoods = (round: Round): Round => ({
   ...round,
-  receipt: round.receipt && { ...round.receipt, free: undefined },
+  ...(round.receipt?.free && { receipt: { ...round.receipt, free: round.receipt.free.clear() } }),
 });
 
 /**

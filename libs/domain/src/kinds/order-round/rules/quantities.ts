@@ -91,3 +91,9 @@ export function getChargedQuantity(round: Round, member: EnterpriseId, article: 
   const paid = withoutFreePart(round, member, article, getTakenQuantity(round, member, article));
   return Decimal.max(0, Decimal.sub(paid, countReturned(listReturnsOf(round, member), article))).toFixed();
 }
+
+export const listKeptQuantities = (round: Round, basket: Basket): [string, string][] =>
+  [...listTakenQuantities(round, basket).keys()].map((code) => [
+    code,
+    getKeptQuantity(round, basket.enterpriseId, code),
+  ]);

@@ -12,6 +12,7 @@ import {
   described,
   type Command,
   sumDecimalsBy,
+  ifSet,
 } from '@jointly/kernel';
 import { requiresRole, coordinatorsOnly } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
@@ -69,7 +70,10 @@ const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
   const correctedDelivery = purchase.deliveries.get(data.corrects ?? '');
   const keptInspection =
     correctedDelivery && inspectionHolds(correctedDelivery, data) ? correctedDelivery.inspection : undefined;
-  const total = sumDecimalsBy([...otherDeliveries, { ...data, inspection: keptInspection }], countPayable);
+  const total = sumDecimalsBy(
+    [...otherDeliveries, { ...data, ...ifSet({ inspection: keptInspection }) }],
+    countPayable,
+  );
   return total.lte(maximum) ? undefined : refusal('ABOVE_TOLERANCE');
 };
 
