@@ -271,12 +271,12 @@ function listTransferOptions(visit: MemberVisit, book: Book) {
     value: encodeOwnEntry(book, account, 'transferWith'),
     label: t('money.bank.asTransfer', { account }),
   });
-  if (!book.hasSeveralBanks) return ['CASH', 'MOBILE', 'BANK', 'LOAN'].map(toOption);
+  if (!book.hasSeveralBanks) return ['CASH', 'MOBILE', 'BANK', 'LOAN', 'TAX'].map(toOption);
   const tillOptions = Object.entries(listTills(visit, book))
     .filter(([till]) => till !== form?.get('through'))
     .map(([till, name]) => ({
       value: isAddedTill(till) ? `${toOption('BANK').value}&transferBankAccount=${till}` : toOption(till).value,
       label: t('money.banks.asTransfer', { name }),
     }));
-  return [...tillOptions, toOption('LOAN')];
+  return [...tillOptions, toOption('LOAN'), toOption('TAX')];
 }

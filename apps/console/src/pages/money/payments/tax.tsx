@@ -34,7 +34,7 @@ export function TaxStat({ book, owed, side }: InBook & { readonly owed: Money; r
   const { direction, amount } = readBalance(owed);
   const ownSide = direction === 'payment' ? 'payables' : 'receivables';
   if (Number(owed.amount) === 0 || side !== ownSide) return null;
-  const link = book.mayRecord && book.link('tax', `money.tax.record.${direction}`);
+  const link = book.mayRecord && <u>{book.link('tax', `money.tax.record.${direction}`)}</u>;
   return <Stat label={t(`money.tax.due.${direction}`)} value={amount} note={link} />;
 }
 
