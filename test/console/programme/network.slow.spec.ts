@@ -41,6 +41,7 @@ test('The agent compares the network of a year with that of the year before', as
     await by.coordinator.doesApproved('changeRules', { networkNames: 'AGENTS_TOO' });
     expect(await readText(year)).toMatch(/7 of 9.*Bottles.*Linking groups · Presser 3 \(1\) Alone.*3 of 8.*Sacks/);
     expect(await readText('until=2026-12-31')).not.toMatch(/Seed, dry|Bottles|Newcomer/);
+    expect((await open(`/village/clusters/${clusterId}/network?from=0226-03-01`)).status).toBe(422);
     expect(await readText('from=2030-01-01')).toContain('No members acted together');
     expect((await by.agent.ask(query)).cluster.network.nodes).toContainEqual({ betweenness: '0.533333' });
   });

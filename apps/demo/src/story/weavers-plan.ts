@@ -20,10 +20,10 @@ export const weaversPlan = {
   objectives: ['Pay less for yarn and dyes', 'Sell directly to shops and hotels'],
   targets: [
     { name: 'Members taking part', indicator: 'TAKING_PART', level: 'OUTPUT', value: '22' },
-    { name: 'Joint actions', indicator: 'JOINT_ACTIONS', level: 'OUTPUT', value: '16' },
+    { name: 'Joint actions', indicator: 'JOINT_ACTIONS', level: 'OUTPUT', value: '20' },
     // This target is behind.
     { name: 'Members trained', indicator: 'TRAINED', level: 'OUTPUT', value: '22' },
-    { name: 'Saved by acting together', indicator: 'SAVED', level: 'OUTCOME', value: '180000' },
+    { name: 'Saved by acting together', indicator: 'SAVED', level: 'OUTCOME', value: '250000' },
     { name: buyersTarget, level: 'OUTCOME', value: '10' },
     { name: 'Jobs', indicator: 'JOBS', level: 'IMPACT', value: '45' },
   ],

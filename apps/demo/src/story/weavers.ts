@@ -59,9 +59,11 @@ const dorze = range(0, 7);
 const chencha = range(7, 13);
 const ezo = range(13, 18);
 /** These two stop after the first year. The last two of the list never take part. */
-const [abaya, kogo] = [18, 19];
+const abaya = 18;
+const kogo = 19;
 /** In the second year, these two also act with another village. */
-const [dorzeLooms, ezoBlankets] = [0, 13];
+const dorzeLooms = 0;
+const ezoBlankets = 13;
 
 export const yarnList = `Code;Name;Unit;Step;Price;VAT;Shop price
 Y1;Cotton yarn;kg;1;310;0%;380`;
@@ -79,7 +81,9 @@ export const yarnMills = [
     rounds: [
       { on: '2024-03-04', checkedBy: 'agent', members: dorze.slice(0, 4) },
       { on: '2024-06-03', checkedBy: 'agent', members: [...dorze.slice(0, 5), abaya] },
+      { on: '2024-08-05', checkedBy: 'agent', members: dorze.slice(0, 4) },
       { on: '2024-10-07', checkedBy: 'agent', members: [...chencha.slice(0, 4), kogo] },
+      { on: '2025-01-13', checkedBy: 'agent', members: chencha.slice(0, 4) },
     ],
   },
   {
@@ -99,11 +103,13 @@ const cloth = { kind: 'SALE', partyName: 'Entoto Crafts', unit: 'pieces', price:
 
 /** What members arrange among themselves. The coordinator records it. */
 export const ownDeals = [
-  { ...dyes, on: '2024-09-09', title: 'Indigo', members: [0, 1, 5, abaya] },
+  { ...dyes, on: '2024-11-11', title: 'Indigo', members: [0, 1, 5, abaya] },
   { ...cloth, on: '2025-02-10', title: 'Scarves', members: [7, 8, 11, kogo] },
-  { ...cloth, on: '2025-07-14', title: 'Shawls', members: dorze.slice(0, 5) },
+  { ...cloth, on: '2025-06-16', title: 'Shawls', members: dorze.slice(0, 5) },
   { ...dyes, on: '2025-09-08', title: 'Red dye', members: ezo.slice(0, 4) },
   { ...cloth, on: '2025-12-08', title: 'Blankets', members: ezo },
   { ...dyes, on: '2026-01-12', title: 'Green dye', members: dorze.slice(2) },
   { ...cloth, on: '2026-03-09', title: 'Hotel curtains', members: [...chencha, ezoBlankets] },
+  { ...cloth, on: '2026-04-06', title: 'Easter shawls', members: dorze },
+  { ...dyes, on: '2026-04-13', title: 'Yellow dye', members: [...chencha, ezoBlankets] },
 ];

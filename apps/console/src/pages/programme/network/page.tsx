@@ -1,5 +1,6 @@
 // Who acts with whom in a cluster, in a period and in the period before it.
 import { orderBy, sortBy, uniqBy } from 'es-toolkit';
+import { wrongValue } from '../../../address/parameters';
 import { Card, Columns, Download, EmptyState } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
@@ -71,9 +72,14 @@ function NamedNetworks({ current, previous }: Compared) {
   );
 }
 
+/** With such a day, the period before could begin outside the calendar. */
+const isOutOfReach = (at: string | null): boolean => at !== null && (at < '1899-12-31' || at > '2201-01-02');
+
 /** A period without a first day is the year up to its last day. One without a last day lasts until today. */
 function choosePeriod(visit: MemberVisit): Period {
   const { start, end } = readPeriod(visit);
+  if (isOutOfReach(start)) throw wrongValue(visit, 'from', 'DAY_OUT_OF_REACH');
+  if (isOutOfReach(end)) throw wrongValue(visit, 'until', 'DAY_OUT_OF_REACH');
   const usual = lastTwelveMonths(visit);
   const addYears = (at: string, years: number) => getStartOfDay(visit, at).add({ years }).toInstant().toString();
   if (end) return { start: start ?? addYears(end, -1), end };

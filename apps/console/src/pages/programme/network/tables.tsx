@@ -56,7 +56,7 @@ export function MembersTable({ current, previous, members, numbers }: MembersPro
   });
   const measure = (name: 'group' | 'actions' | 'partners') =>
     ({
-      label: t(`programme.network.${name}`),
+      label: t(`programme.network.measures.${name}`),
       value: ({ id }: Member) => now.get(id)?.[name],
       place: 'brief',
     }) as const;
