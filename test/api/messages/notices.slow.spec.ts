@@ -23,7 +23,7 @@ let village: Village;
 
 const email = 'hawi@example.org';
 
-beforeAll(async () => {
+beforeEach(async () => {
   receivers = await Receivers.start();
   settings = { ...receivers.settings, JOINTLY_PORT: String(await freePort()) };
   server = await SpawnedServer.here(undefined, settings);
@@ -34,7 +34,7 @@ beforeAll(async () => {
   await village.members[4]!.by.does('chooseMessages', { stopped: ['PHONE'] });
 }, 120_000);
 
-afterAll(async () => {
+afterEach(async () => {
   await server?.discard();
   await receivers?.stop();
 });

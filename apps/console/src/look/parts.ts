@@ -51,8 +51,8 @@ export const parts = `
 .mark { flex: none; display: grid; place-content: center; inline-size: 2.25rem; block-size: 2.25rem; border-radius: .5rem; background: var(--sunk); color: var(--soft) }
 .notice { display: flex; gap: .625rem; padding: .75rem 1rem; border-radius: .625rem; background: var(--sunk); font-size: .875rem }
 .notice > .icon { margin-block-start: .0625rem }
-.notice > div { min-inline-size: 0; color: var(--ink) }
-.notice a { display: inline-block; color: inherit }
+.notice > div { flex: 1; min-inline-size: 0; color: var(--ink) }
+.notice a:where(:not(.sheet a)) { display: inline-block; color: inherit }
 .empty h2 { font-size: 1em }
 .empty { display: grid; justify-items: center; gap: .5rem; padding: 2.5rem var(--pad); text-align: center }
 .empty p { max-inline-size: 24rem; margin-block-end: .5rem; color: var(--soft) }

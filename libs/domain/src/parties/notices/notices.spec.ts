@@ -1,6 +1,6 @@
 import { range } from 'es-toolkit';
 import { later } from '@jointly/kernel';
-import { anHourLater, associationWith, given, hawi, roleGranted, treasurer } from '../../testing';
+import { anHourLater, associationWith, given, hawi, roleGranted, treasurer, type GivenEvent } from '../../testing';
 import { SendNotice, WithdrawNotice } from './commands';
 
 const notice = { text: 'The lorry is late.', recipientIds: [hawi] };
@@ -15,7 +15,7 @@ const sent = (count: number, minutes: number, about = {}) =>
   }));
 const withdrawn = { type: 'NoticeWithdrawn', data: { noticeId: 'notice_0' } };
 
-const after = (...events: Parameters<typeof given>) =>
+const after = (...events: GivenEvent[]) =>
   given(...events).known({ association: associationWith(roleGranted(treasurer, 'TREASURER')) });
 
 it.each([
