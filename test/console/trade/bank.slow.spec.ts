@@ -45,10 +45,10 @@ const statements = {
   Savings: '2026-01-19,CREDIT,600.00,800.00\n2026-01-29,INTEREST,3.00,803.00\n2026-01-30,ACCOUNT FEE,-5.00,798.00',
 };
 
-async function preview(account: keyof typeof statements): Promise<string> {
+async function preview(account: keyof typeof statements, rows = statements[account]): Promise<string> {
   await open('money/bank');
   await select(/^Account/, account);
-  await treasurer.getByLabel(/^Or paste/).fill(`Date,Text,Amount,Balance\n${statements[account]}`);
+  await treasurer.getByLabel(/^Or paste/).fill(`Date,Text,Amount,Balance\n${rows}`);
   await press('Preview');
   await confirmColumns(treasurer);
   return read();
@@ -124,4 +124,16 @@ test('The approver is warned of a transfer that was entered from both sides', as
     await by.treasurer.does('enterTransfer', { ...transfer, datedAt: `2026-01-${day}T08:00:00Z` }, proposals);
   const answer = await by.coordinator.ask('{ proposals(kinds: [PAYMENT]) { doubts { repeats { datedAt } } } }');
   expect(JSON.stringify(answer).match(/2026-01-\d+/g)).toEqual(['2026-01-10']);
+});
+
+test('Treasurer and approver are warned of a statement that is imported again into the wrong account', async () => {
+  const longerStatement = `${statements.Savings}\n2026-02-01,DEPOSIT,7.00,805.00`;
+  for (const rows of [longerStatement, statements.Savings])
+    expect(await preview(main, rows)).toMatch(/May be recorded already: Income, 3\.00/);
+  expect(await treasurer.getByLabel(/^Interest received/).isChecked()).toBe(false);
+  await treasurer.getByLabel(/^Interest received/).check();
+  await press(/^Enter/);
+  await caughtUp(server);
+  const answer = await village.by.coordinator.ask('{ proposals { doubts { repeats { reference } } } }');
+  expect(JSON.stringify(answer)).toContain('INTEREST');
 });

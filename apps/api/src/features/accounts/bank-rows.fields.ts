@@ -13,6 +13,7 @@ import { readBankList } from './read-bank-list';
 import { BankListArgs, BankRowsArgs } from './bank-list.args';
 import { categoryFinder } from './known-for-rows';
 import { itemAt } from './item.queries';
+import { findInOtherBank } from './wrong-account';
 
 const unreadRowShape = defineDocument('UnreadBankRow', 'A row of a bank statement that was not read as a payment.', {
   row: described(
@@ -67,7 +68,7 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
   categoryAccount: nullable(Type.String(), 'The category in which a row with the same words was entered last.'),
   repeatsId: nullable(
     idSchema,
-    'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day.',
+    'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day, or its entry in another bank account that has most of the rows.',
   ),
   notRead: described(
     Type.Array(unreadRowShape),
@@ -119,7 +120,8 @@ export const readBankRows = defineField('Query', 'bankRows', {
   async answer(viewer, args, models): Promise<object[]> {
     // `rows` are the statement's payments, and `lines` are the book's entries. `recorded` maps a row to the line that
     // already records it. `known` has the open items and the parties against which the rows are matched.
-    const { list, payments, rows, lines, entries, known, items, recorded } = await compareList(viewer, args, models);
+    const comparison = await compareList(viewer, args, models);
+    const { account, list, payments, rows, lines, entries, known, items, recorded } = comparison;
     const unread = listUnread(list);
     const notes = list.notes.filter(({ code }) => !harmlessNotes.includes(code)).slice(0, maxNotes);
     const [firstUnread] = unread;
@@ -131,6 +133,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
 
     const linesWithParty = lines.filter(({ partyIds }) => partyIds[0]);
     const lookalikes = new Map(linesWithParty.map((line) => [toLookalikeKey(line), line]));
+    const idsInOtherBank = findInOtherBank(rows, entries, account);
     const findCategory = categoryFinder(entries, models);
     const itemAsOfNow = await itemAt(models.clock.now(), models);
     // `payments`, `rows` and `matches` have the same order.
@@ -152,7 +155,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
         categoryAccount: findCategory(row),
         amount: parseMoney(row.amount, row.currency ?? list.currency),
         reference,
-        repeatsId: repeatedLine?.itemId ?? null,
+        repeatsId: repeatedLine?.itemId ?? idsInOtherBank.get(row) ?? null,
         items: itemIds.map((id) => itemAsOfNow(orThrow(items.get(id), 'the open item that a row matches'))),
         notRead: index === 0 ? unread : [],
       };

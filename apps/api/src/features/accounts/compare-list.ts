@@ -140,6 +140,7 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
   const listBalance = closingBalance ? parseAmount(closingBalance, list, 'closingBalance').minor : undefined;
   const difference = listBalance === undefined ? undefined : listBalance - bookBalance;
   return {
+    account,
     list,
     payments,
     rows,

@@ -76,7 +76,7 @@ export function isRepeat(entry: Partial<Entry>, earlier: Partial<Entry>): boolea
 
 /**
  * Whether the item is the book's own, and moved money in another bank account than these. Banks charge equal fees on
- * the same day and with the same words, so such an item is no repeat.
+ * the same day and with the same words, so such an item is a repeat only if it is from the same list.
  */
 export function isOwnEntryOfOtherBank(
   { partyId, bookId, moved = {} }: MovingItem,
@@ -86,13 +86,14 @@ export function isOwnEntryOfOtherBank(
   return partyId === (bookId ?? associationBook) && areBothInBanks && !accounts.some((account) => account in moved);
 }
 
+const isOfSameList = (entry: Entry, item: MovingItem) => entry.isFromList && entry.paper === item.evidence?.sha256;
+
 /** A transfer reaches the other account within this time, even over a long weekend. */
 const timeInTransit = days(4);
 
 /** A transfer is on the statements of both accounts, with different words. Two rows of one list are two transfers. */
 function isSameTransfer(entry: Entry, item: MovingItem): boolean {
-  const isOfSameList = entry.isFromList && entry.paper === item.evidence?.sha256;
-  if (!entry.day || isOfSameList || !isEqual(entry.moved, item.moved)) return false;
+  if (!entry.day || isOfSameList(entry, item) || !isEqual(entry.moved, item.moved)) return false;
   return Math.abs(Date.parse(entry.day) - Date.parse(item.day)) <= timeInTransit;
 }
 
@@ -101,7 +102,7 @@ function mayRepeat(entry: Entry, item: MovingItem, models: ReadModels): boolean 
   if (isTransfer(entry) || item.kind === 'TRANSFER') return isSameTransfer(entry, item);
   // Money with the amount and the category of an unpaid bill may be its payment, whatever its day.
   if (isUnpaid(item) && !isUnpaid(entry)) return true;
-  if (isOwnEntryOfOtherBank(item, Object.keys(entry.moved))) return false;
+  if (isOwnEntryOfOtherBank(item, Object.keys(entry.moved)) && !isOfSameList(entry, item)) return false;
   return isRepeat(entry, toEntry(item, models));
 }
 

@@ -89,6 +89,19 @@ describe('In the audit review, a month’s bank statement', () => {
     expect((await verdictsIn(story)).at(-1)).toBe('SAME_STATEMENT');
   });
 
+  it.each([
+    ['is routine on the list of each account', ['a', 'b'], []],
+    ['is flagged if one list was imported into both', ['a', 'a'], ['REFERENCE_REUSED']],
+  ])('can have the same fee as that of another account, which %s', async (_, lists, marks) => {
+    const { story, cites } = withStatement();
+    story.does(domain.SetBankAccount, { account: 'bank:savings', name: 'Savings' }, treasurer);
+    for (const [index, bankAccount] of ['bank', 'bank:savings'].entries()) {
+      const sha256 = lists[index]!.repeat(64);
+      cites('BANK_FEES', 5, { bankAccount, reference: 'FEE', evidence: { uri: `evidence-list:${sha256}`, sha256 } });
+    }
+    expect(await marksIn(story)).toEqual(marks);
+  });
+
   it.each([0, 1, 2])('does not excuse a fee of 80 times the usual one after %i other fees', async (place) => {
     const { story, cites } = withStatement();
     for (const birr of [15, 12].toSpliced(place, 0, 1_200)) cites('BANK_FEES', birr);

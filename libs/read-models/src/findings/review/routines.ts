@@ -67,16 +67,15 @@ function isInstalment(entry: Entry, earlier: Entry, bills: readonly Entry[], cit
 
 /**
  * Whether two entries seem to be the same row of a statement. A bank can charge the same fee twice in a day. Its list
- * then has two rows, which are entered together.
+ * then has two rows, which are entered together. Two accounts can have the same fee too, but not on one list.
  */
 function isSameRow(entry: Entry, earlier: Entry, unseal: Unseal): boolean {
   if (readAbsoluteMinor(entry) !== readAbsoluteMinor(earlier)) return false;
   if (!isBankFeeOrTransfer(entry) || !isBankFeeOrTransfer(earlier)) return true;
-  const areTwoRows =
-    isFromList(entry, unseal) &&
-    entry.paper?.sha256 === earlier.paper?.sha256 &&
-    daysBetween(earlier.at, entry.at) === 0;
-  if (areTwoRows || entry.bankAccount !== earlier.bankAccount) return false;
+  const isOfSameList = isFromList(entry, unseal) && entry.paper?.sha256 === earlier.paper?.sha256;
+  const isOfSameAccount = entry.bankAccount === earlier.bankAccount;
+  const areTwoRows = isOfSameAccount ? isOfSameList && daysBetween(earlier.at, entry.at) === 0 : !isOfSameList;
+  if (areTwoRows) return false;
   return daysApart(entry, earlier) === 0 && unseal(entry.purpose) === unseal(earlier.purpose);
 }
 
