@@ -121,6 +121,8 @@ const findCommand = (type = ''): AnyCommandDefinition | undefined => billingComm
 export function withOwnFirmRule(definition: AnyCommandDefinition): AnyCommandDefinition {
   const canChangeBills = findCommand(definition.type) !== undefined;
   if (!canChangeBills) return definition;
+  // Only the members' ballots decide a count. A proposal would also reveal the result while votes can still change.
+  if (definition.type === 'CountVotes') return definition;
   if (!definition.isStep) return waitingIfFavoured(definition);
   const isRejection = definition.findProposer !== undefined;
   const approve = isRejection ? findCommand(definition.approvedBy) : definition;

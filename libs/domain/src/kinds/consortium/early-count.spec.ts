@@ -1,5 +1,6 @@
-import { ConsortiumStory, delegateOf, etb, idIn, memberId } from '../../testing';
-import { CountVotes, GiveProxy, type Motion } from '.';
+import { allCommands } from '../../catalogue/catalogue';
+import { ConsortiumStory, delegateOf, etb, idIn, memberId, paper, treasurer } from '../../testing';
+import { CastBallot, CountVotes, GiveProxy, type Motion } from '.';
 
 const agenda: Motion[] = [
   { subject: 'APPROVE_ACCOUNTS', amount: etb(80_000) },
@@ -31,6 +32,19 @@ describe('An early count', () => {
 
   it.each([{}, { canEndEarly: true, byTellers: true }])('is refused for a meeting that was called with %j', (terms) => {
     expect(vote(terms).count().refusal?.code).toBe('VOTING_GOES_ON');
+  });
+
+  it.each(['ballot', 'proxy'])('waits until a second person has decided on a %s on paper', (kind) => {
+    const { story, meetingId, item, count } = vote({ canEndEarly: true });
+    const enterpriseId = memberId(3);
+    const recorded =
+      kind === 'ballot'
+        ? story.does(CastBallot, { itemId: item, enterpriseId, choice: 'AGAINST', evidence: paper })
+        : story.does(GiveProxy, { meetingId, enterpriseId, holderId: memberId(1), evidence: paper });
+    expect(count().refusal?.code).toBe('PAPER_VOTES_WAIT');
+    const confirmation = allCommands.find(({ type }) => type === 'ConfirmConsortiumWord')!;
+    story.does(confirmation, { enterpriseId, wordId: idIn(recorded, 'wordId') }, treasurer);
+    expect(count().refusal).toBeUndefined();
   });
 
   it('waits for the last member, who may vote by proxy', () => {

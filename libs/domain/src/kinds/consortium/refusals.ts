@@ -127,6 +127,10 @@ export const consortiumRefusals = {
     'Ballots can be counted early only if the invitation said so and all members have voted. Wait for the missing votes, or for the end of the meeting.',
     'meetingId',
   ],
+  PAPER_VOTES_WAIT: [
+    'A ballot or a proxy on paper waits for approval. Have it approved or rejected before you count.',
+    'ASK_SOMEBODY',
+  ],
   VOTED_ON_ELSEWHERE: ['Votes at this meeting are {how}.', 'itemId'],
   NO_VOTE: [
     'The enterprise has no vote on this. It had no votes when the meeting began, or the item is about it.',

@@ -17,13 +17,20 @@ const canBeCounted: ConsortiumRule<OnMeeting> = (consortium, { data }) => {
   return isReadyToCount(consortium, meeting) ? undefined : refusal('VOTING_GOES_ON');
 };
 
+/** A paper that waits can change a member's vote, and could not be confirmed after the count. */
+const noPaperWaits: ConsortiumRule<OnMeeting> = ({ meetings, words: papers }, { data: { meetingId } }) => {
+  const { items } = getOrThrow(meetings, meetingId);
+  const isWaiting = papers.some(({ said }) => said['meetingId'] === meetingId || items.has(said['itemId'] as string));
+  return isWaiting ? refusal('PAPER_VOTES_WAIT') : undefined;
+};
+
 export const CountVotes = consortiumCommand({
   type: 'CountVotes',
   description:
     'An officer or a coordinator ends a meeting at which all members have voted, if it was called with `canEndEarly`. The ballots are counted at once. One person is enough: only the members’ votes decide.',
   fields: { meetingId: described(idSchema, 'The meeting, by the id that it got when it was called.') },
   allowed: [isNotClusterAgent],
-  rules: [isOfficerOrCoordinator, canBeCounted],
+  rules: [isOfficerOrCoordinator, canBeCounted, noPaperWaits],
   decide: ({ data, now }, consortium) => {
     const { items } = getOrThrow(consortium.meetings, data.meetingId);
     const counts = countInOrder(consortium, data.meetingId, items.keys(), now);

@@ -279,6 +279,9 @@ export function countInOrder(
   let latestState = consortium;
   const events: ConsortiumEvent[] = [];
   for (const id of itemIds) {
+    // Ballots are not counted once the consortium has ended. A tellers' count still needs its confirmation.
+    const hasEnded = latestState.status === 'DISSOLVED' || latestState.status === 'ABANDONED';
+    if (hasEnded && !getOrThrow(consortium.meetings, meetingId).byTellers) break;
     for (const event of voteEndedEvents(latestState, meetingId, id, now)) {
       events.push(event);
       // The next item is decided on the new state. The event has no metadata yet, and its fold needs none.
