@@ -155,7 +155,7 @@ test('The page of a shared asset lets people book it, join its waitlist, and rec
     const other = await pressInService(village, { openingHours: [], maximumMinutes: 10_080 });
     await open(second, other);
     const thursday = await openTime(second, /Thursday.*All day/);
-    await thursday.getByLabel('Until').selectOption('11 January, 18:00');
+    await thursday.getByLabel('Until').selectOption('Sun 11 Jan, 18:00');
     await thursday.getByRole('button', { name: /^Book for/ }).click();
     await second.getByLabel('Yes, book at this price').check();
     await second.getByRole('button', { name: /^Book for/ }).click();

@@ -29,7 +29,7 @@ test('A member sees the price of a weekend, and books it under the rules that th
   await shows(member, address, 'Friday');
   await member.getByRole('link', { name: /^Friday/ }).click();
   await member.getByLabel('From').selectOption('2026-01-16T13:00:00.000Z');
-  await member.getByLabel('Until').selectOption('2026-01-19T06:00:00.000Z');
+  await member.getByLabel('Until').selectOption('Mon 19 Jan, 9:00');
   expect(await submit(member)).toMatch(/65 hours.*650\.00/);
   await member.getByLabel('Yes, book at this price').check();
   expect(await submit(member)).toBe('');

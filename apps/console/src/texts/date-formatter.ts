@@ -89,6 +89,12 @@ export class DateFormatter {
     return this.day(end) === this.day(start) ? this.time(end) : this.dayAndTime(end);
   }
 
+  /** Like `end`, for a list to choose from. Another day is written with its weekday: "Mon 9 Feb, 17:00". */
+  endWithWeekday(end: string, start: string): string {
+    if (this.day(end) === this.day(start)) return this.time(end);
+    return `${this.date(end, { weekday: 'short' })} ${this.shortDayAndTime(end)}`;
+  }
+
   /** "9:00 – 11:00", or "9:00 – 10 February, 11:00" if the span ends on another day. */
   span({ start, end }: Span): string {
     return `${this.time(start)} – ${this.end(end, start)}`;

@@ -26,7 +26,10 @@ export const utilisationShape = named(
   'Utilisation',
   'How an asset’s time was used. Hours are decimals with 6 digits.',
   Type.Object({
-    openHours: described(decimal, 'Hours that it was open, from commissioning to retirement.'),
+    openHours: described(
+      decimal,
+      'Hours that it was open, from commissioning to retirement. With `canBeKeptOvernight`, all hours of use count.',
+    ),
     scheduledHours: described(decimal, 'Open hours without planned maintenance.'),
     downtimeHours: described(decimal, 'Scheduled hours that it was out of service.'),
     availableHours: described(decimal, 'Scheduled hours without downtime.'),

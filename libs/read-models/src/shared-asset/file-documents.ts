@@ -60,7 +60,11 @@ export interface AssetDetails extends DocumentOf<typeof assetFileShape> {
   /** Whether members or others were asked to fund it. */
   readonly isFunded: boolean;
   /** The opening hours, each with the time from which they applied. */
-  readonly openings: readonly { readonly from: Instant; readonly hours: readonly Opening[] }[];
+  readonly openings: readonly {
+    readonly from: Instant;
+    readonly hours: readonly Opening[];
+    readonly canBeKeptOvernight?: true;
+  }[];
   /**
    * The length of the longest booking in milliseconds. A search for bookings in a period has to begin this much
    * earlier.

@@ -59,6 +59,14 @@ function weekOfUse(story = press()) {
 }
 
 describe('The statement of an asset', () => {
+  it('counts the nights in which a member may keep it as available', async () => {
+    const rules = { openingHours: [...workdays], maximumMinutes: 4_320, isBilledAsBooked: true };
+    const story = press({ rules: { ...rules, canBeKeptOvernight: true } });
+    story.book(1, january(12, '05:00'), january(14, '15:00'));
+    const { utilisation } = await stated(story.at(week[1]), ...week);
+    expect(utilisation).toMatchObject({ usedHours: '58.000000', availableHours: '78.000000' });
+  });
+
   it('gives its utilisation and cost recovery', async () => {
     const { story } = weekOfUse();
     costs(story.at(week[1]), true, 70, week[1]);

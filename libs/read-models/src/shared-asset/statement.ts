@@ -46,7 +46,7 @@ export function buildStatement(
     .flatMap(({ used, member }) => (used ? [{ ...used, member }] : []))
     .filter(({ from, until }) => from < period.until && until > period.from);
   const bookedTimes = [...bookings.flatMap(({ taken }) => taken ?? []), ...periodData.runs];
-  const openTimes = openingTimes(asset, details, period);
+  const openTimes = openingTimes(asset, details, period, uses);
   const dueBookings = countDueBookings(bookings, period);
   const usage = utilisation(
     { open: openTimes, maintenance, downtime, booked: bookedTimes, uses, runs, bookings: dueBookings },
@@ -68,20 +68,29 @@ export function buildStatement(
 
 /**
  * Returns the times in which the asset was open within the period, between its commissioning and its retirement. Each
- * version of the opening hours applies until the next version begins.
+ * version of the opening hours applies until the next version begins. Where members may keep the asset overnight, the
+ * nights of their uses count too. Otherwise one weekend could have more used hours than its week has available ones.
  */
-function openingTimes(asset: AssetDocument, { openings: versions }: AssetDetails, period: Period): Period[] {
+function openingTimes(
+  asset: AssetDocument,
+  { openings: versions }: AssetDetails,
+  period: Period,
+  uses: readonly Period[],
+): Period[] {
   const { rules, timeZone, commissionedAt, retiredAt } = asset;
   if (commissionedAt === null) return [];
   const first = latest(commissionedAt, period.from);
   const last = earliest(retiredAt ?? period.until, period.until);
-  return versions.flatMap(({ from, hours }, index) => {
+  return versions.flatMap(({ from, hours, canBeKeptOvernight }, index) => {
     // The first opening hours apply from commissioning on.
     const start = index === 0 ? first : latest(from, first);
     const end = earliest(versions[index + 1]?.from ?? last, last);
     if (start >= end) return [];
     const openSlots = openings({ rules: { ...rules, openingHours: [...hours] }, timeZone }, { start, end });
-    return [...openSlots].map((slot) => ({ from: slot.start, until: slot.end }));
+    const openTimes = [...openSlots].map((slot) => ({ from: slot.start, until: slot.end }));
+    if (!canBeKeptOvernight) return openTimes;
+    const keptTimes = uses.map((use) => ({ from: latest(use.from, start), until: earliest(use.until, end) }));
+    return [...openTimes, ...keptTimes.filter((time) => time.from < time.until)];
   });
 }
 

@@ -47,7 +47,7 @@ export function Extend({ asset, booking }: AssetProps & { readonly booking: Book
       <Input
         name="end"
         label={t('equipment.booking.newEnd')}
-        options={Object.fromEntries(ends.map((end) => [end, format.end(end, booking.start)]))}
+        options={Object.fromEntries(ends.map((end) => [end, format.endWithWeekday(end, booking.start)]))}
         value={ends[0]}
       />
     </MenuForm>

@@ -7,6 +7,8 @@ export interface Slot {
   readonly end: string;
 }
 
+const oneHour = 3_600_000;
+
 /**
  * Lists the times at which a booking can begin or end in a period: the period's start, each full local hour, and the
  * period's end. For 9:30 to 12:00, these are 9:30, 10:00, 11:00 and 12:00.
@@ -14,10 +16,10 @@ export interface Slot {
 export function listHours({ start, end }: Slot, timeZone: string): string[] {
   const hours = [start];
   const first = Temporal.Instant.from(start).toZonedDateTimeISO(timeZone);
-  let fullHour = first.round({ smallestUnit: 'hour', roundingMode: 'floor' }).add({ hours: 1 });
-  while (fullHour.epochMilliseconds < Date.parse(end)) {
-    hours.push(new Date(fullHour.epochMilliseconds).toISOString());
-    fullHour = fullHour.add({ hours: 1 });
+  let fullHour = first.round({ smallestUnit: 'hour', roundingMode: 'floor' }).epochMilliseconds + oneHour;
+  while (fullHour < Date.parse(end)) {
+    hours.push(new Date(fullHour).toISOString());
+    fullHour += oneHour;
   }
   return [...hours, end];
 }

@@ -16,7 +16,7 @@ export function Times({ of: { starts, ends }, end = ends[0] }: TimesProps) {
   const firstStart = orThrow(starts[0], 'the first possible start of a booking');
   // A time on another day than the first start is shown with its day.
   const toOptions = (times: readonly string[]) =>
-    Object.fromEntries(times.map((time) => [time, format.end(time, firstStart)]));
+    Object.fromEntries(times.map((time) => [time, format.endWithWeekday(time, firstStart)]));
   return (
     <Row>
       <Input name="start" label={t('equipment.booking.from')} options={toOptions(starts)} />

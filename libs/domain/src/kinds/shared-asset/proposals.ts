@@ -13,7 +13,13 @@ import { sumPriceAndGrants } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { tariffAt } from './state/tariffs';
 import { findTariff } from './rules/billing-again';
-import { changesUser, describeTariffCorrection, describeUse, withoutIdlePrice } from './rules/proposed-bills';
+import {
+  changesUser,
+  describeBookingPrice,
+  describeTariffCorrection,
+  describeUse,
+  withoutIdlePrice,
+} from './rules/proposed-bills';
 import { describeReach, describeWrongRate } from './rules/proposed-rate';
 import { describeOwnership } from './rules/acquisition';
 import { describeCoveredBookings, describeRestoredNoShows } from './rules/covered-bookings';
@@ -191,11 +197,13 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       }),
       before: ({ bookingId }, asset) => ({ bill: describeUse(asset, bookingId).bill }),
     },
+    RequestBooking: { effects: (paper, asset) => describeBookingPrice(asset, paper) },
     ChangeBooking: {
       effects: (paper, asset, now) => {
         const booking = asset.bookings.get(paper['bookingId'] as string);
         const quote = booking && quoteChange(asset, booking, paper as Slot, now);
-        return { bookingId: undefined, isLateRelease: quote?.isLate || undefined, lateReleaseFee: quote?.fee };
+        const release = { isLateRelease: quote?.isLate || undefined, lateReleaseFee: quote?.fee };
+        return { bookingId: undefined, ...release, ...describeBookingPrice(asset, paper) };
       },
       before: ({ bookingId }, { bookings }) => {
         const { start, end } = bookings.get(bookingId as string) ?? {};
@@ -203,7 +211,10 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     ExtendBooking: {
-      effects: ({ bookingId }, { bookings }) => ({ start: bookings.get(bookingId as string)?.start }),
+      effects: (paper, asset) => ({
+        start: asset.bookings.get(paper['bookingId'] as string)?.start,
+        ...describeBookingPrice(asset, paper),
+      }),
       before: ({ bookingId }, { bookings }) => ({ end: bookings.get(bookingId as string)?.end }),
     },
     CorrectCompletedRun: {
@@ -235,8 +246,8 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     },
     ConfirmBooking: {
       effects: ({ bookingId }, { bookings }) => {
-        const { start, end } = bookings.get(bookingId as string) ?? {};
-        return { start, end };
+        const { start, end, expectedCharge } = bookings.get(bookingId as string) ?? {};
+        return { start, end, expectedCharge };
       },
     },
     CorrectUse: {

@@ -48,6 +48,10 @@ export const assetRefusals = {
 
   SLOT_TAKEN: ['The asset is taken at that time. {instead}', 'start'],
   SLOT_IS_YOURS: ['Your enterprise has booked the asset for some of that time already. {instead}', 'start'],
+  SLOT_IN_PAUSE: [
+    'The equipment needs a pause of {minutes} minutes between two bookings. Choose a time that leaves this pause.',
+    'start',
+  ],
   OUTSIDE_OPENING_HOURS: [
     'The asset is not open during all of that time. Check its opening hours, which are in {timeZone}.',
     'start',

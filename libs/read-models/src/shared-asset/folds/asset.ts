@@ -1,11 +1,17 @@
 // Keeps an asset's "file" up to date: the document with its details, such as opening hours, tariffs and hire baselines.
 // A hire baseline is a price elsewhere, against which the savings of a use are measured.
 import { sortBy } from 'es-toolkit';
+import type { AccessRules } from '@jointly/domain';
 import { sealedAt } from '@jointly/kernel';
 import { changeFolds, dataWithSealPlaces, withChangesWhere, documentsUnchanged } from '../../documents';
 import type { AssetDetails } from '../file-documents';
 import { updateAssetDetails, type AssetFolds, type EventOfType } from './update';
 import { noteReading } from './readings';
+
+const toOpenings = ({ openingHours, canBeKeptOvernight }: AccessRules) => ({
+  hours: openingHours,
+  ...(canBeKeptOvernight && { canBeKeptOvernight }),
+});
 
 export const assetFolds = {
   AssetRegistered: (event, { files }) => files.put(event.data.assetId, newFile(event)),
@@ -30,7 +36,7 @@ export const assetFolds = {
     TitleCorrected: ({ data }) => ({ title: data.title }),
     // The new rules apply to bookings from the time when they were recorded, even if the event has an earlier date.
     AccessRulesChanged: (event, { openings }) => ({
-      openings: [...openings, { from: event.recordedAt, hours: event.data.rules.openingHours }],
+      openings: [...openings, { from: event.recordedAt, ...toOpenings(event.data.rules) }],
     }),
     AssetRetired: (event) => ({
       retiredAt: event.occurredAt,
@@ -71,7 +77,7 @@ const newFile = ({ data, occurredAt, sequence }: EventOfType<'AssetRegistered'>)
   since: sequence,
   retiredAt: null,
   retirementReason: null,
-  openings: [{ from: occurredAt, hours: data.rules.openingHours }],
+  openings: [{ from: occurredAt, ...toOpenings(data.rules) }],
   tariffs: [],
   hireBaselines: [],
   isFunded: false,

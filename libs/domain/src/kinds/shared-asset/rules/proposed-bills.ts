@@ -10,7 +10,7 @@ import {
   type Money,
 } from '@jointly/kernel';
 import { absoluteAmount } from '../../../framework/proposals';
-import type { TariffTerms } from '../events/schemas';
+import type { Slot, TariffTerms } from '../events/schemas';
 import type { Asset } from '../state/asset';
 import { tariffAt } from '../state/tariffs';
 import { findTariff, listBillDifferences } from './billing-again';
@@ -33,6 +33,20 @@ export function quotePastUse(asset: Asset, entry: JsonObject, isMember = true): 
   if (tariff?.basis !== 'METER') return expectedCharge(asset, { start, end }, isMember) ?? undefined;
   const units = quantityFromDecimal(new Decimal(lastReading).minus(firstReading), asset.meterUnit ?? '');
   return priceQuantity(tariff, isMember, units).amount;
+}
+
+/**
+ * Returns the expected price of a booking that was asked for on paper or by phone. The asset does not know whether a
+ * new booking is a member's, so a different price for non-members is shown too.
+ */
+export function describeBookingPrice(asset: Asset, paper: JsonObject) {
+  const booking = asset.bookings.get(paper['bookingId'] as string);
+  const { start, end }: Partial<Slot> = { ...booking, ...paper };
+  if (!start || !end) return {};
+  const charge = expectedCharge(asset, { start, end }, booking?.member ?? true);
+  const chargeOfNonMember = expectedCharge(asset, { start, end }, false);
+  const mayDiffer = !booking && asset.rules.nonMembers && !isEqual(charge, chargeOfNonMember);
+  return { expectedCharge: charge, ...(mayDiffer && { chargeOfNonMember }) };
 }
 
 /** Hides the price for non-members if they can't book and it equals the members' price, since it then says nothing. */

@@ -140,7 +140,9 @@ export const isTaken = (asset: Pick<Asset, 'calendar' | 'rules'>, slot: Slot): b
 
 /** The refusal for a time that is taken. It names free times to choose instead. */
 function takenRefusal(asset: Asset, slot: Slot & OfEnterprise, now: Instant): Refusal {
-  const isTakenBySameEnterprise = blocksWithin(asset.calendar, slot).some(
+  const blocks = blocksWithin(asset.calendar, slot);
+  if (blocks.length === 0) return refusal('SLOT_IN_PAUSE', { minutes: asset.rules.pauseMinutes ?? 0 });
+  const isTakenBySameEnterprise = blocks.some(
     ({ id }) => slot.enterpriseId !== undefined && asset.bookings.get(id)?.enterpriseId === slot.enterpriseId,
   );
   const slotTexts = nextFreeSlots(asset, slot.start, slot.end, now).map((next) => slotText(next, asset.timeZone));

@@ -1,6 +1,7 @@
 import type { Instant } from '@jointly/kernel';
-import { AssetStory, delegateOf, etb, january, memberId, workdays } from '../../../../testing';
-import { ChangeBooking, ExtendBooking, ReleaseBooking } from '..';
+import { AssetStory, delegateOf, etb, january, memberId, paper, workdays, type Answer } from '../../../../testing';
+import { listProposalChanges } from '../../../../catalogue/changes';
+import { ChangeAccessRules, ChangeBooking, ExtendBooking, ReleaseBooking, RequestBooking } from '..';
 import { freeSlots, slotRefusal } from '../../rules/slots';
 
 // The asset is open from 5:00 to 15:00 in UTC.
@@ -22,6 +23,20 @@ describe('A booking over the weekend', () => {
       expectedCharge: etb(13_000),
       bill: { amount: etb(13_000) },
     });
+  });
+
+  it('shows its price to the person who confirms it from a paper', () => {
+    const story = machine();
+    const findPrice = ({ events }: Answer) =>
+      listProposalChanges(events.at(-1)!, { state: story.asset, now: story.world.now }).find(
+        ({ field }) => field === 'expectedCharge',
+      )?.after[0]?.value;
+    const start = friday('13:00');
+    const wish = { enterpriseId: memberId(1), end: nextMonday('06:00'), evidence: paper };
+    expect(findPrice(story.does(RequestBooking, { ...wish, start }))).toEqual(etb(13_000));
+    const bookingId = story.book(1, start, friday('15:00'));
+    expect(findPrice(story.does(ExtendBooking, { ...wish, bookingId }))).toEqual(etb(13_000));
+    expect(findPrice(story.does(ChangeBooking, { ...wish, bookingId, start: friday('14:00') }))).toEqual(etb(12_800));
   });
 
   it('needs the rule, and has to begin and end within the opening hours', () => {
@@ -52,8 +67,9 @@ describe('The pause between bookings', () => {
 
   it('stays free on both sides, and is not billed', () => {
     const { story, ids } = booked();
-    expect(codeFor(story, friday('06:00'), friday('07:31'))).toBe('SLOT_TAKEN');
-    expect(codeFor(story, friday('10:29'), friday('12:00'))).toBe('SLOT_TAKEN');
+    expect(codeFor(story, friday('06:00'), friday('07:31'))).toBe('SLOT_IN_PAUSE');
+    expect(codeFor(story, friday('10:29'), friday('12:00'))).toBe('SLOT_IN_PAUSE');
+    expect(codeFor(story, friday('09:59'), friday('12:00'))).toBe('SLOT_TAKEN');
     expect(codeFor(story, friday('10:30'), friday('12:00'))).toBeUndefined();
     expect(story.at(friday('14:00')).booking(ids.bookingId)?.bill?.amount).toEqual(etb(400));
   });
@@ -70,6 +86,13 @@ describe('The pause between bookings', () => {
     const waiting = story.waits(2, friday('10:00'), friday('11:00'));
     expect(story.booking(waiting)?.status).toBe('WAITLISTED');
     story.does(ReleaseBooking, ids, delegate);
+    expect(story.booking(waiting)?.status).toBe('HELD');
+  });
+
+  it('goes to the waiting list when the rules drop it', () => {
+    const { story } = booked();
+    const waiting = story.waits(2, friday('10:00'), friday('11:00'));
+    story.does(ChangeAccessRules, { rules: { ...story.asset.rules, pauseMinutes: 0 }, rulesVersion: 1 });
     expect(story.booking(waiting)?.status).toBe('HELD');
   });
 

@@ -4,6 +4,7 @@ import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { withAssociation } from '../../../../framework/lookups';
 import { withAnyInput } from '../../../../framework/replacing';
 import { accessRulesRefusal } from '../../rules/access-rules';
+import { withPromotions } from '../../rules/freeing';
 import { CustodiansNamed } from '../../events';
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
@@ -34,8 +35,11 @@ export const ChangeAccessRules = needsSecondPerson(
     allowed: [requiresRole('COORDINATOR')],
     rules: [changesTheRulesInForce, (_asset, { data }) => accessRulesRefusal(data.rules)],
     replacesWaiting: withAnyInput,
-    decide: ({ data }) =>
-      accept({ type: 'AccessRulesChanged', data: { ...data, rulesVersion: data.rulesVersion + 1 } }),
+    decide: ({ data, now }, asset) => {
+      const changed = { type: 'AccessRulesChanged', data: { ...data, rulesVersion: data.rulesVersion + 1 } } as const;
+      const freesTime = (data.rules.pauseMinutes ?? 0) < (asset.rules.pauseMinutes ?? 0);
+      return accept(...(freesTime ? withPromotions(asset, [changed], now) : [changed]));
+    },
   }),
   isInService,
 );
