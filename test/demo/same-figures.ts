@@ -31,6 +31,9 @@ function splitBySubject({ place, html }: Found): (readonly [subject: string, htm
   const main = html.slice(html.indexOf('<main'));
   if (path === '/members') return main.split('<tr>').map((row) => [memberIn(row) ?? '', row]);
   if (path.startsWith('/members/')) return [[memberIn(path) ?? '', main]];
+  // Agents and agencies see totals since a quarter that the page names. The tables there have single quarters.
+  const [since] = /Since Q\d \d{4}/.exec(main) ?? [];
+  if (since) return [[`${association}, ${since}`, main.replaceAll(/<table.*?<\/table>/gs, '')]];
   // Only the three figures at the top of the results are about the whole association.
   if (path === '/results' && !place.includes('?')) return [[`${association}`, main.split('id="actions"')[0] ?? '']];
   // A member's home links to its record for a lender.
