@@ -5,7 +5,10 @@ import {
   accept,
   daysAfter,
   described,
+  inputRefusal,
   moneySchema,
+  optional,
+  orThrow,
   partId,
   refusals,
   streamId,
@@ -15,7 +18,7 @@ import {
 import { isPrepayment } from '../accounts/state/item-ids';
 import { getRules, mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
-import { idSchema } from '../framework/schemas';
+import { idSchema, type FieldValues } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
 import { billedAmounts, buildDecisionContent, type TaxedAction } from './decision-lines';
 import { ofMember, type InvoiceBookEvent } from './events';
@@ -26,24 +29,36 @@ export const invoiceRefusals = {
 } as const;
 const refusal = refusals(invoiceRefusals);
 
-type Replacement = { readonly invoiceId: string };
+const replacementFields = {
+  action: ofMember.action,
+  enterpriseId: optional(ofMember.enterpriseId),
+  buyerId: optional(idSchema, 'The buyer of a sale, in place of a member.'),
+  invoiceId: described(idSchema, 'The invoice, as `memberInvoices` lists it.'),
+};
+type Replacement = FieldValues<typeof replacementFields>;
+type ReplacementRule = Policy<Replacement, InvoiceNumbers, AssociationLookups & LogLookups>;
 
 const replacementId = ({ invoiceId }: Replacement): string => partId('billing', invoiceId, 'replacement');
 
-const isNotReplaced: Policy<Replacement, InvoiceNumbers, AssociationLookups & LogLookups> = ({ data }, { billings }) =>
+const namesRecipient: ReplacementRule = ({ data: { enterpriseId, buyerId } }) =>
+  (enterpriseId ?? buyerId) ? undefined : inputRefusal('enterpriseId', 'must be given unless `buyerId` is');
+
+const isNotReplaced: ReplacementRule = ({ data }, { billings }) =>
   billings.has(replacementId(data)) ? refusal('INVOICE_REPLACED') : undefined;
 
 export const ReplaceMemberInvoice = numbersCommand({
   type: 'ReplaceMemberInvoice',
   description:
     'A treasurer or coordinator replaces the invoice of a member or a buyer, so that it states the present title, name of the goods and details of both parties. A credit note cancels it, and the new one gets a new number. What is owed stays the same. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
-  fields: { ...ofMember, invoiceId: described(idSchema, 'The invoice, as `memberInvoices` lists it.') },
+  fields: replacementFields,
   lookups: (command) => ({ ...withAssociation(command), ...withLog(command) }),
-  rules: [...mayKeepBooks, isNotReplaced],
-  decide: ({ data }, numbers, known) => {
+  rules: [...mayKeepBooks, namesRecipient, isNotReplaced],
+  decide: ({ data: { enterpriseId, buyerId, ...data } }, numbers, known) => {
     const billingId = replacementId(data);
     return accept<InvoiceBookEvent>(
-      { type: 'MemberInvoiceReplaced', data: { ...data, billingId } },
+      enterpriseId
+        ? { type: 'MemberInvoiceReplaced', data: { ...data, enterpriseId, billingId } }
+        : { type: 'SaleInvoiceReplaced', data: { ...data, buyerId: orThrow(buyerId, 'the buyer'), billingId } },
       // The credit note and the new invoice each get a number.
       buildNumberingEvent({ action: data.action, billingId, count: 2 }, numbers, known),
     );

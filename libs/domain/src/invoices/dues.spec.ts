@@ -1,4 +1,5 @@
 import { sumBy } from 'es-toolkit';
+import { daysAfter } from '@jointly/kernel';
 import { ReverseBatch } from '../accounts/dues-and-opening-lists';
 import { Bookkeepers, Disputes, etb, idIn, itemsOfBatch, memberId, Story, treasurer } from '../testing';
 import { findMemberInvoice } from './content';
@@ -42,5 +43,13 @@ describe('A run of dues', () => {
     expect(sumDocuments()).toBe(40_00);
     books.approve(books.proposeReversal(run));
     expect(sumDocuments()).toBe(0);
+  });
+
+  it('issues nothing for a payment that bounces, or for a write-off and its reversal', () => {
+    const { story, itemId, listDocuments } = charge({ isInvoiced: true });
+    story.reverse(first, idIn(story.pay(first, 100_00), 'itemId'));
+    story.world.now = daysAfter(story.world.now, 400);
+    story.reverse(first, idIn(story.writeOff(first, itemId), 'itemId'));
+    expect([listDocuments().length, story.owes(first)]).toEqual([1, 100_00]);
   });
 });

@@ -25,8 +25,14 @@ export const ofMember = { action: wholeActionSchema, enterpriseId: enterpriseIdS
 
 export const MemberInvoiceReplaced = defineEvent(
   'MemberInvoiceReplaced',
-  'The invoice of a member, or of a sale’s buyer, was cancelled by a credit note, and issued again with the present details of both parties.',
+  'A member’s invoice was cancelled by a credit note, and issued again with the present details of both parties.',
   { ...ofMember, invoiceId: idSchema, billingId: idSchema },
+);
+
+export const SaleInvoiceReplaced = defineEvent(
+  'SaleInvoiceReplaced',
+  'The invoice of a sale’s buyer was cancelled by a credit note, and issued again with the present details of both parties.',
+  { action: wholeActionSchema, buyerId: idSchema, invoiceId: idSchema, billingId: idSchema },
 );
 
 export const DecisionInvoiced = defineEvent(

@@ -19,6 +19,7 @@ import {
   DuesInvoiced,
   InvoicesNumbered,
   MemberInvoiceReplaced,
+  SaleInvoiceReplaced,
   type InvoiceBookEvent,
 } from './events';
 import { NumberInvoices, type InvoiceNumbers } from './numbers';
@@ -81,10 +82,18 @@ function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof Deci
 export const invoiceKind: Kind = {
   refusals: ['Members’ invoices', invoiceRefusals],
   aggregates: [invoiceNumbers, billingDetails, restores],
-  events: [InvoicesNumbered, MemberInvoiceReplaced, DecisionInvoiced, DuesInvoiced, BillingDetailsSet],
+  events: [
+    InvoicesNumbered,
+    MemberInvoiceReplaced,
+    SaleInvoiceReplaced,
+    DecisionInvoiced,
+    DuesInvoiced,
+    BillingDetailsSet,
+  ],
   facts: withoutFacts(
     'InvoicesNumbered',
     'MemberInvoiceReplaced',
+    'SaleInvoiceReplaced',
     'DecisionInvoiced',
     'DuesInvoiced',
     'BillingDetailsSet',

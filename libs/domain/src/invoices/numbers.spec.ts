@@ -44,6 +44,16 @@ describe('The numbers of members’ invoices', () => {
     expect(numbering(story)('a', 1)).toEqual(['000003']);
   });
 
+  it('name the buyer of a sale, and no member, when its invoice is replaced', () => {
+    const story = new Story();
+    const invoice = { action: { kind: 'jointSale', id: 'sale_1' }, invoiceId: 'one' };
+    expect(story.tries(ReplaceMemberInvoice, invoice, treasurer).refusal?.field).toBe('enterpriseId');
+    expect(story.does(ReplaceMemberInvoice, { ...invoice, buyerId: 'supplier_1' }, treasurer).events).toMatchObject([
+      { type: 'SaleInvoiceReplaced', data: { buyerId: 'supplier_1' } },
+      { type: 'InvoicesNumbered', data: { count: 2 } },
+    ]);
+  });
+
   it('are given only by the system', () => {
     const billing = { action: { kind: 'bulkPurchase', id: 'purchase_1' }, billingId: 'a', count: 1 };
     expect(new Story().tries(NumberInvoices, billing, coordinator).refusal?.code).toBe('NOT_PERMITTED');

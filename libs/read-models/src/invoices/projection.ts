@@ -63,10 +63,13 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
   }
 }
 
+type Replaced = RecordedOfType<InvoiceBookEvent, 'MemberInvoiceReplaced' | 'SaleInvoiceReplaced'>;
+
 /** Adds a note that cancels an invoice, and a new invoice in its place. The next event gives both their numbers. */
-function replaceInvoice(event: RecordedOfType<InvoiceBookEvent, 'MemberInvoiceReplaced'>, tables: InvoiceTables): void {
-  const { invoiceId, billingId, enterpriseId } = event.data;
+function replaceInvoice(event: Replaced, tables: InvoiceTables): void {
+  const { invoiceId, billingId } = event.data;
   const replacedInvoice = tables.invoices.getOrThrow(invoiceId) as MemberInvoiceDocument;
+  const { enterpriseId } = replacedInvoice;
   const ids = { noteId: memberInvoiceId(billingId, invoiceId), newId: memberInvoiceId(billingId, enterpriseId) };
   for (const invoice of toReplacements(replacedInvoice, ids, event.sequence)) addInvoice(billingId, invoice, tables);
 }
@@ -74,7 +77,7 @@ function replaceInvoice(event: RecordedOfType<InvoiceBookEvent, 'MemberInvoiceRe
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: [...actionCategories, batchCategory, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {
@@ -85,7 +88,8 @@ export const memberInvoices = defineProjection({
     const event = recorded as Recorded<InvoiceBookEvent>;
     if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);
     else if (event.type === 'InvoicesNumbered') issueInvoices(event, tables);
-    else if (event.type === 'MemberInvoiceReplaced') replaceInvoice(event, tables);
+    else if (event.type === 'MemberInvoiceReplaced' || event.type === 'SaleInvoiceReplaced')
+      replaceInvoice(event, tables);
     else updateParty(recorded, tables);
   },
 });

@@ -15,6 +15,7 @@ export interface InvoiceFilter {
   /** A consortium's id, or "association". */
   readonly book?: string | undefined;
   readonly actionId?: string | undefined;
+  readonly actionKinds?: readonly string[] | undefined;
   readonly enterpriseId?: string | readonly string[] | undefined;
 }
 
@@ -25,10 +26,10 @@ export class InvoiceQueries {
   /** Returns the newest first. */
   list(
     page: PageRequest,
-    { book, actionId: action, enterpriseId: enterprise }: InvoiceFilter = {},
+    { book, actionId: action, actionKinds: origin, enterpriseId: enterprise }: InvoiceFilter = {},
   ): Promise<Page<MemberInvoiceDocument>> {
-    const issuedInvoices = this.reader.newestFirst('invoices', page, { status: 'ISSUED', book, action, enterprise });
-    return issuedInvoices as Promise<Page<MemberInvoiceDocument>>;
+    const columns = { status: 'ISSUED', book, action, origin, enterprise };
+    return this.reader.newestFirst('invoices', page, columns) as Promise<Page<MemberInvoiceDocument>>;
   }
 
   async byIds(ids: readonly string[]): Promise<MemberInvoiceDocument[]> {

@@ -15,12 +15,13 @@ export const tables = {
   items: documents<{ readonly invoiceId: string }>(),
   /** The due dates of bills that continue earlier ones, by the item's id. */
   dueDates: documents<Partial<Pick<MemberInvoiceDocument, 'dueAt' | 'increase'>>>(),
-  invoices: listed<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action'>(
+  invoices: listed<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action' | 'origin'>(
     {
       status: ({ number }) => (number === undefined ? 'UNISSUED' : 'ISSUED'),
       book: ({ bookId }) => bookId ?? associationBook,
       enterprise: 'enterpriseId',
       action: 'actionId',
+      origin: 'actionKind',
     },
     [['book'], ['enterprise'], ['action']],
   ),

@@ -7,8 +7,10 @@ import {
   billPartId,
   bookOf,
   getRules,
+  jointSaleStream,
   wholeBillId,
   type AssociationState,
+  type Sale,
 } from '@jointly/domain';
 import {
   accounts,
@@ -82,13 +84,19 @@ export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
   },
 });
 
+async function isTaxedSale(saleId: string, { association, load }: ReadModels): Promise<boolean> {
+  const { state } = await load<Sale>(jointSaleStream(association, saleId));
+  return Number(state.terms.taxRate) > 0;
+}
+
 export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape, jointSaleShape].map((shape) =>
   defineField(shape, 'missingSellerDetails', {
     description:
-      'What its invoices would lack: address, taxNumber (if the association is registered for tax) or paymentAccount. Empty once it has invoices, and for members.',
+      'What its invoices would lack: address, taxNumber (if the association is registered for tax, or a sale adds tax) or paymentAccount. Empty once it has invoices, and for members.',
     type: [Type.String()],
     waitsFor: [memberInvoices],
-    async answer(viewer, { id }, { memberInvoices: invoices, load }) {
+    async answer(viewer, { id }, models) {
+      const { memberInvoices: invoices, load } = models;
       if (!viewer.seesMembers) return [];
       const { entries: issuedInvoices } = await invoices.list({ first: 1 }, { actionId: id });
       if (issuedInvoices.length > 0) return [];
@@ -96,9 +104,11 @@ export const missingSellerDetails = [orderRoundShape, bulkPurchaseShape, jointSa
       const { address, taxNumber, paymentAccount } = (await invoices.party(bookOf(id))) ?? {};
       const { salesTax } = getRules(await load<AssociationState>(associationStream(viewer.association)));
       const isOwnBook = bookOf(id) === associationBook;
+      const addsTax = shape === jointSaleShape && (await isTaxedSale(id, models));
+      const needsTaxNumber = addsTax || (isOwnBook && Number(salesTax) > 0);
       const missingDetails: string[] = [];
       if (!address) missingDetails.push('address');
-      if (isOwnBook && Number(salesTax) > 0 && !taxNumber) missingDetails.push('taxNumber');
+      if (needsTaxNumber && !taxNumber) missingDetails.push('taxNumber');
       if (isOwnBook && !paymentAccount) missingDetails.push('paymentAccount');
       return missingDetails;
     },

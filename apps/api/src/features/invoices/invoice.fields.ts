@@ -1,7 +1,7 @@
 // The queries for members' invoices. Only the member itself and the people who keep the book see an invoice, even if
 // the purchase shows its members each other's figures.
 import { ID } from '@nestjs/graphql';
-import { associationBook, bookOf } from '@jointly/domain';
+import { associationBook, billingCategories, bookOf } from '@jointly/domain';
 import {
   billingDetailsShape,
   directory,
@@ -34,12 +34,18 @@ class InvoicesArgs extends PageArgs {
 
   @OptionalArg(ID, 'Only those of this member, or of this buyer of sales.')
   enterpriseId?: string | null;
+
+  @OptionalArg(
+    Boolean,
+    'True to add those for sales, which have no `enterprise`, and for dues, which have no `action`.',
+  )
+  withSalesAndDues?: boolean | null;
 }
 
 /** People who keep the book get all members' invoices. Others get those of the enterprises that they act for. */
 export const invoiceList = defineField('Query', 'memberInvoices', {
   description:
-    'The invoices and credit notes of members and of the buyers of sales, the newest first. A delegate sees those of the enterprises that they act for, in all books unless one is named.',
+    'Members’ invoices and credit notes, the newest first. Those for sales and dues share their numbers, and are listed with `withSalesAndDues`. A delegate sees those of the enterprises that they act for, in all books unless one is named.',
   type: connectionType(memberInvoiceShape),
   args: InvoicesArgs,
   cost: 200,
@@ -52,11 +58,13 @@ export const invoiceList = defineField('Query', 'memberInvoices', {
 const findPlaceOfRights = (id: string): string => (id.startsWith('batch_') ? bookOf(id) : id);
 
 /** Limits the arguments to what the viewer may see. */
-async function toFilter(viewer: Viewer, { actionId, book, enterpriseId }: InvoicesArgs): Promise<InvoiceFilter> {
+async function toFilter(viewer: Viewer, args: InvoicesArgs): Promise<InvoiceFilter> {
+  const { actionId, book, enterpriseId, withSalesAndDues } = args;
   const { seesMembers } = await viewer.withRightsIn(findPlaceOfRights(actionId ?? book ?? associationBook));
   // If no book is named, a bookkeeper gets the association's own book, and a delegate gets all books.
   const defaultBook = seesMembers ? associationBook : undefined;
-  const where = actionId ? { actionId } : ifSet({ book: book ?? defaultBook });
+  const place = actionId ? { actionId } : ifSet({ book: book ?? defaultBook });
+  const where = { ...place, actionKinds: withSalesAndDues ? undefined : billingCategories };
   if (seesMembers) return { ...where, ...ifSet({ enterpriseId }) };
   const ownEnterprises = await viewer.ownEnterprises();
   const visibleEnterprises = enterpriseId ? ownEnterprises.filter((id) => id === enterpriseId) : ownEnterprises;

@@ -11,12 +11,13 @@ const findInvoices = defineQuery({
   answer: (viewer, { ids }: { readonly ids: string[] }, models) => invoicesShownTo(viewer, ids, models),
 });
 
-/** Looks up the invoice, and sends `ReplaceMemberInvoice` with the invoice's joint action and enterprise. */
+/** Looks up the invoice, and sends `ReplaceMemberInvoice` with the invoice's joint action and recipient. */
 const replaceInvoice: MutationHandler = async (work, data) => {
   const [invoice] = await work.ask(findInvoices, { ids: [data['invoiceId'] as string] });
   // For an unknown invoice, placeholders complete the command for the dry run below.
   const { actionKind: kind = 'orderRound', actionId: id = 'none', enterpriseId = 'none' } = invoice ?? {};
-  const command = { ...data, action: { kind, id }, enterpriseId };
+  const recipient = invoice?.supplierId ? { buyerId: invoice.supplierId } : { enterpriseId };
+  const command = { ...data, action: { kind, id }, ...recipient };
   // A note that cancels an invoice has no item on the account, and can't be replaced itself.
   if (invoice?.itemId) return work.send(ReplaceMemberInvoice, command);
   // This dry run records nothing. It throws if the sender may not replace invoices at all. That refusal takes
@@ -29,5 +30,5 @@ export const invoiceMutations = [
   mutation(SetSellerDetails),
   mutation(SetBuyerDetails, { returns: [changedEntity(enterpriseShape)] }),
   mutation(SetSaleBuyerDetails),
-  mutation(ReplaceMemberInvoice, { omit: ['action', 'enterpriseId'], handle: replaceInvoice }),
+  mutation(ReplaceMemberInvoice, { omit: ['action', 'enterpriseId', 'buyerId'], handle: replaceInvoice }),
 ];

@@ -138,7 +138,7 @@ export function chargeBuyer(sale: Sale, lot: Lot, result: LotResult, charge: Cha
   return { buyerId, amount, difference, ...charge, ...invoice };
 }
 
-/** So many bills fit in one append beside the advances. Further lots wait until their result is recorded again. */
+/** So many bills fit in one append beside the advances. */
 export const mostBilledAgain = 50;
 
 /** Builds the events that bill a judged lot by its corrected contract and the present rate of tax. */

@@ -22,7 +22,7 @@ const postings = defineProcessManager<JointSaleEvent | AccountEvent>(
     SaleDelivered: ({ data }) => creditAdvance(data),
     SaleAdvanceCorrected: ({ data }) => creditAdvance(data),
     SaleLotJudged: ({ data }) => chargeForLot(data),
-    SaleLotBilledAgain: ({ data }) => chargeForLot(data),
+    SaleLotBilledAgain: ({ data }) => [...chargeForLot(data), ...billRemainingTax(data)],
     SaleCostRecorded: ({ data: { saleId, supplierId, costId: undoes, itemId, difference: amount, dueAt } }) => {
       // The first amount of a cost is an item with the id of the cost. A lower amount later reduces that item.
       const cost = { itemId, action: saleAction(saleId), amount };
@@ -114,6 +114,10 @@ function chargeForLot(data: SaleData<'SaleLotJudged' | 'SaleLotBilledAgain'>): R
     ...postTransfer({ ...tax, against: 'tax', to: 'action' }),
   ];
 }
+
+/** A bill that changes only the tax comes from a corrected rate, which may concern further lots. */
+const billRemainingTax = ({ saleId, difference, memberInvoice }: SaleData<'SaleLotBilledAgain'>): Reaction[] =>
+  memberInvoice && difference.minor === 0 ? [{ type: 'BillRemainingSaleTax', data: { saleId } }] : [];
 
 /** After the final sharing, this command turns what is left of a party's advances into a debt or free credit. */
 const freeAdvances = (party: Party, saleId: string, dueAt: Instant): Reaction => ({

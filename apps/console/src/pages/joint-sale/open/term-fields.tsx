@@ -48,11 +48,13 @@ export function GradeName({ earlier, index }: Opening & { readonly index: number
  * asked, since its registration can differ from the association's.
  */
 export function TaxRate({ earlier, salesTax }: Opening) {
-  const { t, book } = useMemberVisit();
+  const { t, format, book } = useMemberVisit();
   const rate = earlier?.terms.taxRate ?? salesTax;
   const isAsked = Boolean(book) || Number(rate) > 0 || Number(salesTax) > 0;
   if (!isAsked) return <Hidden values={{ 'terms.taxRate': '0' }} />;
-  return <Input name="terms.taxRate" label={t('sale.tax.rate')} hint={t('sale.tax.hint')} value={rate} required />;
+  const isUnusual = !book && Number(rate) !== Number(salesTax);
+  const hint = isUnusual ? t('sale.tax.copiedHint', { rate: format.percent(salesTax) }) : t('sale.tax.hint');
+  return <Input name="terms.taxRate" label={t('sale.tax.rate')} hint={hint} value={rate} required />;
 }
 
 interface Defaults {

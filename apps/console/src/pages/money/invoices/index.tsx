@@ -25,7 +25,14 @@ import { isAnyUnknown } from '../../../address/unknown-ids';
 const listDocument = graphql(
   `
     query MemberInvoices($first: Int!, $after: String, $actionId: ID, $enterpriseId: ID, $book: ID) {
-      memberInvoices(first: $first, after: $after, actionId: $actionId, enterpriseId: $enterpriseId, book: $book) {
+      memberInvoices(
+        first: $first
+        after: $after
+        actionId: $actionId
+        enterpriseId: $enterpriseId
+        book: $book
+        withSalesAndDues: true
+      ) {
         totalCount
         pageInfo {
           hasNextPage

@@ -99,7 +99,7 @@ const ownerMayAdvance: SaleRule<unknown, AssociationLookups> = (sale, _command, 
 
 /**
  * A lot is billed at once if the proposer or the approver could record its result. Otherwise it waits for such a
- * person.
+ * person, as do the lots that don't fit in one append.
  */
 function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: AssociationLookups): JointSaleEvent[] {
   const { proposed, delegates } = sale;

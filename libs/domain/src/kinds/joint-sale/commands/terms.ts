@@ -1,10 +1,11 @@
 // Corrects what was typed when the sale was opened.
 import { compact, isEqual, uniq } from 'es-toolkit';
-import { accept, daysAfter, inputRefusal } from '@jointly/kernel';
+import { accept, daysAfter, inputRefusal, type Command } from '@jointly/kernel';
 import { getRules, requiresRole, type AssociationLookups } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import { requireExisting } from '../../../framework/existing';
 import { withAnyInput } from '../../../framework/replacing';
+import { systemOnly } from '../../../framework/system-only';
 import { quantityRefusal } from '../../../parts/item';
 import { progressPublished } from '../../../parts/progress';
 import { correctAdvances, correctedAdvancesRefusal } from '../advances';
@@ -100,6 +101,22 @@ function progressEvents(before: Sale, { promises, terms, progress, openedIn }: S
   return isPublishedAlready ? [] : [progressEvent];
 }
 
+/** Bills as many of the wrongly taxed lots as fit in one append. */
+function billCorrectedTax(sale: Sale, { id, now }: Command<unknown>, known: AssociationLookups): JointSaleEvent[] {
+  const billing = { id, dueAt: daysAfter(now, getRules(known.association).paymentDueDays) };
+  return listWronglyTaxedLots(sale)
+    .slice(0, mostBilledAgain)
+    .flatMap(([lotId, lot]) => billAgain(sale, billing, lotId, lot));
+}
+
+export const BillRemainingSaleTax = saleCommand({
+  type: 'BillRemainingSaleTax',
+  description: 'The system bills a corrected rate of tax for the lots that did not fit in the correction itself.',
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: (command, sale, known: AssociationLookups) => accept(...billCorrectedTax(sale, command, known)),
+});
+
 const correctSaleTerms = saleCommand({
   type: 'CorrectSaleTerms',
   description:
@@ -108,19 +125,16 @@ const correctSaleTerms = saleCommand({
   allowed: [requiresRole('COORDINATOR', 'COMMISSION')],
   rules: [hasValidMeasure, hasValidGrades, canMovePromises, nothingWaits, keepsWhatWasReliedOn, ownerMayAdvance],
   replacesWaiting: withAnyInput,
-  decide: ({ id, now, data }, sale, { association }: AssociationLookups) => {
+  decide: (command, sale, known: AssociationLookups) => {
+    const { id, data } = command;
     const correctedSale = withCorrectedTerms(sale, data);
     const pickTerms = ({ terms, item, knownBuyer }: Sale) => [terms, item, knownBuyer];
-    const billing = { id, dueAt: daysAfter(now, getRules(association).paymentDueDays) };
-    const bills = listWronglyTaxedLots(correctedSale)
-      .slice(0, mostBilledAgain)
-      .flatMap(([lotId, lot]) => billAgain(correctedSale, billing, lotId, lot));
-    if (isEqual(pickTerms(correctedSale), pickTerms(sale))) return accept(...bills);
+    if (isEqual(pickTerms(correctedSale), pickTerms(sale))) return accept();
     const advances = data.correctsAdvances ? correctAdvances(sale, correctedSale, id) : [];
     return accept<JointSaleEvent>(
       { type: 'SaleTermsCorrected', data },
       ...advances,
-      ...bills,
+      ...billCorrectedTax(correctedSale, command, known),
       ...progressEvents(sale, correctedSale),
     );
   },
