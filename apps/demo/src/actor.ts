@@ -22,9 +22,6 @@ export interface Proposing {
 /** The GraphQL selection that makes a mutation answer with `Proposing`. */
 export const proposalSelection = 'proposals { id }';
 
-/** The consistency token of the mutation that was answered last, by association. */
-const latestTokens = new Map<string, string>();
-
 /** A person in an association who uses the public API with a token of their own. */
 export class Actor {
   private readonly client: GraphQLClient;
@@ -49,9 +46,7 @@ export class Actor {
     this.mutationCount++;
     const idempotencyKey = `${this.subject}-${this.mutationCount}`;
     for (const file of takeUnsentPapers(input)) await this.upload(file);
-    const payload = await this.client.mutate<Selected>(mutation, { idempotencyKey, ...input }, selection);
-    if (payload.consistencyToken) latestTokens.set(this.association, payload.consistencyToken);
-    return payload;
+    return this.client.mutate(mutation, { idempotencyKey, ...input }, selection);
   }
 
   private async upload(file: Buffer): Promise<void> {
@@ -101,8 +96,7 @@ export class Actor {
 
   /** Sends a query, and returns all of its root fields. @throws Failure */
   async ask<Data>(document: string, variables: Input = {}): Promise<Data> {
-    // The story builds on what others just did. The health report can be a moment old, so the token is needed too.
-    this.client.consistencyToken = latestTokens.get(this.association) ?? null;
+    // The consistency token covers only this person's own mutations, but the story builds on what others just did.
     while (!(await isCaughtUp(this.url))) await pause(10);
     return this.client.query(document, variables);
   }

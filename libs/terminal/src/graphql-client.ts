@@ -39,7 +39,7 @@ const pauses = [100, 300, 1_000, 3_000];
 /** Sends GraphQL requests over HTTP with a token. */
 export class GraphQLClient {
   /** The consistency token of the last mutation. Queries send it, so that their answers include what was written. */
-  consistencyToken: string | null = null;
+  private consistencyToken: string | null = null;
 
   constructor(
     private readonly url: string,

@@ -47,7 +47,7 @@ export class EmbeddedHealth extends Health {
   }
 
   private reportProjections(): NamedHealth[] {
-    return this.watched.projections.all().map(({ projection, state, lagEvents, percent, error }) => ({
+    return this.watched.projections.all(this.probe.head).map(({ projection, state, lagEvents, percent, error }) => ({
       name: projection,
       state,
       lag: lagEvents,

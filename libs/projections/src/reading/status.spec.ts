@@ -175,3 +175,9 @@ describe('A cached answer to a query', () => {
     expect(read).toHaveBeenCalledTimes(readCount);
   });
 });
+
+test('A projection’s lag includes the events that came after the projector’s last report', () => {
+  const known = status();
+  report(known, 7n, 6n);
+  expect(known.all(9n).map(({ lagEvents }) => lagEvents)).toEqual([2, 3]);
+});

@@ -120,10 +120,12 @@ export class ProjectionStatus {
     return this.progress(projection).position;
   }
 
-  all(): ProjectionLag[] {
+  /** @param endOfLog the log's end now. The projector's last report lacks the events that came after it. */
+  all(endOfLog: Position = 0n): ProjectionLag[] {
+    const head = endOfLog > this.head ? endOfLog : this.head;
     return [...this.progressByName.values()].map((progress) => {
       const { projection, position, state } = progress;
-      const lagEvents = this.log.count(position, this.neededPosition(projection, this.head));
+      const lagEvents = this.log.count(position, this.neededPosition(projection, head));
       const percent = this.percentPrepared(projection);
       if (percent === undefined || state === 'stopped') return { ...progress, lagEvents };
       // The projector says `running` at the end of its local copy of the log, even if that copy is still being filled.
