@@ -219,12 +219,14 @@ test('Members get messages about a purchase and an order round', async () => {
         mail,
       ]);
       const restore = async () => {
-        await agreed(village);
+        const withLimitedSalt = millPrices.replace('Shop price', '$&\tAvailable').replace('5.00\t0%\t', '$&\t45');
+        await agreed(village, withLimitedSalt);
         await coordinator.does('takeNewerPrices', { roundId, version: 3 });
       };
       await overnight('04-08', restore, 'Salt is back in your basket, at 5.00 ETB.', [mail]);
       await overnight('04-11', () => Promise.resolve(), 'Place the order with the supplier', [coordinatorsMail]);
       await overnight('04-12', () => coordinator.does('placeRoundOrder', { roundId }), 'We have ordered');
+      await receivers.told(mail, 'Salt: you get 9 pieces instead of 10 pieces.');
     });
 
     await step('say where to collect the goods, which article was cut, and what to pay', async () => {
@@ -238,7 +240,7 @@ test('Members get messages about a purchase and an order round', async () => {
           roundId,
           number: 'A-17',
           freight: birr(30),
-          total: birr(1930),
+          total: birr(1905),
           evidence,
         });
         await treasurer.does('billRound', { roundId });
@@ -248,9 +250,9 @@ test('Members get messages about a purchase and an order round', async () => {
     });
 
     await step('say what a member took, also weeks after the delivery', async () => {
-      const members = [{ enterpriseId: village.members[0]!.enterpriseId, lines: [{ article: 'S1', quantity: '9' }] }];
+      const members = [{ enterpriseId: village.members[0]!.enterpriseId, lines: [{ article: 'S1', quantity: '8' }] }];
       const handOut = () => village.by.inspector.does('recordRoundHandOut', { roundId, members });
-      await overnight('04-28', handOut, 'Salt: 9 pieces (ordered: 10 pieces). You are billed for what you took.', [
+      await overnight('04-28', handOut, 'Salt: 8 pieces (ordered: 10 pieces). You are billed for what you took.', [
         mail,
       ]);
     });

@@ -20,12 +20,18 @@ test('The treasurer’s firm gets its deposits back with their tax, and another 
     'decide',
     verdict(await coordinator.does('proposePriceChange', { agreementId, article }, proposals)),
   );
-  const firstId = await opened(village, agreementId, 1);
-  await delegate.does('setBasket', { roundId: firstId, enterpriseId, lines: [{ article: 'JUICE', quantity: '2' }] });
-  await coordinator.does('changeRoundDeadline', { roundId: firstId });
-  await coordinator.does('placeRoundOrder', { roundId: firstId });
-  await coordinator.does('recordRoundReceipt', { roundId: firstId, lines: [] });
-  await treasurer.does('billRound', { roundId: firstId, isBeforeInvoice: true });
+
+  async function billTwoCrates(number: number) {
+    const roundId = await opened(village, agreementId, number);
+    await delegate.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'JUICE', quantity: '2' }] });
+    await coordinator.does('changeRoundDeadline', { roundId });
+    await coordinator.does('placeRoundOrder', { roundId });
+    await coordinator.does('recordRoundReceipt', { roundId, lines: [] });
+    await treasurer.does('billRound', { roundId, isBeforeInvoice: true });
+    return roundId;
+  }
+
+  const firstId = await billTwoCrates(1);
   const mandate = { enterpriseId, personId: await personOf(treasurer), scopes: ['COMMIT'], evidence };
   const appointed = await coordinator.does('appointDelegate', mandate, proposals);
   await delegate.does('decide', verdict(appointed, 'FOR', undefined, { subject: 'treasurer@village' }));
@@ -33,10 +39,10 @@ test('The treasurer’s firm gets its deposits back with their tax, and another 
   const roundId = await opened(village, agreementId, 2);
   await coordinator.does('changeRoundDeadline', { roundId });
   await coordinator.does('skipRoundOrder', { roundId });
-  const takeBack = (quantity: number) =>
+  const takeBack = (quantity: number, inRound = roundId) =>
     coordinator.does(
       'recordRoundEmpties',
-      { roundId, enterpriseId, byDeposit: { deposit: birr(1), quantity } },
+      { roundId: inRound, enterpriseId, byDeposit: { deposit: birr(1), quantity } },
       proposals,
     );
   expect((await takeBack(2))['proposals']).toEqual([]);
@@ -46,4 +52,9 @@ test('The treasurer’s firm gets its deposits back with their tax, and another 
   await caughtUp(server);
   const { orderRound } = await treasurer.ask(`{ orderRound(id: "${roundId}") { billing { total { amount } } } }`);
   expect(orderRound.billing.total.amount).toBe('-3.60');
+
+  // The member pays two more deposits, and they are claimed in two rounds at once.
+  await billTwoCrates(3);
+  const entries = await Promise.all([takeBack(2, firstId), takeBack(2)]);
+  expect(entries.flatMap((entry) => entry['proposals'])).toHaveLength(1);
 }, 120_000);

@@ -89,6 +89,9 @@ describeInBrowser('Rounds with a farm and a wholesaler', () => {
       await submit(biller, /^Approve/);
       wholesaleRound = await opened(village, agreementId, 1);
       await ama.by.does('setBasket', { roundId: wholesaleRound, enterpriseId, lines: [line('JAR', 3)] });
+      expect(await textOf(await open(member, `rounds/${wholesaleRound}`))).toContain(
+        'more than there is, so you get less',
+      );
       await bill(wholesaleRound, 10.3);
       expect(await readBill(wholesaleRound)).toBe('11.30');
     });

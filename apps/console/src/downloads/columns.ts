@@ -87,7 +87,7 @@ export const downloadColumns = {
   placeGoods: ['place', 'article', 'code', 'quantity', 'unit'],
   placeMembers: ['member', 'place', 'goods'],
   priceChanges: ['article', 'kind', 'before', 'after'],
-  priceList: ['name', 'code', 'unit', 'case', 'tax', 'alone', 'price'],
+  priceList: ['name', 'code', 'unit', 'case', 'tax', 'alone', 'price', 'limit'],
   purchaseOrder: ['article', 'code', 'quantity', 'cases', 'price', 'amount', 'unit', 'number'],
   readings: ['day', 'occasion', 'reading'],
   report: ['part', 'name', 'day', 'start', 'end', 'target', 'saved', 'members', 'women', 'men', 'under35', 'firms'],

@@ -127,8 +127,9 @@ function defineSteps(definition: AnyCommandDefinition, mayDecide: AnyCommandDefi
         // New ids are derived from the command's id. With the original id, they are the ids that the proposer was told.
         const change = requireWaitingChange(state, command.data.changeId);
         const id = orThrow(change.id, 'the id of the proposed command');
-        const { events } = definition.decide({ ...withProposedInput(command), id, actor: change.by }, state, known);
-        return accept({ type: 'ChangeApproved', data: omit(command.data, ['reason', 'opened']) }, ...events);
+        const decision = definition.decide({ ...withProposedInput(command), id, actor: change.by }, state, known);
+        if (decision.refusal) return decision;
+        return accept({ type: 'ChangeApproved', data: omit(command.data, ['reason', 'opened']) }, ...decision.events);
       },
     },
     reject: {

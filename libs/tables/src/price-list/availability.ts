@@ -22,7 +22,6 @@ export function offerChecker(table: PriceTable, known: PriceListKnown, codeColum
     const available = line.text('available');
     const isOffered = isStatusColumn ? readStatus(line, known) : !saysUnavailable(available);
     if (!isOffered) throw line.skip('NOT_AVAILABLE', 'available');
-    if (saysNoneLeft(line.text('limit'))) throw line.skip('NOT_AVAILABLE', 'limit');
     if (!namesMeasure(line.text('currency'), known))
       throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
     const isClear = available ? saysAvailable(available) : !isEmptyUnclear;
@@ -58,10 +57,9 @@ function readStatus(line: PriceLine, { isPreview }: PriceListKnown): boolean {
 /** Matches "yes", "unlimited", and a stock such as "24" or "10 trays". */
 const saysAvailable = (text: string): boolean => means(text, 'yes') || means(text, 'unlimited') || isQuantity(text);
 
-const saysNoneLeft = (text: string): boolean => means(text, 'soldOut') || estimateFigure(text) === 0;
-
 /** Matches "no", "sold out", "n/a", and a stock of 0. */
-const saysUnavailable = (text: string): boolean => means(text, 'no') || /^n\/?a$/i.test(text) || saysNoneLeft(text);
+const saysUnavailable = (text: string): boolean =>
+  means(text, 'no') || /^n\/?a$/i.test(text) || means(text, 'soldOut') || estimateFigure(text) === 0;
 
 /** Matches a note such as "sold out", "per kg" or "per 100 g". */
 const changesOffer = (text: string): boolean =>

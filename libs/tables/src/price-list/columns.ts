@@ -8,8 +8,8 @@ import { isContainer } from '../units';
 import { countsRows } from './codes';
 import { holdsMostly, estimateFigure } from './figures';
 import { estimateCaseSize } from './goods';
-import { hasStocks } from './limits';
-import { listPrices, type Meaning, type PriceTable } from './meanings';
+import { namesLimit } from './limits';
+import { listPrices, type Meaning, type PriceListKnown, type PriceTable } from './meanings';
 import { parseMeasuredAmount, parsePack } from './packs';
 import { includesTax, means, mentions, pricedPer } from './words';
 
@@ -42,10 +42,12 @@ class Meanings extends Map<number, Meaning> {
   }
 }
 
-export function decideColumns(table: PriceTable): Columns<Meaning> {
+export function decideColumns(table: PriceTable, { isPreview }: PriceListKnown): Columns<Meaning> {
   const meanings = new Meanings(table);
   for (const decide of [takeProposed, decideNames, decideCode, decideUnit, decidePrices, decideTiers, keepOnePrice])
     decide(table, meanings);
+  // A program's import gets a column of limits only if it asks for one. The import after a preview has this answer.
+  if (isPreview || table.report.given('LIMIT_FOR')) decideLimit(table, meanings);
   return toColumns(meanings);
 }
 
@@ -73,7 +75,6 @@ const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
   weight: (text) => isAmount(text) || parseMeasuredAmount(text, estimateFigure)?.unit === 'kg',
   available: (text) => isStatus(text) || /^\d+$/.test(text),
   unavailable: isStatus,
-  limit: (text) => /^\d+$/.test(text),
   currency: (text) => /^(?:[A-Z]{3}|\p{Sc})$/u.test(text),
 };
 
@@ -90,15 +91,7 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
     ['weight'],
     (index, heading) => Boolean(table.proposed.weight?.includes(index)) && mentions(heading, 'case'),
   );
-  // "Limit (cases)" has limits, but "Max. temperature" has not.
-  meanings.drop(
-    ['limit'],
-    (index, heading) => !table.columns.limit?.includes(index) && !/^l[ií]mite? ?\(/i.test(heading),
-  );
-  const [firstAvailabilityColumn, ...furtherColumns] = meanings.of('available');
-  // Beside "Available" with yes and no, "Stock" has the limits.
-  const stockColumn = furtherColumns.find((index) => !table.chosen.has(index) && hasStocks(table, index));
-  if (stockColumn !== undefined && meanings.of('limit').length === 0) meanings.set(stockColumn, 'limit');
+  const [firstAvailabilityColumn] = meanings.of('available');
   meanings.drop(['available'], (index) => index !== firstAvailabilityColumn);
   // Beside a column of counts, "Packaging" only says what the pack is made of.
   meanings.dropWorse(['pack'], (index) => !table.hasMostly(index, (text) => /[1-9]/.test(text)));
@@ -139,6 +132,13 @@ function decideNames(table: PriceTable, meanings: Meanings): void {
   const hasLowerCaseWords = (index: number) => hasWords(index, /\p{Ll}{3}/u);
   const hasColumnOfNames = meanings.of('name').some(hasNames) || meanings.of('article').some(hasLowerCaseWords);
   if (hasColumnOfNames) meanings.drop(['name'], isSideText);
+}
+
+/** Finds an unused column with limits, such as "Max", or "Stock" beside "Available" with yes and no. */
+function decideLimit(table: PriceTable, meanings: Meanings): void {
+  const isFree = (index: number) => !meanings.has(index) && !table.chosen.has(index) && table.isFilled(index);
+  const column = [...table.heading.cells.keys()].find((index) => isFree(index) && namesLimit(table.headingOf(index)));
+  if (column !== undefined) meanings.set(column, 'limit');
 }
 
 /** Chooses the column with the articles' codes. */

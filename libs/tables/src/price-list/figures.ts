@@ -1,8 +1,9 @@
 // Reads the figures of a price list.
-import { memoize, uniq } from 'es-toolkit';
+import { memoize, once, uniq } from 'es-toolkit';
 import type { Cell } from '../cell';
 import { writtenFigure } from '../figure';
 import { figureReader } from '../list/figures';
+import { Report, unlessUnanswered } from '../list/report';
 import type { At } from '../list/table';
 import { namesMeasure, namesOtherCurrency, type Measure } from '../units';
 import { listPrices, type Meaning, type PriceLine, type PriceTable } from './meanings';
@@ -61,6 +62,7 @@ function withoutBasis(price: string): string {
 export class Figures {
   private readonly read;
   private readonly readMoney;
+  private readonly getSilentReader;
 
   constructor(
     table: PriceTable,
@@ -73,6 +75,9 @@ export class Figures {
     // A price for one unit can have more decimals than its currency.
     const usualDecimals = 3;
     this.read = memoize(figureReader(cells, usualDecimals, unknownLanguage, table.report));
+    // This reader has a report of its own, so nobody gets its question.
+    const answers = [{ question: 'DECIMAL_MARK', answer: table.report.answerTo('DECIMAL_MARK') ?? '' }];
+    this.getSilentReader = once(() => figureReader(cells, usualDecimals, unknownLanguage, new Report(answers)));
     // In a currency without decimals, "1.250" is 1250, unless the person or a cell such as "2.50" shows a mark.
     const isMoneyWhole =
       maximumFractionDigits === 0 &&
@@ -85,6 +90,11 @@ export class Figures {
 
   /** A figure within a text, such as "1,5" of "1,5 kg". */
   readonly inText = (figure: string): number => Number(this.read(figure)?.value);
+
+  /** Reads a figure that must not hold up the list. Returns NaN for "1,200" if the decimal mark is unknown. */
+  inTextIfClear(figure: string): number {
+    return Number(unlessUnanswered(() => this.getSilentReader()(figure))?.value);
+  }
 
   /** Reads the figure in a cell, which may name the measure beside it. Undefined for an empty cell. */
   in(line: PriceLine, at: At<Meaning>, measure?: Measure): number | undefined {

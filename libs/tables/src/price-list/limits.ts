@@ -16,12 +16,25 @@ export const isQuantity = (text: string): boolean => quantityPattern.test(text);
 export const hasStatuses = (table: PriceTable, column: number): boolean => /status/i.test(table.headingOf(column));
 
 /** Whether a column has quantities. If its only figures are 0 and 1, they may mean no and yes. */
-export const hasStocks = (table: PriceTable, column: number): boolean =>
+const hasStocks = (table: PriceTable, column: number): boolean =>
   !hasStatuses(table, column) &&
   table.cells(column).some((cell) => isQuantity(`${cell}`.trim()) && !/^[01](?:[.,]00?)?$/.test(`${cell}`.trim()));
 
+const withoutBrackets = (heading: string): string => heading.replace(/\(.*/, '');
+
+/** A bare "Max" or "Limit" may also be the most that one member can order. */
+const mayBeForEachMember = (heading: string): boolean => means(withoutBrackets(heading), 'maximum');
+
+/** "Limit (cases)" names limits, but "Max. temperature" does not. */
+export const namesLimit = (heading: string): boolean =>
+  mayBeForEachMember(heading) || means(withoutBrackets(heading), 'stock');
+
 const saysNoLimit = (text: string): boolean =>
-  isBlank(text) || text === '∞' || means(text, 'yes') || means(text, 'no') || means(text, 'unlimited');
+  isBlank(text) ||
+  text === '∞' ||
+  means(text, 'yes') ||
+  (means(text, 'no') && text !== '0') ||
+  means(text, 'unlimited');
 
 /** Returns the function that reads a row's limit, in the article's unit. A cell that is unclear gets a warning. */
 export function limitReader(table: PriceTable, figures: Figures, isPreview = false) {
@@ -29,8 +42,14 @@ export function limitReader(table: PriceTable, figures: Figures, isPreview = fal
   const stockColumn = table.columns.available?.find((column) => !hasStatuses(table, column));
   const mayBeFlags = stockColumn !== undefined && !hasStocks(table, stockColumn);
 
+  function isForAllMembers(line: PriceLine): boolean {
+    const proposedAnswer = isPreview && mayBeForEachMember(table.headingFor('limit')) ? undefined : 'ALL';
+    return line.ask('LIMIT_FOR', ['ALL', 'EACH'], 'limit', proposedAnswer) === 'ALL';
+  }
+
   function listLimitingColumns(line: PriceLine): number[] {
-    const columns = limitColumn === undefined || saysNoLimit(line.text(limitColumn)) ? [] : [limitColumn];
+    const hasLimit = limitColumn !== undefined && !saysNoLimit(line.text(limitColumn));
+    const columns = hasLimit && isForAllMembers(line) ? [limitColumn] : [];
     if (stockColumn === undefined || !isQuantity(line.text(stockColumn))) return columns;
     const isFlag = mayBeFlags && line.ask('ONE_AVAILABLE', ['YES', 'LIMIT'], stockColumn, 'YES') === 'YES';
     return isFlag ? columns : [...columns, stockColumn];
@@ -56,10 +75,11 @@ interface LimitCell {
 
 function readQuantity(limitCell: LimitCell, figures: Figures, isPreview: boolean): number | undefined {
   const { line, column, article } = limitCell;
+  if (means(line.text(column), 'soldOut')) return 0;
   const [, figure, words] = quantityPattern.exec(line.text(column)) ?? [];
   if (figure === undefined) return undefined;
   const cell = line.cell(column);
-  const count = typeof cell === 'number' ? cell : figures.inText(figure);
+  const count = typeof cell === 'number' ? cell : figures.inTextIfClear(figure);
   const size = words ? findSize(words, limitCell) : findSizeOfBareFigure(limitCell, isPreview);
   // A figure such as "12.03" beside counted goods may be a day.
   const isPartOfPiece = size === 1 && article.unitDecimals === 0 && !Number.isInteger(count);

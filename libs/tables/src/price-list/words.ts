@@ -22,6 +22,8 @@ type Word =
   | 'yes'
   | 'no'
   | 'unlimited'
+  | 'maximum'
+  | 'stock'
   | 'soldOut';
 
 /** Collects the spellings of a word in all languages, from the file "price-words" in libs/languages/headings. */

@@ -1,5 +1,5 @@
 // Finds the deposits that a member has paid in all rounds of a book, with which its empties are compared.
-import { sortBy } from 'es-toolkit';
+import { Mutex, sortBy } from 'es-toolkit';
 import {
   bookOf,
   calculateEmptiesRefund,
@@ -64,8 +64,23 @@ const paidDeposits = defineQuery({
   },
 });
 
-export const recordEmpties: MutationHandler = async ({ ask, send }, data) =>
-  send(RecordRoundEmpties, { ...data, ...(await ask(paidDeposits, data as unknown as EmptiesInput)) });
+/** A lock for each member whose empties are being recorded. */
+const locks = new Map<string, Mutex>();
+
+/** A member's entries are recorded in turn. Otherwise two rounds could refund the same deposits at once. */
+export const recordEmpties: MutationHandler = async ({ ask, send, association }, data) => {
+  const input = data as unknown as EmptiesInput;
+  const key = `${association} ${input.enterpriseId}`;
+  const lock = locks.get(key) ?? new Mutex();
+  locks.set(key, lock);
+  await lock.acquire();
+  try {
+    return await send(RecordRoundEmpties, { ...data, ...(await ask(paidDeposits, input)) });
+  } finally {
+    lock.release();
+    if (!lock.isLocked) locks.delete(key);
+  }
+};
 
 /** Compares waiting empties with the deposits that the member holds now, for the person who decides. */
 export async function refundOfEmpties({ data, metadata }: RecordedEvent, models: ReadModels): Promise<FieldChange[]> {

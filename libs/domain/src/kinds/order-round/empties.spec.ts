@@ -128,6 +128,26 @@ describe('Taking back empties by their deposit', () => {
     expect(['12', '13'].map((count) => needsApproval(story, recount(story, count)))).toEqual([false, true]);
   });
 
+  it('credits a member without a basket after the billing, free of fee and freight', () => {
+    const story = new RoundStory().agreed([milk], { fee: '0.1', freight: etb(5) }).opened();
+    story.closedWith({ MILK: 12 }).ordered().received().billed();
+    const owed = story.owes(enterpriseId);
+    expect(needsApproval(story, { ...bottles(6), enterpriseId: memberId(2), heldElsewhere: etb(2) })).toBe(false);
+    expect([story.billed().owes(memberId(2)), story.owes(enterpriseId)]).toEqual([-6 * 25, owed]);
+  });
+
+  it('refuses the approval of bottles that came back in another round meanwhile', () => {
+    const story = firstRound();
+    needsApproval(story, bottles(1));
+    story.approvesChanges = false;
+    const waiting = story.does(rounds.RecordRoundEmpties, {
+      enterpriseId,
+      lines: [{ article: 'MILK', quantity: '12' }],
+    });
+    returns(nextRound(story), 15);
+    expect(() => story.world.approved(waiting)).toThrow('No treasurer can approve');
+  });
+
   it('refuses an entry without empties, and a later change of the deposit', () => {
     const story = firstRound();
     expect(story.tries(rounds.RecordRoundEmpties, { enterpriseId }).refusal?.message).toContain('must be given');

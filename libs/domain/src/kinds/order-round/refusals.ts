@@ -188,7 +188,7 @@ export const roundRefusals = {
   TOO_MANY_SHARED_LINES: ['Members can share {most} free lines in a round at most. Add some of them up.', 'freeLines'],
   NO_DEPOSIT: '{name} has no deposit in the price list of this round. Choose another article.',
   MORE_EMPTIES_THAN_HELD:
-    'The member can return {held} of {name} at most: that is what it got with a deposit in this and recent rounds, less what it has returned. Check the quantity. Take back other empties by their deposit.',
+    'The member can return {held} of {name} at most: that is what it got with a deposit in this and recent rounds, less what it has returned. Check the quantity. For older empties, give the member a credit, which another person approves.',
   MORE_EMPTIES_THAN_TAKEN: [
     'The member took less of {name} in this round. Check the quantity, or say that the empties are from earlier rounds.',
     'isFromEarlierRounds',

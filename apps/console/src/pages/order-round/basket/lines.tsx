@@ -34,6 +34,10 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
       describe('returns.part', returned),
     );
   };
+  const describeWanted = ({ most, quantity, article: { limit } }: Basket['lines'][number]) => {
+    if (limit && Number(quantity) > Number(limit)) return t('round.limit.exceeded');
+    return most !== quantity && t('round.basket.upTo', { most: format.number(most) });
+  };
   return (
     <Table
       {...tableProps}
@@ -63,7 +67,7 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
           },
         wanted: {
           ...quantityColumn(t('round.wanted'), 'quantity'),
-          note: ({ most, quantity }) => most !== quantity && t('round.basket.upTo', { most: format.number(most) }),
+          note: describeWanted,
         },
         taken: isOrdered && {
           ...quantityColumn(t('round.toCollect'), 'taken'),

@@ -89,9 +89,9 @@ function WhatHappensNext({ round }: Props) {
   const isOpen = phase === 'OPEN';
   const mayDecline = isOpen && basket?.status !== 'EMPTY' && maySend(round, 'setBasket');
   const isBeforeOrder = isOpen || phase === 'CLOSED';
-  // `progress` says roughly what percentage of the minimum order the baskets have reached.
-  const isBelowMinimum = (progress ?? 0) < 100;
-  const unreachedMinimum = isOpen && isBelowMinimum ? terms.minimumOrder : undefined;
+  // `progress` says roughly what percentage of the minimum order the baskets have reached, before any cut.
+  const minimumText = (progress ?? 0) < 100 ? 'round.next.minimum' : 'round.next.minimumReached';
+  const minimum = isOpen ? terms.minimumOrder : undefined;
   return (
     <Card title={t('round.next.title')}>
       <Checks
@@ -106,7 +106,7 @@ function WhatHappensNext({ round }: Props) {
           },
           isBeforeOrder && { text: t('round.next.cases') },
           basket?.lines.some(({ article }) => article.unitDecimals > 0) && { text: t('round.next.weighed') },
-          unreachedMinimum && { text: t('round.next.minimum', { amount: format.money(unreachedMinimum) }) },
+          minimum && { text: t(minimumText, { amount: format.money(minimum) }) },
         ]}
       />
       {mayDecline && (

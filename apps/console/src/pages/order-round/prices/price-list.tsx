@@ -80,6 +80,7 @@ export async function articlesTable(
       rows={rows}
       hasSearch
       download="priceList"
+      fileCells={{ limit: ({ limit }) => limit && Number(limit) }}
       columns={{
         name: {
           label: t('round.article'),
