@@ -215,9 +215,8 @@ test('Members get messages about a purchase and an order round', async () => {
         await agreed(village, millPrices.replace('5.00', '6.00'));
         await coordinator.does('takeNewerPrices', { roundId, version: 2 });
       };
-      await overnight('04-07', reprice, 'Salt now costs 6.00 ETB, not 5.00 ETB. It is ordered only if you say yes.', [
-        mail,
-      ]);
+      const dearerSalt = 'Salt now costs 6.00 ETB, not 5.00 ETB. It is ordered only if you say yes.';
+      await overnight('04-07', reprice, dearerSalt, [mail]);
       const restore = async () => {
         const withLimitedSalt = millPrices.replace('Shop price', '$&\tAvailable').replace('5.00\t0%\t', '$&\t45');
         await agreed(village, withLimitedSalt);
@@ -252,9 +251,8 @@ test('Members get messages about a purchase and an order round', async () => {
     await step('say what a member took, also weeks after the delivery', async () => {
       const members = [{ enterpriseId: village.members[0]!.enterpriseId, lines: [{ article: 'S1', quantity: '8' }] }];
       const handOut = () => village.by.inspector.does('recordRoundHandOut', { roundId, members });
-      await overnight('04-28', handOut, 'Salt: 8 pieces (ordered: 10 pieces). You are billed for what you took.', [
-        mail,
-      ]);
+      const takenSalt = 'Salt: 8 pieces (ordered: 10 pieces). You are billed for what you took.';
+      await overnight('04-28', handOut, takenSalt, [mail]);
     });
   });
 
