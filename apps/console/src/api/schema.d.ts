@@ -5989,7 +5989,7 @@ export type introspection_types = {
       'reporter': { name: 'reporter'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'standing': { name: 'standing'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'TargetStanding'; ofType: null; }; } };
       'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } }; }; };
-    'TargetStanding': { name: 'TargetStanding'; enumValues: 'BEHIND' | 'ON_TRACK' | 'REACHED' | 'UNKNOWN'; };
+    'TargetStanding': { name: 'TargetStanding'; enumValues: 'BEHIND' | 'INCOMPLETE' | 'ON_TRACK' | 'REACHED' | 'UNKNOWN'; };
     'Tariff': { kind: 'OBJECT'; name: 'Tariff'; fields: { 'basis': { name: 'basis'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'TariffBasis'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lateReleaseFee': { name: 'lateReleaseFee'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };

@@ -16,7 +16,7 @@ interface ShownQuarter {
   readonly kept: Ratio | null;
 }
 
-async function readShownQuarters(viewer: Viewer, clusterId: string, models: ReadModels): Promise<ShownQuarter[]> {
+async function listShownQuarters(viewer: Viewer, clusterId: string, models: ReadModels): Promise<ShownQuarter[]> {
   const shownQuarters: ShownQuarter[] = [];
   for (const quarter of await readQuarters(viewer, clusterId, models)) {
     const saved = await findSaved(viewer, quarter, models);
@@ -24,6 +24,9 @@ async function readShownQuarters(viewer: Viewer, clusterId: string, models: Read
   }
   return shownQuarters;
 }
+
+const readShownQuarters = (viewer: Viewer, clusterId: string, models: ReadModels) =>
+  viewer.once(listShownQuarters, clusterId, () => listShownQuarters(viewer, clusterId, models));
 
 function addUpSaved(quarters: readonly ShownQuarter[]): string | null {
   const amounts = quarters.flatMap(({ saved }) => (saved ? moneyToDecimal(saved) : []));
@@ -43,7 +46,7 @@ type Limit = (indicator: ClusterIndicator | undefined, quarterEnd: Instant, valu
  */
 export async function limitFigures(viewer: Viewer, clusterId: string, models: ReadModels): Promise<Limit> {
   if (!seesOnlyQuarters(viewer)) return (_indicator, _quarterEnd, value) => value;
-  const quarters = await viewer.once(readShownQuarters, clusterId, () => readShownQuarters(viewer, clusterId, models));
+  const quarters = await readShownQuarters(viewer, clusterId, models);
   return (indicator, quarterEnd, value) => {
     const quartersSoFar = quarters.filter(({ until }) => until <= quarterEnd);
     if (indicator === 'SAVED') return addUpSaved(quartersSoFar) ?? (value === '0' ? value : null);
@@ -62,9 +65,13 @@ export async function visibleFiguresAt(
   const end = await lastQuarterEnd(models, period.end);
   const { achieved } = await figuresAt(cluster, scope, models, { end });
   const limit = await limitFigures(viewer, cluster.id, models);
+  const quarters = await readShownQuarters(viewer, cluster.id, models);
+  // Two equal shares would tell what the withheld members did, so the shares are not compared.
+  const lacksCommitments = quarters.some(({ until, kept }) => until <= end && !kept);
   const findFigure: FindFigure = (target) => {
     const figure = achieved(target);
-    return { ...figure, value: limit(target.indicator, end, figure.value) };
+    const value = limit(target.indicator, end, figure.value);
+    return { ...figure, value, isIncomplete: target.indicator === 'KEPT' ? lacksCommitments : value !== figure.value };
   };
   // Two ways of counting would differ by single entries.
   return { reached: findFigure, achieved: findFigure };

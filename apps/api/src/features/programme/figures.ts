@@ -26,6 +26,8 @@ export const isReportedByFirms = (indicator = ''): boolean =>
 
 interface Figure {
   readonly value: string | null;
+  /** Whether the value leaves out something that the agency may not see. */
+  readonly isIncomplete?: boolean;
   /** For a total of firms' reports: the number of firms that the total rests on. */
   readonly firms?: number;
   /** For a total of firms' reports: the number of firms that could have reported. */

@@ -4,7 +4,7 @@ import { instantSchema } from '@jointly/domain';
 import { ratio, ratioShape } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { daysAfter, described, earliest, later, latest, type Instant } from '@jointly/kernel';
-import { clusterShape, defineDocument, isStandingTie, type Scope, type Tie } from '@jointly/read-models';
+import { clusterShape, defineDocument, type Scope, type Tie } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { DateTime } from '../../core/graphql/types/scalars';
@@ -32,11 +32,11 @@ class IndependenceArgs {
   periodEndsAt?: Instant | null;
 }
 
-/** The first tie of each joint action, the earliest first. */
+/** The first tie of each joint action, the earliest first. That of a withdrawn record has no parties. */
 async function listFirstTies({ action }: Scope, models: ReadModels): Promise<Tie[]> {
   const actionIds = action === undefined ? undefined : new Set([action].flat());
   const ties = (await models.ties.byOwnDays()).filter(
-    (tie) => isStandingTie(tie) && (actionIds?.has(tie.actionId) ?? true),
+    ({ parties, actionId }) => parties.length > 0 && (actionIds?.has(actionId) ?? true),
   );
   return uniqBy(sortBy(ties, ['recordedAt']), ({ actionId }) => actionId);
 }

@@ -19,8 +19,7 @@ export const findPlan = ({ plans }: ClusterDocument, version?: number | null, en
   plans.findLast((plan) => (version ? plan.version === version : !end || plan.adoptedAt < end));
 
 /**
- * Until when reported figures count at the edge of a period. One that is dated 1 April belongs to the second quarter.
+ * Until when reported figures count at the end of a period. One that is dated 1 April belongs to the second quarter.
  * One that is dated on the plan's first day is the baseline.
  */
-export const lastCountedAt = (edge: Instant, { startsAt }: Plan): Instant =>
-  edge === startsAt ? edge : later(edge, -1);
+export const lastCountedAt = (end: Instant, { startsAt }: Plan): Instant => (end === startsAt ? end : later(end, -1));

@@ -25,7 +25,7 @@ import { jointActions } from '../joint-actions/joint-action.fields';
 import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
 import { visibleFiguresAt } from './agency';
-import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
+import { lastQuarterEnd, seesOnlyQuarters } from './quarters';
 import { figuresAt, findEnteredFigure } from './figures';
 import { countMembersBehind } from './recorded-actions';
 import { smallestGroup } from './training.fields';
@@ -75,6 +75,12 @@ class TargetsArgs extends ReportPeriodArgs {
   @IsInt({ message: 'must be a whole number' })
   @Min(1, { message: 'must be 1 or more' })
   version?: number | null;
+
+  @OptionalArg(
+    Boolean,
+    'True to get the figures of the role PROGRAMME, if the viewer has it and also acts for a member.',
+  )
+  byQuarter?: boolean | null;
 }
 
 /**
@@ -140,33 +146,30 @@ export const targetResults = defineField(clusterShape, 'targets', {
   cost: 2_000,
   // `facts` holds what `indicators` and `ties` read. `history` says when a joint action changed its cluster.
   waitsFor: [facts, directory, history, ...jointActions.waitsFor],
-  async answer(viewer, { id, version, ...period }, models): Promise<TargetResult[] | null> {
-    const isFollower = followsCluster(viewer);
-    if (!isFollower && (await viewer.ownEnterprises()).length === 0) return null;
+  async answer(viewer, { id, version, byQuarter, ...period }, models): Promise<TargetResult[] | null> {
+    const isMember = !viewer.seesTotals && (await viewer.ownEnterprises()).length > 0;
+    const isAgency = seesOnlyQuarters(viewer) && (!isMember || byQuarter === true);
+    const isFollower = viewer.seesTotals || isAgency;
+    if (!isFollower && !isMember) return null;
     // Members can't choose a period. The figures at two close moments would reveal what one member did in between.
     const { start, end, isAsRecorded } = chooseReportPeriod(isFollower ? period : {});
     const cluster = await requireCluster(id, models);
     const plan = findPlan(cluster, version, end);
     if (!plan) return [];
     const scope = await withoutWithheld(viewer, await findClusterScope(viewer, id, models), models);
-    const nextPlan = findPlan(cluster, plan.version + 1);
-    const isAgency = seesOnlyQuarters(viewer);
     const loadFigures = isFollower ? visibleFiguresAt.bind(undefined, viewer) : loadCoarseFigures;
     const loadAt = (at: Instant | undefined) => loadFigures(cluster, scope, models, { end: at, isAsRecorded });
-    const loadAtEdge = async (edge: Instant) => {
-      if (isAsRecorded && !isAgency) return loadAt(edge);
-      const visibleEdge = isAgency ? await lastQuarterEnd(models, edge) : edge;
-      return withEnteredFigures(await loadAt(edge), cluster, lastCountedAt(visibleEdge, plan));
-    };
     // Without an end and without a later plan, the figures are those of now.
-    const until = end ?? nextPlan?.adoptedAt;
+    const until = end ?? findPlan(cluster, plan.version + 1)?.adoptedAt;
     const now = models.clock.now();
     const at = isAgency ? await lastQuarterEnd(models, until) : earliest(until ?? now, now);
     // The agency gets a reported baseline once the plan's first quarter is over.
     const baselineAt = isAgency ? earliest(plan.startsAt, at) : plan.startsAt;
     const baselines = withEnteredFigures(await loadAt(plan.startsAt), cluster, baselineAt);
-    const atStart = start ? await loadAtEdge(start) : baselines;
-    const atEnd = end || isAgency ? await loadAtEdge(end ?? at) : await loadAt(until);
+    const atStart = start ? await loadAt(start) : baselines;
+    const exclusiveEnd = isAgency ? at : !isAsRecorded && end;
+    const figures = await loadAt(until);
+    const atEnd = exclusiveEnd ? withEnteredFigures(figures, cluster, lastCountedAt(exclusiveEnd, plan)) : figures;
     const { timeZone } = await requireAssociation(models);
     return plan.targets.map((target) => {
       const measured = measureTarget(target, { baselines, atStart, atEnd });

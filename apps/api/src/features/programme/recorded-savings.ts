@@ -41,11 +41,17 @@ async function readPlacements(models: ReadModels) {
  * Returns the quarter's savings of the clusters that may be shown. A joint action counts where it was at the quarter's
  * end. Otherwise moving it later would reveal its saving.
  */
-export async function readShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
+async function calculateShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
   const placements = await models.cache.answer(history.name, 'placements', () => readPlacements(models));
   const savingsByCluster = groupBy(
     await readRecordedSavings(quarter, models),
     ({ actionId }) => placements.get(actionId)?.findLast(({ at }) => at <= quarter.until)?.clusterId ?? '',
   );
   return chooseShownSums(savingsByCluster, own);
+}
+
+/** Each cluster needs the savings of all the others, so they share one calculation. */
+export function readShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
+  const question = `shownSavings ${quarter.from} ${own.join()} ${models.status.position(history.name)}`;
+  return models.cache.answer(facts.name, question, () => calculateShownSavings(quarter, own, models));
 }

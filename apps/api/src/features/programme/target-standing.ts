@@ -10,6 +10,7 @@ export const standingSchema = enumSchema('TargetStanding', 'How a target stands 
   REACHED: 'The figure has reached the goal.',
   ON_TRACK: 'The goal is not reached yet, and the figure is not behind.',
   BEHIND: 'The figure misses `expected` by more than a tenth of the way to the goal, or the plan ended below the goal.',
+  INCOMPLETE: 'For the role PROGRAMME: the figure looks behind, but a part of it is withheld or was recorded later.',
   UNKNOWN: 'There is no figure, or the viewer may not see it.',
 });
 
@@ -19,6 +20,7 @@ const tolerance = 0.1;
 interface MeasuredTarget extends Pick<Plan['targets'][number], 'indicator' | 'every' | 'value'> {
   readonly baseline: string | null;
   readonly achieved: string | null;
+  readonly isIncomplete?: boolean;
 }
 
 interface Judgement {
@@ -63,5 +65,6 @@ export function judgeTarget(target: MeasuredTarget, plan: Plan, now: Now): Judge
   if (!misses(lineAt(1))) return { expected, standing: 'REACHED' };
   // `expected` is rounded, so that nobody is behind by a fraction of a member.
   const isBehind = elapsed === 1 || (misses(lineAt(elapsed - tolerance)) && misses(new Decimal(expected)));
-  return { expected, standing: isBehind ? 'BEHIND' : 'ON_TRACK' };
+  if (!isBehind) return { expected, standing: 'ON_TRACK' };
+  return { expected, standing: target.isIncomplete ? 'INCOMPLETE' : 'BEHIND' };
 }

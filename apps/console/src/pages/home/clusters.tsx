@@ -9,6 +9,7 @@ import { IncompleteSums } from '../../parts/programme/incomplete-sums';
 import { FirstToVisit, inactivityFields } from '../../parts/programme/members-to-visit';
 import { quarterFields, QuarterFigures } from '../../parts/programme/quarter-figures';
 import { QuarterRule } from '../../parts/programme/quarter-rule';
+import { linkToReport } from '../../parts/programme/report-links';
 import type { MemberVisit } from '../../visit';
 import { planStateFields, PlanState } from './plan-state';
 
@@ -52,7 +53,8 @@ export async function loadClusters(visit: MemberVisit) {
   );
 }
 
-async function loadCluster({ t, query, linkTo }: MemberVisit, { id, name }: FollowedCluster) {
+async function loadCluster(visit: MemberVisit, { id, name }: FollowedCluster) {
+  const { t, query, linkTo } = visit;
   const data = await query(document, { id });
   const cluster = orThrow(data.cluster, 'a followed cluster');
   const results = withQuery(linkTo('results'), { cluster: id });
@@ -62,7 +64,7 @@ async function loadCluster({ t, query, linkTo }: MemberVisit, { id, name }: Foll
         <h2>{name}</h2>
         <Row>
           <a href={linkTo('clusters', id, 'cycle')}>{t('programme.cycle.title')}</a>
-          <a href={linkTo('clusters', id, 'report')}>{t('programme.report.title')}</a>
+          <a href={linkToReport(visit, cluster)}>{t('programme.report.title')}</a>
         </Row>
       </div>
       {data.hasIncompleteSums && <IncompleteSums />}

@@ -11,9 +11,9 @@ export const planStateFields = graphql(`
   fragment PlanStateFields on Cluster {
     id
     plans(first: 1) {
-      version
+      startsAt
     }
-    targets {
+    targets(byQuarter: true) {
       name
       indicator
       value
@@ -55,7 +55,7 @@ function TargetsBehind({ of: { id, targets } }: Props) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const behind = targets?.filter(({ standing }) => standing === 'BEHIND') ?? [];
-  const unknownCount = targets?.filter(({ standing }) => standing === 'UNKNOWN').length ?? 0;
+  const unknownCount = targets?.filter(({ standing }) => ['UNKNOWN', 'INCOMPLETE'].includes(standing)).length ?? 0;
   function describe(target: (typeof behind)[number]): string {
     const write = (figure: string | null) => (figure === null ? '–' : formatFigure(visit, target, figure));
     const { achieved, expected, value } = target;

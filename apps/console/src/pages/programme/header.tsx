@@ -3,6 +3,7 @@ import { LinkButton, Menu, PageHeader, Tabs } from '../../components';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { EditLink } from '../../parts/texts/editable';
 import { QuarterRule } from '../../parts/programme/quarter-rule';
+import { linkToReport, type PlannedCluster } from '../../parts/programme/report-links';
 import { IncompleteSums } from '../../parts/programme/incomplete-sums';
 
 export interface Named {
@@ -11,7 +12,7 @@ export interface Named {
 }
 
 /** The cluster that a page is about, with the other clusters to which the viewer can switch. */
-export interface ChosenCluster extends Named {
+export interface ChosenCluster extends Named, PlannedCluster {
   readonly others: readonly Named[];
   /** Whether the viewer has a role over all clusters. */
   readonly seesAll: boolean;
@@ -51,7 +52,7 @@ export function ClusterHeader({ cluster: chosen, badge, actions }: HeaderProps) 
     { href: linkTo('clusters', id, 'firms'), label: t('programme.firms.title') },
     seesNetwork && { href: linkTo('clusters', id, 'network'), label: t('programme.network.title') },
     chosen.isFollowed && { href: linkTo('clusters', id, 'cycle'), label: t('programme.cycle.title') },
-    chosen.isFollowed && { href: linkTo('clusters', id, 'report'), label: t('programme.report.title') },
+    chosen.isFollowed && { href: linkToReport(visit, chosen), label: t('programme.report.title') },
   ];
   const switcher = others.length > 0 && (
     <Menu label={t('programme.otherClusters')}>

@@ -16,6 +16,9 @@ export const clustersDocument = graphql(`
         name
         isFollowed
         visibleUntil: visiblePeriodEndsAt
+        plans(first: 1) {
+          startsAt
+        }
       }
     }
   }
@@ -189,7 +192,7 @@ export const programmeDocument = graphql(
         activities {
           ...ActivityFields
         }
-        targets(version: $version) {
+        targets(version: $version, byQuarter: true) {
           first: atStart
           reached: achieved
           firms

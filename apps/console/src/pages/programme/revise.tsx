@@ -36,6 +36,7 @@ export function PlanRevisionForm({ clusterId, plan, actions, people }: RevisePro
         <Input name="endsAt" day="end" label={t('programme.plan.dueOn')} value={plan?.endsAt} />
       </div>
       <TextRows name="objectives" title={t('programme.plan.objectives')} texts={plan?.objectives} />
+      {Boolean(plan?.activities.length) && <small>{t('programme.plan.renameHelp')}</small>}
       <ActivityFields plan={plan} actions={actions} />
       <TargetFields present={plan?.targets ?? []} people={people} />
     </Form>

@@ -53,7 +53,9 @@ export async function resultsByQuarter(visit: MemberVisit): Promise<PageContent>
         <QuarterRule until={chosen.visibleUntil} />
         {data.hasIncompleteSums && <IncompleteSums />}
         <QuarterFigures quarters={quarters ?? []} />
-        {quarters && hasFigures(quarters) && <QuarterTable quarters={quarters} />}
+        {quarters && hasFigures(quarters) && (
+          <QuarterTable quarters={quarters} isAgency={Boolean(chosen.visibleUntil)} />
+        )}
         {inactivity && (
           <div id="to-visit">
             <AllToVisit of={inactivity} />
@@ -74,7 +76,7 @@ function YearTabs({ chosen }: { readonly chosen: string }) {
   return <Tabs label={visit.t('results.periods.label')} tabs={tabs} />;
 }
 
-function QuarterTable({ quarters }: { readonly quarters: readonly Quarter[] }) {
+function QuarterTable({ quarters, isAgency }: { readonly quarters: readonly Quarter[]; readonly isAgency: boolean }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const ratioColumn = (label: string, name: 'participants' | 'kept') => ({
@@ -95,11 +97,11 @@ function QuarterTable({ quarters }: { readonly quarters: readonly Quarter[] }) {
           cell: ({ start }) => nameQuarter(visit, start),
           note: ({ isOver }) => !isOver && t('quarters.running'),
         },
-        actions: { label: t('common.jointActions'), value: 'actions' },
-        participants: ratioColumn(t('results.takenPart'), 'participants'),
-        kept: ratioColumn(t('results.trust.kept'), 'kept'),
+        actions: { label: t('programme.report.actionsInQuarter'), value: 'actions' },
+        participants: ratioColumn(t('programme.report.tookPartInQuarter'), 'participants'),
+        kept: ratioColumn(t('programme.report.keptInQuarter'), 'kept'),
         saved: {
-          label: t('results.saving'),
+          label: t(isAgency ? 'programme.report.savingsRecorded' : 'programme.report.savedInQuarter'),
           value: 'saved',
           cell: ({ saved }) => (saved ? format.exact(saved) : '–'),
           place: 'key',

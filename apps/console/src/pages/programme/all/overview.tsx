@@ -57,7 +57,7 @@ const document = graphql(`
 const targetsDocument = graphql(`
   query TargetsOfCluster($id: ID!) {
     cluster(id: $id) {
-      targets {
+      targets(byQuarter: true) {
         standing
         name
         indicator

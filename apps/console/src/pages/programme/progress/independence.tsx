@@ -34,7 +34,7 @@ export function Independence({
 }) {
   const visit = useVisit();
   const { t } = visit;
-  const label = t('programme.cycle.figures.withoutAgent');
+  const label = t('programme.cycle.withoutAgent');
   const by = quarters.length > mostQuarters ? 'year' : 'quarter';
   const periods = by === 'year' ? addUpYears(visit, quarters) : nameQuarters(visit, quarters);
   const latest = periods.findLast(({ n }) => n > 0);

@@ -25,7 +25,7 @@ const document = graphql(
   `
     query ClusterProgress($id: ID!, $version: Int, $start: DateTime, $end: DateTime, $chartStart: DateTime) {
       cluster(id: $id) {
-        targets(version: $version, periodStartsAt: $start, periodEndsAt: $end) {
+        targets(version: $version, periodStartsAt: $start, periodEndsAt: $end, byQuarter: true) {
           name
           indicator
           level
@@ -88,6 +88,7 @@ export async function loadProgress(
   return {
     plans,
     plan,
+    isLaterPlan: plan !== undefined && !isBeforeEnd(plan.adoptedAt),
     independence,
     activities,
     targets: zip(targets, targetCourses).map(([target, course]) => ({ ...target, ...course })),

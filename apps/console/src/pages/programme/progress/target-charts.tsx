@@ -4,7 +4,7 @@ import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
 import type { ChartedTarget, Progress } from './query';
 
-const tones = { REACHED: 'good', ON_TRACK: 'good', BEHIND: 'bad', UNKNOWN: undefined } as const;
+const tones = { REACHED: 'good', ON_TRACK: 'good', BEHIND: 'bad', INCOMPLETE: undefined, UNKNOWN: undefined } as const;
 
 export const Standing = ({ of: { standing } }: { readonly of: ChartedTarget }) => (
   <Badge tone={tones[standing]}>{useVisit().t(`programme.standings.${standing}`)}</Badge>

@@ -1,9 +1,8 @@
 // Chooses the quarter of a report. Its first and last day go into the address, like those of any period.
 import { range } from 'es-toolkit';
-import { Temporal } from 'temporal-polyfill';
-import { withQuery } from '../../../address/with-query';
 import { Menu, nameQuarter } from '../../../components';
 import { readPeriod } from '../../../parts/pickers/period';
+import { findQuarter, linkToQuarter } from '../../../parts/programme/report-links';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { ChosenCluster } from '../header';
@@ -11,14 +10,6 @@ import type { Period } from '../progress/query';
 
 const mostQuarters = 40;
 const fewestQuarters = 5;
-
-function findQuarter({ format }: Visit, at: string, quartersBack = 0) {
-  const day = Temporal.PlainDate.from(format.field(at).slice(0, 'YYYY-MM-DD'.length));
-  const first = day.with({ day: 1 }).subtract({ months: ((day.month - 1) % 3) + 3 * quartersBack });
-  const toMoment = (date: Temporal.PlainDate) =>
-    new Date(date.toZonedDateTime(format.timeZone).epochMilliseconds).toISOString();
-  return { start: toMoment(first), end: toMoment(first.add({ months: 3 })) };
-}
 
 /** The quarters of the last ten years, the running one first. */
 export const listQuarters = (visit: Visit) =>
@@ -54,16 +45,14 @@ interface QuarterMenuProps {
 
 export function QuarterMenu({ cluster: { id, visibleUntil }, covers }: QuarterMenuProps) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
   const quarters = listQuarters(visit)
     .filter(({ end }, index) => index < fewestQuarters || covers.some((at) => at < end))
     .filter(({ end }) => !visibleUntil || end <= visibleUntil);
   return (
-    <Menu label={t('programme.report.chooseQuarter')}>
-      {quarters.map(({ start, end }) => {
-        const days = { from: format.field(start), until: format.field(lastMomentBefore(end)) };
-        return <a href={withQuery(linkTo('clusters', id, 'report'), days)}>{nameQuarter(visit, start)}</a>;
-      })}
+    <Menu label={visit.t('programme.report.chooseQuarter')}>
+      {quarters.map((quarter) => (
+        <a href={linkToQuarter(visit, id, quarter)}>{nameQuarter(visit, quarter.start)}</a>
+      ))}
     </Menu>
   );
 }

@@ -8,11 +8,13 @@ import type { ClusterReport } from './query';
 
 export function buildSpreadsheet(visit: MemberVisit, cluster: ChosenCluster, report: ClusterReport): Sheet {
   const [totals] = report.firmTotals;
+  // Officers' programs expect only the targets that had been adopted by the period's end.
+  const targets = report.isLaterPlan && !cluster.visibleUntil ? [] : report.targets;
   return {
     name: `${visit.t('programme.report.title')} ${cluster.name}`,
     head: listHeadings(visit.t, 'report'),
     rows: [
-      ...report.targets.map((target) => buildTargetRow(visit, target)),
+      ...targets.map((target) => buildTargetRow(visit, target)),
       ...report.results.map((result) => buildActionRow(visit, result)),
       ...report.trainings.map((training) => buildTrainingRow(visit, training)),
       ...(totals ? buildPracticeRows(visit, totals) : []),

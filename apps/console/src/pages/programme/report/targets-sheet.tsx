@@ -57,8 +57,8 @@ function QuarterFigures({
   return (
     <Stats>
       <Stat label={t('programme.report.actionsInQuarter')} value={actions} />
-      <Stat label={t('programme.report.reached')} {...showShare(participants)} />
-      <Stat label={t('programme.indicators.KEPT')} {...showShare(kept)} />
+      <Stat label={t('programme.report.tookPartInQuarter')} {...showShare(participants)} />
+      <Stat label={t('programme.report.keptInQuarter')} {...showShare(kept)} />
       {isOver && <Stat label={savedLabel} {...(saved ? { value: saved } : withheld)} />}
     </Stats>
   );
