@@ -117,13 +117,24 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       await read(phone, `${round}/return`);
       await phone.locator('[name="returned.0.article"]').selectOption('R1');
       await returnTenKilos('C-2');
-      await by.treasurer.does('billRound', { roundId });
       expect(await readDebts()).toEqual([880, 560]);
       await read(treasurer, `${round}/billing`);
       await chooseInRow(treasurer, 'C-2');
       await send(treasurer, 'Save correction', { 'Amount credited': '60' });
-      await by.treasurer.does('billRound', { roundId });
       expect(await readDebts()).toEqual([900, 560]);
+    });
+
+    await step('the treasurer’s firm gets its credit with the other officer’s approval', async () => {
+      await read(treasurer, `${round}/return`);
+      await chooseBuyer(treasurer, 1);
+      await treasurer.locator('[name="returned.0.article"]').selectOption('R1');
+      await treasurer.locator('[name="returned.0.quantity"]').fill('44');
+      await treasurer.locator('input[type=file]').first().setInputFiles({ ...paper, buffer: Buffer.from('%PDF-1.7 C-3') });
+      await send(treasurer, 'Record return', { 'Amount credited': '320', 'Credit note number': 'C-3' });
+      expect(await readDebts()).toEqual([900, 560]);
+      expect(await read(coordinator, round)).toMatch(/went back[^]*Presser 1[^]*44/);
+      await send(coordinator, 'Approve');
+      expect(await readDebts()).toEqual([900, 240]);
     });
 
     await expectHledgerAgrees(server, village);

@@ -1,5 +1,12 @@
 // Checks that members are bound only by what they agreed to.
-import { amountRoundedDown, getOrThrow, type BulkPurchaseEvent, type Purchase } from '@jointly/domain';
+import {
+  amountRoundedDown,
+  getOrThrow,
+  sumBilledReturns,
+  type BulkPurchaseEvent,
+  type Purchase,
+} from '@jointly/domain';
+import { Decimal, quantityFromDecimal } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 /**
@@ -10,7 +17,9 @@ export const keepsOwnMaximum: Invariant<BulkPurchaseEvent, Purchase> = ({ type, 
   if (type !== 'MemberCostAllocated') return [];
   const { enterpriseId, acceptedQuantity } = data;
   const { commitments, memberCosts } = after;
-  const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, acceptedQuantity);
+  const received = Decimal.sum(acceptedQuantity.value, sumBilledReturns(after).get(enterpriseId, 0));
+  const quantity = quantityFromDecimal(received, acceptedQuantity.unit);
+  const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, quantity);
   const { minor } = getOrThrow(memberCosts, enterpriseId).charged;
   return maximum.gte(minor) ? [] : [`${enterpriseId} is charged ${minor}, and its maximum is ${maximum.toFixed()}`];
 };

@@ -70,12 +70,20 @@ function takeNewerPrices({ data }: Event<'RoundPricesChanged'>, { rounds }: Roun
 
 /** Moves a basket that was entered for the wrong member. If the round is billed already, an officer has work again. */
 function moveBasket(event: Event<'BasketMoved'>, tables: RoundTables): void {
-  const { roundId, fromEnterpriseId } = event.data;
+  const { roundId, fromEnterpriseId, enterpriseId } = event.data;
   const status = tables.answers.get([roundId, fromEnterpriseId])?.status === 'FILLED' ? 'FILLED' : 'EMPTY';
   const eventOfWrongMember = { ...event, data: { ...event.data, enterpriseId: fromEnterpriseId } };
   storeAnswer(event, tables, { status, mended: { how: 'ADDED', at: event.occurredAt } });
   storeAnswer(eventOfWrongMember, tables, { status: 'EMPTY', mended: { how: 'REMOVED', at: event.occurredAt } });
-  tables.rounds.update(roundId, ({ billedAt, work }) => ({ work: billedAt ? 'WAITS' : work }));
+  tables.rounds.update(roundId, ({ billedAt, work, invoices }) => ({
+    work: billedAt ? 'WAITS' : work,
+    invoices: invoices.map((paper) => {
+      const returned = paper.returned?.map((goods) =>
+        goods.enterpriseId === fromEnterpriseId ? { ...goods, enterpriseId } : goods,
+      );
+      return { ...paper, ...ifSet({ returned }) };
+    }),
+  }));
 }
 
 function openRound(event: Event<'OrderRoundOpened'>, { rounds, agreements }: RoundTables): void {

@@ -29,7 +29,6 @@ export const purchaseReturns: Detours = {
     const amount = etb(returned.length * quantity * play.dice.pick([8, 6, 9]));
     const lines = [{ kind: 'GOODS' as const, amount, ...play.dice.maybe({ taxRate: '0.15' }) }];
     play.officer(domain.RecordInvoice, { purchaseId, supplierId, credits, returned, lines, ...newNote(play) });
-    play.officer(domain.AbsorbExcessCost, { purchaseId, asLoss: true });
   },
   'free goods come': (play, purchaseId) => {
     const quantity = kg(play.dice.pick([10, 7]));

@@ -17,7 +17,11 @@ class Sugar extends PurchaseStory {
   }
 
   arrives(total: number, free = 0, correction = {}): this {
-    const delivery = this.does(RecordDelivery, { quantity: this.kg(total), freeQuantity: this.kg(free), ...correction });
+    const delivery = this.does(RecordDelivery, {
+      quantity: this.kg(total),
+      freeQuantity: this.kg(free),
+      ...correction,
+    });
     this.does(
       InspectDelivery,
       { deliveryId: idIn(delivery, 'deliveryId'), accepted: this.kg(total), rejected: this.kg(0) },
@@ -111,6 +115,14 @@ describe('Goods of a purchase that go back', () => {
     ]);
   });
 
+  it('are credited after all is paid and the purchase is closed', () => {
+    const story = new Sugar().arrives(100).billed();
+    for (const id of [ana, ben, supplierId]) story.pay(id, Math.abs(story.owes(id)));
+    expect(story.purchase.status).toBe('CLOSED');
+    story.returns([[ana, 10]], 80);
+    expect([story.bills, story.owes(supplierId)]).toEqual(['-80 for 50, 0 for 40', 80_00]);
+  });
+
   it('get no part of a later discount', () => {
     const story = new Sugar().arrives(100).billed();
     story.returns([[ana, 10]], 80);
@@ -124,10 +136,22 @@ describe('Goods of a purchase that go back', () => {
     expect([story.bills, story.purchase.borne]).toEqual(['480 for 60, 320 for 40', 0]);
   });
 
-  it('keep the rest within the member’s maximum price', () => {
+  it.each([
+    [10, 80],
+    [10, 60],
+    [60, 480],
+  ])('are credited at once at the maximum price with freight: %d kg for %d', (kilos, credit) => {
+    const story = new Sugar({}, ['8.4', '8.4']).arrives(100).billed();
+    story.invoice([{ kind: 'FREIGHT', minor: 40_00 }], 'F-1');
+    story.returns([[ana, kilos]], credit);
+    expect([story.bills, story.purchase.borne]).toEqual([`${504 - credit} for ${60 - kilos}, 336 for 40`, 0]);
+  });
+
+  it('keep the rest at the maximum price if the association bore an excess', () => {
     const story = new Sugar({}, ['8', '8']).arrives(100).billed();
-    story.returns([[ana, 10]], 60);
-    expect([story.bear().bills, story.purchase.borne]).toEqual(['400 for 50, 320 for 40', 20_00]);
+    story.invoice([{ kind: 'FREIGHT', minor: 100_00 }], 'F-1');
+    story.bear().returns([[ana, 10]], 90);
+    expect([story.bills, story.purchase.borne]).toEqual(['400 for 50, 320 for 40', 90_00]);
   });
 });
 
@@ -135,6 +159,14 @@ describe('Free goods in a purchase', () => {
   it('change no amount, even if they don’t divide evenly', () => {
     expect(new Sugar().arrives(110, 10).billed().bills).toBe('480 for 66, 320 for 44');
     expect(new Sugar({ item: { unitDecimals: 0 } }).arrives(101, 1).billed().bills).toBe('480 for 61, 320 for 40');
+  });
+
+  it('can go back with those that were paid for', () => {
+    const story = new Sugar({}, ['8', '8']).arrives(110, 10).billed();
+    story.returns([[ana, 11]], 80);
+    expect(story.bills).toBe('400 for 55, 320 for 44');
+    story.returns([[ana, 55]], 400);
+    expect(story.bills).toBe('0 for 0, 320 for 44');
   });
 
   it('can come after the bills, and be corrected', () => {

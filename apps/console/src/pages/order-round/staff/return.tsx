@@ -34,7 +34,7 @@ export const returnPage: RoundPage = async (visit, round, corrects) => {
       mutation="recordRoundInvoice"
       values={{ roundId: round.id, corrects }}
       submit={t(note ? 'round.receipt.save' : 'returns.submit')}
-      done={t('round.credit.done')}
+      done={t(round.billing?.isBilled ? 'returns.done' : 'round.credit.done')}
       then={linkTo('rounds', round.id, 'billing')}
       cancel={back}
     >

@@ -18,7 +18,7 @@ import {
   type Quantity,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { amountRoundedDown } from '../../../framework/price';
+import { calculateMaximumCharge } from './maximum-charge';
 import { toMoney } from './bounds';
 import { sortedById } from './pricing';
 import { taxOn } from '../../../parts/tax';
@@ -27,7 +27,7 @@ import { associationBook } from '../../../framework/streams';
 import type { AllocatedLine } from '../events/schemas';
 import type { Accepted, Invoice, Purchase } from '../state/purchase';
 import { memberCostOf } from '../state/evolve/settlement';
-import { sumBilledReturns, weighHolders, findFeeRate } from '../state/returns';
+import { listBilledReturns, sumReturned, weighHolders, findFeeRate } from '../state/returns';
 
 export interface MemberAllocation {
   readonly enterpriseId: EnterpriseId;
@@ -117,9 +117,10 @@ export function allocateInvoices(
   const billedMembers = sortedById(linesByMember).filter(
     ([id, memberLines]) => !isCorrection || changesPart(memberLines) || changesFreePart(passes, id),
   );
-  const returned = sumBilledReturns(purchase, invoiceIds);
+  const returns = listBilledReturns(purchase, invoiceIds);
   const members = billedMembers.map(([id, memberLines]) => {
-    const member = calculateMemberAllocation(purchase, id, memberLines, returned.get(id));
+    const ownReturns = returns.filter(({ returned }) => returned?.some(({ enterpriseId }) => enterpriseId === id));
+    const member = calculateMemberAllocation(purchase, id, memberLines, ownReturns);
     return taxRate === undefined ? member : { ...member, tax: calculateAddedTax(purchase, member, taxRate) };
   });
   const sum = (amounts: Money[]): Money => sumMoney(amounts, currency);
@@ -238,24 +239,21 @@ function* shareInvoiceLines(purchase: Purchase, pass: Pass): Generator<[Enterpri
 const weightAsText = (weight: Decimal): string => quantityFromDecimal(weight, '').value;
 
 /**
- * Calculates what one member is charged for its lines. Over all allocations, a member pays at most its maximum price
- * times the quantity that it keeps. Example: with a maximum of 100.00, of which 90.00 was charged before, new lines
+ * Calculates what one member is charged for its lines. Over all allocations, a member pays at most its maximum
+ * charge. Example: with a maximum of 100.00, of which 90.00 was charged before, new lines
  * of 25.00 give an `amount` of 10.00 and a `relief` of 15.00.
  */
 function calculateMemberAllocation(
   purchase: Purchase,
   enterpriseId: EnterpriseId,
   lines: AllocatedLine[],
-  returned = new Decimal(0),
+  returns: readonly Invoice[],
 ): MemberAllocation {
-  const { currency, commitments, accepted, item } = purchase;
-  const received = new Decimal(accepted?.get(enterpriseId)?.value ?? 0);
-  const receivedLess = (part: Decimal) => quantityFromDecimal(Decimal.max(0, received.minus(part)), item.unit);
-  const acceptedQuantity = receivedLess(returned);
-  // Free goods don't raise the most that the member pays.
-  const payableQuantity = receivedLess(Decimal.max(returned, purchase.free?.get(enterpriseId)?.value ?? 0));
+  const { currency, accepted, item } = purchase;
+  const kept = Decimal.sub(accepted?.get(enterpriseId)?.value ?? 0, sumReturned(returns).get(enterpriseId, 0));
+  const acceptedQuantity = quantityFromDecimal(Decimal.max(0, kept), item.unit);
   const cost = sumNetOfLines(lines, currency);
-  const maximum = amountRoundedDown(getOrThrow(commitments, enterpriseId).maximumLandedUnitPrice, payableQuantity);
+  const maximum = calculateMaximumCharge(purchase, enterpriseId, returns);
   const earlierCost = memberCostOf(purchase, enterpriseId);
   const totalCost = addMoney(earlierCost.cost, cost);
   // The smaller amount is taken before it becomes a number, since a maximum price may be extremely high.

@@ -21,11 +21,13 @@ export function sumReturned(notes: Iterable<Note>): ByHolder {
 const listCountingReturns = ({ invoices }: Purchase) =>
   invoices.filter(({ returned, voided, approval }) => returned && !voided && approval !== 'AWAITED');
 
-/** What went back according to members' bills, once the invoices in `sharedNow` are shared or reversed. */
-export function sumBilledReturns({ invoices }: Purchase, sharedNow: readonly string[] = []): ByHolder {
+/** The returns that are in members' bills, once the invoices in `sharedNow` are shared or reversed. */
+export function listBilledReturns({ invoices }: Purchase, sharedNow: readonly string[] = []): Invoice[] {
   const billed = invoices.filter(({ voided, allocationId }, id) => (sharedNow.includes(id) ? !voided : allocationId));
-  return sumReturned(billed.values());
+  return [...billed.values()].filter(({ returned }) => returned);
 }
+
+export const sumBilledReturns = (purchase: Purchase): ByHolder => sumReturned(listBilledReturns(purchase));
 
 export const listHoldings = ({ accepted, surplus }: Accepted): ByHolder =>
   Map<string, Decimal>(accepted?.map(({ value }) => new Decimal(value))).set(

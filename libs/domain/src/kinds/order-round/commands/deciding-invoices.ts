@@ -14,6 +14,7 @@ import { standingPapers } from '../rules/invoice';
 import { exceedsAgreed, calculateInvoicedExcess } from '../rules/invoice-approval';
 import type { RoundEvent } from '../events';
 import { withoutPaper, type Round, type SupplierInvoice } from '../state';
+import { returnBillingEvents } from './billing-returns';
 import { isNotBusy, roundCommand, type RoundRule } from './round-command';
 
 const invoiceIdField = { invoiceId: described(idSchema, 'The invoice or credit note.') };
@@ -39,13 +40,14 @@ export const ApproveRoundInvoice = roundCommand({
   fields: { ...invoiceIdField, reason: optional(reasonSchema, 'Why it is correct although it differs.') },
   allowed: mayKeepBooks,
   rules: [isProposedByAnother],
-  decide: ({ data }, round) => {
+  decide: (command, round, known) => {
     // Only the last paper can wait for approval.
-    const { owed, replaces } = requireLastPaper(round);
-    const approvedEvent: RoundEvent = { type: 'RoundInvoiceApproved', data: { ...owed, ...data } };
-    return replaces
-      ? accept<RoundEvent>(paperVoidedEvent(replaces.paper, replacedReason), approvedEvent)
-      : accept(approvedEvent);
+    const { owed, replaces, returned } = requireLastPaper(round);
+    return accept<RoundEvent>(
+      ...(replaces ? [paperVoidedEvent(replaces.paper, replacedReason)] : []),
+      { type: 'RoundInvoiceApproved', data: { ...owed, ...command.data } },
+      ...(returned ? returnBillingEvents(command, { before: round, after: round }, known) : []),
+    );
   },
 });
 
@@ -95,13 +97,17 @@ export const canBeVoided: InvoiceRule = (round, command, known) =>
 const voidRoundInvoice = roundCommand({
   type: 'VoidRoundInvoice',
   description:
-    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing. It takes two people if a second person approved the paper.',
+    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing, or at once for goods that went back. It takes two people if a second person approved the paper.',
   fields: { ...invoiceIdField, reason: objectionSchema },
   allowed: mayVoidInvoice(findInvoice),
   rules: [canBeVoided, isNotBusy],
-  decide: ({ data }, round) => {
-    const paper = orThrow(findInvoice(round, data.invoiceId), 'the invoice to void');
-    return accept(paperVoidedEvent(paper, data.reason));
+  decide: (command, round, known) => {
+    const { invoiceId, reason } = command.data;
+    const paper = orThrow(findInvoice(round, invoiceId), 'the invoice to void');
+    const billsAtOnce = paper.returned && requireLastPaper(round).approval !== 'AWAITED';
+    const rounds = { before: round, after: withoutPaper(round, invoiceId) };
+    const billing = billsAtOnce ? returnBillingEvents(command, rounds, known) : [];
+    return accept<RoundEvent>(paperVoidedEvent(paper, reason), ...billing);
   },
 });
 

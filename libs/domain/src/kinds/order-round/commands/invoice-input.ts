@@ -31,7 +31,7 @@ import { withoutPaper, type Round } from '../state';
 import { findInvoice } from './deciding-invoices';
 import type { RoundLookups } from './round-command';
 import { returnedArticleSchema } from '../events/returns';
-import { creditReturns, withoutReturned } from './returns';
+import { creditReturns, withFreeParts, withoutReturned } from './returns';
 
 const restatedLineSchema = named(
   'RestatedLine',
@@ -53,7 +53,7 @@ export const invoiceFields = {
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
   returned: optional(
     nonEmptyListSchema(returnedArticleSchema, mostFreeLines),
-    'For a credit note: the goods that went back, in place of lines and freight. Those who gave them back get the whole `total` with the next billing.',
+    'For a credit note: the goods that went back, in place of lines and freight. Those who gave them back get the whole `total`: at once, or with the next billing if other changes are unbilled.',
   ),
   corrects: optional(
     idSchema,
@@ -91,12 +91,12 @@ export function readPaper(round: Round, articles: Articles, data: InvoiceInput) 
   const isFromRoundSupplier = findSender(round, data) === round.supplierId;
   const expectedInvoice = isFromRoundSupplier ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
   const before = credited ?? nothingInvoiced;
-  const expected = data.returned ? withoutReturned(before, data.returned) : (credited ?? expectedInvoice);
+  const returns = data.returned && withFreeParts(round, before, data.returned);
+  const expected = returns ? withoutReturned(before, returns) : (credited ?? expectedInvoice);
   const after = applyStatedFigures(round, articles, expected, data);
   const grossChange = calculateInvoiceGross(round, after) - calculateInvoiceGross(round, before);
   const returned =
-    data.returned &&
-    creditReturns(round, before, data.returned, money(0 - grossChange - data.total.minor, round.currency));
+    returns && creditReturns(round, before, returns, money(0 - grossChange - data.total.minor, round.currency));
   return { credited, before, after, grossChange, returned };
 }
 export type PaperReading = ReturnType<typeof readPaper>;

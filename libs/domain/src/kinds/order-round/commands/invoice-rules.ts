@@ -146,7 +146,7 @@ const totalMatchesLines: InvoiceRule = (round, { data }, known) => {
     after: invoiceAfterPaper,
     grossChange,
   } = readPaper(round, getRoundArticles(round, known), data);
-  const lowersInvoice = grossChange < 0 && data.total.minor !== 0;
+  const lowersInvoice = (grossChange < 0 || data.returned !== undefined) && data.total.minor !== 0;
   if (creditedInvoice && !lowersInvoice) return refusal('CREDIT_NOT_LOWER');
   if (data.returned) return undefined;
 

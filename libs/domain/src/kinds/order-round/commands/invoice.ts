@@ -22,6 +22,7 @@ import {
 } from '../rules/invoice-approval';
 import { roundSpendingRefusal } from '../rules/spending';
 import { withPaper, type Round, type SupplierInvoice } from '../state';
+import { returnBillingEvents } from './billing-returns';
 import { findInvoice, paperVoidedEvent } from './deciding-invoices';
 import {
   findReplaced,
@@ -51,7 +52,7 @@ function buildOwed(
 ): Owed {
   const { terms, salesTax, currency } = round;
   // The amounts of a credit note are negative.
-  const total = grossChange < 0 ? 0 - data.total.minor : data.total.minor;
+  const total = grossChange < 0 || returned ? 0 - data.total.minor : data.total.minor;
   // An association that is registered for tax gets the tax back.
   const isRegisteredForTax = salesTax !== undefined;
   const netChange = calculateInvoiceNet(after) - calculateInvoiceNet(before) + sumWithheld(returned);
@@ -146,6 +147,8 @@ export const RecordRoundInvoice = roundCommand<InvoiceLookups, typeof invoiceFie
       ...(beyondOrder !== 0 && { agreementId, beyondOrder: money(beyondOrder, currency) }),
       grounds,
     };
-    return accept(...recordingEvents(paper, data, replacedPapers));
+    const rounds = { before: presentRound, after: roundWithPaper };
+    const billing = returned && grounds.length === 0 ? returnBillingEvents(command, rounds, known) : [];
+    return accept(...recordingEvents(paper, data, replacedPapers), ...billing);
   },
 });

@@ -8,18 +8,52 @@ import type { CreditedReturn, ReturnedArticle } from '../events/returns';
 import type { Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { calculateInvoiceGross, linesByArticle, type Invoiced } from '../rules/invoice';
-import { getKeptQuantity, getReceivedQuantity, sumTakenQuantities, getTakenQuantity } from '../rules/quantities';
-import { countReturned, listReturns, listReturnsOf } from '../rules/returns';
+import {
+  getChargedQuantity,
+  getKeptQuantity,
+  getReceivedQuantity,
+  sumTakenQuantities,
+  getTakenQuantity,
+} from '../rules/quantities';
+import {
+  countPaidReturned,
+  countReturned,
+  listReturns,
+  listReturnsOf,
+  type ReturnWithFreePart,
+} from '../rules/returns';
 import type { Round } from '../state';
 import { decimalsRefusal } from './round-command';
 
-type Returns = readonly ReturnedArticle[];
+type Returns = readonly ReturnWithFreePart[];
+
+const listOwn = (returns: Returns, goods: ReturnedArticle): Returns =>
+  returns.filter(({ enterpriseId }) => enterpriseId === goods.enterpriseId);
+
+/** Goods that were paid for go back first. A member that took 66 kg for the price of 60, and returns 63, returns 3 free ones. */
+export function withFreeParts(round: Round, invoice: Invoiced, returns: Returns): Returns {
+  const lines = linesByArticle(invoice);
+  const earlier: ReturnWithFreePart[] = [];
+  for (const goods of returns) {
+    const { enterpriseId, article, quantity } = goods;
+    const invoiced = Decimal.sub(getOrThrow(lines, article).quantity, countPaidReturned(earlier, article));
+    const charged = enterpriseId
+      ? Decimal.sub(
+          getChargedQuantity(round, enterpriseId, article),
+          countPaidReturned(listOwn(earlier, goods), article),
+        )
+      : invoiced;
+    const free = Decimal.sub(quantity, Decimal.min(invoiced, charged));
+    earlier.push(free.gt(0) ? { ...goods, freeQuantity: free.toFixed() } : goods);
+  }
+  return earlier;
+}
 
 export const withoutReturned = (invoice: Invoiced, returns: Returns): Invoiced => ({
   ...invoice,
   lines: invoice.lines.map((line) => ({
     ...line,
-    quantity: Decimal.sub(line.quantity, countReturned(returns, line.article)).toFixed(),
+    quantity: Decimal.sub(line.quantity, countPaidReturned(returns, line.article)).toFixed(),
   })),
 });
 
@@ -47,7 +81,7 @@ const countHeld = (round: Round, { enterpriseId, article }: Omit<ReturnedArticle
     ? new Decimal(getKeptQuantity(round, enterpriseId, article))
     : Decimal.sub(getReceivedQuantity(round, article), sumTakenQuantities(round).get(article) ?? 0);
 
-/** Nobody gives back more than it has, and no more goes back than the invoice charges. */
+/** Nobody gives back more than it has, and no more goes back than the invoice charges, apart from free goods. */
 export function returnsRefusal(
   round: Round,
   articles: Articles,
@@ -62,9 +96,9 @@ export function returnsRefusal(
     if (goods.quantity === '0') return inputRefusal(field, 'must be above zero');
     const article = getOrThrow(articles, goods.article);
     const earlier = returns.slice(0, index);
-    const ownEarlier = earlier.filter(({ enterpriseId }) => enterpriseId === goods.enterpriseId);
-    const held = countHeld(round, goods).minus(countReturned(ownEarlier, article.code));
-    const most = held.clamp(0, Decimal.sub(line.quantity, countReturned(earlier, article.code)));
+    const held = countHeld(round, goods).minus(countReturned(listOwn(earlier, goods), article.code));
+    const delivered = Decimal.sum(line.quantity, round.receipt?.free?.get(article.code)?.quantity ?? 0);
+    const most = held.clamp(0, delivered.minus(countReturned(earlier, article.code)));
     if (most.gte(goods.quantity)) return decimalsRefusal(goods, article, `returned.${index}`);
     return refusal('RETURN_ABOVE_TAKEN', { most: { value: most.toFixed(), unit: article.unit }, field });
   });

@@ -17,6 +17,8 @@ export type ReturnedArticle = Static<typeof returnedArticleSchema>;
 
 export const creditedReturnSchema = objectSchema({
   ...returnedArticleSchema.properties,
+  /** The part of the quantity that came for free, and so is not on the invoice. */
+  freeQuantity: optional(quantityValueSchema),
   /** By how much the credit is below the goods' invoiced value, without tax. Negative if it is above. */
   withheld: optional(moneySchema),
   taxRate: shareSchema,

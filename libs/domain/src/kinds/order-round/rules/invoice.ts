@@ -22,7 +22,7 @@ import { requireOrder } from '../required-parts';
 import { isForGoods, type Round, type SupplierInvoice } from '../state';
 import { deliveredArticles, getPayableQuantity } from './quantities';
 import { depositAmounts } from './order';
-import { countReturned, listReturns } from './returns';
+import { countPaidReturned, listReturns } from './returns';
 
 /** What one invoice charges, or several together. */
 export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight' | 'freeLines'>;
@@ -38,7 +38,7 @@ export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
   article: article.code,
   quantity: Decimal.max(
     0,
-    Decimal.sub(getPayableQuantity(round, article.code), countReturned(listReturns(round), article.code)),
+    Decimal.sub(getPayableQuantity(round, article.code), countPaidReturned(listReturns(round), article.code)),
   ).toFixed(),
   unitPrice: round.order?.lines.get(article.code)?.unitPrice ?? listPriceOf(article),
   taxRate: article.taxRate,
@@ -71,7 +71,7 @@ export function papersBeforeReturns(round: Round): Map<string, SupplierInvoice> 
     const formerLines = invoices.flatMap(({ lines }) => lines).map((line) => ({ ...line, quantity: '0' }));
     const lines = [...indexBy([...formerLines, ...paper.lines], 'article').values()].map((line) => ({
       ...line,
-      quantity: countReturned(returns, line.article).plus(line.quantity).toFixed(),
+      quantity: countPaidReturned(returns, line.article).plus(line.quantity).toFixed(),
     }));
     papers.set(id, { ...paper, lines: lines.filter(hasQuantity) });
   }

@@ -41,11 +41,13 @@ function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?
   };
 }
 
-function withMovedReturns(paper: SupplierInvoice, { fromEnterpriseId, enterpriseId }: MovedBetween): SupplierInvoice {
+function withMovedReturns(paper: SupplierInvoice, move: MovedBetween): SupplierInvoice {
+  const { fromEnterpriseId, enterpriseId } = move;
   const returned = paper.returned?.map((goods) =>
     goods.enterpriseId === fromEnterpriseId ? { ...goods, enterpriseId } : goods,
   );
-  return { ...paper, ...ifSet({ returned }) };
+  const replaces = paper.replaces && { ...paper.replaces, paper: withMovedReturns(paper.replaces.paper, move) };
+  return { ...paper, ...ifSet({ returned, replaces }) };
 }
 
 /**

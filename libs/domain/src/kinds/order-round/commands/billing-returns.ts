@@ -1,0 +1,53 @@
+// A return changes its member's bill in the step that records, approves or voids its credit note. If the round has
+// other unbilled changes, a treasurer checks those and bills them together with the return.
+import { daysAfter, defineIdKind, lookUpFurther, type Command } from '@jointly/kernel';
+import type { AccountLookups } from '../../../accounts/lookups';
+import { freeReserve } from '../../../accounts/state/balances';
+import { getRules } from '../../../authority';
+import { bookOf, ownAccountStream } from '../../../framework/streams';
+import type { RoundEvent } from '../events';
+import { getRoundArticles } from '../extras/articles';
+import type { Articles } from '../price-list/price-list';
+import { billingEvents, calculateAssociationCost, calculateBillDifferences } from '../rules/billing';
+import { figuresToAccept } from '../extras/figures';
+import { withVoidedPaper, type Round } from '../state';
+import type { RoundLookups } from './round-command';
+
+function withoutWaitingPaper(round: Round): Round {
+  const paper = round.invoices.at(-1);
+  return paper?.approval === 'AWAITED' ? withVoidedPaper(round, paper.owed.invoiceId) : round;
+}
+
+const hasUncheckedEntry = (entries: Round['empties']) =>
+  entries?.some((lines) => lines.some(({ by }) => by !== undefined));
+
+/** A paper that waits or was rejected marks the round as unbilled too, so the figures are compared. */
+function isAsBilled(round: Round, articles: Articles): boolean {
+  const { billing, isUnbilled, receipt, handOuts, empties } = round;
+  if (!billing) return false;
+  if (!isUnbilled) return true;
+  if (receipt?.isRecounted || [handOuts, empties].some(hasUncheckedEntry)) return false;
+  return (
+    figuresToAccept(round, articles).length === 0 &&
+    calculateBillDifferences(round, articles).length === 0 &&
+    calculateAssociationCost(round, articles, billing.sums).borne === billing.borne.minor
+  );
+}
+
+/** Bills the round as it is `after` the command, unless other changes were unbilled `before` it. */
+export function returnBillingEvents(
+  { id, now, association }: Pick<Command, 'id' | 'now' | 'association'>,
+  { before, after }: Record<'before' | 'after', Round>,
+  known: RoundLookups,
+): RoundEvent[] {
+  const articles = getRoundArticles(before, known);
+  if (!isAsBilled(withoutWaitingPaper(before), articles)) return [];
+  const { roundId } = before;
+  const { account } = lookUpFurther(known, {
+    account: ownAccountStream(association, bookOf(roundId)),
+  }) as AccountLookups;
+  return billingEvents(after, articles, freeReserve(account.state, { kind: 'orderRound', id: roundId }), {
+    billingId: defineIdKind('billing')(id),
+    dueAt: daysAfter(now, getRules(known.association).paymentDueDays),
+  });
+}
