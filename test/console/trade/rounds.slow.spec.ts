@@ -85,31 +85,38 @@ describeInBrowser('Rounds with a farm and a wholesaler', () => {
       const [agreementId] = /agreement_\w+/.exec(officer.url())!;
       await (await open(officer, `rounds/${agreementId}/article?code=JAR`)).getByLabel('Limit per round').fill('2');
       await submit(officer, 'Send for approval');
+      expect(await textOf(await open(biller, ''))).toMatch(/Approve these prices and terms\?\s+Wholesale/);
       expect(await textOf(await open(biller, `rounds/${agreementId}`))).toMatch(/Fee\s+10%[^]*2 jars/);
       await submit(biller, /^Approve/);
       wholesaleRound = await opened(village, agreementId, 1);
       await ama.by.does('setBasket', { roundId: wholesaleRound, enterpriseId, lines: [line('JAR', 3)] });
-      expect(await textOf(await open(member, `rounds/${wholesaleRound}`))).toContain(
-        'more than there is, so you get less',
-      );
+      expect(await textOf(await open(member, `rounds/${wholesaleRound}`))).toMatch(/You pay at most\s+11.30/);
       await bill(wholesaleRound, 10.3);
       expect(await readBill(wholesaleRound)).toBe('11.30');
     });
 
-    async function takeBack(count: string): Promise<void> {
+    async function takeBack(count: string, deposit = '0.15'): Promise<string> {
       await officer.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 0' });
       await officer.getByLabel('Quantity').fill(count);
-      await officer.getByLabel('Deposit on each').fill('0.15');
-      await submit(officer, 'Record empties');
+      await officer.getByLabel('Deposit on each').fill(deposit);
+      await officer.getByRole('button', { name: 'Record empties' }).click();
+      return officer.locator('#done, #why').innerText();
     }
 
     await step('credits 0.90 for six jars, and asks about a seventh in another round', async () => {
       await choose(await open(officer, 'rounds'), 'Take back empties');
       await officer.waitForURL(/empties/);
       expect(await flawsOf(officer)).toEqual([]);
-      await takeBack('6');
+      expect(await takeBack('6')).toContain('The empties are recorded');
+      expect(await textOf(officer)).toMatch(/Deposit on each \(ETB\)[^]*Empties at 0.15 ETB/);
+      await open(officer, 'rounds/empties');
+      expect(await takeBack('6')).toContain('You sent the same entry');
+      await open(officer, 'rounds/empties');
+      expect(await takeBack('1', '0.51')).toContain('has a deposit of 0.51 ETB');
       await open(officer, `rounds/${farmRound}/empties-by-deposit`);
-      await takeBack('1');
+      expect(await takeBack('1')).toContain('does not count yet');
+      expect(await textOf(await open(biller, 'tasks'))).toContain('Bill the members');
+      expect(await textOf(await open(biller, `rounds/${wholesaleRound}`))).toContain('Empties at 0.15 ETB');
       await submit(await open(biller, `rounds/${wholesaleRound}`), 'Bill the differences');
       expect(await textOf(await open(biller, `rounds/${farmRound}`))).toMatch(/Beyond the paid deposits\s+0.15/);
       await submit(biller, /^Approve/);
@@ -119,11 +126,11 @@ describeInBrowser('Rounds with a farm and a wholesaler', () => {
 
     await step('takes back the seventh jar’s refund with a count of zero', async () => {
       await open(officer, `rounds/${farmRound}/empties/${enterpriseId}`);
-      await officer.getByLabel('0.15 ETB').fill('0');
+      await officer.getByLabel('Empties at 0.15 ETB').fill('0');
       await officer.getByRole('button', { name: 'Save correction' }).click();
       await officer.getByLabel('Yes, correct it').check();
       await officer.getByRole('button', { name: 'Save correction' }).click();
-      await officer.locator('#done').waitFor();
+      expect(await officer.locator('#done').innerText()).toContain('The count is corrected');
       await treasurer.does('billRound', { roundId: farmRound });
       expect(await readBill(farmRound)).toBe('22.60');
     });

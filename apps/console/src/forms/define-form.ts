@@ -25,6 +25,8 @@ interface FormRules {
   readonly questions: readonly Ask[];
   /** Without this reason, the server merges in what other people have changed since the form was opened. */
   readonly unguarded?: Unguarded;
+  /** Whether the form adds to a total without creating an id. Sending the same again then needs a confirmation too. */
+  readonly addsToTotal?: (form: FormData) => boolean;
   /** Replaces the general merge, for a form that shows other rows with each search. */
   readonly merge?: (form: FormData, visit: MemberVisit) => Promise<Compared>;
   /**

@@ -64,7 +64,8 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
     if (result.awaitsApproval && awaitsApproval !== true) awaitsApproval = result.awaitsApproval;
     if (result.secret) return { reasons, awaitsApproval, secret: result.secret };
     if (result.refused.length === 0) savedMutations.push(mutation);
-    hasCreated ||= Boolean(result.createdId);
+    const hasAdded = result.refused.length === 0 && declaration.addsToTotal?.(request) === true;
+    hasCreated ||= hasAdded || Boolean(result.createdId);
     waitingIds.push(...(result.waitingIds ?? []));
     completeNextPage(form, result);
     // A form that was not split is its own request, and names a row only by the row's own field `about`.

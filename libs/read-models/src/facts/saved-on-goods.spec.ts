@@ -153,6 +153,18 @@ describe('A deposit changes no saving', () => {
     expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(30) });
   });
 
+  it('once a later invoice credits empties that came back by their deposit', async () => {
+    const story = billRound(article('JAM', '10', { deposit: price('3') }), 2);
+    story.does(domain.RecordRoundEmpties, { enterpriseId: first, byDeposit: { deposit: price('3'), quantity: 2 } });
+    story.does(domain.BillRound, {}, treasurer);
+    expect(await resultsOf(story)).toMatchObject({ saved: etb(-6) });
+    const freeLines = [{ name: 'Jars', amount: etb(-6), taxRate: '0', borneBy: 'ASSOCIATION' as const }];
+    story.opened().closedWith({ JAM: 2 }).ordered().received();
+    story.invoice({ freeLines, total: etb(20) });
+    expect(await resultsOf(story.billed())).toMatchObject({ saved: etb(0) });
+    expect([story.balance('loss'), story.balance('reserve')]).toEqual([6_00, -6_00]);
+  });
+
   it('if the crates are the association’s own', async () => {
     const story = sellFromShelf(billRound(flour, 2), { name: 'Crate', quantity: '2', deposit: price('3') });
     expect(await resultsOf(story)).toMatchObject({ saved: etb(10) });

@@ -5,6 +5,7 @@ import { mapValues, once, sum } from 'es-toolkit';
 import {
   allottedTo,
   basketLimit,
+  cutToLimit,
   isInOrder,
   limitWithTax,
   listPriceOf,
@@ -64,8 +65,8 @@ function listWantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]
       quantity,
       most,
       ...quantitiesBeforeOrder,
-      kept: quantity,
-      charged: quantity,
+      kept: cutToLimit(article, quantity),
+      charged: cutToLimit(article, quantity),
       unitPrice: listPriceOf(article),
     };
   });

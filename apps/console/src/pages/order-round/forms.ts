@@ -16,6 +16,7 @@ import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { requireReturnedRows } from '../../parts/returns/rows';
+import { askAboutUnknownDeposit, isByDeposit } from './staff/empties-by-deposit';
 
 export const orderRoundForms = [
   defineForm('assignRoundPlace'),
@@ -39,7 +40,11 @@ export const orderRoundForms = [
   defineForm('proposePriceChange', { questions: [askAboutArticlePrices] }),
   defineForm('proposeSupplyTerms'),
   defineForm('recordPhoneOrder', { merge: mergeSentBasket }),
-  defineForm('recordRoundEmpties', { checks: [refuseUnnoticedReplacement], questions: [showCorrection] }),
+  defineForm('recordRoundEmpties', {
+    checks: [refuseUnnoticedReplacement],
+    questions: [showCorrection, askAboutUnknownDeposit],
+    addsToTotal: isByDeposit,
+  }),
   defineForm('recordRoundExtra', { unguarded: 'addsEntry', questions: [showCorrection] }),
   defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection] }),
   defineForm('recordRoundInvoice', {

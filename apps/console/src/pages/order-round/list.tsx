@@ -148,12 +148,13 @@ export function RoundsHeader({ stressesImport, books = [] }: HeaderProps) {
 export async function roundList(visit: MemberVisit): Promise<PageContent> {
   const { next: nextRounds = [], hasAgreements } = actsAsCoordinator(visit) ? await loadNextRounds(visit) : {};
   const books = await loadBooks(visit);
+  const offersEmpties = hasAgreements ?? handsOutGoods(visit);
   const anyAgreement = undefined;
   const body = (
     <>
       <RoundsHeader stressesImport={!hasAgreements} books={books} />
       {actsAsCoordinator(visit) && !hasAgreements && <Notice>{visit.t('round.list.priceListFirst')}</Notice>}
-      {hasAgreements && (
+      {offersEmpties && (
         <MenuLink href={visit.linkTo('rounds', 'empties')} label={visit.t('search.to.recordRoundEmpties')} />
       )}
       <NextRounds all={nextRounds} />

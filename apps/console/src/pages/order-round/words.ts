@@ -23,6 +23,9 @@ export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(case
 export const shownCode = (visit: Visit, article: Pick<Article, 'code' | 'name'>) =>
   takesPart(visit) && isStaff(visit) && findOwnCode(article);
 
+export const isAboveLimit = ({ limit }: { readonly limit?: string | null }, quantity: string | undefined): boolean =>
+  Number(quantity) > Number(limit ?? Infinity);
+
 /** Says how much of an article all members together can get, if it has a limit. */
 export function describeLimit({ t, format }: Visit, { limit }: { readonly limit?: string | null }) {
   if (!limit) return undefined;

@@ -79,7 +79,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
     case 'Proposal':
       return {
         title: askApproval(visit, subject),
-        as: titleAbout(subject),
+        as: titleAbout(subject) ?? subject.supplier?.name,
         path: isOnPageOfAction(visit, subject) ? getDecisionPath(subject) : getApprovalPath(subject),
       };
     case 'Dispute':

@@ -5,6 +5,9 @@ import { graphql } from '../../api/graphql';
 export const proposalTaskFields = graphql(`
   fragment ProposalTaskFields on Proposal {
     kind
+    supplier {
+      name
+    }
     terms {
       field
       value

@@ -43,6 +43,7 @@ export * from './repeating/rhythm';
 export { calculateBillDifferences, calculateRoundBills, calculateAssociationCost } from './rules/billing';
 export type { BasketCorrection } from './rules/corrected-basket';
 export { calculateEmptiesRefund, readEmptiesEntry, type EmptiesInput } from './rules/empties-entry';
+export { cutToLimit } from './rules/article-limits';
 export * from './rules/invoice';
 export * from './rules/order';
 export { describePlace, findPlace } from './rules/places';

@@ -8,13 +8,16 @@ const listShares = ({ round }: RoundStory) =>
   [1, 2].map((member) => rounds.allottedTo(round, memberId(member), 'EGGS'));
 
 describe('An article of which members want 10 and 6', () => {
-  const baskets = [{ EGGS: 10, SALT: 1 }, { EGGS: 6 }] as const;
+  const baskets = [
+    { EGGS: 10, SALT: 1 },
+    { EGGS: 6, SALT: 1 },
+  ] as const;
 
   it.each([
     [{ limit: '10' }, '10', ['6', '4']],
     [{ limit: '10', caseSize: '4' }, '8', ['5', '3']],
     [{ limit: '17', caseSize: '10' }, '10', ['6', '4']],
-    [{ limit: '4.2', unitDecimals: 3, step: '0.5', caseSize: '0.5' }, '4', ['2.5', '1.5']],
+    [{ limit: '4.2', unitDecimals: 3, step: '0.5', caseSize: '0.5' }, '4', ['2', '2']],
     [{ limit: '3', caseSize: '4' }, '0', ['0', '0']],
     [{ limit: '0' }, '0', ['0', '0']],
     [{ limit: '20' }, '16', ['10', '6']],
@@ -22,7 +25,7 @@ describe('An article of which members want 10 and 6', () => {
     const story = withEggs(figures).closedWith(...baskets);
     story.does(rounds.PlaceRoundOrder, { roundUp: ['EGGS'] });
     expect([rounds.getOrderedQuantity(story.round, 'EGGS'), listShares(story)]).toEqual([ordered, shares]);
-    expect(story.received().billed().owes(memberId(2))).toBe(Number(shares[1]) * 3_00);
+    expect(story.received().billed().owes(memberId(2))).toBe(Number(shares[1]) * 3_00 + 1_00);
     expect(story.facts('committed').map(({ binding }) => binding)).toEqual([true, true]);
   });
 
@@ -41,6 +44,24 @@ describe('An article of which members want 10 and 6', () => {
     const correction = { enterpriseId: memberId(2), lines: basketLines({ EGGS: 40 }) };
     const { lines } = calculateCorrectedOrder(story.round, story.articles, correction);
     expect(lines[0]).toMatchObject({ article: 'EGGS', quantity: '10' });
+  });
+});
+
+describe('A basket of 60 counts as 10', () => {
+  it.each([
+    ['stays', '10', '10'],
+    ['replaces a higher one', '100', '10'],
+  ])('if the limit of 10 %s', (_title, first, limit) => {
+    const story = withEggs({ limit: first }).closedWith({ EGGS: 60 }, { EGGS: 5 }, { EGGS: 3 });
+    story.agreed([article('EGGS', '3', { limit })]).does(rounds.TakeNewerPrices, { version: 2 });
+    expect(story.round.baskets.get(memberId(1))).toMatchObject({ goods: 30_00, limit: 30_00 });
+    expect(listShares(story.ordered())).toEqual(['5', '3']);
+  });
+
+  it('if the limit of 10 is lifted after the member saw its highest cost', () => {
+    const story = withEggs({ limit: '10' }).closedWith({ EGGS: 60 }, { EGGS: 5 });
+    story.agreed([article('EGGS', '3')]).does(rounds.TakeNewerPrices, { version: 2 });
+    expect(listShares(story.ordered())).toEqual(['10', '5']);
   });
 });
 

@@ -6,6 +6,7 @@ import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { Party } from '../../../parts/print/party';
+import { nameEmpties } from '../../../parts/rounds/empties-name';
 
 export const invoiceFields = graphql(`
   fragment MemberInvoiceFields on MemberInvoice {
@@ -128,7 +129,7 @@ function describeUse({ t, format }: Visit, { name, isCorrection, amount }: Line)
 export function describeLine(visit: Visit, line: Line): string {
   const { kind, name } = line;
   const kindInWords = visit.t(`invoices.line.${kind}`);
-  if (kind === 'DEPOSIT' || kind === 'EMPTIES') return `${kindInWords}: ${name}`;
+  if (kind === 'DEPOSIT' || kind === 'EMPTIES') return nameEmpties(visit, name ?? '') ?? `${kindInWords}: ${name}`;
   const use = kind === 'OTHER' ? describeUse(visit, line) : undefined;
   return use ?? name ?? kindInWords;
 }

@@ -59,6 +59,7 @@ export async function statementPage(visit: MemberVisit, book: Book): Promise<Pag
       <Figures book={book} statement={statement} />
       {statement.lateEntryCount > 0 && <Notice>{t('year.lateEntries', { count: statement.lateEntryCount })}</Notice>}
       <Notice>{t('year.passedOn')}</Notice>
+      {statement.expenses.rows.some(({ group }) => group === 'LOSSES') && <small>{t('year.lossesHelp')}</small>}
       {year.closings.length > 0 && <Closings {...inYear} statement={statement} />}
     </>
   );

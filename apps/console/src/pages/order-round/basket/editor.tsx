@@ -20,7 +20,7 @@ import { Checkout, Product, updateButtonId } from '../../../components/checkout'
 import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
 import { describeTiers } from '../prices/changes';
-import { comesInCases, isPositive, getListPrice, describePack } from '../words';
+import { comesInCases, isPositive, getListPrice, describePack, isAboveLimit } from '../words';
 import { joinWithDots } from '../../../texts/join';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import type { Check } from '../../../forms/define-form';
@@ -89,6 +89,7 @@ function Line({ editing, article, row }: LineProps) {
   const line = draft.get(code);
   const path = `lines.${row}`;
   const asksForMost = line && (comesInCases(article) || line.most !== '');
+  const usualQuantity = usualQuantities.get(code);
   const priceOfLine = quote?.lines.find((quotedLine) => quotedLine.article.code === code);
   return (
     <Product
@@ -107,12 +108,13 @@ function Line({ editing, article, row }: LineProps) {
         name={`${path}.quantity`}
         label={name}
         unit={unit}
-        figure={usualQuantities.get(code)}
+        figure={isAboveLimit(article, usualQuantity) ? undefined : usualQuantity}
         usualUpTo={Number(step) * usualSteps}
       />
       <small>
         {joinWithDots(
           describePack(visit, article),
+          isAboveLimit(article, priceOfLine?.quantity) && t('round.limit.exceeded'),
           step !== '1' && t('round.basket.step', { step: format.quantity({ value: step, unit }) }),
         )}
       </small>

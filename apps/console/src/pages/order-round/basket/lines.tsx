@@ -5,7 +5,7 @@ import type { Basket } from '../fields.query';
 import { ToFill } from './to-fill';
 import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { hasProvenPrice, type Proof } from '../../../parts/prices-alone/proof';
-import { describeLimit, isPositive, shownCode } from '../words';
+import { describeLimit, isAboveLimit, isPositive, shownCode } from '../words';
 import { articleColumn, quantityColumn } from '../article-lines';
 
 interface LinesProps {
@@ -34,8 +34,8 @@ export function BasketLines({ lines, shopPrices, ...tableProps }: LinesProps) {
       describe('returns.part', returned),
     );
   };
-  const describeWanted = ({ most, quantity, article: { limit } }: Basket['lines'][number]) => {
-    if (limit && Number(quantity) > Number(limit)) return t('round.limit.exceeded');
+  const describeWanted = ({ most, quantity, article }: Basket['lines'][number]) => {
+    if (isAboveLimit(article, quantity)) return t('round.limit.exceeded');
     return most !== quantity && t('round.basket.upTo', { most: format.number(most) });
   };
   return (

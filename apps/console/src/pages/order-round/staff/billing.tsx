@@ -14,6 +14,7 @@ import { nameColumn } from '../../../parts/members/member-column';
 import { PaymentStep, WaitingFor } from '../../../parts/tasks/due';
 import { HandOutsToConfirm } from './confirmation';
 import { SupplierInvoices } from './supplier-invoices';
+import { nameEmpties } from '../../../parts/rounds/empties-name';
 
 /**
  * Chooses the text of the button that bills. The text says whether the round is billed again, and whether the click
@@ -125,7 +126,10 @@ function Differences({ round: { billDifferences } }: StaffProps) {
       rows={billDifferences}
       isBare
       columns={{
-        member: { ...nameColumn(visit), note: ({ articles }) => format.list(articles) },
+        member: {
+          ...nameColumn(visit),
+          note: ({ articles }) => format.list(articles.map((name) => nameEmpties(visit, name) ?? name)),
+        },
         before: { label: t('round.bill.before'), value: 'before', place: 'brief' },
         after: { label: t('purchase.correct.after'), value: 'after', place: 'brief' },
         difference: { label: t('purchase.correct.difference'), value: 'difference', total: true, place: 'key' },

@@ -7,6 +7,7 @@ import { nameColumn } from '../../../parts/members/member-column';
 import { isViewer, useMemberVisit } from '../../../visit';
 import { articleColumn, quantityColumn } from '../article-lines';
 import type { StaffProps, StaffRound } from './query';
+import { nameEmpties } from '../../../parts/rounds/empties-name';
 
 type Entry = StaffRound['handOutsToConfirm'][number];
 
@@ -34,7 +35,10 @@ export function HandOutsToConfirm({ round: { id, handOutsToConfirm: entries } }:
           isBare
           columns={{
             member: nameColumn(visit),
-            article: articleColumn(visit, ({ isEmpties }: Entry) => isEmpties && t('round.empties.title')),
+            article: {
+              ...articleColumn(visit, ({ isEmpties }: Entry) => isEmpties && t('round.empties.title')),
+              value: ({ article }) => nameEmpties(visit, article.name) ?? article.name,
+            },
             quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
           }}
         />

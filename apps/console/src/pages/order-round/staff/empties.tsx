@@ -10,8 +10,9 @@ import { tabPage, type RoundPage, subpage } from './head';
 import { quantityColumn, LineInput, TreasurerWarning } from '../article-lines';
 import { RoundDecisions } from '../decisions';
 import { nameColumn } from '../../../parts/members/member-column';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../../visit';
 import { type StaffProps, type StaffRound } from './query';
+import { nameEmpties } from '../../../parts/rounds/empties-name';
 
 const document = graphql(`
   query RoundEmpties($id: ID!) {
@@ -40,6 +41,8 @@ const document = graphql(`
   }
 `);
 
+export const loadEmpties = async ({ query }: MemberVisit, id: string) => (await query(document, { id })).orderRound;
+
 /**
  * Refuses the form if empties are already recorded for this member and this article, unless the box `replaces` is
  * ticked. A second record replaces the first one, which the person may not know. Each hidden field `recorded` names the
@@ -62,7 +65,7 @@ function FromEarlierRounds({ round }: StaffProps) {
 
 export const emptiesPage: RoundPage = async (visit, round, memberId) => {
   const { t, linkTo } = visit;
-  const { orderRound } = await visit.query(document, { id: round.id });
+  const orderRound = await loadEmpties(visit, round.id);
   if (!orderRound || !round.receivedAt) return undefined;
   const membersEmpties = orderRound.empties.filter(({ enterprise }) => enterprise?.id === memberId);
   if (memberId) return correctionPage(visit, round, membersEmpties);
@@ -85,7 +88,7 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
         </p>
       )}
       {mayRecord && articles.length > 0 && (
-        <Card title={t('invoices.line.EMPTIES')} note={t('round.empties.about')}>
+        <Card title={t('round.empties.byArticle')} note={t('round.empties.about')}>
           <Form mutation="recordRoundEmpties" values={{ roundId: round.id }} submit={t('round.empties.submit')}>
             <Input name="enterpriseId" options={members} blank="" required />
             <Input name="lines.0.article" options={articles} blank="" required />
@@ -99,27 +102,40 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
           </Form>
         </Card>
       )}
-      <Table
-        name={t('invoices.line.EMPTIES')}
-        rows={orderRound.empties}
-        columns={{
-          member: nameColumn(visit),
-          article: { label: t('round.article'), value: (returned) => returned.article.name, place: 'brief' },
-          quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
-        }}
-        menu={
-          mayRecord &&
-          (({ enterprise }) =>
-            enterprise && (
-              <MenuLink href={linkTo('rounds', round.id, 'empties', enterprise.id)} label={t('mend.correct')} />
-            ))
-        }
-      />
+      <EmptiesTable round={round} empties={orderRound.empties} />
     </>,
   );
 };
 
 type ReturnedEmpties = ResultField<typeof document, 'orderRound'>['empties'];
+
+export function EmptiesTable({ round, empties }: StaffProps & { readonly empties: ReturnedEmpties }) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  return (
+    <Table
+      name={t('invoices.line.EMPTIES')}
+      note={empties.length > 0 && t('round.empties.untilCredited')}
+      rows={empties}
+      columns={{
+        member: nameColumn(visit),
+        article: {
+          label: t('round.article'),
+          value: ({ article }) => nameEmpties(visit, article.name) ?? article.name,
+          place: 'brief',
+        },
+        quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
+      }}
+      menu={
+        maySend(round, 'recordRoundHandOut') &&
+        (({ enterprise }) =>
+          enterprise && (
+            <MenuLink href={linkTo('rounds', round.id, 'empties', enterprise.id)} label={t('mend.correct')} />
+          ))
+      }
+    />
+  );
+}
 
 /** Shows the form that corrects the empties that one member has returned. */
 function correctionPage(visit: MemberVisit, round: StaffRound, returned: ReturnedEmpties) {
@@ -133,12 +149,19 @@ function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returne
     round,
     { title: `${t('round.empties.title')}: ${format.name(member)}`, note: t('round.empties.correct'), isNarrow: true },
     <Card>
-      <Form mutation="recordRoundEmpties" values={values} submit={t('round.receipt.save')} then={back} cancel={back}>
+      <Form
+        mutation="recordRoundEmpties"
+        values={values}
+        submit={t('round.receipt.save')}
+        done={t('round.empties.corrected')}
+        then={back}
+        cancel={back}
+      >
         {returned.map(({ article, quantity }, row) => (
           <LineInput
             path={`lines.${row}`}
             code={article.code}
-            label={article.name}
+            label={nameEmpties(visit, article.name) ?? article.name}
             value={quantity}
             expected={null}
             unit={article.unit}

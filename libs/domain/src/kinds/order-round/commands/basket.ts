@@ -42,6 +42,7 @@ import {
   type RoundLookups,
   type RoundRule,
 } from './round-command';
+import { cutToLimits } from '../rules/article-limits';
 
 export const basketInput = {
   lines: described(
@@ -158,11 +159,11 @@ type EnteredBasket = Pick<RoundData<'BasketSet'>, 'enterpriseId' | 'consent' | '
 export function basketSetEvent(round: Round, basket: EnteredBasket, now: Instant, known: RoundLookups): RoundEvent {
   const { roundId } = round;
   const { enterpriseId, consent, byPhone } = basket;
-  const { lines, ...value } = pricedBasket(round, articlesOf(known), basket.lines);
+  const articles = articlesOf(known);
+  // The cut is stored, so that a higher limit can't raise the cost that the member was shown.
+  const { lines, ...value } = pricedBasket(round, articles, cutToLimits(articles, basket.lines));
   // A waiver is the amount that a member with a good record of payments need not pay ahead.
-  const waiver = isWaivedByRecord(round)
-    ? waiverFields(limitWithTax(round, articlesOf(known), lines), roundId, now, known)
-    : {};
+  const waiver = isWaivedByRecord(round) ? waiverFields(limitWithTax(round, articles, lines), roundId, now, known) : {};
   return {
     type: 'BasketSet',
     data: { roundId, enterpriseId, lines, consent, ...ifSet({ byPhone }), ...value, ...waiver },

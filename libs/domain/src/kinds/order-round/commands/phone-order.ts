@@ -24,6 +24,7 @@ import { refusal } from '../refusals';
 import type { Round } from '../state';
 import { basketInput, basketRules, pricedBasket, shownVersionField, type BasketRule } from './basket';
 import { roundCommand, withRoundMember, type RoundLookups } from './round-command';
+import { cutToLimits } from '../rules/article-limits';
 
 /** An order by phone never replaces a basket that the member entered or signed, even an empty or unconfirmed one. */
 const leavesOwnBasket: BasketRule = ({ baskets, words }, { data: { enterpriseId } }) => {
@@ -58,7 +59,7 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
   allowed: coordinatorsAndTreasurers,
   rules: [...basketRules, leavesOwnBasket],
   decide: ({ id, data: { version: _shownVersion, skipIfSame, ...data } }, round, known) => {
-    const basket = pricedBasket(round, articlesOf(known), data.lines);
+    const basket = pricedBasket(round, articlesOf(known), cutToLimits(articlesOf(known), data.lines));
     if (skipIfSame && isEqual(basket.lines, findLatestLines(round, data.enterpriseId))) return accept();
     return accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId), {
       type: 'PhoneOrderRecorded',

@@ -1,6 +1,6 @@
 // Calculates what follows if a round takes a newer version of its supply agreement: its terms, the baskets to reprice,
 // and the refusals. The command and its preview both use this.
-import { omit, pick } from 'es-toolkit';
+import { isEqual, omit, pick } from 'es-toolkit';
 import { Decimal, ifSet, type Refusal } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withRescaledStep } from '../../../parts/progress';
@@ -13,6 +13,7 @@ import { refusal } from '../refusals';
 import type { Basket, Round } from '../state';
 import { listBasketChanges, listLineChanges, type ListChange, type Lists } from './repricing';
 import { linesSetAside } from './state';
+import { cutToLimits } from '../rules/article-limits';
 
 type ApprovedVersion = NonNullable<Agreement['approved']>;
 
@@ -70,6 +71,10 @@ export const buildListChange = (
   priceListId,
 });
 
+/** Whether the limits of the newer list's articles change what a basket counts for. */
+const isCutDifferently = ({ lines }: Basket, { lists, formerListId, priceListId }: ListChange): boolean =>
+  !isEqual(cutToLimits(getOrThrow(lists, formerListId), lines), cutToLimits(getOrThrow(lists, priceListId), lines));
+
 export function buildPricesChanged(
   round: Round,
   approved: ApprovedVersion,
@@ -81,7 +86,7 @@ export function buildPricesChanged(
   const changesLimits = terms.freight.minor !== round.terms.freight.minor;
   const needsRepricing = (basket: Basket): boolean => {
     const getsNewLimit = changesLimits && basket.lines.length > 0;
-    return getsNewLimit || listBasketChanges(basket, listChange).length > 0;
+    return getsNewLimit || isCutDifferently(basket, listChange) || listBasketChanges(basket, listChange).length > 0;
   };
   const repriced = round.baskets.filter(needsRepricing).sortBy(({ number }) => number);
   return {

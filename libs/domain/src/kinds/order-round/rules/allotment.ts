@@ -11,6 +11,7 @@ import { allottedTo, getOrderedQuantity, getPayableQuantity, sumTakenQuantities,
 import { createTieIds } from './ties';
 import { heaviestFor, isWeighed, lightestFor, countDeliveredSteps } from './weighing';
 import { findPaidPlan } from './free-goods';
+import { cutToLimit } from './article-limits';
 
 /** One basket's line for an article: the quantity that the member wants, and the most that it accepts. */
 interface Claim {
@@ -55,16 +56,13 @@ const requirePart = (parts: readonly Decimal[], index: number): Decimal =>
   orThrow(parts[index], 'a basket’s part of an article');
 
 /** Shares steps by what members want. What is left is shared by how much more each of them accepts. */
-function allotSteps(
-  round: Round,
-  { code, step }: Article,
-  claims: readonly Claim[],
-  available: Decimal,
-): BasketSteps[] {
-  const wantedSteps = claims.map(({ basket, quantity }) => ({ basket, steps: new Decimal(quantity).divToInt(step) }));
+function allotSteps(round: Round, article: Article, claims: readonly Claim[], available: Decimal): BasketSteps[] {
+  const { code, step } = article;
+  const countSteps = (quantity: string) => new Decimal(cutToLimit(article, quantity)).divToInt(step);
+  const wantedSteps = claims.map(({ basket, quantity }) => ({ basket, steps: countSteps(quantity) }));
   const acceptedOnTop = claims.map(({ basket, quantity, most }) => ({
     basket,
-    steps: new Decimal(most).minus(quantity).divToInt(step),
+    steps: countSteps(most).minus(countSteps(quantity)),
   }));
   const firstParts = shareSteps(round, code, wantedSteps, available);
   const remainingSteps = available.minus(Decimal.sum(0, ...firstParts));

@@ -12,6 +12,7 @@ import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { listCountingBaskets, type Round } from '../state';
 import type { RoundData } from '../events';
+import { cutToLimits } from './article-limits';
 
 /** What all baskets want of an article, and the most that they accept. */
 export interface ArticleDemand {
@@ -132,7 +133,11 @@ export const valueAtListPrices = (articles: Articles, lines: readonly BasketLine
   sumMinor(atListPrices(articles, lines));
 
 /** The parts of the most that a basket can cost: its goods, all the freight, the fee on both, and the deposits. */
-function highestAmounts({ terms, fee, salesTax = '0' }: Round, articles: Articles, lines: readonly BasketLine[]) {
+export function highestAmounts(
+  { terms, fee, salesTax = '0' }: Round,
+  articles: Articles,
+  lines: readonly BasketLine[],
+) {
   if (lines.length === 0) return [];
   const accepted = lines.map(({ article, quantity, most = quantity }) => ({ article, quantity: most }));
   const costs = [...atListPrices(articles, accepted), { minor: terms.freight.minor, taxRate: terms.freightTaxRate }];
@@ -142,17 +147,17 @@ function highestAmounts({ terms, fee, salesTax = '0' }: Round, articles: Article
 
 /** The most that a basket can cost without tax. */
 export const basketLimit = (round: Round, articles: Articles, lines: readonly BasketLine[]): number =>
-  sumMinor(highestAmounts(round, articles, lines));
+  sumMinor(highestAmounts(round, articles, cutToLimits(articles, lines)));
 
 /** A basket's quantities at list prices, and its limit. */
 export const basketValue = (round: Round, articles: Articles, lines: readonly BasketLine[]) => ({
-  goods: valueAtListPrices(articles, lines),
+  goods: valueAtListPrices(articles, cutToLimits(articles, lines)),
   limit: basketLimit(round, articles, lines),
 });
 
 /** The most that a basket can cost, with tax. */
 export const limitWithTax = (round: Round, articles: Articles, lines: readonly BasketLine[]): Money =>
-  money(sumWithTax(highestAmounts(round, articles, lines)), round.currency);
+  money(sumWithTax(highestAmounts(round, articles, cutToLimits(articles, lines))), round.currency);
 
 /** Whether members pay ahead, except for the amount that their good record of payments allows them to owe. */
 export const isWaivedByRecord = ({ terms }: Round): boolean => terms.paidAhead && terms.waivedForGoodRecord === true;

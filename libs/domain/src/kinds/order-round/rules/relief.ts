@@ -6,7 +6,8 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
 import type { Articles } from '../price-list/price-list';
 import type { Basket, Round } from '../state';
-import { basketLimit, limitWithTax } from './order';
+import { cutToLimit } from './article-limits';
+import { highestAmounts } from './order';
 import { listAcceptedQuantities } from './slips';
 
 /**
@@ -23,16 +24,19 @@ function findTotalThatStays({ bills, extras }: Round, { enterpriseId }: Basket):
 
 /** Returns a function that says by how much lines exceed the basket's limit, without tax or with it. */
 function createExcessMeter(round: Round, articles: Articles, basket: Basket, chargedLines: readonly BilledLine[]) {
-  // The limit grows by the goods that the member takes beyond it.
   const acceptedQuantities = listAcceptedQuantities(basket);
+  for (const [code, quantity] of acceptedQuantities)
+    acceptedQuantities.set(code, cutToLimit(getOrThrow(articles, code), quantity));
+  // The limit grows by the goods that the member takes beyond it.
   for (const { kind, code = '', quantity = '0' } of chargedLines)
     if (kind === 'GOODS')
       acceptedQuantities.set(code, Decimal.max(quantity, acceptedQuantities.get(code) ?? 0).toFixed());
   const mostQuantities = [...acceptedQuantities].map(([article, quantity]) => ({ article, quantity }));
   const hasSharedCharges = chargedLines.some(({ kind }) => kind === 'OTHER');
   const totalThatStays = hasSharedCharges ? 0 : findTotalThatStays(round, basket);
-  const grossLimit = Math.max(totalThatStays, limitWithTax(round, articles, mostQuantities).minor);
-  const netLimit = basketLimit(round, articles, mostQuantities);
+  const amounts = highestAmounts(round, articles, mostQuantities);
+  const grossLimit = Math.max(totalThatStays, sumWithTax(amounts));
+  const netLimit = sumMinor(amounts);
   return (lines: readonly BilledLine[]) => {
     const netExcess = sumMinor(lines) - netLimit;
     const grossExcess = sumWithTax(lines) - grossLimit;
