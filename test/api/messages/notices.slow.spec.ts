@@ -112,6 +112,13 @@ test('A notice about a joint action of any kind is for those who take part', asy
   await receivers.told(email, 'Bring bags.');
   expect(await readBoard(member, actionId)).toEqual([{ text: 'Bring bags.' }]);
   expect(await readBoard(members[1]!.by, actionId)).toEqual([]);
+
+  const [markId] = actions.at(-1)!;
+  await by.coordinator.does('sendNotice', { actionId: markId, text: 'Bring samples.' });
+  const readHome = async (reader: Client) =>
+    (await reader.ask('{ noticeBoard(withOwnActions: true) { notices { subject { id } } } }'))['noticeBoard'].notices;
+  expect(await readHome(member)).toEqual([{ subject: { id: markId } }, { subject: { id: actionId } }]);
+  expect(await readHome(members[1]!.by)).toEqual([]);
 });
 
 test('A notice sends what its preview counted, once', async () => {

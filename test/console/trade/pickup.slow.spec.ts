@@ -1,7 +1,7 @@
 import type { Page as Phone } from 'playwright-core';
 import { isReachedBy, Receivers } from '../../api/messages/receivers';
 import { caughtUp } from '../../support/harness/caught-up';
-import { proposals, verdict } from '../../support/harness/client';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { freePort } from '../../support/harness/free-port';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
@@ -86,8 +86,11 @@ describeInBrowser('A day with two suppliers', () => {
       await members[0]!.by.does('chooseRoundPlace', choice);
       for (const roundId of [mill, farm]) {
         await by.coordinator.does('changeRoundDeadline', { roundId });
+        expect(await read(await open(member, 'rounds/baskets'))).toMatch(/not ordered yet.* Ordering has closed/);
         await by.coordinator.does('placeRoundOrder', { roundId });
       }
+      expect(await read(await open(officer, 'rounds/pickup'))).toMatch(/Pickup on (9 January|January 9)/);
+      expect(await read(await open(member, 'home'))).not.toContain('Collect your order');
       await by.inspector.does('recordRoundReceipt', { roundId: farm, lines: [{ article: 'E1', quantity: '12' }] });
       await choose(await open(officer, `rounds/${mill}`), 'Pickup sheet');
       expect(await read(officer, '.print tbody')).toMatch(
@@ -103,14 +106,23 @@ describeInBrowser('A day with two suppliers', () => {
       expect(await read(officer, '.print tbody')).toContain('Eggs');
     });
 
+    await step('the next page of the sheet goes on with the next member', async () => {
+      const query = `query ($after: String) { pickupSheet(roundIds: ["${mill}", "${farm}"], first: 1, after: $after) {
+        pageInfo { endCursor } nodes { enterprise { name } baskets { status } } } }`;
+      const after = (await by.coordinator.ask(query))['pickupSheet'].pageInfo.endCursor;
+      const { pickupSheet } = await by.coordinator.ask(query, { after });
+      expect(pickupSheet.nodes).toMatchObject([{ enterprise: { name: 'Presser 1' }, baskets: [{}, {}] }]);
+    });
+
     await step('a notice is counted, sent, shown as text, and taken off', async () => {
       const text = 'The lorry is <b>late</b> 🚚 Please come at six, and bring your own bags.';
       await isReachedBy(village, members[0]!.personId, { phone: '+251911000001' });
-      await choose(await open(officer, `rounds/${mill}`), 'Send a notice');
+      await choose(await open(officer, `rounds/${mill}/baskets`), 'Send a notice');
       await officer.getByLabel('Your notice').fill(text);
       for (const button of ['Preview', 'Change the text', 'Preview']) await press(officer, button);
       expect(await read(officer)).toMatch(/Telephones 1 Text messages to pay for 2 .* 1 member gets no message/);
       await press(officer, 'Send the notice');
+      expect(await read(officer, '#done')).not.toContain('7');
       await receivers.told('+251911000001', text);
       expect(await flawsOf(officer)).toEqual([]);
       expect(await read(await open(member, `rounds/${mill}`))).toContain(text);
@@ -121,6 +133,20 @@ describeInBrowser('A day with two suppliers', () => {
       expect(await read(await open(member, `rounds/${mill}`))).not.toContain('lorry');
       await by.coordinator.does('sendNotice', { text: 'The hall is closed.' });
       expect(await read(await open(member, 'home'))).toContain('The hall is closed.');
+    });
+
+    await step('Home has the day’s goods and their notice, which is folded a week later', async () => {
+      await moveClock(server, '2026-01-09T10:00:00.000Z');
+      await by.coordinator.does('sendNotice', { actionId: farm, text: 'Bring trays.' });
+      expect(await read(await open(member, 'home'))).toMatch(
+        /Bring trays.* Collect your order.* Hall .*All your baskets/,
+      );
+      expect(await flawsOf(member)).toEqual([]);
+      await moveClock(server, '2026-01-16T09:00:00.000Z');
+      expect(await read(await open(member, 'home'))).not.toMatch(/Bring trays|Collect your order/);
+      expect(await read(await open(member, `rounds/${farm}`))).not.toContain('Bring trays.');
+      await member.getByText('Earlier notices').click();
+      expect(await read(member)).toContain('Bring trays.');
     });
   });
 });

@@ -56,9 +56,11 @@ const BackLink = ({ to: [href, name] }: { readonly to: NonNullable<PageHeaderPro
 /** Lets a wrapper put content, such as notices, between a page's header and its body. */
 export const BelowHeader = createContext<ComponentChildren>(null);
 
+/** Lets a wrapper add entries to the menu of each page that has tabs. */
+export const MenuOfTabs = createContext<ComponentChildren>(null);
+
 export const PageHeader = ({ back, title, note, badge, actions, children }: PageHeaderProps) => (
   <>
-    {' '}
     <header class="head">
       <div>
         {back && <BackLink to={back} />}
@@ -110,6 +112,7 @@ export function Tabs({ label, tabs }: { readonly label: string; readonly tabs: S
   const isHere = ({ href, isCurrent }: Tab) => isCurrent ?? new URL(href, address).pathname === address.pathname;
   return (
     <nav class="tabs" aria-label={label}>
+      {useContext(MenuOfTabs)}
       {present(tabs).map((tab) => (
         <a href={tab.href} aria-current={isHere(tab) ? 'page' : undefined}>
           {tab.label} {typeof tab.count === 'number' && <Count of={tab.count} />}

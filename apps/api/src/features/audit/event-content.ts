@@ -4,7 +4,8 @@ import { orThrow, type Instant, type Money, type RecordedEvent } from '@jointly/
 import { eventSchemas, topicOf } from '@jointly/read-models';
 
 /** Fields that are not listed: how the event was recorded, its papers, and what follows from its other fields. */
-const recordingFields = /^(consent|evidence|comparisonEvidence|paper|standing|matches|takings|observed|awaits\w+)$/;
+const recordingFields =
+  /^(consent|evidence|comparisonEvidence|paper|standing|matches|takings|observed|recipientIds|awaits\w+)$/;
 
 /** Matches the fields that show how a member voted, also on paper, or who somebody is. Nobody is shown these. */
 const privateFields = /\.(comparison)?evidence\.|identity|legalId|\bchoice$/i;

@@ -3,7 +3,7 @@ import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
 import { flatMapAsync, mapAsync, sortBy, uniq } from 'es-toolkit';
-import { enterpriseIdSchema, isInOrder, listTakerBaskets, localTime } from '@jointly/domain';
+import { enterpriseIdSchema, instantSchema, isInOrder, listTakerBaskets, localTime } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, groupBy, idsOf, type Instant } from '@jointly/kernel';
 import {
@@ -24,7 +24,7 @@ import { pageByName } from '../../core/lists/by-member';
 import { pageToConnection } from '../../core/lists/paging';
 import { filterAsync } from '../../core/queries/filter-async';
 import { requireAssociation } from '../../core/queries/states';
-import { loadHeldOffices } from '../../core/rights/offices';
+import { hasRoleOrOfficeAnywhere } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
 import { withVisibleTotals } from '../../core/rights/visibility';
 import { basketShape } from './basket-shapes';
@@ -36,14 +36,15 @@ const waitsFor = [orderRounds, directory];
 
 /** Keeps the rounds whose goods the viewer may hand out. @throws Fault FORBIDDEN for somebody without any office */
 async function keepOwnRounds(rounds: readonly OrderRoundDocument[], viewer: Viewer, models: ReadModels) {
-  const hasOffice = viewer.hasOfficeAnywhere || (await loadHeldOffices(viewer, models)).length > 0;
-  if (!hasOffice) throw forbidden('Only officers can see what all members collect.');
+  if (!(await hasRoleOrOfficeAnywhere(viewer, models)))
+    throw forbidden('Only officers can see what all members collect.');
   return filterAsync(rounds, async ({ id }) =>
     (await viewer.within(id)).holds('COORDINATOR', 'TREASURER', 'INSPECTOR'),
   );
 }
 
 const dayShape = defineDocument('PickupDay', 'The order rounds that officers hand out on one day.', {
+  at: described(instantSchema, 'A moment of that day.'),
   rounds: described(
     Type.Array(orderRoundShape),
     'The rounds whose goods are due or arrived on that day. Those without `orderedAt` have nothing to hand out yet.',
@@ -52,12 +53,18 @@ const dayShape = defineDocument('PickupDay', 'The order rounds that officers han
 });
 
 class DayArgs {
-  @OptionalArg(DateTime, 'Any moment of the day, which is counted in the association’s time zone. Absent for today.')
+  @OptionalArg(
+    DateTime,
+    'Any moment of the day, in the association’s time zone. By default, the first day with goods from today on, or else today.',
+  )
   at?: Instant | null;
 }
 
 /** Of the billed rounds, only the newest are searched. */
 const billedPage = { first: 500 };
+
+const listHandOutTimes = ({ deliveryAt, receivedAt }: OrderRoundDocument): Instant[] =>
+  [deliveryAt, receivedAt].flatMap((moment) => moment ?? []);
 
 export const pickupDay = defineField('Query', 'pickupDay', {
   description: 'The rounds of a day, for `pickupSheet`. Only for coordinators, treasurers and inspectors.',
@@ -65,19 +72,25 @@ export const pickupDay = defineField('Query', 'pickupDay', {
   args: DayArgs,
   cost: 1_000,
   waitsFor,
-  async answer(viewer, { at }, models) {
+  async answer(viewer, args, models) {
     const { timeZone } = await requireAssociation(models);
     const dayOf = (moment: Instant) => localTime(moment, timeZone).toPlainDate().toString();
-    const day = dayOf(at ?? models.clock.now());
-    const isOnDay = ({ deliveryAt, receivedAt }: OrderRoundDocument) =>
-      [deliveryAt, receivedAt].some((moment) => moment && dayOf(moment) === day);
     const running = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED'] });
     const billed = await models.orderRounds.rounds(billedPage, { phase: 'BILLED' });
-    const show = async (rounds: OrderRoundDocument[]) =>
-      withVisibleTotals(viewer, orderRoundShape, await keepOwnRounds(sortBy(rounds, ['since']), viewer, models));
+    const now = models.clock.now();
+    const firstDay = dayOf(args.at ?? now);
+    const listComingTimes = (round: OrderRoundDocument) =>
+      listHandOutTimes(round).filter((moment) => dayOf(moment) >= firstDay);
+    const candidates = [...running.entries, ...billed.entries.filter((round) => listComingTimes(round).length > 0)];
+    const rounds = await keepOwnRounds(sortBy(candidates, ['since']), viewer, models);
+    const at = args.at ?? rounds.flatMap(listComingTimes).toSorted()[0] ?? now;
+    const day = dayOf(at);
+    const isOnDay = (round: OrderRoundDocument) => listHandOutTimes(round).some((moment) => dayOf(moment) === day);
+    const otherRounds = rounds.filter((round) => running.entries.includes(round) && round.orderedAt && !isOnDay(round));
     return {
-      rounds: await show([...running.entries, ...billed.entries].filter(isOnDay)),
-      otherRounds: await show(running.entries.filter((round) => round.orderedAt && !isOnDay(round))),
+      at,
+      rounds: await withVisibleTotals(viewer, orderRoundShape, rounds.filter(isOnDay)),
+      otherRounds: await withVisibleTotals(viewer, orderRoundShape, otherRounds),
     };
   },
 });

@@ -11,6 +11,7 @@ import { RecordCard, loadRecord } from '../../parts/members/record';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
+import { loadBaskets } from './baskets';
 import { loadClusters } from './clusters';
 import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, loadFirstSteps } from './first-steps';
@@ -57,12 +58,13 @@ interface Props {
 
 export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { format } = visit;
-  const [data, { toDos, waiting }, firstSteps, record, enteredUses] = await Promise.all([
+  const [data, { toDos, waiting }, firstSteps, record, enteredUses, baskets] = await Promise.all([
     visit.query(document, { firm: firm.id }),
     loadOwnTasks(visit),
     loadFirstSteps(visit),
     loadRecord(visit, firm.id),
     loadEnteredUses(visit, firm),
+    loadBaskets(visit, firm),
   ]);
   const props = { firm, data };
   const hasHistory = record && (record.entries.length > 0 || record.actions > 0);
@@ -70,7 +72,14 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     { title: firm.name, note: format.weekday(format.now), isNarrow: !followsClusters(visit) },
     <>
       <FirstSteps steps={firstSteps} />
-      <OwnTasks toDos={[...toDos, ...listGoodsToCollect(visit, props)]} />
+      <OwnTasks toDos={[...toDos, ...baskets.pickups, ...listGoodsToCollect(visit, props)]} />
+      {baskets.count > 0 && (
+        <Row>
+          <LinkButton href={visit.linkAs(firm.id, 'rounds', 'baskets')} icon="basket">
+            {visit.t('pickup.ownBaskets')}
+          </LinkButton>
+        </Row>
+      )}
       {await tellOfRecordedParts(visit, firm)}
       <EnteredUses uses={enteredUses} />
       <Owed {...props} waiting={waiting} />

@@ -100,6 +100,7 @@ export const noticePage: Page = async (visit, ...path) => {
   const text = form ? readText(form, 'text') : '';
   const isWritten = form !== undefined && form.get('ask') !== 'change';
   const messages = isWritten ? (await query(document, { actionId: actionId ?? null, text })).noticePreview : null;
+  const waitsForMorning = messages?.waitsForMorning && messages.mailCount + messages.phoneCount > 0;
   const back = linkTo(...(findPathOfAction(actionId ?? '') ?? []));
   return formPage(
     {
@@ -107,7 +108,13 @@ export const noticePage: Page = async (visit, ...path) => {
       note: t(actionId ? 'notices.toParticipants' : 'notices.toAll'),
       back: [back, t('common.cancel')],
     },
-    <MutationForm class="form" mutation="sendNotice" values={{ actionId }} then={back}>
+    <MutationForm
+      class="form"
+      mutation="sendNotice"
+      values={{ actionId }}
+      then={back}
+      done={t(waitsForMorning ? 'notices.sentAtNight' : 'done.sendNotice')}
+    >
       {messages && !messages.refusal ? (
         <Preview text={text} messages={messages} />
       ) : (

@@ -53,6 +53,15 @@ it('A member can neither send nor withdraw a notice', () => {
     .refuses('NOT_PERMITTED');
 });
 
+it('A notice leaves the state after a year', () => {
+  const afterDays = (days: number) => after(...sent(2, days * 24 * 60), ...sent(1, 1));
+  const data = { noticeId: 'notice_1' };
+  afterDays(364)
+    .when(WithdrawNotice, data, byTreasurer)
+    .then({ ...withdrawn, data });
+  afterDays(366).when(WithdrawNotice, data, byTreasurer).refuses('NOT_FOUND');
+});
+
 it('A notice is withdrawn once', () => {
   after(...sent(1, 1))
     .when(WithdrawNotice, withdrawn.data, byTreasurer)

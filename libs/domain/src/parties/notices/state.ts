@@ -20,13 +20,21 @@ export interface NoticesState {
 export const isNoticeToDeliver = ({ sentAt, isWithdrawn }: SentNotice, now: Instant): boolean =>
   !isWithdrawn && sentAt > daysBefore(now, 1);
 
+/** After a year, a notice is only in the log. With the limit on their rate, this bounds the state. */
+export const isNoticeKept = ({ sentAt }: SentNotice, now: Instant): boolean => sentAt > daysBefore(now, 365);
+
 /** Keeps the state small: recipients matter only while messages are sent. */
 const withoutPastRecipients = (notice: SentNotice, now: Instant): SentNotice =>
   notice.recipientIds.length === 0 || isNoticeToDeliver(notice, now) ? notice : { ...notice, recipientIds: [] };
 
 export const evolveNotices = evolveByType<NoticesState, NoticeEvent>({
   NoticeSent: ({ notices }, { data, stream, eventId, occurredAt: sentAt }) => ({
-    notices: [{ ...data, stream, eventId, sentAt }, ...notices.map((notice) => withoutPastRecipients(notice, sentAt))],
+    notices: [
+      { ...data, stream, eventId, sentAt },
+      ...notices
+        .filter((notice) => isNoticeKept(notice, sentAt))
+        .map((notice) => withoutPastRecipients(notice, sentAt)),
+    ],
   }),
   NoticeWithdrawn: ({ notices }, { data }) => ({
     notices: notices.map((notice) => (notice.noticeId === data.noticeId ? { ...notice, isWithdrawn: true } : notice)),

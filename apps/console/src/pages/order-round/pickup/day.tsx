@@ -20,7 +20,8 @@ const toDayField = ({ format }: Visit, at: string): string => format.timeField(a
 /** Links to the sheet of a round's day. A round without a day is added to today's sheet. */
 export function linkToPickup(visit: MemberVisit, round: Pick<PickupRound, 'id' | 'deliveryAt' | 'receivedAt'>): string {
   const at = round.deliveryAt ?? round.receivedAt;
-  return withQuery(visit.linkTo('rounds', 'pickup'), at ? { day: toDayField(visit, at) } : { also: round.id });
+  const day = toDayField(visit, at ?? visit.format.now);
+  return withQuery(visit.linkTo('rounds', 'pickup'), at ? { day } : { day, also: round.id });
 }
 
 const listPlaces = (rounds: readonly PickupRound[]): string[] =>
@@ -65,9 +66,9 @@ function Choice({ at, place, rounds, otherRounds }: ChoiceProps) {
 
 export const pickupPage: Page = async (visit) => {
   const { t, format, query, linkTo, address } = visit;
-  const at = readDay(visit, 'day', 'start') ?? format.now;
-  const { pickupDay: day } = await query(dayDocument, { at });
+  const { pickupDay: day } = await query(dayDocument, { at: readDay(visit, 'day', 'start') ?? null });
   if (!day) return undefined;
+  const { at } = day;
   const addedIds = address.searchParams.getAll('also');
   const rounds = [...day.rounds, ...day.otherRounds.filter(({ id }) => addedIds.includes(id))];
   // The form still sends its place after the day was changed. If the new day lacks that place, all places are shown.

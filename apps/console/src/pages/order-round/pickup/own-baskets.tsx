@@ -69,6 +69,7 @@ function OwnBasket({
   const note = joinWithDots(
     format.name(supplier),
     phase === 'OPEN' && t('pickup.openUntil', { time: format.shortDayAndTime(closesAt) }),
+    phase === 'CLOSED' && t('pickup.closed'),
     deliveryAt && t('pickup.due', { day: format.day(deliveryAt) }),
     basket.place && describePlace(visit, basket.place),
     pickUp,
@@ -94,13 +95,14 @@ export const ownBasketsPage: Page = async ({ t, firm, query, linkTo }) => {
   const overview = firm && (await query(document, { id: firm.id })).enterprise?.basketOverview;
   if (!overview) return undefined;
   const { open, openTotal, ordered, orderedTotal } = overview;
+  const areAllOpen = open.every(({ round }) => round?.phase === 'OPEN');
   return withHeader(
     { title: t('pickup.ownBaskets'), back: [linkTo('rounds'), t('navigation.to.rounds')], isNarrow: true },
     <>
       {open.length > 0 && (
         <Stats>
           <Stat
-            label={t('pickup.openTotal', { count: open.length })}
+            label={t(areAllOpen ? 'pickup.openTotal' : 'pickup.waitingTotal', { count: open.length })}
             value={openTotal}
             note={t('round.basket.withCosts')}
           />

@@ -23,6 +23,7 @@ export const dayDocument = graphql(
   `
     query PickupDay($at: DateTime) {
       pickupDay(at: $at) {
+        at
         rounds {
           ...PickupRoundFields
         }
