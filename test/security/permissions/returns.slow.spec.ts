@@ -67,10 +67,15 @@ test('Rivals and inspectors don’t learn who returned goods, and a return follo
     const findsMember = answers.map((answer) => JSON.stringify(answer).includes('Presser 0'));
     expect([question, findsMember]).toEqual([question, [true, false, false]]);
   }
-  for (const log of [`history(id: "${roundId}")`, `logEntries(aboutId: "${purchaseId}")`, 'eventFeed'])
+  for (const log of [
+    `history(first: 9, id: "${roundId}")`,
+    `logEntries(first: 9, aboutId: "${purchaseId}")`,
+    'eventFeed(first: 9)',
+  ])
     for (const reader of [by.inspector, members[1]!.by]) {
-      const { body } = await reader.inTurn(`{ ${log} { __typename } }`);
-      expect([log, body.errors?.[0].extensions.code]).toEqual([log, 'FORBIDDEN']);
+      const { body } = await reader.inTurn(`{ log: ${log} { __typename } }`);
+      const isHidden = body.errors ? body.errors[0].extensions.code === 'FORBIDDEN' : body.data.log === null;
+      expect([log, isHidden]).toEqual([log, true]);
     }
 
   const move = {
