@@ -1,5 +1,6 @@
 // A bulk purchase after its order.
 import * as domain from '@jointly/domain';
+import type { EnterpriseId } from '@jointly/kernel';
 import { etb, kg, paper, supplierId, testAssociation, price } from '@jointly/domain/testing';
 import { listInvoices } from '../books';
 import { members } from '../founding';
@@ -125,7 +126,11 @@ export const afterInvoice: Detours = {
   'a member’s invoice is replaced': (play, id) => {
     const { billingId, enterpriseId } = play.dice.pick(listInvoices(play.world, id).toReversed());
     const invoiceId = domain.memberInvoiceId(billingId, enterpriseId);
-    play.officer(domain.ReplaceMemberInvoice, { action: { kind: 'bulkPurchase', id }, enterpriseId, invoiceId });
+    play.officer(domain.ReplaceMemberInvoice, {
+      action: { kind: 'bulkPurchase', id },
+      enterpriseId: enterpriseId as EnterpriseId,
+      invoiceId,
+    });
   },
   'a member’s order is corrected after the bills': correctCommitment,
   'members took other quantities': handOut,
