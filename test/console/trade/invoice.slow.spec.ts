@@ -1,10 +1,11 @@
 import type { Page as Phone } from 'playwright-core';
 import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock, proposals, verdict } from '../../support/harness/client';
+import { expectSoundLog } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
-import { found, kg, type Village } from '../../support/scenes/village';
+import { birr, found, kg, type Village } from '../../support/scenes/village';
 import { describeInBrowser, flawsOf, openPhoneLike } from '../browser/browser';
-import { paper, signIn } from '../driver';
+import { confirmColumns, paper, signIn } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 import { fill } from '../records/record-form';
 import { tickPayments } from '../short-ways/payments';
@@ -117,6 +118,40 @@ describeInBrowser('A group that is registered for 10 % tax', () => {
     expect(await read(await open(treasurer, 'money/tax'))).toMatch(/Owed to the tax office \D*0/);
   }
 
+  async function enterTaxTwice(): Promise<void> {
+    const doubts = 'proposals { doubts { repeats { reason } } }';
+    const payment = { from: 'BANK', to: 'TAX', amount: birr(120), reason: 'Tax of January' };
+    const { proposals: waiting } = await village.by.treasurer.does('enterTransfer', payment, doubts);
+    expect(waiting).toMatchObject([{ doubts: { repeats: { reason: 'Tax payment' } } }]);
+  }
+
+  async function importTaxPayment(): Promise<void> {
+    const [page] = await signIn(server, village, [village.by.treasurer]);
+    await page.goto(`${server.url}/village/money/bank`);
+    await page.getByLabel(/^Or paste/).fill('Date,Text,Amount\n2026-01-11,REVENUE,-120.00\n2026-01-11,VAT,-7.00');
+    await page.getByRole('button', { name: 'Preview' }).first().click();
+    await confirmColumns(page);
+    expect(await page.getByRole('main').innerText()).toContain('Recorded already');
+    await page.getByLabel(/^Or record as an expense/).selectOption({ label: 'Tax office, paid or refunded' });
+    await page
+      .getByRole('button', { name: /^Enter/ })
+      .first()
+      .click();
+    await approveEntries();
+    expect(await read(await open(treasurer, 'money/tax'))).toMatch(/Owed by the tax office \D*7/);
+  }
+
+  async function expectListsByReader(): Promise<void> {
+    const lists = `{ usual: memberInvoices(first: 9) { nodes { id } }
+      all: memberInvoices(first: 9, withSalesAndDues: true) { nodes { id } } }`;
+    const { usual, all } = await village.by.treasurer.ask(lists);
+    expect([usual.nodes.length, all.nodes.length]).toEqual([0, 5]);
+    for (const { by } of village.members) {
+      expect((await by.ask(lists)).all.nodes.length).toBe(1);
+      expect(await by.ask(`{ node(id: "${all.nodes.at(-1).id}") { id } }`)).toEqual({ node: null });
+    }
+  }
+
   async function invoiceDues(): Promise<void> {
     await fill(await open(treasurer, 'money/charge-dues'), { 'Amount for each member': '50' });
     await treasurer.getByRole('button', { name: 'Preview' }).click();
@@ -132,6 +167,10 @@ describeInBrowser('A group that is registered for 10 % tax', () => {
     await sellAndInvoice();
     await payTaxAndWithdrawRefund();
     await invoiceDues();
+    await expectListsByReader();
+    await importTaxPayment();
     await expectHledgerAgrees(server, village);
+    await expectSoundLog(server, village.association);
+    await enterTaxTwice();
   });
 });

@@ -18,7 +18,7 @@ export interface Entry extends Pick<MovingItem, 'partyId' | 'bookId' | 'moved'> 
   readonly categoryAccount?: string | null;
   /** The number of the event that recorded the entry. */
   readonly since?: number;
-  /** The day of the entry. Only payments, income, expenses and transfers between accounts of money have one. */
+  /** The day of the entry. Only payments, income, expenses and transfers have one. */
   readonly day?: string | null;
   readonly reference?: string | null;
   /** The hash of its paper. */
@@ -54,7 +54,7 @@ export const toEntry = ({ evidence, ...item }: MovingItem, models: ReadModels) =
   ...item,
   currency: item.amount.currency,
   minor: toSignedMinor(item),
-  day: item.paidAt || isUnpaid(item) || isTransfer(item) ? item.day : null,
+  day: item.paidAt || isUnpaid(item) || isTransfer(item) || item.kind === 'TRANSFER' ? item.day : null,
   reference: models.name(item.reference),
   paper: evidence?.sha256,
   isFromList: Boolean(evidence && models.name(evidence.uri)?.startsWith(listScheme)),
