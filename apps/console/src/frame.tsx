@@ -50,8 +50,11 @@ function Outcome() {
       </Notice>
     ) : null;
   const savedParts = refused.savedMutations?.flatMap((mutation) => t.optional(`frame.savedPart.${mutation}`) ?? []);
+  // A question is no error: the person only has to tick a box (see forms/questions.ts).
+  const askedCodes = refused.form.getAll('asked').map((value) => (value as string).split(' ')[0]);
+  const onlyAsks = refused.reasons.every(({ code }) => askedCodes.includes(code));
   return (
-    <Notice tone="bad" role="alert" id={reasonsId}>
+    <Notice tone={onlyAsks ? 'wait' : 'bad'} role="alert" id={reasonsId}>
       {savedParts?.map((text) => (
         <p>{text}</p>
       ))}

@@ -107,6 +107,7 @@ test('A treasurer moves 600 to a savings account, and both statements agree with
   for (const account of [main, 'Savings'] as const) expect(await preview(account)).toContain('have the same balance');
   expect(await open('money')).toMatch(/Main bank account 395\S* Savings 798.*Money in 3\S* Money out 10/);
   await choose(treasurer, 'Bank accounts');
+  expect(await read()).toMatch(/Balance.*Savings 798\.00/);
   await treasurer.getByRole('link', { name: 'Savings', exact: true }).click();
   expect(await read()).toMatch(/Money in 3\S* Money out 5\S* Transfers between own accounts 600.*800\.00.*798\.00/);
   await moveCashAndCorrectIt();

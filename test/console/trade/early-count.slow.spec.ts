@@ -45,4 +45,5 @@ test('The chair counts on the first of seven days, once all have voted', async (
   await send(chair, 'Count now');
   await caughtUp(server);
   expect((await loadItem()).result).toEqual({ outcome: 'PASSED' });
+  await shows(chair, `${server.url}/village/print/minutes/${id}`, 'The votes were counted early');
 });

@@ -187,6 +187,7 @@ export const meetingShape = defineDocument('Meeting', 'A meeting of a consortium
     Type.Boolean(),
     'Whether all have voted, so that `countVotes` can end it. Null without `canEndEarly`.',
   ),
+  isCountedEarly: optional(Type.Boolean(), 'True if `countVotes` ended it before its planned end. Otherwise null.'),
   isSecondCall: described(Type.Boolean(), 'Whether it is a second call, for items that had no quorum before.'),
   isCalledAgain: described(Type.Boolean(), 'Whether there is a second call for its items that had no quorum.'),
   items: described(Type.Array(item), 'Its agenda, in order.'),

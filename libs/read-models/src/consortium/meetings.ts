@@ -36,6 +36,7 @@ export function storeMeeting(
     isCancelled,
     ...ifSet({
       movedAt,
+      isCountedEarly: event.type === 'VotingEnded' || storedMeeting?.isCountedEarly,
       editedQuestion: storedMeeting?.editedQuestion,
       changedAgenda: findAgendaChange(event, storedMeeting),
     }),

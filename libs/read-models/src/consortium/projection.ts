@@ -55,7 +55,7 @@ type Tables = Writers<typeof tables>;
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 12,
+  foldVersion: 13,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,

@@ -106,6 +106,10 @@ export const memberInvoiceShape = defineDocument(
       'Null unless this one was issued to correct the buyer’s details on an earlier one.',
     ),
     replacedByNumber: optional(Type.String(), 'Null unless a later one was issued to correct the buyer’s details.'),
+    cancelledByNumber: optional(
+      Type.String(),
+      'The credit note that took back all that was left of it. Null for none.',
+    ),
   },
 );
 
@@ -114,6 +118,8 @@ export interface MemberInvoiceDocument extends Omit<DocumentOf<typeof memberInvo
   readonly buyer: BillingDetails;
   /** The id of the invoice that it corrects. */
   readonly corrects: string | undefined;
+  /** The id of the first invoice, if this document corrects or replaces another. */
+  readonly chainId?: string;
   readonly actionKind: string;
   /** Its item on the member's account. A note that cancels a replaced invoice has none. */
   readonly itemId?: string;

@@ -22,7 +22,13 @@ describe('The read model of members’ invoices', () => {
     );
     expect(entries).toMatchObject([
       { number: '1B-000002', kind: 'CREDIT_NOTE', correctsNumber: '000002', total: story.money(-19_000_00) },
-      { number: '000002', kind: 'INVOICE', correctsNumber: null, total: story.money(19_000_00) },
+      {
+        number: '000002',
+        kind: 'INVOICE',
+        correctsNumber: null,
+        total: story.money(19_000_00),
+        cancelledByNumber: '1B-000002',
+      },
     ]);
   });
 
@@ -36,6 +42,7 @@ describe('The read model of members’ invoices', () => {
     );
     const increase = { amount: story.money(1_000_00), dueAt: daysAfter(morning, 160) };
     expect(entries).toMatchObject([{ total: story.money(9_000_00), dueAt: daysAfter(morning, 30), increase }]);
+    expect(entries[0]).not.toHaveProperty('cancelledByNumber');
   });
 
   it('finds the invoice numbers of any number of account items with two queries', async () => {

@@ -15,6 +15,7 @@ import {
   type Posting,
 } from '@jointly/domain';
 import { defineProjection, type Recorded, type RecordedOfType } from '@jointly/projections';
+import { addToChain } from './cancellations';
 import { saleBuyerKey, toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } from './documents';
 import { noteDueDate } from './due-dates';
 import { partyCategories, updateParty } from './parties';
@@ -60,6 +61,8 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
     });
     if (content.itemId) items.put(content.itemId, { invoiceId: id });
     if (replaces) invoices.update(replaces, { replacedByNumber: number });
+    const earlierId = replaces ?? content.corrects;
+    if (earlierId) addToChain(id, earlierId, tables);
   }
 }
 
@@ -77,7 +80,7 @@ function replaceInvoice(event: Replaced, tables: InvoiceTables): void {
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: [...actionCategories, batchCategory, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {

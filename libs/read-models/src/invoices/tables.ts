@@ -11,6 +11,8 @@ export const tables = {
   actions: documents<{ readonly title?: string; readonly goods?: string; readonly periodEndsAt?: Instant }>(),
   /** The ids of each billing's invoices, in the order in which they get their numbers. */
   billings: documents<{ readonly invoiceIds: readonly string[] }>(),
+  /** An invoice with its corrections and replacements, and their sum, by the id of that invoice. */
+  chains: documents<{ readonly minor: number; readonly invoiceIds: readonly string[] }>(),
   /** The invoice of each item of an account, by the item's id. */
   items: documents<{ readonly invoiceId: string }>(),
   /** The due dates of bills that continue earlier ones, by the item's id. */

@@ -71,7 +71,7 @@ export function toReplacements(
 ): UnissuedInvoice[] {
   const content = omit(invoice, ['number', 'correctsNumber', 'issuedAt', 'paymentAccount', 'replacesNumber']);
   const note: UnissuedInvoice = {
-    ...omit(content, ['itemId', 'paymentReference', 'prepaid']),
+    ...omit(content, ['itemId', 'paymentReference', 'prepaid', 'cancelledByNumber']),
     id: noteId,
     kind: chooseKind(negateMoney(invoice.total)),
     corrects: invoice.id,

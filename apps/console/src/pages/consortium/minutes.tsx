@@ -42,6 +42,7 @@ export async function minutes(visit: MemberVisit, id: string): Promise<PageConte
       signatures={[t('print.chairSignature')]}
       footer={<Seal checkpoint={checkpoint} />}
     >
+      {meeting.isCountedEarly && <p>{t('meeting.countedEarly')}</p>}
       {items.map((item) => (
         <Stack isTight>
           <h3>{describeMotion(visit, item)}</h3>

@@ -20,6 +20,7 @@ export const meetingDocument = graphql(
           byTellers
           canEndEarly
           isReadyToCount
+          isCountedEarly
           isSecondCall
           isCalledAgain
           isCancelled

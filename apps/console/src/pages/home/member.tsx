@@ -19,7 +19,7 @@ import { OwnTasks } from './own-tasks';
 import { tellOfRecordedParts } from './recorded-parts';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
-import { owedFields, OwedParts } from '../../parts/money/owed';
+import { Credit, owedFields, OwedParts } from '../../parts/money/owed';
 
 const document = graphql(
   `
@@ -37,6 +37,14 @@ const document = graphql(
             commitment {
               status
             }
+          }
+        }
+      }
+      latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
+        nodes {
+          balance {
+            amount
+            currency
           }
         }
       }
@@ -83,6 +91,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
       {await tellOfRecordedParts(visit, firm)}
       <EnteredUses uses={enteredUses} />
       <Owed {...props} waiting={waiting} />
+      <Credit balance={data.latest?.nodes[0]?.balance} />
       {data.enterprise && (
         <WorthInBrief
           of={data.enterprise}

@@ -108,6 +108,12 @@ describe('The page for a member’s money', () => {
     expect(rest).toMatch(/You owe your consortium[^]*500\.00/);
   });
 
+  it('shows a credit with the association while a consortium’s bill is open', async () => {
+    const bills = [{ id: 'item_1', open: etb('500.00'), book: { id: 'consortium_1' } }];
+    const answer = () => ({ enterprise: { bills }, latest: { nodes: [{ balance: etb('-80.00') }] } });
+    expect(await shown(visitBy([], answer, { firm }), 'money')).toMatch(/You have a credit of \D*80/);
+  });
+
   it('shows the present balance and the lines, the latest first', async () => {
     const line = (at: string, amount: string, balance: string) => ({
       ...{

@@ -3,7 +3,7 @@
 import { Field } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
-import { useVisit, type Visit } from '../../visit';
+import { isDownload, useVisit, type Visit } from '../../visit';
 import type { Book } from './book';
 import { withFields } from './correct/checks';
 
@@ -24,6 +24,20 @@ export function nameTill(visit: Visit, book: Book | undefined, till: string): st
   return isOneOfSeveralBanks
     ? nameBankAccount(visit, book, till.toLowerCase())
     : visit.t.optional(`money.till.${till}`);
+}
+
+type Route = Partial<Record<'fromAccount' | 'toAccount', string | null | undefined>>;
+
+/** Names a transfer between a till and the tax office. Returns undefined for any other entry. */
+export function nameTaxTransfer(visit: Visit, { fromAccount, toAccount }: Route): string | undefined {
+  // Programs read downloads, so these call every transfer the same.
+  if (!fromAccount || !toAccount || isDownload(visit)) return undefined;
+  const { t } = visit;
+  const from = toTill(fromAccount);
+  const to = toTill(toAccount);
+  const isTill = (account: string) => isAddedTill(account) || tills.some((till) => till === account);
+  if (isTill(from) && to === 'TAX') return t('money.tax.payment');
+  return from === 'TAX' && isTill(to) ? t('money.tax.refund') : undefined;
 }
 
 /** Returns the names of the tills by their values. A hidden bank account is listed only if it is `chosen`. */

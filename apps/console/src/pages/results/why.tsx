@@ -2,7 +2,7 @@ import Decimal from 'decimal.js';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Figure, Notice, SavingBar } from '../../components';
 import type { Page } from '../../page';
-import { isCompared, savingFields } from '../../parts/results/calculation';
+import { EstimateCard, isCompared, savingFields } from '../../parts/results/calculation';
 import { add, isZero, negate } from '../../parts/money/amounts';
 import { useVisit, type Visit } from '../../visit';
 import { groupBy } from '@jointly/kernel';
@@ -101,12 +101,16 @@ export const why: Page = async (visit, id, memberId = visit.firm?.id) => {
             total={[t('saving.saved'), format.exact(saving)]}
           />
         </Card>
+        <EstimateCard of={purchase.results} />
         <Sources purchase={purchase} cost={jointCost} costLabel={costLabel} />
       </>
     ) : (
-      <Notice>
-        {t('benefits.leftOut.BULK_PURCHASE')} {t('benefits.writtenOffHelp')}
-      </Notice>
+      <>
+        <EstimateCard of={purchase.results} />
+        <Notice>
+          {t('benefits.leftOut.BULK_PURCHASE')} {t('benefits.writtenOffHelp')}
+        </Notice>
+      </>
     ),
   );
   return { ...page, title: purchase.title };

@@ -60,6 +60,10 @@ const hitsFields = graphql(`
           isPrepayment
           purpose
           invoiceNumber
+          memberInvoice {
+            id
+            kind
+          }
           reference
           reason
           datedAt

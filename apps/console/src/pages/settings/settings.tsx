@@ -190,7 +190,9 @@ function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, currentRu
   const currentValue = currentRules[name] ?? (kind === 'number' ? 1 : '0');
   const value = typeof currentValue === 'object' ? currentValue.amount : String(currentValue);
   const label = t(`change.field.${name}`);
-  const props = { name, label, hint: t(`people.settings.alone.${allowedAlone}`), required: true };
+  const whoDecides = t(`people.settings.alone.${allowedAlone}`);
+  const hint = name === 'salesTax' ? `${t('money.tax.untaxed')} ${whoDecides}` : whoDecides;
+  const props = { name, label, hint, required: true };
   switch (kind) {
     case 'money': {
       const field = <Input {...props} label={`${label} (${currency})`} currency={currency} value={value} size={14} />;

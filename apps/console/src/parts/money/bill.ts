@@ -11,11 +11,12 @@ const feeNames = { NO_SHOW: 'equipment.prices.noShowFee', LATE_RELEASE: 'equipme
 
 export interface Bill {
   readonly id?: string;
+  readonly kind?: string;
   readonly action: { readonly title?: string | null; readonly timeZone?: string } | null;
   /** For dues: the title of their run. For a consortium's decision to spend: what it is for. */
   readonly purpose?: string | null;
   readonly invoiceNumber?: string | null;
-  readonly memberInvoice?: { readonly id: string; readonly kind?: 'INVOICE' | 'CREDIT_NOTE' } | null;
+  readonly memberInvoice?: { readonly id: string; readonly kind?: 'INVOICE' | 'CREDIT_NOTE' } | null | undefined;
   /** For the use of an asset. */
   readonly booking?: Booking | null;
 }
@@ -26,17 +27,17 @@ export interface Bill {
  */
 export function billFor(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
-  { id, action, purpose, invoiceNumber, memberInvoice, booking }: Bill,
+  { id, kind, action, purpose, invoiceNumber, memberInvoice, booking }: Bill,
 ): string {
   // An asset can have a time zone of its own.
   const localFormat = action?.timeZone ? format.inZone(action.timeZone) : format;
   // A booking that was shortened late has both a fee and a bill for its use.
   const fee = booking?.fee;
   const isFee = fee?.charge && fee.charge.id === id;
+  // A correction with a number that is from none of the book's own documents is a supplier's credit note.
+  const isCreditNote = memberInvoice === null ? kind === 'CORRECTION' : memberInvoice?.kind === 'CREDIT_NOTE';
   const nameInvoice = (number: string) =>
-    memberInvoice?.kind === 'CREDIT_NOTE'
-      ? `${t('invoices.kind.CREDIT_NOTE')} ${number}`
-      : t('purchase.history.invoice', { number });
+    isCreditNote ? `${t('invoices.kind.CREDIT_NOTE')} ${number}` : t('purchase.history.invoice', { number });
   return joinWithCommas(
     purpose ?? action?.title,
     isFee ? t(feeNames[fee.cause]) : undefined,

@@ -10,6 +10,7 @@ const document = graphql(`
       invoices {
         number
         voided
+        creditsId
         supplier {
           id
         }
@@ -35,6 +36,7 @@ export const askAboutRepeatedInvoice: Ask = async (form, { query, t, format }) =
       !voided && supplier?.id === form.get('supplierId') && simplify(number) === simplify(typed),
   );
   if (!earlier || earlier.number === typed) return [];
-  const entry = joinWithCommas(t('purchase.history.invoice', { number: earlier.number }), format.money(earlier.total));
+  const name = earlier.creditsId ? 'purchase.history.creditNote' : 'purchase.history.invoice';
+  const entry = joinWithCommas(t(name, { number: earlier.number }), format.money(earlier.total));
   return [question('REPEATED_RECORD', `number=${typed}`, { entry }, 'number')];
 };

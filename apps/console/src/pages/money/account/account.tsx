@@ -7,18 +7,18 @@ import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import { useMemberVisit, useVisit, type Firm, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { DueBadge } from '../items/item-words';
 import { loadConsortiumAccountCard, linksToBooks } from './consortia';
 import { accountDocument, type Bill, type Entry } from './account.query';
-import { OwedParts, type Owed } from '../../../parts/money/owed';
+import { Credit, OwedParts, type Owed } from '../../../parts/money/owed';
 import { PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
 import { ReportForms, ReportLink, ReportStatus } from './report-payment';
 import { withHeader } from '../../../parts/page-content';
-import { isAboveZero, isZero, withoutSign } from '../../../parts/money/amounts';
+import { isAboveZero, isZero } from '../../../parts/money/amounts';
 
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
@@ -52,7 +52,12 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {bills.map((bill) => (
         <ReportStatus {...bill} name={nameBill(visit, bill)} />
       ))}
-      {bills.length === 0 && <NothingToPay balance={latest?.nodes[0]?.balance} />}
+      {bills.length === 0 && (
+        <Card isFlush>
+          <EmptyState icon="check" title={t('money.empty.payables')} />
+        </Card>
+      )}
+      <Credit balance={latest?.nodes[0]?.balance} />
       <Bills firm={firm} bills={billsOfAssociation} owed={enterprise?.owed} />
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       <Bills firm={firm} bills={billsOfConsortia} />
@@ -134,18 +139,6 @@ function Bills({ firm, bills, owed }: { firm: Firm; bills: readonly Bill[]; owed
         }}
         menu={menu}
       />
-    </Card>
-  );
-}
-
-/** Says that the member has no open bills. A balance below zero is shown as money that the member is owed. */
-function NothingToPay({ balance }: { balance: Money | undefined }) {
-  const { t, format } = useVisit();
-  return (
-    <Card isFlush>
-      <EmptyState icon="check" title={t('money.empty.payables')}>
-        {balance?.amount.startsWith('-') && t('money.myCredit', { amount: format.money(withoutSign(balance)) })}
-      </EmptyState>
     </Card>
   );
 }

@@ -4,6 +4,7 @@ import { Card, Checkbox, Form, Hidden, Input, MenuForm, Table, Unmerged } from '
 import { withHeader } from '../../../parts/page-content';
 import { useVisit, type MemberVisit } from '../../../visit';
 import type { Book, InBook } from '../book';
+import { loadBanks } from '../cash-book/cash-book.query';
 import { generateAccountName } from '../categories';
 import { nameBankAccount } from '../till';
 
@@ -26,7 +27,7 @@ function EditForm({ book, account, name, isHidden }: InBook & Book['bankAccounts
   );
 }
 
-export function bankAccounts(visit: MemberVisit, book: Book) {
+export async function bankAccounts(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const title = t('money.banks.title');
   return withHeader(
@@ -35,7 +36,7 @@ export function bankAccounts(visit: MemberVisit, book: Book) {
       {book.hasSeveralBanks && (
         <Table
           name={title}
-          rows={book.bankAccounts}
+          rows={await loadBanks(visit, book)}
           columns={{
             name: {
               label: t('common.name'),
@@ -43,6 +44,7 @@ export function bankAccounts(visit: MemberVisit, book: Book) {
               note: ({ isHidden }) => isHidden && t('money.categories.hidden'),
               href: ({ account }) => withQuery(book.linkTo('cashbook'), { show: account }),
             },
+            balance: { label: t('print.columns.balance'), value: 'balance', total: true, place: 'key' },
           }}
           menu={(bankAccount) => <EditForm book={book} {...bankAccount} />}
         />

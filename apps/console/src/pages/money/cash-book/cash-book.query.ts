@@ -153,6 +153,13 @@ function sumByTill(book: Book, rows: Awaited<ReturnType<typeof loadBalances>>, b
   return { BANK: addUp(...bankAccounts), CASH: addUp('cash'), MOBILE: addUp('mobile') };
 }
 
+const listBanks = (book: Book, rows: Awaited<ReturnType<typeof loadBalances>>) =>
+  book.bankAccounts.map((bank) => ({ ...bank, balance: sumByTill(book, rows, bank.account).BANK }));
+
+/** Loads the book's bank accounts with their present balances. */
+export const loadBanks = async (visit: MemberVisit, book: Book) =>
+  listBanks(book, await loadBalances(visit, book, null));
+
 /** No entry can have an earlier date. */
 const beforeAllEntries = '1900-01-01T00:00:00.000Z';
 
@@ -186,7 +193,7 @@ export async function loadCashBook(visit: MemberVisit, book: Book) {
   ]);
   return {
     onHand: sumByTill(book, currentBalances),
-    banks: book.bankAccounts.map((bank) => ({ ...bank, balance: sumByTill(book, currentBalances, bank.account).BANK })),
+    banks: listBanks(book, currentBalances),
     isEmpty: !latestLine,
     /** The period that is shown if the address names none. */
     usual: defaultPeriod,

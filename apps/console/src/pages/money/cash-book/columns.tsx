@@ -11,7 +11,7 @@ import { describeCorrection, hasReceipt, getItemWords, nameBanksOfItem } from '.
 import { getTexts } from '../payments/payments';
 import type { TableColumns, Column, FileCells } from '../../../components';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
-import { tills } from '../till';
+import { nameTaxTransfer, tills } from '../till';
 
 /** A row of the table. It has either a `line` of the cash book, or a `title` for the opening or closing balances. */
 export interface Row {
@@ -81,7 +81,8 @@ function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string 
   const paysBill = bill && item.kind.startsWith('PAYMENT');
   // The row shows the name already, so the note repeats it neither as the kind nor as the bill.
   const showsKind = !paysBill && name !== kind;
-  return joinWithCommas(showsKind && kind, bill !== name && bill, ...getTexts(item), banks, closedYearNote);
+  const texts = getTexts(item).filter((text) => text !== nameTaxTransfer(visit, item));
+  return joinWithCommas(showsKind && kind, bill !== name && bill, ...texts, banks, closedYearNote);
 }
 
 /** The amount with its sign. A transfer between the accounts nets to zero, and shows what was moved without a sign. */

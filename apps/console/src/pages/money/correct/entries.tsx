@@ -65,6 +65,7 @@ export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedPro
     [from, to].map((account) => [account, nameTill(visit, book, account) ?? nameChangedAccount(visit, account)]),
   );
   const accounts: Readonly<Record<string, string>> = { ...recordedAccounts, ...listTransferAccounts(visit, book) };
+  const options = 'TAX' in accounts ? { ...accounts, TAX: t('money.transfer.TAX') } : accounts;
   return (
     <CorrectionForm
       mutation="enterTransfer"
@@ -79,8 +80,8 @@ export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedPro
         [accounts[readField('to')] ?? '', getTransferSign('to', readField('to'))],
       ]}
     >
-      <Input name="from" label={t('money.transfer.from')} options={accounts} value={from} {...previewed} />
-      <Input name="to" label={t('money.transfer.to')} options={accounts} value={to} {...previewed} />
+      <Input name="from" label={t('money.transfer.from')} options={options} value={from} {...previewed} />
+      <Input name="to" label={t('money.transfer.to')} options={options} value={to} {...previewed} />
       <Input name="reason" value={item.reason} />
     </CorrectionForm>
   );

@@ -16,7 +16,7 @@ import {
   type MemberVisit,
 } from '../../../visit';
 import { detailsPage } from './details';
-import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
+import { describeCancellation, invoiceFields, InvoiceSheet, isInForce, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';
 import { withBook } from '../../../parts/joint-actions/book';
 import { withHeader, printPage } from '../../../parts/page-content';
@@ -91,7 +91,7 @@ function sheetsPage(
 ): PageContent {
   const { t, linkTo } = visit;
   const onlyInvoice = invoicesToPrint.length === 1 ? invoicesToPrint[0] : undefined;
-  const mayReplace = keepsBooks(visit) && onlyInvoice?.kind === 'INVOICE' && !onlyInvoice.replacedByNumber;
+  const mayReplace = keepsBooks(visit) && onlyInvoice && isInForce(onlyInvoice);
   const book = firmShown(visit) ? undefined : visit.book?.id;
   const actions = nextPageLink && <LinkButton href={nextPageLink}>{t('invoices.next')}</LinkButton>;
   return printPage(
@@ -160,14 +160,18 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
 }
 
 function buildColumns(
-  { t, format, linkTo }: MemberVisit,
+  visit: MemberVisit,
   { hasMember, hasBuyers }: Readonly<Record<'hasMember' | 'hasBuyers', boolean>>,
 ): TableColumns<Invoice> {
+  const { t, format, linkTo } = visit;
+  // A download lists each invoice as it was issued.
+  const hasDueDay = (invoice: Invoice) => (isDownload(visit) ? invoice.kind === 'INVOICE' : isInForce(invoice));
   return {
     number: {
       label: t('invoices.number'),
       value: (invoice) => `${t(`invoices.kind.${invoice.kind}`)} ${invoice.number}`,
       href: (invoice) => linkTo('invoices', invoice.id),
+      note: (invoice) => describeCancellation(visit, invoice),
     },
     member: hasMember && {
       label: t(hasBuyers ? 'invoices.recipient' : 'common.member'),
@@ -178,7 +182,7 @@ function buildColumns(
     issued: { label: t('invoices.issued'), day: 'issuedAt', place: 'brief' },
     due: {
       label: t('invoices.due'),
-      value: (invoice) => (invoice.kind === 'INVOICE' ? { at: lastMomentBefore(invoice.dueAt) } : null),
+      value: (invoice) => (hasDueDay(invoice) ? { at: lastMomentBefore(invoice.dueAt) } : null),
       place: 'brief',
     },
     total: { label: t('round.sum.total'), value: 'total', place: 'key' },

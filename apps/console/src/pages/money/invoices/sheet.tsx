@@ -16,6 +16,7 @@ export const invoiceFields = graphql(`
     correctsNumber
     replacesNumber
     replacedByNumber
+    cancelledByNumber
     paymentReference
     paymentAccount {
       provider
@@ -93,6 +94,16 @@ export const invoiceFields = graphql(`
 `);
 export type Invoice = ResultOf<typeof invoiceFields>;
 
+/** Whether it is an invoice that was neither cancelled nor replaced. */
+export const isInForce = ({ kind, cancelledByNumber, replacedByNumber }: Invoice): boolean =>
+  kind === 'INVOICE' && !cancelledByNumber && !replacedByNumber;
+
+/** Names the document that cancelled or replaced an invoice, if there is one. */
+export function describeCancellation({ t }: Pick<Visit, 't'>, { cancelledByNumber, replacedByNumber }: Invoice) {
+  if (replacedByNumber) return `${t('invoices.replacedBy')} ${replacedByNumber}`;
+  return cancelledByNumber && t('invoices.cancelledBy', { number: cancelledByNumber });
+}
+
 /** Writes hours with endless decimals in minutes: 1.116667 h becomes "1 h 7 min". Other quantities stay as they are. */
 export function inMinutesIfUneven(value: string, unit: string) {
   const minutes = Math.round(Number(value) * 60);
@@ -134,6 +145,12 @@ export function describeLine(visit: Visit, line: Line): string {
   return use ?? name ?? kindInWords;
 }
 
+/** The code of a sale's line is "grade / waybill", or only the waybill if both would be too long. */
+function describeLot({ t }: Visit, code: string): string {
+  const [, grade, waybill = code] = /^(.+?) \/ (.+)$/.exec(code) ?? [];
+  return grade ? t('invoices.gradeAndLot', { grade, waybill }) : t('invoices.lot', { waybill });
+}
+
 function Lines({ invoice: { lines, taxes, number, total, supplier, periodEndsAt } }: { readonly invoice: Invoice }) {
   const visit = useVisit();
   const { t, format } = visit;
@@ -144,11 +161,10 @@ function Lines({ invoice: { lines, taxes, number, total, supplier, periodEndsAt 
       pageSize={Infinity}
       isBare
       columns={{
-        // The code of a sale's line has the grade and the waybill.
         name: {
           label: t('invoices.description'),
           value: (line) => describeLine(visit, line),
-          note: ({ code }) => supplier && code,
+          note: ({ code }) => supplier && code && describeLot(visit, code),
         },
         quantity: !periodEndsAt && {
           label: t('common.quantity'),
@@ -163,7 +179,8 @@ function Lines({ invoice: { lines, taxes, number, total, supplier, periodEndsAt 
         },
         tax: taxes.length > 0 && {
           label: t('round.sum.tax'),
-          value: ({ taxRate }) => taxRate && format.percent(taxRate),
+          value: ({ taxRate }) => (taxRate ? Number(taxRate) : null),
+          cell: ({ taxRate }) => taxRate && format.percent(taxRate),
           place: 'brief',
         },
         amount: { label: t('common.amount'), value: 'amount', place: 'key' },
@@ -184,7 +201,8 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
   const visit = useVisit();
   const { t, format } = visit;
   const { kind, number, seller, buyer, issuedAt, dueAt, correctsNumber, title, taxes, total, prepaid } = invoice;
-  const { paymentAccount: account, paymentReference, replacesNumber, replacedByNumber, increase } = invoice;
+  const { paymentAccount: account, paymentReference, replacesNumber, increase } = invoice;
+  const cancellation = describeCancellation(visit, invoice);
   const taxLines = taxes.map(
     ({ rate, net, tax }) => [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), tax] as const,
   );
@@ -195,24 +213,29 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
       details={<Party of={buyer} />}
       footer={prepaid && t('invoices.prepaid', { amount: format.money(prepaid) })}
     >
+      {cancellation && (
+        <p>
+          <b>{cancellation}</b>
+        </p>
+      )}
       <Facts
         of={[
           [t('invoices.for'), title],
           [t('invoices.corrects'), correctsNumber],
           [t('invoices.replaces'), replacesNumber],
-          [t('invoices.replacedBy'), replacedByNumber],
           [t('invoices.issued'), format.dayAndYear(issuedAt)],
           describeDelivery(visit, invoice),
-          kind === 'INVOICE' && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
-          increase && [
-            t('invoices.increaseDue', { amount: format.money(increase.amount) }),
-            format.dayAndYear(lastMomentBefore(increase.dueAt)),
-          ],
+          isInForce(invoice) && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
+          isInForce(invoice) &&
+            increase && [
+              t('invoices.increaseDue', { amount: format.money(increase.amount) }),
+              format.dayAndYear(lastMomentBefore(increase.dueAt)),
+            ],
         ]}
       />
       <Lines invoice={invoice} />
       <Facts of={taxLines} total={[t('round.sum.total'), total]} />
-      {paymentReference && !replacedByNumber && (
+      {paymentReference && !cancellation && (
         <Facts
           of={[
             account && [t('invoices.payTo'), `${account.provider}, ${account.number}`],

@@ -10,7 +10,7 @@ import { billFor } from '../../../parts/money/bill';
 import { entryName } from '../../../parts/money/entry-name';
 import type { Item } from './items.query';
 import { isZero } from '../../../parts/money/amounts';
-import { nameTill, toTill } from '../till';
+import { nameTaxTransfer, nameTill, toTill } from '../till';
 
 /** Whether an open item is a credit, which is money that a party paid beyond its debts. */
 export const isCredit = ({ kind }: Pick<Item, 'kind'>): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
@@ -40,7 +40,9 @@ function nameOfCapitalItem({ t }: MemberVisit, { id, action }: Item): string | u
 export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const party = getPartyName(visit, book, item);
   const isDepreciation = item.id.startsWith('depreciation_');
-  const kind = isDepreciation ? visit.t('equipment.lines.depreciation') : entryName(visit.t, { kind: item.kind, item });
+  const kind = isDepreciation
+    ? visit.t('equipment.lines.depreciation')
+    : (nameTaxTransfer(visit, item) ?? entryName(visit.t, { kind: item.kind, item }));
   const category = item.categoryAccount ? book.nameCategory(item.categoryAccount) : undefined;
   // Only an unpaid income or expense has its reason here. Lists of payments add the reason of other items themselves.
   const isUnpaidIncomeOrExpense = category && item.dueAt;
@@ -61,6 +63,7 @@ export function nameBanksOfItem(visit: MemberVisit, book: Book, item: Item): str
     (account) => account && nameTill(visit, book, toTill(account)),
   );
   if (from && to) return visit.t('money.banks.route', { from, to });
+  if (nameTaxTransfer(visit, item)) return from || to || undefined;
   return item.through === 'BANK' ? nameTill(visit, book, item.bankAccount ?? 'BANK') : undefined;
 }
 

@@ -15,6 +15,7 @@ import { withHeader } from '../../../parts/page-content';
 import { doubtFields, Related } from './doubts';
 import { RejectForm } from '../../../parts/approvals/decisions';
 import { getTransferSign, nameChangedAccount } from './transfer';
+import { nameTaxTransfer } from '../till';
 import { findActionPage, findPaidSale } from '../ticking/action-page';
 import { findSharedOrigin, OriginOfAll, OriginOfRow, type SharedOrigin } from './origin';
 import { noReference } from './pay';
@@ -92,12 +93,13 @@ const signedAmount = (entry: Entry): Money | null =>
 /** Describes what a transfer changes in its two accounts, such as "−50.00 in the bank, +50.00 in cash". */
 function describeTransfer(visit: MemberVisit, entry: Entry): string {
   const sides = ['from', 'to'] as const;
-  const isBetweenBanks = sides.every((side) => getEnteredValue(entry, side) === 'BANK');
+  const namesBank = sides.every((side) => ['BANK', 'TAX'].includes(getEnteredValue(entry, side) ?? ''));
   const changes = sides.map((side) => {
     const account = getEnteredValue(entry, side);
     if (!account || !entry.amount) return undefined;
     const increases = getTransferSign(side, account) > 0;
-    const usualName = isBetweenBanks ? visit.t('money.banks.main') : nameChangedAccount(visit, account);
+    const usualName =
+      namesBank && account === 'BANK' ? visit.t('money.banks.main') : nameChangedAccount(visit, account);
     const name = getEnteredValue(entry, `${side}AccountName`) ?? usualName;
     return `${increases ? '+' : '−'}${visit.format.exact(entry.amount)} ${name}`;
   });
@@ -175,8 +177,11 @@ function getPartyName({ format, who }: MemberVisit, entry: Entry): string {
   return format.name(who.association);
 }
 
-function describeKind({ t }: MemberVisit, entry: Entry): string {
+function describeKind(visit: MemberVisit, entry: Entry): string {
+  const { t } = visit;
   const kind = getKind(entry);
+  const route = { fromAccount: getEnteredValue(entry, 'from'), toAccount: getEnteredValue(entry, 'to') };
+  if (kind === 'TRANSFER') return nameTaxTransfer(visit, route) ?? t('money.entryKinds.TRANSFER');
   if (kind !== 'PAYMENT') return t(`money.entryKinds.${kind}`);
   return t(isPaidOut(entry) ? 'money.entryKinds.PAYMENT_OUT' : 'money.entryKinds.PAYMENT_IN');
 }

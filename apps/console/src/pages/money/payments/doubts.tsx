@@ -10,7 +10,7 @@ import type { Ask } from '../../../forms/define-form';
 import { question, type Question } from '../../../forms/questions';
 import { joinWithCommas } from '../../../texts/join';
 import { QueryFailed, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
-import { tills, isAddedTill } from '../till';
+import { tills, isAddedTill, nameTaxTransfer } from '../till';
 import { getTexts } from './payments';
 
 export const entryFields = graphql(`
@@ -21,6 +21,8 @@ export const entryFields = graphql(`
     belongsAt
     reference
     reason
+    fromAccount
+    toAccount
     amount {
       amount
       currency
@@ -93,11 +95,11 @@ export const unlessUnreadable = (error: unknown): undefined => {
 
 type Entry = ResultOf<typeof entryFields>;
 
-const nameEntry = ({ t, format }: Visit, { kind, amount, datedAt, belongsAt, ...entry }: Entry) =>
+const nameEntry = (visit: Visit, { kind, amount, datedAt, belongsAt, ...entry }: Entry) =>
   joinWithCommas(
-    t(`money.entryKinds.${kind}`),
-    format.money(amount),
-    format.day(belongsAt ?? datedAt),
+    nameTaxTransfer(visit, entry) ?? visit.t(`money.entryKinds.${kind}`),
+    visit.format.money(amount),
+    visit.format.day(belongsAt ?? datedAt),
     ...getTexts(entry),
   );
 

@@ -117,7 +117,7 @@ function buildColumns(visit: MemberVisit, book: Book, listedItems: readonly Item
   const describeDetails = (item: Item) => {
     const { name, kind, details } = getItemWords(visit, book, item);
     // The details of an unpaid bill end with its reason.
-    const texts = getTexts(item).filter((text) => !item.dueAt || text !== item.reason);
+    const texts = getTexts(item).filter((text) => text !== kind && (!item.dueAt || text !== item.reason));
     return joinWithCommas(describeCorrection(visit, item), name !== kind && kind, details, ...texts);
   };
   return {

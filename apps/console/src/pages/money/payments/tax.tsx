@@ -6,7 +6,7 @@ import type { Money } from '../../../texts/formatter';
 import { useVisit, withParameter, type MemberVisit } from '../../../visit';
 import type { Book, InBook } from '../book';
 import { loadWaiting } from '../items/waiting';
-import { TillField } from '../till';
+import { nameTaxTransfer, TillField } from '../till';
 import { AccountingDate } from './pay';
 
 const document = graphql(`
@@ -82,11 +82,14 @@ export async function taxOffice(visit: MemberVisit, book: Book) {
     { back: book.back, title, note: t('money.tax.help'), isNarrow: true },
     <>
       <Stats>
-        <Stat label={t(`money.tax.due.${due.direction}`)} value={due.amount} />
+        <Stat label={t(`money.tax.due.${due.direction}`)} value={due.amount} note={t('money.tax.untaxed')} />
       </Stats>
-      {waiting.map(({ kind, amount }) => (
+      {waiting.map(({ kind, amount, ...route }) => (
         <Notice tone="wait">
-          {t('money.item.waiting', { kind: t(`money.entryKinds.${kind}`), amount: format.money(amount) })}
+          {t('money.item.waiting', {
+            kind: nameTaxTransfer(visit, route) ?? t(`money.entryKinds.${kind}`),
+            amount: format.money(amount),
+          })}
         </Notice>
       ))}
       <Tabs label={title} tabs={tabs} />

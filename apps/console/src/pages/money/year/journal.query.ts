@@ -10,6 +10,7 @@ import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
 import { entryName } from '../../../parts/money/entry-name';
 import { getTexts } from '../payments/payments';
+import { nameTaxTransfer } from '../till';
 
 const accountFields = graphql(`
   fragment AccountAmountFields on AccountAmount {
@@ -48,6 +49,12 @@ const document = graphql(
             kind
             isPrepayment
             invoiceNumber
+            memberInvoice @skip(if: $byDay) {
+              id
+              kind
+            }
+            fromAccount @skip(if: $byDay)
+            toAccount @skip(if: $byDay)
             purpose
             reference
             reason
@@ -132,8 +139,9 @@ export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   if (!item) return { title: '', details: '' };
   const party = lines.find((line) => line.party)?.party;
   const action = lines.find((line) => line.action)?.action ?? null;
+  const name = nameTaxTransfer(visit, item) ?? entryName(visit.t, { kind: item.kind, item });
   return {
-    title: joinWithCommas(entryName(visit.t, { kind: item.kind, item }), party && visit.format.name(party)),
+    title: joinWithCommas(name, party && visit.format.name(party)),
     details: joinWithCommas(billFor(visit, { ...item, action }), ...getTexts(item)),
   };
 }
