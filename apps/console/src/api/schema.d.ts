@@ -2934,6 +2934,7 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isCalledAgain': { name: 'isCalledAgain'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isCancelled': { name: 'isCancelled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'isCountedEarly': { name: 'isCountedEarly'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'isReadyToCount': { name: 'isReadyToCount'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'isSecondCall': { name: 'isSecondCall'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'items': { name: 'items'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AgendaItem'; ofType: null; }; }; }; } };
@@ -2967,6 +2968,7 @@ export type introspection_types = {
     'MemberInvoice': { kind: 'OBJECT'; name: 'MemberInvoice'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'buyer': { name: 'buyer'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BillingDetails'; ofType: null; }; } };
+      'cancelledByNumber': { name: 'cancelledByNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'correctsNumber': { name: 'correctsNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'deliveredAt': { name: 'deliveredAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
