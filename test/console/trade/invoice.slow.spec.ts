@@ -90,7 +90,7 @@ describeInBrowser('A group that is registered for 10 % tax', () => {
     await (await open(treasurer, sale)).getByLabel('Buyer’s receipt').setInputFiles(fileOf('receipt'));
     await submit(treasurer, 'Approve and bill the buyer');
     expect(await read(await open(treasurer, sale, 'Buyer’s invoices', 'Invoice 000001'))).toMatch(
-      /Market 1.*Exporter Quay 10 Tax number ET-9.*200 kg.*1,200\.00.*120\.00.*1,320\.00/,
+      /Market 1.*Exporter Quay 10 Tax number ET-9.*Grade Standard, lot 1.*200 kg.*1,200\.00.*120\.00.*1,320\.00/,
     );
     await treasurer.goto(`${treasurer.url()}?form=replaceMemberInvoice`);
     await submit(treasurer, 'Replace invoice');
@@ -103,8 +103,10 @@ describeInBrowser('A group that is registered for 10 % tax', () => {
   async function payTaxAndWithdrawRefund(): Promise<void> {
     expect(await flawsOf(await open(treasurer, 'money/pay', 'Record a tax payment'))).toEqual([]);
     await submit(treasurer, 'Record a tax payment');
-    expect(await read(await open(treasurer, 'money/tax'))).toMatch(/Waiting for approval: Transfer, 120\.00/);
+    expect(await read(await open(treasurer, 'money/tax'))).toMatch(/Waiting for approval: Tax payment, 120\.00/);
+    expect(await read(await open(coordinator, 'money/confirm'))).toContain('Tax payment, −120.00 Main bank account');
     await approveEntries();
+    expect(await read(await open(treasurer, 'money/cashbook'))).not.toMatch(/Transfer\b/);
     await fill(await open(treasurer, 'money/tax', 'Tax refund'), { Amount: '20' });
     await submit(treasurer, 'Record a tax refund');
     await approveEntries();
@@ -163,11 +165,23 @@ describeInBrowser('A group that is registered for 10 % tax', () => {
     );
   }
 
+  async function cancelDues(): Promise<void> {
+    const batchId = /batch_\w+/.exec((await open(treasurer, 'money/dues', 'Dues 2026')).url())?.[0];
+    const reversal = await village.by.treasurer.does('reverseBatch', { batchId, reason: 'Too early.' }, proposals);
+    await village.by.coordinator.does('decide', verdict(reversal));
+    expect((await read(await open(treasurer, 'invoices'))).match(/Cancelled by credit note/g)).toHaveLength(2);
+    const sheet = await read(await open(treasurer, 'invoices', 'Invoice 000005'));
+    expect(sheet).toContain('Cancelled by credit note');
+    expect(sheet).not.toMatch(/\bDue\b|reference/i);
+    expect(await read(await open(treasurer, 'money/journal'))).toContain('Credit note 000006');
+  }
+
   it('invoices 1,320 for 200 kg at 6.00, pays 120 of tax, and gives dues the next numbers', async () => {
     await sellAndInvoice();
     await payTaxAndWithdrawRefund();
     await invoiceDues();
     await expectListsByReader();
+    await cancelDues();
     await importTaxPayment();
     await expectHledgerAgrees(server, village);
     await expectSoundLog(server, village.association);

@@ -34,8 +34,10 @@ export function billFor(
   // A booking that was shortened late has both a fee and a bill for its use.
   const fee = booking?.fee;
   const isFee = fee?.charge && fee.charge.id === id;
-  // A correction with a number that is from none of the book's own documents is a supplier's credit note.
-  const isCreditNote = memberInvoice === null ? kind === 'CORRECTION' : memberInvoice?.kind === 'CREDIT_NOTE';
+  // A supplier's credit note is posted as a correction with the id of that document.
+  const isSuppliersCredit = kind === 'CORRECTION' && /^(invoice|roundInvoice)_[^_]+$/.test(id ?? '');
+  // Downloads of the books keep their texts, and load no `memberInvoice`.
+  const isCreditNote = memberInvoice === null ? isSuppliersCredit : memberInvoice?.kind === 'CREDIT_NOTE';
   const nameInvoice = (number: string) =>
     isCreditNote ? `${t('invoices.kind.CREDIT_NOTE')} ${number}` : t('purchase.history.invoice', { number });
   return joinWithCommas(

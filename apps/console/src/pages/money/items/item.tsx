@@ -43,6 +43,7 @@ const document = graphql(
           paymentReference
           memberInvoice {
             id
+            kind
           }
           waitsForMember
           aboveLimit {
