@@ -5,7 +5,7 @@ import { moveClock } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, evidence, found, giveRole } from '../../support/scenes/village';
-import { lookAt } from '../browser/browser';
+import { download, lookAt } from '../browser/browser';
 import { signIn, type Page } from '../driver';
 import { mend } from '../kinds/mend';
 import { shows } from '../kinds/mending';
@@ -33,7 +33,7 @@ const countSheets = (page: Page) =>
 test('An agent and the agency follow a cluster’s progress, and print a quarter’s report', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
-  const village = await found(server, 'village', 3);
+  const village = await found(server, 'village', 4);
   const { by, clusterId, members } = village;
   const programme = await giveRole(server, village, 'ministry', { role: 'PROGRAMME' });
   const home = `${server.url}/village/clusters/${clusterId}`;
@@ -55,7 +55,7 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
       settlement: 'OUTSIDE',
       title,
       unit: 'kg',
-      amount: birr(240_000),
+      amount: birr(320_000),
       priceAlone: birr(1_000),
       rows: members.map(({ enterpriseId }) => ({ enterpriseId, quantity: '100' })),
       happenedAt: midnight(day),
@@ -115,12 +115,16 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
     expect(await agent.getByRole('alert').innerText()).toContain('Two activities are called “Trade fair”');
   });
 
-  await step('a past quarter has its own plan and figures, for both readers', async () => {
+  await step('a past quarter has its own figures and the revised plan, for both readers', async () => {
     for (const page of [agent, agency]) {
       await page.goto(`${home}/report`);
       await page.getByText('Choose a quarter').click();
       await page.getByRole('link', { name: 'Q1 2026' }).click();
-      const text = await shows(page, page.url(), /Report · Q1 2026[^]*Clean oil[^]*Waste\s+29\s+10\s+Behind/);
+      const text = await shows(
+        page,
+        page.url(),
+        /Report · Q1 2026[^]*Oil for export[^]*revised on 10 April 2026[^]*Waste\s+29\s+10\s+Behind/,
+      );
       expect(text).not.toContain('Bottles');
       expect((await countSheets(page)) ?? 2).toBe(2);
     }
@@ -132,9 +136,38 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
     await shows(
       agency,
       `${home}/cycle`,
-      /Waste\s+29\s+Behind[^]*without the agent\s+1 of 1[^]*recycle their waste\s+3/,
+      /Waste\s+29\s+Behind[^]*without the agent\s+1 of 1[^]*recycle their waste\s+4/,
     );
     expect((await agent.goto(`${home}/cycle?from=2012-01-01`))?.status()).toBe(422);
+  });
+
+  await step('a corrected goal is in the report that is due, and in the downloads', async () => {
+    await adopt({ targets: [...targets.slice(0, -1), { ...targets.at(-1), value: '4' }] });
+    await shows(agent, firstQuarter, /Waste\s+29\s+4\s+Behind[^]*Seed of 2026-02-10\s+10 Feb 2026/);
+    expect((await download(agent, 'CSV')).text).toMatch(/Waste,,,29,4,+Behind[^]*Seed of 2026-02-10,2026-02-10/);
+    await shows(agency, `${server.url}/village/clusters/all`, /Waste: 29 \/ 4/);
+    expect((await download(agency, 'CSV')).text).toMatch(/,Behind\s[^]*Waste: 29 \/ 4"?,.*Waste/);
+    await shows(agent, `${home}/cycle`, /Totals so far[^]*Not counted[^]*Saved by acting together\s+[\d,]+\sETB/);
+  });
+
+  await step('the plan’s form asks before a new name leaves figures or a status behind', async () => {
+    await agent.goto(`${home}?revise=true`);
+    await agent.locator('[name="activities.0.name"]').fill('Fair');
+    await agent.locator('[name="activities.0.actionIds.0"]').selectOption({ label: 'Bottles · 5 Apr 2026' });
+    await agent.locator('input[name^=targets][value=Waste]').fill('Refuse');
+    await agent.getByRole('button', { name: 'Adopt this plan' }).click();
+    expect(await agent.getByRole('main').innerText()).toMatch(/reported figures: Waste[^]*an activity: Trade fair/);
+    for (const part of ['targets', 'activities']) await agent.getByLabel(`Yes, change the ${part}`).check();
+    await agent.getByRole('button', { name: 'Adopt this plan' }).click();
+    await shows(agent, home, /3 January 2026 to 31 December 2026[^]*Refuse/);
+  });
+
+  await step('a target that should fall starts at its first figure', async () => {
+    await adopt({ startsAt: midnight('2026-01-01') });
+    await shows(agent, home, /Waste\s+20 of 10\s+30 at the start/);
+    await shows(agency, firstQuarter, /Waste\s+29\s+10\s+Behind/);
+    const { cluster } = await programme.ask(`{ cluster(id: "${clusterId}") { targetCourses { expectedAtStart } } }`);
+    expect(cluster.targetCourses.at(-1)).toEqual({ expectedAtStart: '30' });
   });
 
   await step('every chart begins and ends with the figures of its target, and members get no chart', async () => {
@@ -178,5 +211,16 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
         expect([count, language, (await countSheets(coordinator)) ?? 2]).toEqual([count, language, 2]);
       }
     }
+  });
+
+  await step('a year later, an old report keeps its plan, and a total of fewer firms is not behind', async () => {
+    await moveClock(server, '2027-01-10T08:00:00Z');
+    await adopt({});
+    for (const { by: firm, enterpriseId } of members.slice(1))
+      await firm.does('reportFirmFigures', { clusterId, enterpriseId, year: 2026, jobs: 10 });
+    await by.coordinator.does('publishFirmTotals', { clusterId, year: 2026 });
+    const [page] = await signIn(server, village, [by.agent]);
+    await shows(page, firstQuarter, /revised on 10 April 2026 · The revision of 10 January 2027 does not apply/);
+    await shows(page, `${home}/cycle`, /30\s+Incomplete[^]*from 3 of 4 firms · at the start from 4 of 4 firms/);
   });
 });

@@ -18,19 +18,20 @@ interface DownloadProps {
   readonly sheet: () => Sheet;
   /** Only the button, for the header of a page. */
   readonly isBare?: boolean;
+  readonly link?: (format: string) => string;
 }
 
 /**
  * Shows the download menu for a sheet that is not the content of one `Table`, such as a report. If the address asks for
  * the download, rendering this component has the sheet sent in place of the page.
  */
-export function Download({ sheet, isBare }: DownloadProps) {
+export function Download({ sheet, isBare, ...menu }: DownloadProps) {
   sendIfAsked(useVisit(), sheet);
   return isBare ? (
-    <DownloadMenu />
+    <DownloadMenu {...menu} />
   ) : (
     <div class="toolbar">
-      <DownloadMenu />
+      <DownloadMenu {...menu} />
     </div>
   );
 }

@@ -33,7 +33,7 @@ export const downloadColumns = {
   'cashBook.BANK': cashBook('BANK'),
   'cashBook.CASH': cashBook('CASH'),
   'cashBook.MOBILE': cashBook('MOBILE'),
-  clusters: ['name', 'stage', 'study', 'targets'],
+  clusters: ['name', 'stage', 'study', 'targets', 'behind'],
   comparison: ['list', 'goods', 'freight', 'total'],
   confirm: ['name', 'kind', 'date', 'reference', 'amount'],
   contributors: ['name', 'status', 'pledged', 'share'],
@@ -90,7 +90,22 @@ export const downloadColumns = {
   priceList: ['name', 'code', 'unit', 'case', 'tax', 'alone', 'price', 'limit'],
   purchaseOrder: ['article', 'code', 'quantity', 'cases', 'price', 'amount', 'unit', 'number'],
   readings: ['day', 'occasion', 'reading'],
-  report: ['part', 'name', 'day', 'start', 'end', 'target', 'saved', 'members', 'women', 'men', 'under35', 'firms'],
+  report: [
+    'part',
+    'name',
+    'day',
+    'start',
+    'end',
+    'target',
+    'saved',
+    'members',
+    'women',
+    'men',
+    'under35',
+    'firms',
+    'firmsAtStart',
+    'status',
+  ],
   results,
   'results.sales': results,
   review: [
@@ -129,6 +144,8 @@ export const downloadColumns = {
   statement: ['date', 'what', 'purpose', 'amount', 'balance', 'recorded'],
   suppliers: ['name', 'orders', 'onTime', 'accepted', 'priceHeld'],
   'suppliers.buyers': ['name'],
+  // Gephi needs these headings in English, so they are the same in all languages.
+  ties: ['source', 'target', 'type', 'weight', 'member', 'action'],
 };
 
 export type DownloadName = keyof typeof downloadColumns;

@@ -11,6 +11,7 @@ import {
   later,
   latest,
   nullable,
+  optional,
   quantityValueSchema,
   type Instant,
 } from '@jointly/kernel';
@@ -25,16 +26,18 @@ import { countOwnRecords, countTraders, findEnteredFigure, findReportedYear, pic
 import { sumFirmReports } from './firm-totals';
 import { daysInTenYears } from './period.args';
 import { findPlan, lastCountedAt, PlanArgs } from './plan-version';
-import { targetResults } from './programme.fields';
+import { basisFields, targetResults } from './programme.fields';
 import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
 import { countLateRecords } from './recorded-actions';
 import type { Plan } from './reporting-periods';
-import { findStartOfLine } from './target-standing';
+import { findLateBaseline, findStartOfLine } from './target-standing';
 import { withoutWithheld } from './withheld-actions';
 
 const pointShape = defineDocument('TargetPoint', 'A target’s figure at one moment.', {
   asOf: described(instantSchema, 'The plan’s start, or the end of a month, of a quarter or of the period.'),
   achieved: nullable(quantityValueSchema, 'As in `TargetResult.achieved`. Null if there was no figure.'),
+  firms: optional(Type.Integer(), 'For a total of firms’ reports: the firms that it rests on.'),
+  members: basisFields.members,
 });
 
 const courseShape = defineDocument('TargetCourse', 'How a target’s figure has developed since the plan’s start.', {
@@ -110,13 +113,13 @@ export const targetCourses = defineField(clusterShape, 'targetCourses', {
       lastCountedAt(moments.length > 1 ? latest(asOf, plan.startsAt) : asOf, plan);
     return plan.targets.map((target) => {
       const { name, indicator } = target;
-      const points = figures.map(({ asOf, totals, calculated }) => ({
-        asOf,
-        achieved: indicator
-          ? limit(indicator, asOf, pickFigure(indicator, totals, calculated).value)
-          : findEnteredFigure(cluster, name, countedUntil(asOf)),
-      }));
-      const baseline = points[0]?.achieved ?? null;
+      const points = figures.map(({ asOf, totals, calculated }) => {
+        if (!indicator) return { asOf, achieved: findEnteredFigure(cluster, name, countedUntil(asOf)) };
+        const { value, ...basis } = pickFigure(indicator, totals, calculated);
+        return { asOf, ...basis, achieved: limit(indicator, asOf, value) };
+      });
+      const baseline =
+        points[0]?.achieved ?? findLateBaseline(cluster, plan, target, countedUntil(moments.reduce(latest)));
       return { name, points, expectedAtStart: findStartOfLine({ ...target, baseline }).toFixed() };
     });
   },

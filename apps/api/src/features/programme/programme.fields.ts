@@ -33,7 +33,7 @@ import { nullIfHidden, ReportPeriodArgs } from './period.args';
 import { findPlan, lastCountedAt } from './plan-version';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
-import { judgeTarget, standingSchema } from './target-standing';
+import { findLateBaseline, judgeTarget, standingSchema } from './target-standing';
 import { withoutWithheld } from './withheld-actions';
 
 /** The fields that say on how many firms a total of firms' reports rests. */
@@ -45,6 +45,8 @@ export const basisFields = {
 const targetResultShape = defineDocument('TargetResult', 'A target beside the figures so far.', {
   ...targetSchema.properties,
   ...basisFields,
+  firmsAtStart: nullable(Type.Integer(), 'The firms that `atStart` rests on. Null unless it is such a total.'),
+  membersAtStart: nullable(Type.Integer(), 'The firms that could have reported it. Null unless it is such a total.'),
   atStart: nullable(
     quantityValueSchema,
     'What was `achieved` when the plan or the period started. Null if there was no figure.',
@@ -53,7 +55,10 @@ const targetResultShape = defineDocument('TargetResult', 'A target beside the fi
     quantityValueSchema,
     'The latest figure, or the one at the end of the period or of this version of the plan. `SAVED`, `TAKING_PART` and `KEPT` are `saved`, `participants` and `kept` of `results`. Null if there is none.',
   ),
-  baseline: nullable(quantityValueSchema, 'What was `achieved` when the plan started. Null if there was no figure.'),
+  baseline: nullable(
+    quantityValueSchema,
+    'What was `achieved` when the plan started, or else a first reported figure above the goal in the plan’s first half. Null if there was no figure.',
+  ),
   expected: described(
     quantityValueSchema,
     'Where `achieved` would be on a straight line from `baseline` to the goal. For a figure that is reported at intervals, it applies to the end of the last interval.',
@@ -127,13 +132,19 @@ function measureTarget(
   { baselines, atStart, atEnd }: Record<'baselines' | 'atStart' | 'atEnd', TargetFigures>,
 ) {
   const { value: reached, ...basis } = atEnd.reached(target);
+  const baseline = baselines.achieved(target);
+  const start = atStart.achieved(target);
+  const hasFewerFirms = (basis.firms ?? 0) < (baseline.firms ?? 0);
   return {
     ...target,
     ...basis,
     reached,
     first: atStart.reached(target).value,
-    baseline: baselines.achieved(target).value,
-    atStart: atStart.achieved(target).value,
+    baseline: baseline.value,
+    atStart: start.value,
+    firmsAtStart: start.firms ?? null,
+    membersAtStart: start.members ?? null,
+    isIncomplete: Boolean(basis.isIncomplete) || hasFewerFirms,
     achieved: atEnd.achieved(target).value,
   };
 }
@@ -169,11 +180,13 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const atStart = start ? await loadAt(start) : baselines;
     const exclusiveEnd = isAgency ? at : !isAsRecorded && end;
     const figures = await loadAt(until);
-    const atEnd = exclusiveEnd ? withEnteredFigures(figures, cluster, lastCountedAt(exclusiveEnd, plan)) : figures;
+    const countedUntil = exclusiveEnd ? lastCountedAt(exclusiveEnd, plan) : at;
+    const atEnd = exclusiveEnd ? withEnteredFigures(figures, cluster, countedUntil) : figures;
     const { timeZone } = await requireAssociation(models);
     return plan.targets.map((target) => {
       const measured = measureTarget(target, { baselines, atStart, atEnd });
-      return { ...measured, ...judgeTarget(measured, plan, { at, timeZone }) };
+      const baseline = measured.baseline ?? findLateBaseline(cluster, plan, target, countedUntil);
+      return { ...measured, baseline, ...judgeTarget({ ...measured, baseline }, plan, { at, timeZone }) };
     });
   },
 });

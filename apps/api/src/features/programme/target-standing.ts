@@ -1,16 +1,18 @@
 // Says whether a target is behind. Its figure is compared with a straight line from the plan's start to the goal.
 import type { Static } from '@sinclair/typebox';
-import { clamp } from 'es-toolkit';
+import { clamp, sortBy } from 'es-toolkit';
 import { localTime } from '@jointly/domain';
 import { Decimal, enumSchema, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
-import { isReportedByFirms } from './figures';
+import type { ClusterDocument } from '@jointly/read-models';
+import { findEnteredFigure, isReportedByFirms } from './figures';
 import { findLastPeriod, type Now, type Plan } from './reporting-periods';
 
 export const standingSchema = enumSchema('TargetStanding', 'How a target stands against its plan.', {
   REACHED: 'The figure has reached the goal.',
   ON_TRACK: 'The goal is not reached yet, and the figure is not behind.',
   BEHIND: 'The figure misses `expected` by more than a tenth of the way to the goal, or the plan ended below the goal.',
-  INCOMPLETE: 'For the role PROGRAMME: the figure looks behind, but a part of it is withheld or was recorded later.',
+  INCOMPLETE:
+    'The figure looks behind, but fewer firms reported than for `baseline`. For the role PROGRAMME, a part may also be withheld or recorded later.',
   UNKNOWN: 'There is no figure, or the viewer may not see it.',
 });
 
@@ -41,6 +43,18 @@ function computeElapsedShare(target: MeasuredTarget, plan: Plan, now: Now): numb
   if (now.at <= plan.startsAt) return 0;
   const elapsed = millisecondsBetween(plan.startsAt, findLastMeasurement(target, plan, now));
   return clamp(elapsed / millisecondsBetween(plan.startsAt, plan.endsAt), 0, 1);
+}
+
+/**
+ * Finds the start of a target that should fall, but had no figure on the plan's first day. It is the first reported
+ * figure, if that lies above the goal. In the plan's second half, such a figure more likely means a goal was passed.
+ */
+export function findLateBaseline(cluster: ClusterDocument, plan: Plan, target: Plan['targets'][number], asOf: Instant) {
+  const first = sortBy(cluster.figures, ['countedAt']).find(({ name }) => name === target.name)?.countedAt;
+  if (target.indicator || !first || first > asOf) return null;
+  const isInFirstHalf = millisecondsBetween(plan.startsAt, first) <= millisecondsBetween(first, plan.endsAt);
+  const figure = findEnteredFigure(cluster, target.name, first);
+  return isInFirstHalf && figure !== null && new Decimal(figure).gt(target.value) ? figure : null;
 }
 
 /**

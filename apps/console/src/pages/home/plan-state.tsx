@@ -3,7 +3,7 @@ import { sortBy } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Task, TaskCard } from '../../components';
-import { formatFigure, getTargetName } from '../../parts/programme/target-texts';
+import { describeBasis, formatFigure, getTargetName } from '../../parts/programme/target-texts';
 import { joinWithDots } from '../../texts/join';
 import { useMemberVisit } from '../../visit';
 
@@ -20,6 +20,8 @@ export const planStateFields = graphql(`
       achieved
       expected
       standing
+      firms
+      members
     }
     activities {
       name
@@ -67,7 +69,11 @@ function TargetsBehind({ of: { id, targets } }: Props) {
   return (
     <TaskCard title={t('agent.behind.title')} note={note}>
       {behind.map((target) => (
-        <Task title={getTargetName(visit, target)} note={describe(target)} href={linkTo('clusters', id, 'cycle')} />
+        <Task
+          title={getTargetName(visit, target)}
+          note={joinWithDots(describe(target), describeBasis(visit, target))}
+          href={linkTo('clusters', id, 'cycle')}
+        />
       ))}
       {behind.length === 0 && <Task title={t('agent.behind.none')} />}
     </TaskCard>

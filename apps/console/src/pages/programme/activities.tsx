@@ -1,5 +1,6 @@
 import { Badge, Card, Checks, Row, Task, TaskCard } from '../../components';
 import { folders } from '../../parts/joint-actions/folders';
+import { writeActionDay } from '../../parts/programme/action-day';
 import { ActivityBadge, ActivityForms } from './activity-status';
 import type { Action, Activity, Cluster, Plan } from './query';
 import { Ready } from './ready';
@@ -19,13 +20,20 @@ interface ActivitiesProps {
  * that belong to no activity follow in a last card.
  */
 export function Activities({ cluster, isPlanner, plan, actions }: ActivitiesProps) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
   const { id: clusterId, trainings } = cluster;
   const activities = plan?.activities ?? [];
   const plannedActionIds = new Set(activities.flatMap((activity) => activity.actions.map(({ id }) => id)));
-  const actionRow = ({ __typename, id, title, stage }: Action) => (
-    <Task title={title} href={linkTo(folders[__typename], id)}>
-      <Badge>{t(__typename === 'RecordedAction' ? 'recorded.badge' : `programme.actionStages.${stage}`)}</Badge>
+  const actionRow = (action: Action) => (
+    <Task
+      title={action.title}
+      note={writeActionDay(visit, action)}
+      href={linkTo(folders[action.__typename], action.id)}
+    >
+      <Badge>
+        {t(action.__typename === 'RecordedAction' ? 'recorded.badge' : `programme.actionStages.${action.stage}`)}
+      </Badge>
     </Task>
   );
   const trainingRows = (belongsHere: (activity: string | null) => boolean) =>

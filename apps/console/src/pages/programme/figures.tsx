@@ -108,6 +108,7 @@ function FigureFields({ targets, wrong }: FigureFieldsProps) {
         name="countedAt"
         day="start"
         label={t('programme.figures.countedOn')}
+        hint={t('programme.figures.startHint')}
         value={wrong?.countedAt ?? format.now}
       />
       <Input name="method" label={t('programme.figures.method')} size={32} value={wrong?.method} />

@@ -3,18 +3,17 @@ import { defineForm, type Check } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { unclear } from '../../texts/typed';
+import { askAboutLostRecords, readNames } from './lost-records';
 
 /** An activity's status, trainings and readiness go by its name, so two activities can't share one. */
 const requireDistinctActivities: Check = (form) => {
-  const names = [...form].flatMap(([field, text]) =>
-    /^activities\.\d+\.name$/.test(field) && typeof text === 'string' ? text.trim() : [],
-  );
+  const names = readNames(form, 'activities');
   const repeated = names.find((name, index) => name !== '' && names.indexOf(name) < index);
   return repeated ? unclear('ACTIVITY_REPEATED', { name: repeated }) : form;
 };
 
 export const programmeForms = [
-  defineForm('adoptClusterPlan', { checks: [requireDistinctActivities] }),
+  defineForm('adoptClusterPlan', { checks: [requireDistinctActivities], questions: [askAboutLostRecords] }),
   defineForm('adoptProgrammeStrategy'),
   defineForm('agreeOnDuty', { checks: [citeEarlierPaper] }),
   defineForm('changeClusterStage', { unguarded: 'statesChoice' }),

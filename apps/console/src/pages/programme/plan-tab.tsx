@@ -3,6 +3,7 @@ import { difference, unionBy } from 'es-toolkit';
 import { withQuery } from '../../address/with-query';
 import { Card, Columns, EmptyState, MenuStep, Notice, Stack, Task, TaskCard } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
+import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Activities } from './activities';
 import { Figures } from './figures';
@@ -48,7 +49,10 @@ export function PlanTab({ cluster, isPlanner, actions, version, people }: PlanTa
       {plan ? (
         <Card
           title={plan.vision}
-          note={t('programme.period', { start: format.day(plan.startsAt), end: format.lastDay(plan.endsAt) })}
+          note={t('programme.period', {
+            start: format.dayAndYear(plan.startsAt),
+            end: format.dayAndYear(lastMomentBefore(plan.endsAt)),
+          })}
           action={planStep}
         />
       ) : (

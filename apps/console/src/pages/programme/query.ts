@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
+import { datedActionFields } from '../../parts/programme/action-day';
 
 /** The clusters of the association, to find the one that a page is about. */
 export const clustersDocument = graphql(`
@@ -24,39 +25,40 @@ export const clustersDocument = graphql(`
   }
 `);
 
-const planFields = graphql(`
-  fragment PlanFields on ClusterPlan {
-    version
-    adoptedAt
-    startsAt
-    endsAt
-    vision
-    objectives
-    activities {
-      name
-      responsible
-      dueAt
-      actions {
-        __typename
-        id
-        title
-        stage
-      }
-    }
-    targets {
-      name
-      indicator
-      level
-      value
-      forWhom
-      every
-      reporter {
-        id
+const planFields = graphql(
+  `
+    fragment PlanFields on ClusterPlan {
+      version
+      adoptedAt
+      startsAt
+      endsAt
+      vision
+      objectives
+      activities {
         name
+        responsible
+        dueAt
+        actions {
+          ...DatedActionFields
+          stage
+        }
+      }
+      targets {
+        name
+        indicator
+        level
+        value
+        forWhom
+        every
+        reporter {
+          id
+          name
+        }
       }
     }
-  }
-`);
+  `,
+  [datedActionFields],
+);
 
 export const activityFields = graphql(`
   fragment ActivityFields on ActivityProgress {
@@ -193,7 +195,9 @@ export const programmeDocument = graphql(
           ...ActivityFields
         }
         targets(version: $version, byQuarter: true) {
-          first: atStart
+          first: baseline
+          firmsAtStart
+          membersAtStart
           reached: achieved
           firms
           members
@@ -233,23 +237,19 @@ export const programmeDocument = graphql(
           hasNextPage
         }
         nodes {
-          __typename
-          id
-          title
+          ...DatedActionFields
           stage
         }
       }
       jointActions(first: 100, clusterId: $id, withoutRecords: true) {
         nodes {
-          __typename
-          id
-          title
+          ...DatedActionFields
           stage
         }
       }
     }
   `,
-  [activityFields, earlierPaperFields, planFields, trainingFields],
+  [activityFields, datedActionFields, earlierPaperFields, planFields, trainingFields],
 );
 
 export type Programme = ResultOf<typeof programmeDocument>;

@@ -1,6 +1,8 @@
 import { FieldGroup, Form, Input, showsNextRow } from '../../components';
 import { useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
+import { writeActionDay } from '../../parts/programme/action-day';
+import { joinWithDots } from '../../texts/join';
 import type { Action, Plan } from './query';
 import { TargetFields } from './target-fields';
 import { TextRows, withEmptyRows } from './text-rows';
@@ -35,8 +37,8 @@ export function PlanRevisionForm({ clusterId, plan, actions, people }: RevisePro
         />
         <Input name="endsAt" day="end" label={t('programme.plan.dueOn')} value={plan?.endsAt} />
       </div>
+      {plan && <small>{t('programme.plan.revisionHelp')}</small>}
       <TextRows name="objectives" title={t('programme.plan.objectives')} texts={plan?.objectives} />
-      {Boolean(plan?.activities.length) && <small>{t('programme.plan.renameHelp')}</small>}
       <ActivityFields plan={plan} actions={actions} />
       <TargetFields present={plan?.targets ?? []} people={people} />
     </Form>
@@ -48,10 +50,16 @@ export function PlanRevisionForm({ clusterId, plan, actions, people }: RevisePro
  * sheet hide the next row until this row has a name.
  */
 function ActivityFields({ plan, actions }: Pick<ReviseProps, 'plan' | 'actions'>) {
-  const { t } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   // A joint action that the plan names stays a choice, even if it is not among the loaded `actions`.
   const plannedActions = plan?.activities.flatMap((activity) => activity.actions) ?? [];
-  const titlesById = Object.fromEntries([...actions, ...plannedActions].map(({ id, title }) => [id, title]));
+  const titlesById = Object.fromEntries(
+    [...actions, ...plannedActions].map((action) => [
+      action.id,
+      joinWithDots(action.title, writeActionDay(visit, action)),
+    ]),
+  );
   const actionOptions = { '': '–', ...titlesById };
   return withEmptyRows(plan?.activities, 5).map((activity, row) => (
     <FieldGroup label={t('programme.plan.activity')}>

@@ -3,7 +3,7 @@
 // figure, and `value` is the figure to reach.
 import { Card, Meter } from '../../components';
 import { useMemberVisit } from '../../visit';
-import { joinWithDots } from '../../texts/join';
+import { joinWithCommas, joinWithDots } from '../../texts/join';
 import { describeBasis, formatFigure, getTargetName } from '../../parts/programme/target-texts';
 import type { Cluster, Target } from './query';
 
@@ -72,6 +72,10 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
   const isPercentage = indicator === 'KEPT';
   const goalKey = reached && !isPercentage ? 'common.ofTotal' : 'programme.target';
   const hasRoundingNote = isRounded && (indicator === 'SAVED' || isPercentage);
+  const basisAtStart = describeBasis(visit, {
+    firms: target.firmsAtStart ?? null,
+    members: target.membersAtStart ?? null,
+  });
   const hasMeasuringDetails = Boolean(forWhom ?? reporter ?? every);
   return (
     <div>
@@ -100,8 +104,8 @@ function TargetProgress({ target, isRounded }: TargetProgressProps) {
       )}{' '}
       <small>
         {joinWithDots(
-          first && t('programme.startValue', { figure: withUnit(first) }),
           describeBasis(visit, target),
+          first && joinWithCommas(t('programme.startValue', { figure: withUnit(first) }), basisAtStart),
           hasRoundingNote && t(reached ? 'programme.roundedDown' : 'programme.fromThree'),
         )}
       </small>

@@ -1,6 +1,7 @@
 // Writes the names and figures of a cluster's targets.
 import { orThrow } from '@jointly/kernel';
 import type { graphql } from '../../api/graphql';
+import { joinWithDots } from '../../texts/join';
 import type { MemberVisit, Visit } from '../../visit';
 
 interface Target {
@@ -29,4 +30,13 @@ export function formatFigure(visit: MemberVisit, { indicator }: Pick<Target, 'in
 export function describeBasis({ t }: Visit, { firms, members }: { firms?: number | null; members?: number | null }) {
   if (!firms) return undefined;
   return t('programme.firms.basis', { firms, members: orThrow(members, 'the number of firms that could report') });
+}
+
+type Bases = Partial<Record<'firms' | 'members' | 'firmsAtStart' | 'membersAtStart', number | null>>;
+
+/** Like `describeBasis`, and adds the basis of the figure at the start if that differs. */
+export function describeBases(visit: Visit, target: Bases): string {
+  const { firms, firmsAtStart = null, membersAtStart = null } = target;
+  const basis = firmsAtStart !== firms && describeBasis(visit, { firms: firmsAtStart, members: membersAtStart });
+  return joinWithDots(describeBasis(visit, target), basis && visit.t('programme.firms.basisAtStart', { basis }));
 }

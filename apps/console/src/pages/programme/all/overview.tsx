@@ -135,6 +135,11 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
     if (!targets) return [t('programme.all.onItsPage')];
     return targets.map((target) => `${getTargetName(visit, target)}: ${describeProgress(visit, target)}`);
   };
+  const nameTargetsBehind = ({ id }: Named) =>
+    (targetsByCluster.get(id) ?? [])
+      .filter(({ standing }) => standing === 'BEHIND')
+      .map((target) => getTargetName(visit, target))
+      .join(' · ');
   const behindBadge = <Badge tone="bad">{t('programme.standings.BEHIND')}</Badge>;
   const title = t('programme.all.title');
   const isIncomplete = await hasIncompleteSums(visit);
@@ -156,6 +161,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
         name={title}
         rows={allClusters}
         download="clusters"
+        fileCells={{ behind: nameTargetsBehind }}
         fileNotes={listNoticeRows(visit, isIncomplete)}
         columns={{
           name: {

@@ -1,13 +1,15 @@
 import { countBy } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
+import type { Translate } from '@jointly/languages';
+import { listHeadings } from '../../../downloads/columns';
 import type { Sheet } from '../../../downloads/sheet';
 import type { Member, Network, Tie } from './query';
 
 /**
- * Lists who took part in what, as a table of edges for Gephi. Gephi needs these English headings. It makes one node of
+ * Lists who took part in what, as a table of edges for Gephi. Gephi makes one node of
  * each name, so a name that occurs twice gets its id added.
  */
-export function buildEdgeList(name: string, { nodes, ties }: Pick<Network, 'nodes' | 'ties'>): Sheet {
+export function buildEdgeList(t: Translate, name: string, { nodes, ties }: Pick<Network, 'nodes' | 'ties'>): Sheet {
   const uses = countBy([...nodes, ...ties], (node) => node.name);
   const label = (node: Member | Tie) => (uses[node.name] === 1 ? node.name : `${node.name} (${node.id})`);
   const rows = ties.flatMap((tie) =>
@@ -16,5 +18,5 @@ export function buildEdgeList(name: string, { nodes, ties }: Pick<Network, 'node
       return [label(member), label(tie), 'Undirected', 1, member.id, tie.id];
     }),
   );
-  return { name, head: ['Source', 'Target', 'Type', 'Weight', 'Member', 'Action'], rows, isForPrograms: true };
+  return { name, head: listHeadings(t, 'ties'), rows, isForPrograms: true };
 }

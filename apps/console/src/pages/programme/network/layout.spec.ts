@@ -1,4 +1,5 @@
 import { range, sumBy } from 'es-toolkit';
+import { translatorFor } from '@jointly/languages';
 import { buildEdgeList } from './edge-list';
 import { placeMarks } from './layout';
 import { sketchNetwork } from './sketch';
@@ -45,6 +46,6 @@ it.each([
 });
 
 it('The file keeps members of the same name apart', () => {
-  const { rows } = buildEdgeList('Ties', buildNetwork(2, 1, 1));
+  const { rows } = buildEdgeList(translatorFor('en'), 'Ties', buildNetwork(2, 1, 1));
   expect(rows.map(([source]) => source)).toEqual(['firm (firm0)', 'firm (firm1)']);
 });

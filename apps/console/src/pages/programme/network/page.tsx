@@ -95,7 +95,9 @@ export async function networkPage(visit: MemberVisit, cluster: ChosenCluster): P
   if (!current || !previous) return undefined;
   const title = t('programme.network.title');
   const hidesNames = [current, previous].some(({ members, nodes }) => nodes.length < members);
-  const download = !hidesNames && <Download isBare sheet={() => buildEdgeList(`${title} ${current.days}`, current)} />;
+  const download = !hidesNames && (
+    <Download isBare sheet={() => buildEdgeList(t, `${title} ${current.days}`, current)} />
+  );
   const body = (
     <>
       <ClusterHeader cluster={cluster} actions={download} />

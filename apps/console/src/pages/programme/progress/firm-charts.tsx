@@ -54,8 +54,11 @@ export function FirmChart({
   const years = range(Math.min(...publishedYears), Math.max(...publishedYears) + 1).slice(-mostYears);
   const columns = years.map((year) => figures.find((figure) => figure.year === year));
   const label = visit.t(`programme.indicators.${indicator}`);
+  // Totals of different numbers of firms can't be compared, so the note also names the last year that differs.
+  const differing = figures.find(({ basis }) => basis !== latest.basis);
+  const note = joinWithDots(String(latest.year), latest.basis, differing && `${differing.year} · ${differing.basis}`);
   return (
-    <Stat label={label} value={latest.text} note={joinWithDots(String(latest.year), latest.basis)}>
+    <Stat label={label} value={latest.text} note={note}>
       <BarChart
         isSmall
         isPlain

@@ -3,8 +3,9 @@ import type { ResultOf } from 'gql.tada';
 import { Temporal } from 'temporal-polyfill';
 import { graphql } from '../../../api/graphql';
 import { Table } from '../../../components';
+import { formatFigure } from '../../../parts/programme/target-texts';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Period } from './query';
 
 const monthFields = graphql(`
@@ -70,7 +71,8 @@ const figures = [
 
 /** Shows what the cluster had reached at the period's start and at its end. */
 export function Months({ months }: { readonly months: readonly ResultOf<typeof monthFields>[] }) {
-  const { t, format } = useVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const column = (month: (typeof months)[number]) => ({
     // The API gives a month by the first moment after it.
     label: format.dayAndYear(lastMomentBefore(month.asOf)),
@@ -79,6 +81,11 @@ export function Months({ months }: { readonly months: readonly ResultOf<typeof m
       // Attendance is null if nobody counted. It stays null, since 0 % would mean that nobody came.
       if (value === null) return null;
       return Math.round(Number(value));
+    },
+    cell: (figure: (typeof figures)[number]) => {
+      const value = month[figure];
+      if (value === null) return figure === 'attendance' ? t('programme.cycle.notCounted') : '–';
+      return formatFigure(visit, { indicator: figure === 'saved' ? 'SAVED' : null }, String(Math.round(Number(value))));
     },
   });
   const firstMonth = months.length > 1 && months[0];

@@ -5,6 +5,7 @@ import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
 import { totalsFields } from '../firms.query';
 import { activityFields } from '../query';
+import { findAdoptedPlan, findRevisedPlan } from './plan-of-period';
 
 const plansDocument = graphql(`
   query PlanVersions($id: ID!) {
@@ -36,12 +37,16 @@ const document = graphql(
           standing
           firms
           members
+          firmsAtStart
+          membersAtStart
         }
         targetCourses(version: $version, periodEndsAt: $end) {
           expectedAtStart
           points {
             endsAt: asOf
             achieved
+            firms
+            members
           }
         }
         independence(periodStartsAt: $chartStart, periodEndsAt: $end) {
@@ -72,15 +77,14 @@ export interface Period {
 export async function loadProgress(
   visit: MemberVisit,
   id: string,
-  period: Period & { readonly chartStart?: string | null },
+  {
+    ignoresLaterPlans,
+    ...period
+  }: Period & { readonly chartStart?: string | null; readonly ignoresLaterPlans?: boolean },
 ) {
   const { end } = period;
-  const isBeforeEnd = (at: string): boolean => !end || at < end;
   const { plans } = orThrow((await visit.query(plansDocument, { id })).cluster, 'the chosen cluster');
-  // A plan that was entered after the period still applies to it, if no other did and its targets had begun to count.
-  const plan =
-    plans.findLast(({ adoptedAt }) => isBeforeEnd(adoptedAt)) ??
-    plans.findLast(({ startsAt }) => isBeforeEnd(startsAt));
+  const plan = ignoresLaterPlans ? findAdoptedPlan(plans, end) : findRevisedPlan(visit, plans, end);
   const data = await visit.query(document, { id, version: plan?.version ?? null, ...period });
   const { targets, targetCourses, independence, activities, firmTotals } = orThrow(data.cluster, 'the chosen cluster');
   if (!targets || !targetCourses || !independence) return undefined;
@@ -88,7 +92,6 @@ export async function loadProgress(
   return {
     plans,
     plan,
-    isLaterPlan: plan !== undefined && !isBeforeEnd(plan.adoptedAt),
     independence,
     activities,
     targets: zip(targets, targetCourses).map(([target, course]) => ({ ...target, ...course })),

@@ -1,5 +1,5 @@
 import { Badge, ChartGrid, GoalChart, Stat } from '../../../components';
-import { describeBasis, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
+import { describeBases, describeBasis, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
 import type { ChartedTarget, Progress } from './query';
@@ -25,7 +25,12 @@ function TargetChart({
   const details = joinWithDots(
     t('programme.target', { figure: write(target.value) }),
     standing === 'BEHIND' && t('programme.cycle.expected', { figure: write(target.expected) }),
-    describeBasis(visit, target),
+    // The chart begins with the plan, also in a report on a later period.
+    describeBases(visit, {
+      ...target,
+      firmsAtStart: points[0]?.firms ?? null,
+      membersAtStart: points[0]?.members ?? null,
+    }),
   );
   return (
     <Stat label={label} value={write(achieved)} unit={<Standing of={target} />} note={details}>
@@ -34,7 +39,7 @@ function TargetChart({
         label={label}
         months={points}
         values={points.map((point) => (point.achieved === null ? null : Number(point.achieved)))}
-        texts={points.map((point) => write(point.achieved))}
+        texts={points.map((point) => joinWithDots(write(point.achieved), describeBasis(visit, point)))}
         start={{ at: plan.startsAt, value: Number(target.expectedAtStart) }}
         goal={{ at: plan.endsAt, value: Number(target.value) }}
       />

@@ -1,11 +1,12 @@
 // The report on a cluster for a period, on two sheets or as a spreadsheet.
+import { withQuery } from '../../../address/with-query';
 import { Download, PrintSheet, TightSheets } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { Seal } from '../../../parts/print/seal';
 import { joinWithDots } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
-import type { MemberVisit } from '../../../visit';
+import { withParameter, type MemberVisit } from '../../../visit';
 import { ClusterHeader, type ChosenCluster } from '../header';
 import { describePeriod, QuarterMenu, readReportPeriod } from './quarters';
 import { loadReport } from './query';
@@ -17,7 +18,11 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
   const { t, who } = visit;
   const isAgency = Boolean(cluster.visibleUntil);
   const period = readReportPeriod(visit, cluster);
-  const report = await loadReport(visit, cluster.id, period);
+  // Officers' programs expect the plan as it was at the period's end. The page's own links ask for the plan that it shows.
+  const { searchParams } = visit.address;
+  const ignoresLaterPlans = !isAgency && searchParams.has('download') && searchParams.get('plan') !== 'revised';
+  const linkToFile = (download: string) => withQuery(withParameter(visit, 'plan', 'revised'), { download });
+  const report = await loadReport(visit, cluster.id, period, ignoresLaterPlans);
   if (!report) return undefined;
   const { quarter, days } = describePeriod(visit, period);
   const title = joinWithDots(t('programme.report.title'), quarter);
@@ -41,7 +46,7 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
           <Seal checkpoint={report.checkpoint} />
         </PrintSheet>
       </TightSheets>
-      <Download sheet={() => buildSpreadsheet(visit, cluster, report)} />
+      <Download sheet={() => buildSpreadsheet(visit, cluster, report)} link={linkToFile} />
     </>
   );
   return { title, body };

@@ -1,6 +1,7 @@
 import { orThrow } from '@jointly/kernel';
 import { graphql } from '../../../api/graphql';
 import { sealFields } from '../../../parts/print/seal';
+import { datedActionFields } from '../../../parts/programme/action-day';
 import type { MemberVisit } from '../../../visit';
 import { loadProgress, type Period } from '../progress/query';
 import { trainingFields } from '../query';
@@ -35,9 +36,7 @@ const document = graphql(
             currency
           }
           action {
-            __typename
-            id
-            title
+            ...DatedActionFields
           }
         }
         network(periodStartsAt: $start, periodEndsAt: $end) {
@@ -64,12 +63,12 @@ const document = graphql(
       }
     }
   `,
-  [sealFields, trainingFields],
+  [datedActionFields, sealFields, trainingFields],
 );
 
 /** Returns undefined for a viewer who may not follow the cluster. The agency gets no results of single joint actions. */
-export async function loadReport(visit: MemberVisit, id: string, { start, end }: Period) {
-  const progress = await loadProgress(visit, id, { start, end });
+export async function loadReport(visit: MemberVisit, id: string, { start, end }: Period, ignoresLaterPlans: boolean) {
+  const progress = await loadProgress(visit, id, { start, end, ignoresLaterPlans });
   if (!progress) return undefined;
   const isPeriod = (quarter: Period) => isSamePeriod(quarter, { start, end });
   const quarters = listQuarters(visit).findIndex(isPeriod) + 1;

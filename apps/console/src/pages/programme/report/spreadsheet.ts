@@ -8,13 +8,11 @@ import type { ClusterReport } from './query';
 
 export function buildSpreadsheet(visit: MemberVisit, cluster: ChosenCluster, report: ClusterReport): Sheet {
   const [totals] = report.firmTotals;
-  // Officers' programs expect only the targets that had been adopted by the period's end.
-  const targets = report.isLaterPlan && !cluster.visibleUntil ? [] : report.targets;
   return {
     name: `${visit.t('programme.report.title')} ${cluster.name}`,
     head: listHeadings(visit.t, 'report'),
     rows: [
-      ...targets.map((target) => buildTargetRow(visit, target)),
+      ...report.targets.map((target) => buildTargetRow(visit, target)),
       ...report.results.map((result) => buildActionRow(visit, result)),
       ...report.trainings.map((training) => buildTrainingRow(visit, training)),
       ...(totals ? buildPracticeRows(visit, totals) : []),
@@ -23,19 +21,22 @@ export function buildSpreadsheet(visit: MemberVisit, cluster: ChosenCluster, rep
   };
 }
 
-// All rows of the spreadsheet share twelve columns, and each kind of row leaves some of them empty. The columns are:
-// kind, name, date, figure at the start, figure at the end, target, saved, members, women, men, under 35, and firms.
+// All rows of the spreadsheet share their columns, and each kind of row leaves some of them empty. The columns are:
+// kind, name, date, figure at the start, figure at the end, target, saved, members, women, men, under 35, firms,
+// firms at the start, and status.
 
 const emptyCells = (count: number) => Array<null>(count).fill(null);
 
 function buildTargetRow(visit: MemberVisit, target: ClusterReport['targets'][number]) {
   const level = visit.t(`programme.levels.${target.level}`);
   const figures = [target.atStart, target.achieved, target.value].map((value) => value && Number(value));
-  return [level, getTargetName(visit, target), ...emptyCells(1), ...figures, ...emptyCells(5), target.firms];
+  const lastCells = [target.firms, target.firmsAtStart, visit.t(`programme.standings.${target.standing}`)];
+  return [level, getTargetName(visit, target), ...emptyCells(1), ...figures, ...emptyCells(5), ...lastCells];
 }
 
-function buildActionRow({ t }: MemberVisit, { action, members, saved }: ClusterReport['results'][number]) {
-  return [t('common.jointActions'), action?.title, ...emptyCells(4), { amount: saved.amount }, members];
+function buildActionRow({ t, format }: MemberVisit, { action, members, saved }: ClusterReport['results'][number]) {
+  const day = action && 'day' in action ? format.field(action.day) : null;
+  return [t('common.jointActions'), action?.title, day, ...emptyCells(3), { amount: saved.amount }, members];
 }
 
 function buildTrainingRow(

@@ -1,7 +1,7 @@
 // The report's first sheet: the vision, the quarter's figures and the targets.
 import { sortBy } from 'es-toolkit';
 import { Stat, Stats, Table } from '../../../components';
-import { describeBasis, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
+import { describeBases, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
 import type { ChartedTarget } from '../progress/query';
@@ -19,7 +19,7 @@ function countCharts(targets: number): number {
   return targets <= 18 ? 6 : 3;
 }
 
-export function TargetsSheet({ plan, targets, quarter, isAgency }: ClusterReport & Reader) {
+export function TargetsSheet({ plan, plans, targets, quarter, isAgency }: ClusterReport & Reader) {
   const { t } = useVisit();
   const byUrgency = sortBy(targets, [
     ({ standing }) => standing !== 'BEHIND',
@@ -33,11 +33,28 @@ export function TargetsSheet({ plan, targets, quarter, isAgency }: ClusterReport
           <b>{plan.vision}</b> {joinWithDots(...plan.objectives)}
         </p>
       )}
+      <PlanDates plan={plan} plans={plans} />
       {quarter && <QuarterFigures {...quarter} isAgency={isAgency} />}
       {targets.length > 0 && <TargetsTable targets={targets} />}
       <TargetCharts plan={plan} targets={charted} />
       {charted.length < targets.length && <small>{t('programme.report.moreCharts')}</small>}
     </>
+  );
+}
+
+/** Says which version of the plan the report uses, and whether a newer one exists. */
+function PlanDates({ plan, plans }: Pick<ClusterReport, 'plan' | 'plans'>) {
+  const { t, format } = useVisit();
+  if (!plan) return null;
+  const next = plans.find(({ version }) => version > plan.version);
+  const text = plan.version > 1 ? 'programme.report.planRevised' : 'programme.earlierPlan';
+  return (
+    <small>
+      {joinWithDots(
+        t(text, { day: format.dayAndYear(plan.adoptedAt) }),
+        next && t('programme.report.laterRevision', { day: format.dayAndYear(next.adoptedAt) }),
+      )}
+    </small>
   );
 }
 
@@ -82,7 +99,7 @@ function TargetsTable({ targets }: { readonly targets: readonly ChartedTarget[] 
         name: {
           label: t('programme.report.targets'),
           value: (target) => getTargetName(visit, target),
-          note: (target) => describeBasis(visit, target),
+          note: (target) => describeBases(visit, target),
         },
         first: column(t('programme.report.start'), 'atStart'),
         reached: column(t('programme.report.end'), 'achieved'),

@@ -2,6 +2,7 @@
 import { orderBy } from 'es-toolkit';
 import { Card, ChartGrid, Columns, Facts, ShortenedFacts, Stack } from '../../../components';
 import { folders } from '../../../parts/joint-actions/folders';
+import { writeActionDay } from '../../../parts/programme/action-day';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
 import { ActivityBadge } from '../activity-status';
@@ -39,10 +40,12 @@ function Activities({ activities }: ClusterReport) {
 
 /** Lists the largest savings first. */
 function JointActions({ results }: ClusterReport) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
   const facts = orderBy(results, [({ saved }) => Number(saved.amount)], ['desc']).map(({ action, members, saved }) => {
     const link = action && <a href={linkTo(folders[action.__typename], action.id)}>{action.title}</a>;
-    return [link, t('programme.report.actionResult', { members, saved: format.money(saved) })] as const;
+    const result = t('programme.report.actionResult', { members, saved: format.money(saved) });
+    return [link, joinWithDots(action && writeActionDay(visit, action), result)] as const;
   });
   return (
     <Card title={t('common.jointActions')}>
