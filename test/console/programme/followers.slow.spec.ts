@@ -3,7 +3,7 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { proposals, verdict, type Client } from '../../support/harness/client';
 import { signedIn } from '../../support/harness/sign-in';
 import { SpawnedServer } from '../../support/harness/spawned-server';
-import { flour } from '../../support/scenes/flour';
+import { flour, importedFlour } from '../../support/scenes/flour';
 import { evidence, giveRole, plan, type Village } from '../../support/scenes/village';
 
 let server: SpawnedServer;
@@ -107,4 +107,27 @@ test('A withdrawn record does not count as run without the agent', async () => {
   expect(await askShares()).not.toEqual(before);
   await by.coordinator.doesApproved('withdrawRecordedAction', { recordId: record['recordId'], reason: 'Twice.' });
   expect(await askShares()).toEqual(before);
+});
+
+test('An estimated saving is named as one, and stays out of the proven savings', async () => {
+  const { clusterId, by } = village;
+  const input = { ...importedFlour(village, 7), clusterId, happenedAt: '2026-09-01T09:00:00Z', comparedAt: undefined };
+  await by.coordinator.doesApproved('recordJointAction', input);
+  expect(await read(by.agent, '')).toMatch(/626\.80[^]*plus \D*223\.00\D* estimated/);
+  const report = await read(by.agent, `/clusters/${clusterId}/report?from=2026-07-01&until=2026-09-30`);
+  expect(report).toMatch(/plus \D*223\.00\D* estimated[^]*saved: an estimated \D*223\.00/);
+});
+
+test('The agent sees a member’s last visit, and how many firms have reported', async () => {
+  const { clusterId, by, members } = village;
+  const { enterpriseId, by: firm } = members[4]!;
+  await by.coordinator.doesApproved('changeRules', { networkNames: 'AGENTS_TOO' });
+  const visit = { clusterId, topic: 'Visit', place: 'Workshop', enterpriseIds: [enterpriseId], evidence };
+  for (const heldAt of ['2026-03-30T09:00:00Z', '2026-02-10T09:00:00Z'])
+    await by.agent.does('recordTraining', { ...visit, heldAt });
+  for (const path of ['', '/results'])
+    expect(await read(by.agent, path)).toMatch(/Presser 4[^]*Last visited or trained on (30 March|March 30)/);
+  await firm.does('reportFirmFigures', { clusterId, enterpriseId, year: 2025, jobs: 4, practices: [] });
+  expect(await read(by.agent, `/clusters/${clusterId}/firms`)).toContain('1 of 5 firms has reported');
+  expect(await askCluster(firm, 'reportingFirms(year: 2025) { k }')).toEqual({ reportingFirms: null });
 });

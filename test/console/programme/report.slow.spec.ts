@@ -141,6 +141,27 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
     expect((await agent.goto(`${home}/cycle?from=2012-01-01`))?.status()).toBe(422);
   });
 
+  await step('a correction says that the agent helped with a past action, and another takes that back', async () => {
+    const [treasurer] = await signIn(server, village, [by.treasurer]);
+    const { recordedActions } = await by.coordinator.ask('{ recordedActions(first: 1) { nodes { id } } }');
+    const record = `${server.url}/village/recorded/${recordedActions.nodes[0].id}`;
+    for (const hasHelped of [true, false]) {
+      await coordinator.goto(record);
+      await coordinator.goto(
+        server.url + (await coordinator.locator('a[href*="corrects="]').first().getAttribute('href')),
+      );
+      const box = coordinator.getByLabel('The development agent helped');
+      expect(await box.isChecked()).toBe(!hasHelped);
+      await (hasHelped ? box.check() : box.uncheck());
+      await coordinator.getByRole('button', { name: 'Send for approval' }).click();
+      await coordinator.getByRole('heading', { name: 'Bottles' }).first().waitFor();
+      await shows(treasurer, record, /The development agent helped/);
+      await treasurer.getByRole('button', { name: 'Approve' }).click();
+      await caughtUp(server);
+      await shows(agent, `${home}/cycle`, hasHelped ? /without the agent\s+1 of 2/ : /without the agent\s+2 of 2/);
+    }
+  });
+
   await step('a corrected goal is in the report that is due, and in the downloads', async () => {
     await adopt({ targets: [...targets.slice(0, -1), { ...targets.at(-1), value: '4' }] });
     await shows(agent, firstQuarter, /Waste\s+29\s+4\s+Behind[^]*Seed of 2026-02-10\s+10 Feb 2026/);

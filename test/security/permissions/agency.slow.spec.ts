@@ -50,9 +50,8 @@ test('The agency and a development agent follow their clusters', async () => {
   }
 
   await step('by finished quarters of three members, also after subtracting clusters', async () => {
-    expect(await savedByQuarter(by.agent, clusterId)).toEqual(['260.00', null, '60.00', null]);
     expect(await savedByQuarter(agency, clusterId)).toEqual(['260.00', null, null]);
-    expect(await savedByQuarter(agency, weaversId)).toEqual(['45.00', null, null]);
+    expect(await savedByQuarter(agency, weaversId)).toEqual(['45.00', '0.00', null]);
     const { cluster } = await agency.ask(`{ cluster(id: "${clusterId}") { quarters { participants { k } } } }`);
     expect(cluster.quarters).toEqual([{ k: 4 }, null, { k: 3 }].map((participants) => ({ participants })));
     expect(await readPages(agency, ['/clusters/all'])).toMatch(/305 ETB[^]*260 ETB \/ 1,000 ETB/);
@@ -70,10 +69,19 @@ test('The agency and a development agent follow their clusters', async () => {
     expect(findLoneSavings([...answers.flat(), await askEachMonth(agency)].join(' '))).toEqual([]);
   });
 
-  await step('nor do the agent’s Home and Results', async () => {
-    const pages = await readPages(by.agent, ['', '/results', `/results?cluster=${weaversId}`]);
-    expect(findLoneSavings(pages)).toEqual([]);
-    expect(pages).toMatch(/320\.00[^]*Targets that are behind[^]*Below the[^]*Visit the mill[^]*Overdue/);
+  await step('nor do its pages, which name the quarters that a sum lacks', async () => {
+    for (const path of ['', '/results', `/clusters/${clusterId}/cycle`, `/clusters/${clusterId}/report`])
+      expect(await readPages(agency, [path])).toContain('savings leaves out Q2 2026 and Q3 2026');
+    expect(findLoneSavings(await readPages(agency))).toEqual([]);
+    expect(await readPages(agency, [`/clusters/${clusterId}/report?until=2026-03-31`])).not.toContain('leaves out');
+  });
+
+  await step('while the agent’s Home and Results agree with the plan’s target', async () => {
+    expect(await savedByQuarter(by.agent, clusterId)).toEqual(['260.00', '187.17', '60.00', '119.63']);
+    const pages = await readPages(by.agent);
+    expect(pages).toMatch(
+      /626\.80[^]*Targets that are behind[^]*627 ETB so far[^]*Visit the mill[^]*Overdue[^]*626\.80/,
+    );
     expect(pages).not.toContain('Hold a fair');
   });
 
@@ -111,6 +119,6 @@ test('The agency and a development agent follow their clusters', async () => {
     await changeFirstQuarter();
     expect((await savedByQuarter(by.agent, weaversId))[0]).toBe('308.00');
     expect(await savedByQuarter(agency, clusterId)).toEqual(['260.00', null, null]);
-    expect(await savedByQuarter(agency, weaversId)).toEqual(['45.00', null, null]);
+    expect(await savedByQuarter(agency, weaversId)).toEqual(['45.00', '0.00', null]);
   });
 });

@@ -1861,6 +1861,7 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'grant', type: 'MoneyInput', fields: MoneyInput },
     { name: 'happenedAt', type: 'DateTime', isRequired: true },
+    { name: 'hasAgentHelped', type: 'Boolean' },
     { name: 'kind', type: 'RecordedActionKind', isRequired: true, codes: RecordedActionKind },
     { name: 'machineId', type: 'ID' },
     { name: 'partyMemberId', type: 'ID' },

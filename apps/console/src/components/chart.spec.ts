@@ -1,4 +1,4 @@
-import { chooseTicks } from './chart';
+import { chooseTicks, listStretches } from './chart';
 
 it.each([
   [
@@ -16,4 +16,9 @@ it.each([
   ],
 ])('The axis of a chart of the values %j includes zero and has ticks at round numbers', (values, ticks) => {
   expect(chooseTicks(values)).toEqual(ticks);
+});
+
+test('A line has a gap at an unknown value, and none at zero', () => {
+  const stretches = listStretches([null, 4, 0, null, null, 3]);
+  expect(stretches.map((points) => points.map(({ index }) => index))).toEqual([[1, 2], [5]]);
 });

@@ -190,18 +190,30 @@ export function BarChart({
   return <Frame {...chart} draw={draw} />;
 }
 
+/** Splits the values into stretches without an unknown one. */
+export function listStretches(values: ChartProps['values']) {
+  const stretches: { index: number; value: number }[][] = [[]];
+  for (const [index, value] of values.entries()) {
+    if (value === null) stretches.push([]);
+    else stretches.at(-1)?.push({ index, value });
+  }
+  return stretches.filter((points) => points.length > 0);
+}
+
+/** The line has a gap where a value is unknown. Each stretch ends in a dot, so that a single value shows too. */
 function drawLine(values: ChartProps['values'], { x, y, height }: Scale) {
-  const points = values.flatMap((value, index) => (value === null ? [] : [{ left: x(index), top: y(value) }]));
-  const path = points.map(({ left, top }) => `${(left * 100).toFixed(1)},${top}`).join(' ');
-  const last = points.at(-1);
-  return (
-    <>
-      <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none">
-        <polyline class="line" points={path} />
-      </svg>
-      {last && <circle class="dot" cx={toPercent(last.left)} cy={last.top} r="3.5" />}
-    </>
-  );
+  return listStretches(values).map((points) => {
+    const path = points.map(({ index, value }) => `${(x(index) * 100).toFixed(1)},${y(value)}`).join(' ');
+    const last = points.at(-1);
+    return (
+      <>
+        <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none">
+          <polyline class="line" points={path} />
+        </svg>
+        {last && <circle class="dot" cx={toPercent(x(last.index))} cy={y(last.value)} r="3.5" />}
+      </>
+    );
+  });
 }
 
 export const LineChart = (chart: ChartProps) => <Frame {...chart} draw={(scale) => drawLine(chart.values, scale)} />;

@@ -29,7 +29,7 @@ const readShownQuarters = (viewer: Viewer, clusterId: string, models: ReadModels
   viewer.once(listShownQuarters, clusterId, () => listShownQuarters(viewer, clusterId, models));
 
 function addUpSaved(quarters: readonly ShownQuarter[]): string | null {
-  const amounts = quarters.flatMap(({ saved }) => (saved ? moneyToDecimal(saved) : []));
+  const amounts = quarters.flatMap(({ saved }) => (saved?.minor ? moneyToDecimal(saved) : []));
   return amounts.length > 0 ? Decimal.sum(...amounts).toFixed() : null;
 }
 

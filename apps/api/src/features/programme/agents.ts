@@ -1,6 +1,6 @@
 // Finds the joint actions in which a cluster development agent acted. Reports use this to show what members did
 // together without an agent's help.
-import { orThrow } from '@jointly/kernel';
+import { idsOf, orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { covers, determinePlace, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -29,12 +29,14 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
   });
 }
 
-/** Keeps the ties from joint actions in which no development agent acted. A tie links members that acted together. */
+/** Keeps the ties from joint actions in which no development agent acted, and whose record mentions no help by one. */
 export async function withoutAgents(ties: readonly Tie[], models: ReadModels): Promise<Tie[]> {
   const { agents } = orThrow(await models.directory.association(), 'the association');
   const hadAgent = async (actionId: string) =>
     (await filterAsync(agents, (term) => hasActed(actionId, term, models))).length > 0;
   const actionIds = uniq(ties.map(({ actionId }) => actionId));
-  const actionsWithAgent = new Set(await filterAsync(actionIds, hadAgent));
+  const records = await models.recordedActions.recordsById(actionIds.filter((id) => id.startsWith('recorded_')));
+  const helpedIds = idsOf(records.filter(({ hasAgentHelped }) => hasAgentHelped));
+  const actionsWithAgent = new Set([...helpedIds, ...(await filterAsync(actionIds, hadAgent))]);
   return ties.filter(({ actionId }) => !actionsWithAgent.has(actionId));
 }

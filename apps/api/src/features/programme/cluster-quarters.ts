@@ -9,7 +9,6 @@ import type { Viewer } from '../../core/rights/viewer';
 import { findClusterScope } from './cluster-actions';
 import { listQuartersSince } from './quarters';
 import { readShownSavings } from './recorded-savings';
-import { listSavings, sumOfLargeGroup } from './saving-groups';
 import { withoutWithheld } from './withheld-actions';
 
 export interface Quarter extends Period {
@@ -40,13 +39,10 @@ export async function readQuarters(viewer: Viewer, clusterId: string, models: Re
 
 /** Those who see totals get what was saved in the quarter, as in their reports. The agency gets what was recorded. */
 export async function findSaved(viewer: Viewer, quarter: Quarter, models: ReadModels): Promise<Money | null> {
-  if (!quarter.isOver) return null;
   const { currency } = await requireAssociation(models);
-  const own = await viewer.ownEnterprises();
-  const minor = viewer.seesTotals
-    ? sumOfLargeGroup(listSavings(quarter.lines, currency), own)
-    : ((await readShownSavings(quarter, own, models)).get(quarter.clusterId) ?? null);
-  return minor === null ? null : money(minor, currency);
+  if (viewer.seesTotals) return addUpResults(quarter.lines, currency).saved;
+  const minor = (await readShownSavings(quarter, await viewer.ownEnterprises(), models)).get(quarter.clusterId);
+  return minor === null ? null : money(minor ?? 0, currency);
 }
 
 export async function findKept(viewer: Viewer, { lines }: Quarter, models: ReadModels): Promise<Ratio | null> {

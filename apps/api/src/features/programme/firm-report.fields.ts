@@ -1,11 +1,13 @@
 // The API of firms' reports, and of their totals.
 import { Int } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
+import { ratio, ratioShape } from '@jointly/indicators';
 import { clusterShape, directory, firmReportShape } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { firmTotalsShape, sumFirmReports } from './firm-totals';
 import { requireCluster } from './cluster-actions';
+import { nullIfHidden } from './period.args';
 
 export class YearArgs {
   @Arg(Int, 'The calendar year, such as 2025.')
@@ -24,6 +26,20 @@ export const reports = defineField(clusterShape, 'firmReports', {
     if (viewer.seesMembers) return [...firmReports];
     const ownEnterprises = await viewer.ownEnterprises();
     return firmReports.filter(({ enterpriseId }) => ownEnterprises.includes(enterpriseId));
+  },
+});
+
+export const reportingFirms = defineField(clusterShape, 'reportingFirms', {
+  description: `How many of its members have reported about a year. ${nullIfHidden}`,
+  type: ratioShape,
+  nullable: true,
+  args: YearArgs,
+  cost: 300,
+  waitsFor: [directory],
+  async answer(viewer, { id, year }, models) {
+    if (!viewer.seesTotals) return null;
+    const { firms, members } = await sumFirmReports(id, year, models);
+    return ratio(firms, members);
   },
 });
 

@@ -15,6 +15,7 @@ const monthsUntilStopped = 6;
 const memberShape = defineDocument('AbsentMember', 'A member that takes no part in joint actions.', {
   enterpriseId: described(enterpriseIdSchema, 'The member, as the register lists it.'),
   lastActiveAt: nullable(instantSchema, 'The start of the month in which it last took part. Null if it never did.'),
+  lastVisitedAt: nullable(instantSchema, 'Its latest visit or training in this cluster. Null if it had none.'),
 });
 
 const inactivityShape = defineDocument('ClusterInactivity', 'The present members that take no part in joint actions.', {
@@ -45,13 +46,21 @@ async function listInactiveMembers(clusterId: string, models: ReadModels): Promi
   const activeSince = calendarLater(now, { months: -monthsUntilStopped }, timeZone);
   const { entries } = await models.directory.enterprises(wholeList, { clusterId, membership: 'MEMBER' });
   const lastDeeds = await readLastDeeds(models);
+  const trainings = await models.directory.trainings(clusterId);
   // The day would tell in which joint action the member took part.
   const startOfMonth = (at: Instant) =>
     instant(localTime(at, timeZone).with({ day: 1 }).startOfDay().epochMilliseconds);
   return listMembersDuring(entries, { from: now, until: later(now, 1) }).flatMap((enterpriseId) => {
     const lastDeed = lastDeeds.get(enterpriseId);
     if (lastDeed && lastDeed >= activeSince) return [];
-    return { enterpriseId, lastActiveAt: lastDeed ? startOfMonth(lastDeed) : null };
+    const lastVisit = trainings.findLast(
+      ({ enterpriseIds, heldAt }) => heldAt <= now && enterpriseIds.includes(enterpriseId),
+    );
+    return {
+      enterpriseId,
+      lastActiveAt: lastDeed ? startOfMonth(lastDeed) : null,
+      lastVisitedAt: lastVisit?.heldAt ?? null,
+    };
   });
 }
 

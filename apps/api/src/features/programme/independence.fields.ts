@@ -1,10 +1,11 @@
 // How many of a cluster's joint actions ran without a development agent, quarter by quarter.
+import { Type } from '@sinclair/typebox';
 import { sortBy, uniqBy } from 'es-toolkit';
-import { instantSchema } from '@jointly/domain';
+import { covers, instantSchema } from '@jointly/domain';
 import { ratio, ratioShape } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { daysAfter, described, earliest, later, latest, type Instant } from '@jointly/kernel';
-import { clusterShape, defineDocument, type Scope, type Tie } from '@jointly/read-models';
+import { daysAfter, described, earliest, later, latest, orThrow, type Instant } from '@jointly/kernel';
+import { clusterShape, defineDocument, directory, type Scope, type Tie } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { DateTime } from '../../core/graphql/types/scalars';
@@ -20,7 +21,7 @@ const independenceShape = defineDocument('Independence', 'How far a cluster did 
   end: described(instantSchema, 'The end of the quarter or of the period, exclusive.'),
   withoutAgent: described(
     ratioShape,
-    'The joint actions in which nobody acted as development agent, of all that first linked members in the quarter.',
+    'The joint actions in which no development agent acted or helped, of all that first linked members in the quarter.',
   ),
 });
 
@@ -32,11 +33,11 @@ class IndependenceArgs {
   periodEndsAt?: Instant | null;
 }
 
-/** The first tie of each joint action, the earliest first. That of a withdrawn record has no parties. */
+/** The first tie of each joint action, the earliest first. A withdrawn record or a lone buyer links nobody. */
 async function listFirstTies({ action }: Scope, models: ReadModels): Promise<Tie[]> {
   const actionIds = action === undefined ? undefined : new Set([action].flat());
   const ties = (await models.ties.byOwnDays()).filter(
-    ({ parties, actionId }) => parties.length > 0 && (actionIds?.has(actionId) ?? true),
+    ({ parties, actionId }) => parties.length > 1 && (actionIds?.has(actionId) ?? true),
   );
   return uniqBy(sortBy(ties, ['recordedAt']), ({ actionId }) => actionId);
 }
@@ -69,5 +70,15 @@ export const independence = defineField(clusterShape, 'independence', {
       rows.push({ end: until, withoutAgent: ratio((await withoutAgents(ties, models)).length, ties.length) });
     }
     return rows;
+  },
+});
+
+export const hasHadAgent = defineField(clusterShape, 'hasHadAgent', {
+  description: 'Whether a development agent looks after it, or did so earlier.',
+  type: Type.Boolean(),
+  waitsFor: [directory],
+  async answer(_viewer, { id }, models) {
+    const { agents } = orThrow(await models.directory.association(), 'the association');
+    return agents.some((term) => covers(term, [id]));
   },
 });

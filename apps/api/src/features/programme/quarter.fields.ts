@@ -28,8 +28,9 @@ const quarterShape = defineDocument('ClusterQuarter', 'What a cluster’s member
   kept: nullable(ratioShape, `The commitments that were met in full and on time, of those due. ${nullIfFew}`),
   saved: nullable(
     moneySchema,
-    'The quarter’s `saved` in `results`. Null until it is over, and if fewer than three members saved. The role PROGRAMME gets what was recorded in the quarter, and null also if subtracting it from `quarterTotals` would leave fewer than three members.',
+    'The quarter’s `saved` in `results`. The role PROGRAMME gets what was recorded in the quarter. It gets null if that is about one or two members, or if subtracting it from `quarterTotals` would leave so few.',
   ),
+  softSaved: nullable(moneySchema, 'The estimated savings, which `saved` leaves out. Null for the role PROGRAMME.'),
 });
 
 class QuartersArgs {
@@ -57,7 +58,7 @@ export const quarters = defineField(clusterShape, 'quarters', {
     for (const quarter of (await readQuarters(viewer, id, models)).slice(-(last ?? 8))) {
       const { from, until, isOver, lines } = quarter;
       const sums = new ResultSums().add(lines);
-      const { actions, participants } = sums.row(currency, listMembersDuring(enterprises, quarter));
+      const { actions, participants, softSaved } = sums.row(currency, listMembersDuring(enterprises, quarter));
       const membersSoFar = listMembersDuring(enterprises, { from: rows[0]?.start ?? from, until });
       rows.push({
         start: from,
@@ -68,6 +69,7 @@ export const quarters = defineField(clusterShape, 'quarters', {
         participantsSoFar: unlessFew(sumsSoFar.include(sums).row(currency, membersSoFar).participants),
         kept: await findKept(viewer, quarter, models),
         saved: await findSaved(viewer, quarter, models),
+        softSaved: viewer.seesTotals ? softSaved : null,
       });
     }
     return rows;

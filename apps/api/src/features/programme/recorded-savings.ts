@@ -9,7 +9,7 @@ import { groupBy, idsOf, type Instant } from '@jointly/kernel';
 import { facts, history } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
 import { requireAssociation } from '../../core/queries/states';
-import { chooseShownSums, listSavings } from './saving-groups';
+import { chooseShownSums, listSavers, listSavings } from './saving-groups';
 
 /** Lists the savings that were recorded by the quarter's end and, negated, those recorded by its start. */
 export function readRecordedSavings({ from, until }: Period, models: ReadModels) {
@@ -38,8 +38,8 @@ async function readPlacements(models: ReadModels) {
 }
 
 /**
- * Returns the quarter's savings of the clusters that may be shown. A joint action counts where it was at the quarter's
- * end. Otherwise moving it later would reveal its saving.
+ * Returns the quarter's sum for each cluster that has savings, or null if it is withheld. A joint action counts where it
+ * was at the quarter's end. Otherwise moving it later would reveal its saving.
  */
 async function calculateShownSavings(quarter: Period, own: readonly string[], models: ReadModels) {
   const placements = await models.cache.answer(history.name, 'placements', () => readPlacements(models));
@@ -47,7 +47,9 @@ async function calculateShownSavings(quarter: Period, own: readonly string[], mo
     await readRecordedSavings(quarter, models),
     ({ actionId }) => placements.get(actionId)?.findLast(({ at }) => at <= quarter.until)?.clusterId ?? '',
   );
-  return chooseShownSums(savingsByCluster, own);
+  const shownSums = chooseShownSums(savingsByCluster, own);
+  const withSavings = [...savingsByCluster].filter(([, savings]) => listSavers(savings).length > 0);
+  return new Map(withSavings.map(([clusterId]) => [clusterId, shownSums.get(clusterId) ?? null]));
 }
 
 /** Each cluster needs the savings of all the others, so they share one calculation. */

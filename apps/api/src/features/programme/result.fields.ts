@@ -24,6 +24,7 @@ const resultShape = defineDocument('ActionResult', 'What came of a joint action 
     moneySchema,
     'What members saved or gained by it in the period, with the association’s own gain or loss.',
   ),
+  softSaved: described(moneySchema, 'Its estimated savings in the period, which `saved` leaves out.'),
 });
 
 /**
@@ -35,12 +36,14 @@ async function readResult(action: string, period: ReportPeriod, models: ReadMode
   const { currency } = await requireAssociation(models);
   const before = start ? await readLinesUntil({ action }, { ...period, end: start }, models) : [];
   const after = await readLinesUntil({ action }, period, models);
-  const { participants, saved } = addUpLists(after, currency);
+  const { participants, saved, softSaved } = addUpLists(after, currency);
+  const atStart = addUpLists(before, currency);
   // `participants.k` counts the members that took part at any time until the period's end. If the period has a start,
   // the members are counted again from the lines within the period.
   return {
     participants: start ? collectParticipants(after.flat().filter(({ at }) => at >= start)).size : participants.k,
-    saved: subtractMoney(saved, addUpLists(before, currency).saved),
+    saved: subtractMoney(saved, atStart.saved),
+    softSaved: subtractMoney(softSaved, atStart.softSaved),
   };
 }
 

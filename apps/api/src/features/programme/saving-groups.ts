@@ -19,7 +19,7 @@ export const listSavings = (lines: readonly ResultLine[], currency: Currency): S
 const addUp = (savings: readonly Saving[]): number => sumBy(savings, ({ minor }) => minor);
 
 /** Lists those with a part in the sum. A member whose savings add up to zero hides nobody else in it. */
-const listSavers = (savings: readonly Saving[]): string[] =>
+export const listSavers = (savings: readonly Saving[]): string[] =>
   [...groupBy(savings, ({ member }) => member)].filter(([, parts]) => addUp(parts) !== 0).map(([member]) => member);
 
 /**

@@ -61,9 +61,7 @@ function TargetsBehind({ of: { id, targets } }: Props) {
   function describe(target: (typeof behind)[number]): string {
     const write = (figure: string | null) => (figure === null ? '–' : formatFigure(visit, target, figure));
     const { achieved, expected, value } = target;
-    // The savings of the finished quarters are on the same page, and the difference could be one member's.
-    const text = target.indicator === 'SAVED' ? 'agent.behind.expected' : 'agent.behind.figures';
-    return t(text, { achieved: write(achieved), expected: write(expected), goal: write(value) });
+    return t('agent.behind.figures', { achieved: write(achieved), expected: write(expected), goal: write(value) });
   }
   const note = unknownCount > 0 && t('agent.behind.unknown', { count: unknownCount });
   return (

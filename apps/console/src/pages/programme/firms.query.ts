@@ -1,5 +1,5 @@
 // Queries the yearly reports of a cluster's member firms, and the totals of these reports. In the totals, `answers`
-// counts the firms that gave each figure. `declined` is queried only to learn whether the viewer may see totals.
+// counts the firms that gave each figure.
 import { graphql, type ResultField } from '../../api/graphql';
 
 export const totalsFields = graphql(`
@@ -36,8 +36,9 @@ export const firmsDocument = graphql(
   `
     query FirmReports($id: ID!, $year: Int!) {
       cluster(id: $id) {
-        declined {
-          count
+        reportingFirms(year: $year) {
+          k
+          n
         }
         firmTotals {
           ...FirmTotalsFields

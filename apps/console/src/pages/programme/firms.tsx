@@ -175,12 +175,14 @@ function Reports({ values, reports, mayCorrect }: YearProps & { readonly mayCorr
 interface PublishTotalsProps extends Pick<YearProps, 'values'> {
   /** The members whose report the viewer can enter from a paper. */
   readonly members: readonly Named[];
+  readonly reportingFirms: { readonly k: number; readonly n: number };
 }
 
-function PublishTotals({ values, members }: PublishTotalsProps) {
+function PublishTotals({ values, members, reportingFirms }: PublishTotalsProps) {
   const { t } = useVisit();
+  const reported = t('programme.firms.reportedSoFar', reportingFirms);
   return (
-    <Card title={t('programme.firms.totalsOf', { year: String(values.year) })}>
+    <Card title={t('programme.firms.totalsOf', { year: String(values.year) })} note={reported}>
       <Notice>{t('programme.firms.once')}</Notice>
       <Row>
         <MenuForm
@@ -191,7 +193,7 @@ function PublishTotals({ values, members }: PublishTotalsProps) {
           values={values}
           submit={t('programme.firms.publishForGood')}
         >
-          <Notice>{t('programme.firms.once')}</Notice>
+          <Notice title={reported}>{t('programme.firms.once')}</Notice>
         </MenuForm>
         {members.length > 0 && (
           <MenuForm
@@ -218,17 +220,15 @@ export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Pro
   const years = [previousYear, previousYear - 1, previousYear - 2];
   const year = readChoice(visit, 'year', years) ?? previousYear;
   const data = await visit.query(firmsDocument, { id: cluster.id, year });
-  const { declined, firmTotals, firmReports: reports } = orThrow(data.cluster, 'the chosen cluster');
+  const { reportingFirms, firmTotals, firmReports: reports } = orThrow(data.cluster, 'the chosen cluster');
   const values = { clusterId: cluster.id, year };
-  // `declined` is null for viewers who may not see totals of all members.
-  const seesTotals = declined !== null;
   const totals = firmTotals.find((firmTotal) => firmTotal.year === year);
   const isPublished = totals !== undefined;
   const mayEnterFromPaper = !isPublished && isCoordinator(visit);
   // A report that exists is corrected in its row.
   const hasNoReport = ({ id }: Named) => !reports.some(({ enterprise }) => enterprise?.id === id);
   const members = mayEnterFromPaper ? (await membersByName(visit, cluster.id)).filter(hasNoReport) : [];
-  const mayPublish = !isPublished && seesTotals && mayPlan(visit);
+  const mayPublish = !isPublished && mayPlan(visit);
   const actsForMember = firm !== undefined;
   const showsReportsTable = !actsForMember || mayEnterFromPaper;
   const tabs = years.map((tabYear) => ({
@@ -243,7 +243,9 @@ export async function firmsPage(visit: MemberVisit, cluster: ChosenCluster): Pro
       <Columns>
         {isPublished && <Totals of={totals} />}
         {!isPublished && actsForMember && <OwnReport values={values} reports={reports} enterpriseId={firm.id} />}
-        {mayPublish && <PublishTotals values={values} members={members} />}
+        {mayPublish && reportingFirms && (
+          <PublishTotals reportingFirms={reportingFirms} values={values} members={members} />
+        )}
       </Columns>
       {showsReportsTable && <Reports values={values} reports={reports} mayCorrect={mayEnterFromPaper} />}
     </>

@@ -32,6 +32,7 @@ export function listRecordFigures(visit: Visit, version: Version): SummaryFigure
     priceAlone && [t('recorded.form.amounts.priceAlone', { kind: getKindOfUnit(version) }), format.money(priceAlone)],
     comparedAt && [t('recorded.page.comparedAt'), format.dayAndYear(comparedAt)],
     [t('navigation.to.money'), t(`recorded.page.settlement.${version.settlement}`)],
+    version.hasAgentHelped === true && [t('recorded.page.helpedBy'), t('recorded.page.agent')],
     [t('recorded.page.enteredBy'), joinWithCommas(format.name(version.enteredBy), format.day(version.enteredAt))],
     approvedAt && [t('common.approvedBy'), joinWithCommas(approvers, format.day(approvedAt))],
   ]);

@@ -38,6 +38,7 @@ function restate({ format }: Visit, record: Corrected, currency: string): Record
     clusterId: record.cluster?.id,
     supplierId: record.supplier?.id,
     partyMemberId: record.partyMember?.id,
+    hasAgentHelped: record.hasAgentHelped && 'true',
     machineId: record.machine?.id,
     amount: typed(record.amount),
     costs: typed(record.costs),

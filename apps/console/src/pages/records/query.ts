@@ -6,7 +6,7 @@ import { dueFields } from '../../parts/tasks/due';
 
 /** A record and its earlier versions have the same fields, but share no GraphQL type. */
 const versionFields = `
-  kind title happenedAt partyName reference unit comparedAt settlement isHard enteredAt approvedAt
+  kind title happenedAt partyName reference unit comparedAt settlement hasAgentHelped isHard enteredAt approvedAt
   supplier { name } partyMember { name } machine { title } enteredBy { name } approvers { name }
   costs { ...MoneyFields } tax { ...MoneyFields } grant { ...MoneyFields } total { ...MoneyFields }
   saved { ...MoneyFields } priceAlone { amount currency } evidence { path } comparisonEvidence { path }

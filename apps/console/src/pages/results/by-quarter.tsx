@@ -4,6 +4,7 @@ import { readChoice } from '../../address/parameters';
 import { graphql } from '../../api/graphql';
 import { Menu, nameQuarter, PrintButton, Report, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
+import { isZero } from '../../parts/money/amounts';
 import { withHeader } from '../../parts/page-content';
 import { loadFollowedClusters, NoCluster } from '../../parts/programme/followed-clusters';
 import { IncompleteSums } from '../../parts/programme/incomplete-sums';
@@ -82,7 +83,7 @@ function QuarterTable({ quarters, isAgency }: { readonly quarters: readonly Quar
   const ratioColumn = (label: string, name: 'participants' | 'kept') => ({
     label,
     value: (quarter: Quarter) => quarter[name]?.k,
-    cell: (quarter: Quarter) => describeRatio(visit, quarter[name]),
+    cell: (quarter: Quarter) => (quarter[name] ? describeRatio(visit, quarter[name]) : t('quarters.withheld')),
   });
   return (
     <Table
@@ -100,10 +101,14 @@ function QuarterTable({ quarters, isAgency }: { readonly quarters: readonly Quar
         actions: { label: t('programme.report.actionsInQuarter'), value: 'actions' },
         participants: ratioColumn(t('programme.report.tookPartInQuarter'), 'participants'),
         kept: ratioColumn(t('programme.report.keptInQuarter'), 'kept'),
+        estimated: quarters.some(({ softSaved }) => softSaved && !isZero(softSaved)) && {
+          label: t('results.estimated'),
+          value: 'softSaved',
+        },
         saved: {
           label: t(isAgency ? 'programme.report.savingsRecorded' : 'programme.report.savedInQuarter'),
           value: 'saved',
-          cell: ({ saved }) => (saved ? format.exact(saved) : '–'),
+          cell: ({ saved }) => (saved ? format.exact(saved) : t('quarters.withheld')),
           place: 'key',
         },
       }}

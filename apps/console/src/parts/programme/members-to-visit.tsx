@@ -11,6 +11,7 @@ export const inactivityFields = graphql(`
     stopped
     members {
       lastActiveAt
+      lastVisitedAt
       enterprise {
         id
         name
@@ -28,12 +29,15 @@ const maxStopped = 5;
 const maxShownMembers = 8;
 
 const listMembers = ({ members }: Props['of']) =>
-  members.flatMap(({ enterprise, lastActiveAt }) => (enterprise ? { ...enterprise, lastActiveAt } : []));
+  members.flatMap(({ enterprise, ...times }) => (enterprise ? { ...enterprise, ...times } : []));
 
 function describeLastTime({ t, format }: Visit, at: string | null): string {
   if (!at) return t('agent.visit.never');
   return t('agent.visit.last', { month: format.month(at), year: format.field(at).slice(0, 4) });
 }
+
+const describeLastVisit = ({ t, format }: Visit, at: string | null) =>
+  at && t('agent.visit.visited', { day: format.day(at) });
 
 const describeCounts = ({ t }: Visit, { stopped, neverTookPart }: Props['of']) =>
   joinWithDots(
@@ -62,7 +66,11 @@ export function FirstToVisit({ of: inactivity, href }: Props & { readonly href: 
         <Task
           title={format.name(member)}
           href={linkTo('members', member.id)}
-          note={joinWithDots(describeLastTime(visit, member.lastActiveAt), member.village)}
+          note={joinWithDots(
+            describeLastTime(visit, member.lastActiveAt),
+            describeLastVisit(visit, member.lastVisitedAt),
+            member.village,
+          )}
         />
       ))}
     </TaskCard>
@@ -89,6 +97,7 @@ export function AllToVisit({ of: inactivity }: Props) {
           label: t('home.participation'),
           day: 'lastActiveAt',
           cell: ({ lastActiveAt }) => describeLastTime(visit, lastActiveAt),
+          note: ({ lastVisitedAt }) => describeLastVisit(visit, lastVisitedAt),
           isSelfExplanatory: true,
         },
       }}

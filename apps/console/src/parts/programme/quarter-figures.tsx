@@ -6,7 +6,10 @@ import { graphql } from '../../api/graphql';
 import { BarChart, Card, EmptyState, LineChart, nameQuarter, Stat, Stats } from '../../components';
 import { countDecimals } from '../../texts/decimals';
 import { useVisit } from '../../visit';
+import { isZero } from '../money/amounts';
+import { chooseLeadingSaving, Estimate } from '../results/estimate';
 import { describeRatio } from '../results/headline';
+import { MissingQuarters } from './missing-quarters';
 
 export const quarterFields = graphql(`
   fragment QuarterFigures on ClusterQuarter {
@@ -15,6 +18,10 @@ export const quarterFields = graphql(`
     isOver
     actions
     saved {
+      amount
+      currency
+    }
+    softSaved {
       amount
       currency
     }
@@ -42,7 +49,7 @@ interface Props {
 }
 
 export const hasFigures = (quarters: readonly Quarter[]): boolean =>
-  quarters.some(({ actions, saved, kept }) => actions > 0 || saved || kept?.n);
+  quarters.some(({ actions, saved, kept }) => actions > 0 || !saved || !isZero(saved) || kept?.n);
 
 export function QuarterFigures(props: Props) {
   const visit = useVisit();
@@ -52,7 +59,7 @@ export function QuarterFigures(props: Props) {
     return (
       <Card>
         <EmptyState icon="chart" title={t('quarters.empty')}>
-          {t(props.quarters.some(({ isOver }) => !isOver) ? 'quarters.emptyHelp' : 'quarters.savedHelp')}
+          {t(props.quarters.some(({ isOver }) => !isOver) ? 'quarters.emptyHelp' : 'quarters.notOverHelp')}
         </EmptyState>
       </Card>
     );
@@ -71,8 +78,8 @@ type StatProps = Props & { readonly note: string };
 const buildAxis = (quarters: readonly Quarter[]) =>
   ({ months: quarters.map(({ end }) => ({ endsAt: end })), by: 'quarter', isSmall: true }) as const;
 
-function addUpSaved(quarters: readonly Quarter[]) {
-  const savings = quarters.flatMap(({ saved }) => saved ?? []);
+function addUp(quarters: readonly Quarter[], name: 'saved' | 'softSaved') {
+  const savings = quarters.flatMap((quarter) => quarter[name] ?? []);
   const [first] = savings;
   if (!first) return undefined;
   const sum = Decimal.sum(...savings.map(({ amount }) => amount));
@@ -80,15 +87,29 @@ function addUpSaved(quarters: readonly Quarter[]) {
 }
 
 function Saved({ quarters, ...stat }: StatProps) {
-  const { t } = useVisit();
-  const total = addUpSaved(quarters);
+  const visit = useVisit();
+  const { t } = visit;
+  const total = addUp(quarters, 'saved');
+  const softSaved = addUp(quarters, 'softSaved');
+  const savings = total && softSaved && { saved: total, softSaved };
   const values = quarters.map(({ saved }) => saved && Number(saved.amount));
+  const hasBars = values.some(Boolean);
+  const isAllWithheld = !total || (!hasBars && values.includes(null));
+  const label = t('quarters.saved');
+  const figure = savings ? chooseLeadingSaving(visit, savings, label) : { label, value: isAllWithheld ? '–' : total };
   return (
-    <Stat {...stat} label={t('quarters.saved')} value={total ?? '–'} isSaved>
-      {total && values.length > 1 && (
-        <BarChart label={`${t('results.saving')} (${total.currency})`} values={values} {...buildAxis(quarters)} />
+    <Stat {...stat} {...figure} isSaved>
+      {savings && <Estimate of={savings} />}
+      {total && hasBars && values.length > 1 && (
+        <BarChart
+          label={`${t('results.saving')} (${total.currency})`}
+          values={values}
+          isUnfinished={quarters.some(({ isOver }) => !isOver)}
+          {...buildAxis(quarters)}
+        />
       )}
       <small>{t('quarters.savedHelp')}</small>
+      <MissingQuarters of={quarters} />
     </Stat>
   );
 }
@@ -96,11 +117,13 @@ function Saved({ quarters, ...stat }: StatProps) {
 function Participation({ quarters, ...stat }: StatProps) {
   const { t } = useVisit();
   const total = quarters.at(-1)?.participantsSoFar;
-  const values = quarters.map(({ participants }) => participants?.k ?? null);
+  // The running quarter's count is still growing, and would look like a fall.
+  const finished = quarters.filter(({ isOver }) => isOver);
+  const values = finished.map(({ participants }) => participants?.k ?? null);
   const unit = total && t('home.tookPart', { all: total.n });
   return (
     <Stat {...stat} label={t('home.participation')} value={total?.k ?? '–'} unit={unit}>
-      {values.length > 1 && <LineChart label={t('results.takenPart')} values={values} {...buildAxis(quarters)} />}
+      {values.length > 1 && <LineChart label={t('results.takenPart')} values={values} {...buildAxis(finished)} />}
       <small>{t('results.tookPartHelp')}</small>
     </Stat>
   );

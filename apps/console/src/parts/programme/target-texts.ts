@@ -26,13 +26,19 @@ export function formatFigure(visit: MemberVisit, { indicator }: Pick<Target, 'in
   return `${visit.format.number(value, { maximumFractionDigits })}${getUnit(visit, indicator)}`;
 }
 
-/** Says on how many firms a total of their reports rests: "from 3 of 49 firms". */
-export function describeBasis({ t }: Visit, { firms, members }: { firms?: number | null; members?: number | null }) {
+interface Basis extends Partial<Pick<Target, 'indicator'>> {
+  readonly firms?: number | null;
+  readonly members?: number | null;
+}
+
+/** Says what a figure rests on, such as "from 3 of 49 firms". */
+export function describeBasis({ t }: Visit, { indicator, firms, members }: Basis) {
+  if (indicator === 'SAVED' || indicator === 'TRAINED') return t(`programme.basis.${indicator}`);
   if (!firms) return undefined;
   return t('programme.firms.basis', { firms, members: orThrow(members, 'the number of firms that could report') });
 }
 
-type Bases = Partial<Record<'firms' | 'members' | 'firmsAtStart' | 'membersAtStart', number | null>>;
+type Bases = Basis & Partial<Record<'firmsAtStart' | 'membersAtStart', number | null>>;
 
 /** Like `describeBasis`, and adds the basis of the figure at the start if that differs. */
 export function describeBases(visit: Visit, target: Bases): string {

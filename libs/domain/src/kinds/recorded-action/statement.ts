@@ -1,5 +1,5 @@
 // What an officer states about a joint action that has happened. All amounts are without tax, except `tax` itself.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { described, enumSchema, named, optional, partId, quantityValueSchema } from '@jointly/kernel';
 import { unitPriceSchema } from '../../framework/price';
 import {
@@ -68,6 +68,7 @@ export const recordStatementFields = {
   grant: optional(amountSchema, 'For a campaign: the part of `amount` that a grant paid. It is no saving.'),
   priceAlone: optional(unitPriceSchema, 'What a member would have paid or earned alone for one unit, without tax.'),
   comparedAt: optional(instantSchema, 'The date of the paper with the price alone.'),
+  hasAgentHelped: optional(Type.Boolean(), 'Whether a development agent helped. If not, it counts as run without one.'),
   settlement: settlementSchema,
   rows: described(
     nonEmptyListSchema(rowSchema, maxRecordRows),

@@ -2,7 +2,15 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, shareSchema } from '@jointly/domain';
 import { described, instant, later, nullable, type Instant } from '@jointly/kernel';
-import { clusterShape, defineDocument, directory, facts, history, wholeList } from '@jointly/read-models';
+import {
+  clusterShape,
+  defineDocument,
+  directory,
+  facts,
+  history,
+  recordedActions,
+  wholeList,
+} from '@jointly/read-models';
 import { OptionalArg } from '../../../core/fields/arg-decorators';
 import { defineField } from '../../../core/fields/define-field';
 import { DateTime } from '../../../core/graphql/types/scalars';
@@ -60,7 +68,7 @@ export const network = defineField(clusterShape, 'network', {
   nullable: true,
   args: NetworkArgs,
   cost: 500,
-  waitsFor: [facts, directory, history],
+  waitsFor: [facts, directory, history, recordedActions],
   async answer(viewer, { id, periodStartsAt, periodEndsAt }, models): Promise<Static<typeof networkShape> | null> {
     if (!viewer.seesTotals) return null;
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id });

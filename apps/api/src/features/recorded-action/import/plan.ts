@@ -50,6 +50,7 @@ const keptFields = [
   'partyName',
   'partyMemberId',
   'reference',
+  'hasAgentHelped',
 ] as const;
 
 function planBesideRecord(action: PlannedAction, record: RecordedActionDocument, { choices }: SentList): PlannedAction {

@@ -82,7 +82,8 @@ type Target = NonNullable<Strategy>['targets'][number];
 function describeProgress(visit: MemberVisit, target: Target): string {
   const reached = target.reached === null ? '–' : formatFigure(visit, target, target.reached);
   const goal = formatFigure(visit, target, target.value);
-  return joinWithCommas(`${reached} / ${goal}`, describeBasis(visit, target));
+  // Programs read this text in the download, so it has no note on the indicator.
+  return joinWithCommas(`${reached} / ${goal}`, describeBasis(visit, { ...target, indicator: null }));
 }
 
 function StrategyForm({ strategy, clusters }: { readonly strategy: Strategy; readonly clusters: readonly Named[] }) {

@@ -50,6 +50,7 @@ export function Independence({
         values={periods.map(({ k, n }) => (n > 0 ? k / n : null))}
         texts={periods.map((period) => (period.n > 0 ? t('results.share', period) : '–'))}
       />
+      <small>{t('programme.cycle.withoutAgentRule')}</small>
     </Stat>
   );
 }

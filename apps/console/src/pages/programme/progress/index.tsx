@@ -2,6 +2,7 @@
 import { ChartGrid, Stats } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
+import { loadMissingQuarters } from '../../../parts/programme/missing-quarters';
 import type { MemberVisit } from '../../../visit';
 import { ClusterHeader, type ChosenCluster } from '../header';
 import { FirmChart, listFirmIndicators } from './firm-charts';
@@ -24,6 +25,7 @@ export async function progressPage(visit: MemberVisit, cluster: ChosenCluster): 
       {!isAgency && <PeriodForm />}
       <h2>{t('programme.report.targets')}</h2>
       <TargetCharts {...progress} />
+      {isAgency && (await loadMissingQuarters(visit, cluster.id, null))}
       <h2>{t('programme.cycle.independence')}</h2>
       <Stats isLarge>
         <Independence quarters={independence} />

@@ -4,6 +4,7 @@ import { Download, PrintSheet, TightSheets } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { Seal } from '../../../parts/print/seal';
+import { loadMissingQuarters } from '../../../parts/programme/missing-quarters';
 import { joinWithDots } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
 import { withParameter, type MemberVisit } from '../../../visit';
@@ -39,10 +40,11 @@ export async function reportPage(visit: MemberVisit, cluster: ChosenCluster): Pr
         <PrintSheet from={from} title={title} details={days}>
           <TargetsSheet {...report} isAgency={isAgency} />
           {cluster.hasIncompleteSums && <small class="print-only">{t('programme.incompleteSums')}</small>}
-          {isAgency && <small class="print-only">{t('programme.report.agencyRule')}</small>}
+          {isAgency && (await loadMissingQuarters(visit, cluster.id, period.end))}
         </PrintSheet>
         <PrintSheet from={from} title={t('programme.report.work')} details={days}>
           <WorkSheet {...report} />
+          {isAgency && <small class="print-only">{t('programme.report.agencyRule')}</small>}
           <Seal checkpoint={report.checkpoint} />
         </PrintSheet>
       </TightSheets>

@@ -28,10 +28,18 @@ const document = graphql(
             amount
             currency
           }
+          softSaved {
+            amount
+            currency
+          }
         }
         results(periodStartsAt: $start, periodEndsAt: $end) {
           members: participants
           saved {
+            amount
+            currency
+          }
+          softSaved {
             amount
             currency
           }

@@ -1,6 +1,7 @@
 // The report's first sheet: the vision, the quarter's figures and the targets.
 import { sortBy } from 'es-toolkit';
 import { Stat, Stats, Table } from '../../../components';
+import { isZero } from '../../../parts/money/amounts';
 import { describeBases, formatFigure, getTargetName } from '../../../parts/programme/target-texts';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
@@ -35,6 +36,9 @@ export function TargetsSheet({ plan, plans, targets, quarter, isAgency }: Cluste
       )}
       <PlanDates plan={plan} plans={plans} />
       {quarter && <QuarterFigures {...quarter} isAgency={isAgency} />}
+      {quarter?.participants === null && targets.some(({ indicator }) => indicator === 'TAKING_PART') && (
+        <small>{t('programme.report.takingPartSoFar')}</small>
+      )}
       {targets.length > 0 && <TargetsTable targets={targets} />}
       <TargetCharts plan={plan} targets={charted} />
       {charted.length < targets.length && <small>{t('programme.report.moreCharts')}</small>}
@@ -63,12 +67,13 @@ function QuarterFigures({
   participants,
   kept,
   saved,
-  isOver,
+  softSaved,
   isAgency,
 }: NonNullable<ClusterReport['quarter']> & Reader) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
+  const estimate = softSaved && !isZero(softSaved) && t('results.plusEstimated', { amount: format.money(softSaved) });
   const savedLabel = t(isAgency ? 'programme.report.savingsRecorded' : 'programme.report.savedInQuarter');
-  const withheld = { value: '–', note: t('programme.firms.withheld') };
+  const withheld = { value: '–', note: t('quarters.withheldHelp') };
   const showShare = (share: typeof kept) =>
     share ? { value: share.n > 0 ? t('results.share', share) : '–' } : withheld;
   return (
@@ -76,7 +81,7 @@ function QuarterFigures({
       <Stat label={t('programme.report.actionsInQuarter')} value={actions} />
       <Stat label={t('programme.report.tookPartInQuarter')} {...showShare(participants)} />
       <Stat label={t('programme.report.keptInQuarter')} {...showShare(kept)} />
-      {isOver && <Stat label={savedLabel} {...(saved ? { value: saved } : withheld)} />}
+      <Stat label={savedLabel} {...(saved ? { value: saved, note: estimate } : withheld)} />
     </Stats>
   );
 }

@@ -3,6 +3,7 @@ import { orderBy } from 'es-toolkit';
 import { Card, ChartGrid, Columns, Facts, ShortenedFacts, Stack } from '../../../components';
 import { folders } from '../../../parts/joint-actions/folders';
 import { writeActionDay } from '../../../parts/programme/action-day';
+import { describeSaving } from '../../../parts/results/estimate';
 import { joinWithDots } from '../../../texts/join';
 import { useMemberVisit, useVisit } from '../../../visit';
 import { ActivityBadge } from '../activity-status';
@@ -41,12 +42,14 @@ function Activities({ activities }: ClusterReport) {
 /** Lists the largest savings first. */
 function JointActions({ results }: ClusterReport) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
-  const facts = orderBy(results, [({ saved }) => Number(saved.amount)], ['desc']).map(({ action, members, saved }) => {
-    const link = action && <a href={linkTo(folders[action.__typename], action.id)}>{action.title}</a>;
-    const result = t('programme.report.actionResult', { members, saved: format.money(saved) });
-    return [link, joinWithDots(action && writeActionDay(visit, action), result)] as const;
-  });
+  const { t, linkTo } = visit;
+  const facts = orderBy(results, [({ saved }) => Number(saved.amount)], ['desc']).map(
+    ({ action, members, ...savings }) => {
+      const link = action && <a href={linkTo(folders[action.__typename], action.id)}>{action.title}</a>;
+      const result = t('programme.report.actionResult', { members, saved: describeSaving(visit, savings) });
+      return [link, joinWithDots(action && writeActionDay(visit, action), result)] as const;
+    },
+  );
   return (
     <Card title={t('common.jointActions')}>
       <ShortenedFacts of={facts} onPaper={5} />

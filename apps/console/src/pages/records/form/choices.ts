@@ -1,7 +1,6 @@
 // Loads the members, suppliers, machines and clusters that a record can name.
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import { loadClusters } from '../../../parts/pickers/clusters';
 import { loadSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
 import { Names } from '../../../parts/pickers/names';
@@ -22,6 +21,22 @@ const machinesDocument = graphql(`
   }
 `);
 
+const clustersDocument = graphql(`
+  query RecordClusterChoices($after: String) {
+    clusters(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        name
+        hasHadAgent
+      }
+    }
+  }
+`);
+
 export async function loadSupplierNames(visit: MemberVisit): Promise<Names> {
   const suppliers = await loadSuppliers(visit);
   return new Names(suppliers.map(({ id, name }) => ({ id, name: visit.format.name(name) })));
@@ -31,7 +46,7 @@ export async function loadChoices(visit: MemberVisit) {
   const [memberNames, suppliers, clusters, machines] = await Promise.all([
     loadMemberNames(visit),
     loadSupplierNames(visit),
-    loadClusters(visit),
+    loadAll(async (after) => (await visit.query(clustersDocument, { after })).clusters),
     loadAll(async (after) => (await visit.query(machinesDocument, { after })).sharedAssets),
   ]);
   return { ...memberNames, suppliers, clusters, machines };

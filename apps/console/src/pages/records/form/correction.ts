@@ -12,7 +12,7 @@ import { withRows } from './typed';
 
 /** A record and its waiting correction have the same fields, but share no GraphQL type. */
 const statementFields = `
-  kind title happenedAt partyName reference unit comparedAt settlement
+  kind title happenedAt partyName reference unit comparedAt settlement hasAgentHelped
   cluster { id } supplier { id } partyMember { id } machine { id }
   amount { amount } costs { amount } tax { amount } grant { amount } priceAlone { amount }
   evidence { ...EarlierPaperFields } comparisonEvidence { ...EarlierPaperFields }
@@ -69,6 +69,7 @@ export function toTypedForm({ format }: MemberVisit, record: Corrected, { member
   const form = toForm(Object.entries(fields).map(([name, text]) => [name, text ?? '']));
   for (const name of ['amount', 'costs', 'tax', 'grant', 'priceAlone'] as const)
     form.set(`${name}.amount`, figure(record[name]?.amount));
+  if (record.hasAgentHelped) form.set('hasAgentHelped', 'true');
   for (const id of record.upheldIds) form.append('upholds', id);
   const rows = record.rows.map((row) => ({
     enterpriseId: row.enterprise?.id ?? '',

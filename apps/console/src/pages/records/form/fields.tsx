@@ -115,6 +115,12 @@ export function RareFields({ form, kind, choices: { machines, clusters } }: Part
   );
 }
 
+export function AgentsHelp({ form, choices }: PartProps) {
+  const { t } = useVisit();
+  const applies = form.has('hasAgentHelped') || choices.clusters.some(({ hasHadAgent }) => hasHadAgent);
+  return applies ? <Checkbox name="hasAgentHelped">{t('change.field.hasAgentHelped')}</Checkbox> : null;
+}
+
 export function MoneyChoice({ kind }: PartProps) {
   const { t } = useVisit();
   const options = { OUTSIDE: t('recorded.form.outside'), BILLED: t('recorded.form.billed', { kind }) };

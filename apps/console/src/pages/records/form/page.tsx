@@ -9,7 +9,7 @@ import { formPage } from '../../../parts/page-content';
 import { keepsBooks, useMemberVisit, useVisit, VisitContext, type MemberVisit } from '../../../visit';
 import { loadChoices, type Choices } from './choices';
 import { loadCorrected, toTypedForm, type Corrected } from './correction';
-import { MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
+import { AgentsHelp, MoneyChoice, Objections, Papers, RareFields, WhatHappened, type PartProps } from './fields';
 import type { Names } from '../../../parts/pickers/names';
 import { askButton, MemberRows } from './rows';
 import { loadOutputs, type Outputs } from './shares';
@@ -73,6 +73,7 @@ function RecordForm({ outputs, ...parts }: PartProps & { readonly outputs: Outpu
       <MemberRows form={form} members={choices.members} outputs={outputs} />
       <Objections {...parts} />
       <Papers {...parts} />
+      <AgentsHelp {...parts} />
       <RareFields {...parts} />
       <MoneyChoice {...parts} />
       <NameList id="members" names={choices.members} />

@@ -88,7 +88,12 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   const totalSaved = sumBy(savings, (saved) => convert(visit, saved, commonCurrency));
   const form = <SettingsForm commonCurrency={commonCurrency} otherCurrencies={otherCurrencies} />;
   return (
-    <Card title={t('totals.title')} isFlush footer={form}>
+    <Card
+      title={t('totals.title')}
+      note={savings.length < rows.length && t('totals.missingSavings')}
+      isFlush
+      footer={form}
+    >
       <Table
         name={t('totals.title')}
         isBare
@@ -102,9 +107,10 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
             label: t('saving.saved'),
             value: 'saved',
             cell: ({ saved }) => (saved ? format.money(saved) : '–'),
-            total: Number.isNaN(totalSaved)
-              ? '–'
-              : `${format.number(totalSaved, { maximumFractionDigits: 0 })} ${commonCurrency}`,
+            total:
+              savings.length === 0 || Number.isNaN(totalSaved)
+                ? '–'
+                : `${format.number(totalSaved, { maximumFractionDigits: 0 })} ${commonCurrency}`,
           },
         }}
         empty={
