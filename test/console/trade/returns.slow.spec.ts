@@ -13,6 +13,11 @@ import { fill } from '../records/record-form';
 import { fillInSugar, foundWithTwoOfficers, read, submit } from '../short-ways/sugar';
 import { expectHledgerAgrees } from './hledger';
 
+async function expectStop(page: Page, name: string, reason: RegExp) {
+  await page.getByRole('button', { name }).first().click();
+  expect(await page.locator('#done, #why').innerText()).toMatch(reason);
+}
+
 describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00', () => {
   it('share free goods, and only the one who returns goods gets their credit', async () => {
     const server = await SpawnedServer.here();
@@ -41,12 +46,14 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       page.getByLabel('Given back by').first().selectOption(buyers[index]!.enterpriseId);
     async function returnTenKilos(number: string) {
       await chooseBuyer(phone, 0);
-      await fill(phone, { Quantity: '10', 'Amount credited': '80', 'Credit note number': number });
+      await fill(phone, { Quantity: '10', 'Amount credited': '180', 'Credit note number': number });
       await phone
         .locator('input[type=file]')
         .first()
         .setInputFiles({ ...paper, buffer: Buffer.from(`%PDF-1.7 ${number}`) });
       expect(await flawsOf(phone)).toEqual([]);
+      await expectStop(phone, 'Record return', /you entered 180.00.*about 80.00/);
+      await fill(phone, { 'Amount credited': '80' });
       await submit(phone, 'Record return');
     }
 
@@ -62,9 +69,11 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
         await buyer.does('makeCommitment', { ...order, enterpriseId, quantity: kg(quantity) });
       await by.coordinator.does('confirmPurchase', { purchaseId });
       await read(coordinator, purchase);
-      await coordinator.locator('[name="quantity.value"]').fill('110');
       await coordinator.locator('summary', { hasText: 'Free goods' }).click();
-      await send(coordinator, 'Record delivery', { 'Of which free': '10' });
+      await fill(coordinator, { 'Of which free': '10' });
+      await expectStop(coordinator, 'Record delivery', /enter 110 as arrived/);
+      await coordinator.locator('[name="quantity.value"]').fill('110');
+      await send(coordinator, 'Record delivery');
       await read(treasurer, purchase);
       await treasurer.getByLabel('Invoice number').fill('S-1');
       await treasurer.getByLabel('PDF of the invoice').setInputFiles({ ...paper, buffer: Buffer.from('%PDF-1.7 S-1') });
@@ -84,8 +93,11 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
     await step('a correction to the treasurer’s firm needs the other officer', async () => {
       await read(treasurer, purchase);
       await chooseInRow(treasurer, 'C-1');
+      await expectStop(treasurer, 'Save correction', /like this already/);
       await chooseBuyer(treasurer, 1);
-      await send(treasurer, 'Save correction');
+      await treasurer.getByRole('button', { name: 'difference' }).click();
+      await expectStop(treasurer, 'Save correction', /No bill has changed yet/);
+      expect(await read(coordinator, purchase)).toMatch(/Value of the returned goods, without tax\s*80/);
       expect(await read(coordinator, purchase)).toMatch(/Quantity that went back[^]*Presser 1[^]*10\skg/);
       await send(coordinator, 'Approve');
       expect(await readDebts()).toEqual([480, 240]);
@@ -107,7 +119,9 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       await read(coordinator, `${round}/receipt`);
       await coordinator.locator('summary', { hasText: 'Free goods' }).click();
       await coordinator.getByLabel('What came for free').first().selectOption('R1');
-      await send(coordinator, 'Confirm delivery', { ': Rice': '110', 'Of which free': '10' });
+      await coordinator.getByLabel('Of which free').first().fill('10');
+      await expectStop(coordinator, 'Confirm delivery', /enter 110 as arrived/);
+      await send(coordinator, 'Confirm delivery', { ': Rice': '110' });
       await by.treasurer.does('recordRoundInvoice', { roundId, number: 'R-1', total: birr(800), evidence });
       await by.treasurer.does('billRound', { roundId });
       expect(await readDebts()).toEqual([960, 560]);
@@ -120,7 +134,12 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       expect(await readDebts()).toEqual([880, 560]);
       await read(treasurer, `${round}/billing`);
       await chooseInRow(treasurer, 'C-2');
-      await send(treasurer, 'Save correction', { 'Amount credited': '60' });
+      await expectStop(treasurer, 'Save correction', /like this already/);
+      await fill(treasurer, { 'Amount credited': '60' });
+      await expectStop(treasurer, 'Save correction', /about 80.00/);
+      await treasurer.getByLabel('Yes, this figure is right').check();
+      await send(treasurer, 'Save correction');
+      expect(await read(coordinator, round)).toMatch(/Includes 10\skg for free · 10\skg of this went back/);
       expect(await readDebts()).toEqual([900, 560]);
     });
 
@@ -129,9 +148,13 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       await chooseBuyer(treasurer, 1);
       await treasurer.locator('[name="returned.0.article"]').selectOption('R1');
       await treasurer.locator('[name="returned.0.quantity"]').fill('44');
-      await treasurer.locator('input[type=file]').first().setInputFiles({ ...paper, buffer: Buffer.from('%PDF-1.7 C-3') });
+      await treasurer
+        .locator('input[type=file]')
+        .first()
+        .setInputFiles({ ...paper, buffer: Buffer.from('%PDF-1.7 C-3') });
       await send(treasurer, 'Record return', { 'Amount credited': '320', 'Credit note number': 'C-3' });
       expect(await readDebts()).toEqual([900, 560]);
+      expect(await read(coordinator, round)).toMatch(/Value of the returned goods, with tax\s*320/);
       expect(await read(coordinator, round)).toMatch(/went back[^]*Presser 1[^]*44/);
       await send(coordinator, 'Approve');
       expect(await readDebts()).toEqual([900, 240]);

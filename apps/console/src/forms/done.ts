@@ -24,7 +24,7 @@ type AwaitsApproval = Sent['awaitsApproval'];
 function describeOutcome({ t }: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): string {
   const mutation = readText(form, 'do');
   if (awaitsApproval && awaitsApproval !== 'unknown') {
-    const waitingText = t.optional(`done.waiting.${mutation}`);
+    const waitingText = readText(form, 'notice.waiting') || t.optional(`done.waiting.${mutation}`);
     if (waitingText) return waitingText;
   }
   const textOfForm = readText(form, 'notice.done');

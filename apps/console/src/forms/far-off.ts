@@ -34,7 +34,7 @@ function isFar(figure: number, expectedFigure: number, usualUpTo = 0): boolean {
 }
 
 /** Reads a typed figure. The field `price.amount` has its currency in `price.currency`, or unit in `price.unit`. */
-function readTypedFigure(form: FormData, name: string, format: Formatter) {
+export function readTypedFigure(form: FormData, name: string, format: Formatter) {
   const readSibling = (field: string) => readText(form, name.replace(/\w+$/, field));
   const currency = readSibling('currency');
   const unit = readSibling('unit') || undefined;

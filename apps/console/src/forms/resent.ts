@@ -16,7 +16,7 @@ const dayInMs = 86_400_000;
 const savedAnswers = new LRUCache<string, Promise<Answer | undefined>>({ max: 2_000, ttl: dayInMs });
 
 /** These fields say which page comes next, and what it says. */
-const fieldsOfNextPage = ['do', 'then', 'notice.done', 'notice.saysWhoApproves'];
+const fieldsOfNextPage = ['do', 'then', 'notice.done', 'notice.waiting', 'notice.saysWhoApproves'];
 const longestKeptText = 2_000;
 
 /** Returns what is needed to repeat the answer to a saved form. The secret of a key is never kept. */

@@ -24,12 +24,13 @@ function billedLines({ memberInvoice: { lines, total }, sums }: RoundData<'Round
     `less their part of freight and fee, ${amount(freightAndFee)}`,
     `so ${amount(saving)}`,
   ].join(', ');
-  const invoiceLines = lines.map(({ kind, code, name, quantity, unit, unitPrice, minor }) => {
+  const invoiceLines = lines.map(({ kind, code, name, quantity, freeQuantity, unit, unitPrice, minor }) => {
     if (code === undefined) return `${name ?? kind}: ${amount(minor)}`;
     const label = kind === 'GOODS' ? code : `${kind} ${code}`;
     // The schema lets a line have a code without a quantity or a unit. Such a log is still explained.
     const billedQuantity = withUnit(String(quantity), String(unit));
-    return `${label}: ${billedQuantity} at ${unitPrice}, so ${amount(minor)}`;
+    const freePart = freeQuantity ? ` (${freeQuantity} free)` : '';
+    return `${label}: ${billedQuantity}${freePart} at ${unitPrice}, so ${amount(minor)}`;
   });
   return covered > 0 ? [...invoiceLines, savingLine] : invoiceLines;
 }

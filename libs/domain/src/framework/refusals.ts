@@ -256,7 +256,8 @@ export const commonRefusals = {
     'ASK_SOMEBODY',
   ],
   INVOICE_RECORDED: ['An invoice of this supplier with this number is recorded already.', 'number', 'REFRESH'],
-  RETURN_ABOVE_TAKEN: 'At most {most} can go back here. Check the member, the quantity and earlier returns.',
+  RETURN_ABOVE_TAKEN:
+    'This is more than is left to give back ({most}). Check the member, the quantity and earlier returns.',
   CREDIT_ABOVE_BILL: 'This credit is higher than the bills of those who gave goods back. Check the amount.',
   FREE_ABOVE_DELIVERED: 'More is free than has arrived. Enter all that arrived, including the free goods.',
   GOODS_WENT_BACK:

@@ -62,6 +62,11 @@ export const billedLineSchema = objectSchema({
   code: optional(textSchema(200), 'The article’s code.'),
   name: optional(textSchema(200), 'The name of the goods.'),
   quantity: optional(decimalText, 'The quantity. Negative if the line takes goods off an earlier invoice.'),
+  freeQuantity: optional(decimalText, 'The part of the quantity that is free. The price applies to the rest.'),
+  returnedQuantity: optional(
+    decimalText,
+    'What went back to the supplier, and is off the quantity already. Negative if a return is withdrawn. A line of the kind `OTHER` bills the value of these goods less their credit.',
+  ),
   unit: optional(textSchema(20), 'The unit of the quantity.'),
   unitPrice: optional(decimalText, 'The price of one unit without tax, in major units.'),
   minor: described(Type.Integer(), 'The amount without tax, in minor units.'),
@@ -69,6 +74,12 @@ export const billedLineSchema = objectSchema({
   isCorrection: optional(Type.Boolean(), 'True if the amount is what a correction changes in the bill of a use.'),
 });
 export type BilledLine = Static<typeof billedLineSchema>;
+
+/** A line states free and returned goods only if there are any. */
+export const describeQuantityParts = (free: Decimal, returned: Decimal) => ({
+  ...(!free.isZero() && { freeQuantity: free.toFixed() }),
+  ...(!returned.isZero() && { returnedQuantity: returned.toFixed() }),
+});
 
 /** The tax at one rate, and the sum of the lines at that rate. Both are in minor units. */
 const billedTaxSchema = objectSchema({ rate: decimalText, net: Type.Integer(), tax: Type.Integer() });

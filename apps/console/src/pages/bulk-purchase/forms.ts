@@ -12,6 +12,7 @@ import { askAboutTotal } from './staff/invoices';
 import { askAboutEnclosedTotal, completeInvoice } from './known-price/accepting';
 import { askAboutRepeatedInvoice } from './staff/repeated-invoice';
 import { askAboutSharedCredit } from '../../parts/returns/signposts';
+import { askAboutFreeDelivery, askAboutPurchaseCredit } from '../../parts/returns/questions';
 import { requireReturnedRows } from '../../parts/returns/rows';
 
 export const bulkPurchaseForms = [
@@ -57,12 +58,18 @@ export const bulkPurchaseForms = [
   defineForm('openBulkPurchase', { unguarded: 'addsEntry', questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain', { unguarded: 'addsEntry' }),
   defineForm('recordBidDeadlineTold', { unguarded: 'takesStep', checks: [requireTicked('supplierIds')] }),
-  defineForm('recordDelivery', { unguarded: 'addsEntry', questions: [showCorrection] }),
+  defineForm('recordDelivery', { unguarded: 'addsEntry', questions: [showCorrection, askAboutFreeDelivery] }),
   defineForm('recordHandOut', { questions: [showCorrection] }),
   defineForm('recordInvoice', {
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper, requireReturnedRows],
-    questions: [askAboutWaitingCorrection, askAboutRepeatedInvoice, askAboutSharedCredit, askAboutTotal],
+    questions: [
+      askAboutWaitingCorrection,
+      askAboutRepeatedInvoice,
+      askAboutSharedCredit,
+      askAboutPurchaseCredit,
+      askAboutTotal,
+    ],
   }),
   defineForm('recordLinksSent', { unguarded: 'takesStep' }),
   defineForm('recordOffer', {

@@ -15,6 +15,7 @@ import { showCorrectedCount } from './staff/receipt';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { askAboutFreeArticles, askAboutRoundCredit } from '../../parts/returns/questions';
 import { requireReturnedRows } from '../../parts/returns/rows';
 import { askAboutUnknownDeposit, isByDeposit } from './staff/empties-by-deposit';
 
@@ -50,9 +51,9 @@ export const orderRoundForms = [
   defineForm('recordRoundInvoice', {
     unguarded: 'addsEntry',
     checks: [citeEarlierPaper, followCorrectedPrice, dropPricesOfCrates, keepRecordedDueDate, requireReturnedRows],
-    questions: [askAboutWaitingCorrection, showCorrection, askAboutDueDate],
+    questions: [askAboutWaitingCorrection, showCorrection, askAboutDueDate, askAboutRoundCredit],
   }),
-  defineForm('recordRoundReceipt', { questions: [showCorrectedCount] }),
+  defineForm('recordRoundReceipt', { questions: [showCorrectedCount, askAboutFreeArticles] }),
   defineForm('repeatRounds'),
   defineForm('restoreRoundDate', { unguarded: 'takesStep' }),
   defineForm('setBasket', { merge: mergeSentBasket, checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),

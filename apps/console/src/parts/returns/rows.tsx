@@ -1,8 +1,9 @@
 // The rows of the form "Goods went back", which purchases and rounds share.
 import { range } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
-import { FieldGroup, Input } from '../../components';
+import { FieldGroup, Hidden, Input } from '../../components';
 import type { Check } from '../../forms/define-form';
+import { readFirstValues } from '../../forms/first-values';
 import { readText } from '../../forms/form-text';
 import { toForm } from '../../forms/requests';
 import { unclear } from '../../texts/typed';
@@ -42,6 +43,7 @@ export function ReturnedRows<Row extends Returned>({ members, recorded, fields }
   const furtherRows = range(openCount, openCount + furtherRowCount);
   return (
     <>
+      <Hidden values={{ 'notice.waiting': t('returns.waiting') }} />
       {range(openCount).map(showRow)}
       <details open={refused && furtherRows.some((index) => isBegun(refused.form, `returned.${index}`))}>
         <summary>{t('returns.more')}</summary>
@@ -58,10 +60,18 @@ const hasQuantity = (form: FormData, row: string): boolean =>
 
 const isBegun = (form: FormData, row: string): boolean => hasMember(form, row) || hasQuantity(form, row);
 
+/** Such a correction would only issue further numbered documents. */
+function correctsNothing(form: FormData): boolean {
+  const fields = readFirstValues(form).filter(({ kind, name }) => kind === 'typed' && !name.startsWith('evidence'));
+  const keepsPaper = form.has('earlierPaper.sha256') && form.get('evidence.sha256') === form.get('earlierPaper.sha256');
+  return keepsPaper && fields.length > 0 && fields.every(({ name, value = '' }) => readText(form, name) === value);
+}
+
 /** Without its rows, a return would be a credit for all members. So the form needs a row, and no half ones. */
 export const requireReturnedRows: Check = (form) => {
   const rows = [...form.keys()].flatMap((name) => /^(returned\.\d+)\.enterpriseId$/.exec(name)?.[1] ?? []);
   if (rows.length === 0) return form;
+  if (correctsNothing(form)) return unclear('RETURN_UNCHANGED', {});
   const isEmpty = !rows.some((row) => isBegun(form, row));
   const faultyRow = rows.find((row) => isEmpty || hasMember(form, row) !== hasQuantity(form, row));
   if (faultyRow) return { ...unclear('HALF_A_RETURN', {}), path: `${faultyRow}.enterpriseId` };

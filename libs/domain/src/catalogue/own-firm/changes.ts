@@ -3,10 +3,13 @@
 // For each command, `effects` returns the added values, and `before` returns the values that the command replaces.
 import { pick } from 'es-toolkit';
 import type { JsonObject, Money } from '@jointly/kernel';
+import type { Values } from '../../framework/changes';
 import type { AnyProposals } from '../../framework/proposals';
-import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
+import { valueReturnedGoods } from '../../kinds/bulk-purchase/rules/contract';
+import type { Invoice, Purchase } from '../../kinds/bulk-purchase/state/purchase';
+import { valueReturnedArticles } from '../../kinds/order-round/commands/returns';
 import { describeFormerPrices } from '../../kinds/order-round/proposals';
-import type { Round } from '../../kinds/order-round/state';
+import { withoutPaper, type Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 
 type FindInvoice<Action> = (
@@ -15,17 +18,30 @@ type FindInvoice<Action> = (
 ) => { readonly number: string; readonly total: Money } | undefined;
 
 /** Shows the number and the total of the invoice that a credit note credits, or that a correction replaces. */
-const describeInvoices = <Action>(findInvoice: FindInvoice<Action>) => ({
-  effects({ credits = '', corrects = '' }: JsonObject, action: Action) {
+const describeInvoices = <Action>(
+  findInvoice: FindInvoice<Action>,
+  describeReturn: (action: Action, input: JsonObject) => Values,
+) => ({
+  effects(input: JsonObject, action: Action) {
+    const { credits = '', corrects = '' } = input;
     const correctedInvoice = findInvoice(action, corrects as string);
     const creditedInvoice = findInvoice(action, credits as string);
     return {
+      ...describeReturn(action, input),
       creditedNumber: creditedInvoice?.number,
       creditedTotal: creditedInvoice?.total,
       correctedNumber: correctedInvoice?.number,
       formerTotal: correctedInvoice?.total,
     };
   },
+});
+
+const describePurchaseReturn = (purchase: Purchase, { returned }: JsonObject): Values => ({
+  returnedNet: valueReturnedGoods(purchase, returned as unknown as Invoice['returned']),
+});
+
+const describeRoundReturn = (round: Round, input: JsonObject): Values => ({
+  returnedGross: valueReturnedArticles(withoutPaper(round, input['corrects'] as string), input),
 });
 
 /** Shows a joint run by its start, its estimated cost and its participants. Setting `runId` to undefined hides it. */
@@ -45,9 +61,12 @@ export const ownFirmProposals: AnyProposals = {
       ...runDescription,
       before: ({ runId }: JsonObject, { runs }: Asset) => ({ cost: runs.get(runId as string)?.bill?.cost }),
     },
-    RecordInvoice: describeInvoices(({ invoices }: Purchase, id) => invoices.get(id)),
+    RecordInvoice: describeInvoices(({ invoices }: Purchase, id) => invoices.get(id), describePurchaseReturn),
     RecordRoundInvoice: {
-      ...describeInvoices(({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed),
+      ...describeInvoices(
+        ({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed,
+        describeRoundReturn,
+      ),
       // The input has the freight only if it changes.
       before: (input: JsonObject, round: Round) => pick(describeFormerPrices(input, round), Object.keys(input)),
     },

@@ -10,7 +10,7 @@ import { nameMeeting, withPresentQuestion } from '../../parties/entry/questions'
 import { describeEdit, type Edit } from '../../parties/entry/texts';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { handOutEffects, quantitiesBefore } from './hand-out/rules';
-import { agreedAndInvoiced } from './rules/contract';
+import { agreedAndInvoiced, valueReturnedGoods } from './rules/contract';
 import { correctionEffects, describeCommitment, type CorrectedQuantity } from './rules/corrected-order';
 import type { Purchase, Offer } from './state/purchase';
 import { findCreditNotes } from './rules/corrected-invoices';
@@ -66,6 +66,7 @@ function invoiceEffects(data: InvoiceData, purchase: Purchase): Values {
     credits: creditedInvoice?.number,
     creditedTotal: creditedInvoice?.total,
     creditNotes,
+    returnedNet: valueReturnedGoods(purchase, invoices.get(data.invoiceId)?.returned),
     ...describeExcess(withApproved(purchase, data.invoiceId)),
     ...comparedWithAgreement(data, purchase),
   };

@@ -1,3 +1,4 @@
+import { findMemberInvoice } from '../../invoices/content';
 import { etb, idIn, inspector, memberId, paper, price, PurchaseStory, supplierId, treasurer } from '../../testing';
 import type { PurchaseSetting } from '../../testing/purchase-story';
 import { InspectDelivery, RecordDelivery, RecordHandOut, RecordInvoice, VoidInvoice } from './commands';
@@ -165,6 +166,12 @@ describe('Free goods in a purchase', () => {
     const story = new Sugar({}, ['8', '8']).arrives(110, 10).billed();
     story.returns([[ana, 11]], 80);
     expect(story.bills).toBe('400 for 55, 320 for 44');
+    const lines = story.events.map(findMemberInvoice).flatMap((bill) => (bill?.enterpriseId === ana ? bill.lines : []));
+    expect(lines).toMatchObject([
+      { quantity: '66', freeQuantity: '6', unitPrice: '8' },
+      { quantity: '-11', returnedQuantity: '11' },
+    ]);
+    expect(lines[1]).not.toHaveProperty('unitPrice');
     story.returns([[ana, 55]], 400);
     expect(story.bills).toBe('0 for 0, 320 for 44');
   });

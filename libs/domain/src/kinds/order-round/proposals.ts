@@ -8,6 +8,7 @@ import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
 import type { MovedBetween } from '../../joint-action/moving';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type Agreement } from './agreement/state';
+import { valueReturnedArticles } from './commands/returns';
 import type { RoundEvent } from './events';
 import { describeEmptiedBasket } from './rules/emptied-basket';
 import { describeMovedBasket } from './rules/moved-basket';
@@ -135,7 +136,8 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
         const { currency } = agreed;
         const difference = excess?.minor ?? calculateInvoiceNet({ ...paper, freight: freight.minor }) - agreed.minor;
         const sums = { invoiced: money(agreed.minor + difference, currency), difference: money(difference, currency) };
-        return { ...sums, ...describeRelatedPapers(round, paper.credits) };
+        const returnedGross = valueReturnedArticles({ ...round, invoices: round.invoices.slice(0, -1) }, paper);
+        return { ...sums, returnedGross, ...describeRelatedPapers(round, paper.credits) };
       },
       // The waiting paper is the last of the round's invoices. It is left out, so that it is not compared with itself.
       before: (paper, round) => describeFormerPrices(paper, { ...round, invoices: round.invoices.slice(0, -1) }),

@@ -49,6 +49,7 @@ describe('Goods of a round that go back', () => {
     approve(story.invoice({ lines: [{ article: 'RICE', unitPrice: price('9') }], total: etb(900) }));
     const invoiceId = idIn(giveBack(story.billed(), 20, 180), 'invoiceId');
     story.does(VoidRoundInvoice, { invoiceId, reason: 'Only 10 went back.' }, coordinator);
+    expect(story.round.isUnbilled).toBe(false);
     const note = giveBack(story, 10, 90);
     expect(bill(story)).toEqual([480, 320, 100]);
     approve(note);
@@ -96,6 +97,9 @@ it.each([
   expect([...bill(story.billed()), savingOfAna(story)]).toEqual([480, 320, 0, saving]);
   expect(story.round.bills.get(ana)?.unsigned ?? 0).toBe(0);
   giveBack(story, 10, 80);
+  expect(story.round.bills.get(ana)?.lines).toMatchObject([
+    { unitPrice: '8', freeQuantity: String(Math.ceil(free * 0.6)), returnedQuantity: '10' },
+  ]);
   expect(bill(story)).toEqual([400, 320, 0]);
 });
 

@@ -43,6 +43,7 @@ export const memberDocument = graphql(
         }
         packSize
         terms {
+          buyerOfRecord
           prepayment {
             share
             dueAt

@@ -14,7 +14,7 @@ import { memberDocument, type MyPurchase, type Parts } from './member.query';
 import { loadInvoices } from '../outcome.query';
 import { Bill, Prepayment, listPrepaymentTerms, loadCredit } from './payment';
 import { Pool } from './pool';
-import { Price } from './price';
+import { getTaxFactor, Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
 import { PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
@@ -134,13 +134,14 @@ function Terms(pageData: Parts) {
   if (findAnswerMutation(purchase) !== 'makeCommitment' || !quote) return null;
   const { threshold, commitmentsCloseAt, currency, item } = purchase;
   const maximumPrice = orThrow(getHighestPrice(visit, pageData), 'the highest price of a quoted order');
+  const priceWithTax = { ...maximumPrice, amount: getTaxFactor(pageData).times(maximumPrice.amount).toFixed() };
   const sentences = [
     t('purchase.terms.threshold', {
       threshold: format.quantity(threshold.quantity),
       members: threshold.members,
       mine: format.quantity(quote.quantity),
     }),
-    t('purchase.terms.price', { price: `${format.price(maximumPrice)} ${currency}`, unit: item.unit }),
+    t('purchase.terms.price', { price: `${format.price(priceWithTax)} ${currency}`, unit: item.unit }),
     t('purchase.terms.payment', { days: rules?.paymentDueDays ?? 0 }),
     t('purchase.terms.shortfall'),
     t('purchase.terms.binding', { until: format.lastDay(commitmentsCloseAt) }),

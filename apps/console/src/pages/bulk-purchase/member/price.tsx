@@ -5,6 +5,10 @@ import type { Parts } from './member.query';
 import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit } from '../../../visit';
 
+/** A member's highest price is without tax. The association adds its tax if it resells the goods. */
+export const getTaxFactor = ({ purchase, rules }: Parts): Decimal =>
+  Decimal.sum(1, purchase.terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' ? (rules?.salesTax ?? 0) : 0);
+
 /**
  * Shows the most that the member can be charged, and what it saves. The maximum is the member's highest unit price
  * times the quantity, plus sales tax, rounded up to whole units of the currency. The saving is the cost of buying
@@ -13,13 +17,13 @@ import { useMemberVisit } from '../../../visit';
 export function Price(pageData: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const { purchase, quote, quantity, rules } = pageData;
+  const { purchase, quote, quantity } = pageData;
   const maximumUnitPrice = getHighestPrice(visit, pageData);
   if (!quote || !quantity || !maximumUnitPrice) return null;
   // Once the costs are shared, the page shows what the member has to pay instead of the most that it can be.
   const areCostsShared = Boolean(purchase.part?.allocations.length);
   if (areCostsShared) return null;
-  const taxFactor = new Decimal(1).plus(rules?.salesTax ?? 0);
+  const taxFactor = getTaxFactor(pageData);
   const maximumTotal = new Decimal(maximumUnitPrice.amount).times(quantity.value).times(taxFactor).ceil();
   // After a short delivery, the quote is for more than the member gets. No saving is shown then.
   const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);

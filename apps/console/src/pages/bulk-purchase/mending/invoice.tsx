@@ -11,7 +11,7 @@ import type { StaffPurchase } from '../staff/data';
 import { AgreedTotal, readTotal, validInvoices } from '../staff/invoices';
 import { mendingPage } from './form-page';
 import { mayCorrectInvoice } from './links';
-import { ReturnedGoods } from './return';
+import { CreditedAmount, ReturnedGoods } from './return';
 
 const document = graphql(`
   query InvoiceToCorrect($id: ID!, $invoiceId: ID) {
@@ -61,9 +61,10 @@ export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase
   if (!details || !invoice) return undefined;
   // Only an invoice of the chosen supplier is compared with the agreed costs. A credit note is not.
   const hasAgreedCosts = !invoice.creditsId && invoice.supplier?.id === purchase.award?.supplier?.id;
+  const billedNote = invoice.creditsId ? 'purchase.correct.credit.billed' : 'purchase.correct.invoice.billed';
   const texts = {
     title: t('purchase.correct.invoice.title', { name: invoice.number }),
-    note: t(listedInvoice.allocationId ? 'purchase.correct.invoice.billed' : 'purchase.correct.invoice.unbilled'),
+    note: t(listedInvoice.allocationId ? billedNote : 'purchase.correct.invoice.unbilled'),
   };
   return mendingPage(
     visit,
@@ -71,7 +72,12 @@ export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase
     { ...texts, mutation: 'recordInvoice', values: { corrects }, done: t('purchase.correct.done') },
     <KeepingTyped>
       {listedInvoice.returned && <ReturnedGoods purchase={purchase} recorded={listedInvoice.returned} />}
-      <InvoiceFields invoice={invoice} agreed={hasAgreedCosts ? details.uninvoiced : []} currency={purchase.currency} />
+      <InvoiceFields
+        isReturn={Boolean(listedInvoice.returned)}
+        invoice={invoice}
+        agreed={hasAgreedCosts ? details.uninvoiced : []}
+        currency={purchase.currency}
+      />
     </KeepingTyped>,
   );
 }
@@ -81,13 +87,14 @@ interface InvoiceFieldsProps {
   /** The agreed costs that no other invoice covers. */
   readonly agreed: InvoicedPurchase['uninvoiced'];
   readonly currency: string;
+  readonly isReturn: boolean;
 }
 
 /**
  * The invoice's fields, and its total before and after the correction. An invoice in a foreign currency is stored as
  * converted at the offer's rate, so its lines are corrected in the currency of the books.
  */
-function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
+function InvoiceFields({ invoice, agreed, currency, isReturn }: InvoiceFieldsProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const agreedTotal = sum(agreed.map(({ amount }) => amount));
@@ -95,21 +102,35 @@ function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
   // `visit.form` is set once the person has sent the form, as with the button that shows the difference.
   const totalAfter = visit.form && readTotal(visit.form, visit, currency);
   const hasGoods = agreed.length > 0 || invoice.lines.some(({ kind }) => kind === 'GOODS');
+  const onlyCredit = isReturn && invoice.lines.length === 1 ? invoice.lines[0] : undefined;
   const difference = totalBefore && totalAfter && subtract(totalAfter, totalBefore);
   return (
     <>
       <Hidden values={{ supplierId: invoice.supplier?.id ?? 'association', credits: invoice.creditsId ?? undefined }} />
       <AgreedTotal of={agreedTotal} />
-      <Input name="number" label={t('common.invoiceNumber')} value={invoice.number} />
-      <Input name="invoicedAt" day="start" value={invoice.invoicedAt} />
-      <FieldGroup label={t('purchase.fields.amounts')}>
-        <CostInputs
-          list="lines"
-          kinds={hasGoods ? ['GOODS', 'FREIGHT', 'OTHER'] : ['FREIGHT', 'OTHER']}
-          costs={invoice.lines}
-          currency={currency}
-        />
-      </FieldGroup>
+      <Input
+        name="number"
+        label={t(invoice.creditsId ? 'round.credit.number' : 'common.invoiceNumber')}
+        value={invoice.number}
+      />
+      <Input
+        name="invoicedAt"
+        day="start"
+        {...(invoice.creditsId !== null && { label: t('common.date') })}
+        value={invoice.invoicedAt}
+      />
+      {onlyCredit ? (
+        <CreditedAmount currency={currency} taxRate={onlyCredit.taxRate} recorded={withoutSign(onlyCredit.amount)} />
+      ) : (
+        <FieldGroup label={t(invoice.creditsId ? 'purchase.fields.credited' : 'purchase.fields.amounts')}>
+          <CostInputs
+            list="lines"
+            kinds={hasGoods ? ['GOODS', 'FREIGHT', 'OTHER'] : ['FREIGHT', 'OTHER']}
+            costs={invoice.lines}
+            currency={currency}
+          />
+        </FieldGroup>
+      )}
       <EarlierPaper of={invoice.evidence} />
       <Facts
         of={[

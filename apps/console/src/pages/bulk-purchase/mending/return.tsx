@@ -3,6 +3,7 @@ import { maySend } from '../../../api/mutations';
 import { Hidden, Input, Notice } from '../../../components';
 import { formPage } from '../../../parts/page-content';
 import { ReturnedRows } from '../../../parts/returns/rows';
+import type { Money } from '../../../texts/formatter';
 import { useVisit, type MemberVisit } from '../../../visit';
 import { loadStaffData, type Invoice, type OfPurchase, type StaffPurchase } from '../staff/data';
 import { seesCostPage } from '../staff/further-cost';
@@ -39,20 +40,38 @@ export async function returnGoods(visit: MemberVisit, id: string) {
       done: t('returns.done'),
     },
     <>
-      <Hidden values={{ supplierId: invoice.supplier?.id, 'lines.0.kind': 'GOODS' }} />
+      <Hidden values={{ supplierId: invoice.supplier?.id }} />
       <ReturnedGoods purchase={purchase} />
       <Input name="credits" label={t('returns.invoice')} options={options} required />
-      <Input
-        name="lines.0.amount"
-        label={t(taxRate ? 'returns.net' : 'returns.amount', { currency })}
-        currency={currency}
-        required
-      />
-      {taxRate && <Input name="lines.0.taxRate" label={t('common.taxPercent')} value={taxRate} size={4} />}
+      <CreditedAmount currency={currency} taxRate={taxRate} />
       <Input name="number" label={t('round.credit.number')} />
       <Input name="invoicedAt" day="start" label={t('common.date')} />
       <Input name="evidence" />
     </>,
+  );
+}
+
+interface CreditedAmountProps {
+  readonly currency: string;
+  readonly taxRate: string | null | undefined;
+  readonly recorded?: Money;
+}
+
+export function CreditedAmount({ currency, taxRate, recorded }: CreditedAmountProps) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Hidden values={{ 'lines.0.kind': 'GOODS' }} />
+      <Input
+        name="lines.0.amount"
+        label={t(taxRate ? 'returns.net' : 'returns.amount', { currency })}
+        currency={currency}
+        value={recorded}
+        expected={null}
+        required
+      />
+      {taxRate && <Input name="lines.0.taxRate" label={t('common.taxPercent')} value={taxRate} size={4} />}
+    </>
   );
 }
 

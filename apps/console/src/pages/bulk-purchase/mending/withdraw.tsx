@@ -37,7 +37,16 @@ function withdrawInvoice(visit: MemberVisit, purchase: StaffPurchase, invoiceId:
   const invoice = validInvoices(purchase).find(({ id }) => id === invoiceId);
   if (!invoice || !mayWithdrawInvoice(purchase, invoice)) return undefined;
   const texts = buildTexts(visit, 'invoice', `${invoice.number}, ${visit.format.money(invoice.total)}`);
-  return mendingPage(visit, purchase, { ...texts, mutation: 'voidInvoice', values: { invoiceId } }, <ReasonField />);
+  const creditTexts = invoice.creditsId !== null && {
+    note: visit.t(invoice.returned ? 'returns.withdraw' : 'purchase.withdraw.credit.effect'),
+    done: visit.t('purchase.withdraw.credit.done'),
+  };
+  return mendingPage(
+    visit,
+    purchase,
+    { ...texts, ...creditTexts, mutation: 'voidInvoice', values: { invoiceId } },
+    <ReasonField />,
+  );
 }
 
 export async function withdrawInspection(visit: MemberVisit, id: string, deliveryId = '') {

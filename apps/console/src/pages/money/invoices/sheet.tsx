@@ -1,4 +1,6 @@
 // An invoice or credit note, as it is printed.
+import Decimal from 'decimal.js';
+import { describeFreeAndReturned } from '../../../parts/returns/invoice-note';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Facts, PrintSheet, Table } from '../../../components';
@@ -62,6 +64,8 @@ export const invoiceFields = graphql(`
       code
       name
       quantity
+      freeQuantity
+      returnedQuantity
       unit
       unitPrice
       taxRate
@@ -164,11 +168,14 @@ function Lines({ invoice: { lines, taxes, number, total, supplier, periodEndsAt 
         name: {
           label: t('invoices.description'),
           value: (line) => describeLine(visit, line),
-          note: ({ code }) => supplier && code && describeLot(visit, code),
+          note: (line) => (supplier ? line.code && describeLot(visit, line.code) : describeFreeAndReturned(visit, line)),
         },
         quantity: !periodEndsAt && {
           label: t('common.quantity'),
-          value: ({ quantity, unit }) => (quantity === null ? null : inMinutesIfUneven(quantity, unit ?? '')),
+          value: ({ quantity, freeQuantity, unit }) =>
+            quantity === null
+              ? null
+              : inMinutesIfUneven(freeQuantity ? Decimal.sub(quantity, freeQuantity).toFixed() : quantity, unit ?? ''),
           place: 'brief',
         },
         price: !periodEndsAt && {

@@ -1,5 +1,5 @@
 import { range } from 'es-toolkit';
-import { FieldGroup, Input } from '../../../components';
+import { FieldGroup, Input, Stack } from '../../../components';
 import { nameWithCode } from '../../../texts/article-code';
 import { useVisit } from '../../../visit';
 import type { OrderLine } from './query';
@@ -18,24 +18,26 @@ export function FreeGoods({ lines, articles }: FreeGoodsProps) {
   return (
     <details open={recorded.length > 0 || rows.some((row) => refused?.form.get(`freeGoods.${row}.quantity`))}>
       <summary>{t('freeGoods.title')}</summary>
-      <small>{t('freeGoods.hint')}</small>
-      {rows.map((row) => (
-        <FieldGroup label={`${row + 1}.`}>
-          <Input
-            name={`freeGoods.${row}.article`}
-            label={t('freeGoods.article')}
-            options={options}
-            value={recorded[row]?.article.code}
-            blank=""
-          />
-          <Input
-            name={`freeGoods.${row}.quantity`}
-            label={t('change.field.freeQuantity')}
-            value={recorded[row]?.free}
-            expected={null}
-          />
-        </FieldGroup>
-      ))}
+      <Stack>
+        <small>{t('freeGoods.hint')}</small>
+        {rows.map((row) => (
+          <FieldGroup label={t('freeGoods.row', { number: row + 1 })}>
+            <Input
+              name={`freeGoods.${row}.article`}
+              label={t('freeGoods.article')}
+              options={options}
+              value={recorded[row]?.article.code}
+              blank=""
+            />
+            <Input
+              name={`freeGoods.${row}.quantity`}
+              label={t('change.field.freeQuantity')}
+              value={recorded[row]?.free}
+              expected={null}
+            />
+          </FieldGroup>
+        ))}
+      </Stack>
     </details>
   );
 }

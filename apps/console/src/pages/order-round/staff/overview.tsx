@@ -1,8 +1,10 @@
 // The officers' first tab of a round. It shows the next step and the ordered articles.
+import Decimal from 'decimal.js';
+import { joinWithDots } from '../../../texts/join';
 import { PaymentStep } from '../../../parts/tasks/due';
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, MenuLink, Meter, Table, Timeline } from '../../../components';
-import { useVisit, useMemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, type Visit } from '../../../visit';
 import { mayDecide, RoundDecisions } from '../decisions';
 import { OwnTakings } from '../extras/takings';
 import { comesInCases, describePack, isPositive } from '../words';
@@ -65,6 +67,19 @@ function chooseDownload({ receivedAt, orderedAt }: StaffRound) {
   return orderedAt ? 'round' : 'round.open';
 }
 
+/** Says how an article is packed, how much of it came for free, and how much went back. */
+function describeArticle(visit: Visit, { invoices }: StaffRound, { article, free }: OrderLine): string {
+  const { t, format } = visit;
+  const returns = (invoices ?? []).filter(({ status }) => status === 'OWED').flatMap(({ returned }) => returned ?? []);
+  const quantities = returns.filter((goods) => goods.article === article.code).map(({ quantity }) => quantity);
+  const toValues = (value: string) => ({ quantity: format.quantity({ value, unit: article.unit }) });
+  return joinWithDots(
+    describePack(visit, article),
+    free && t('freeGoods.part', toValues(free)),
+    quantities.length > 0 && t('returns.part', toValues(Decimal.sum(...quantities).toFixed())),
+  );
+}
+
 function Articles({ round }: StaffProps) {
   const { order, receivedAt, orderedAt, reference } = round;
   const visit = useMemberVisit();
@@ -89,7 +104,7 @@ function Articles({ round }: StaffProps) {
       hasSearch={order.lines.length > 12}
       download={chooseDownload(round)}
       columns={{
-        article: articleColumn(visit, (line: OrderLine) => describePack(visit, line.article)),
+        article: articleColumn(visit, (line: OrderLine) => describeArticle(visit, round, line)),
         price: {
           label: t('common.price'),
           value: (line) => padToCurrencyDigits((line.invoiced ?? line).unitPrice),

@@ -59,11 +59,17 @@ export function SupplierInvoices({ round }: StaffProps) {
   const { t, format } = useMemberVisit();
   if (!round.invoices) return null;
   const mayRecord = isViewersStep(round, 'recordRoundInvoice');
+  const describeGoods = (code: string, value: string) => {
+    const article = round.order?.lines.find((line) => line.article.code === code)?.article;
+    return article
+      ? `${format.quantity({ value, unit: article.unit })} (${article.name})`
+      : `${format.number(value)} × ${code}`;
+  };
   const describeReturns = ({ returned }: Paper) =>
     (returned ?? []).map(({ enterprise, article, quantity }) =>
       t('returns.entry', {
         name: enterprise ? format.name(enterprise) : t('returns.nobody'),
-        quantity: `${format.number(quantity)} × ${article}`,
+        quantity: describeGoods(article, quantity),
       }),
     );
   const describePaper = ({ isCreditNote, number }: Paper) =>

@@ -47,6 +47,16 @@ export const agreedAndInvoiced = (purchase: Purchase): { readonly agreed: Decima
   invoiced: sumDecimalsBy(invoicedLines(purchase), ({ amount }) => amount.minor),
 });
 
+/** What goods that went back were invoiced at on average, without tax. */
+export function valueReturnedGoods(purchase: Purchase, returned: Invoice['returned']): Money | undefined {
+  if (!returned) return undefined;
+  const paidQuantity = totalAccepted(purchase).minus(totalFree(purchase));
+  if (paidQuantity.isZero()) return undefined;
+  const goods = sumDecimalsBy(invoicedLines(purchase), ({ kind, amount }) => (kind === 'GOODS' ? amount.minor : 0));
+  const share = sumDecimalsBy(returned, ({ quantity }) => quantity.value).div(paidQuantity);
+  return money(goods.times(Decimal.min(1, share)).round().toNumber(), purchase.currency);
+}
+
 /** What the awarded supplier has still to invoice, for each kind of cost, without tax. */
 export function uninvoicedLines(purchase: Purchase): { readonly kind: CostKind; readonly amount: Money }[] {
   if (!purchase.confirmation || isInvoicedInFull(purchase)) return [];

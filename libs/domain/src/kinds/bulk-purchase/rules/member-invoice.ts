@@ -4,12 +4,13 @@ import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { currencyDigits, Decimal, money, orThrow, type EnterpriseId, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { invoiceTotal, type BilledLine, type MemberInvoice } from '../../../invoices/content';
+import { describeQuantityParts, invoiceTotal, type BilledLine, type MemberInvoice } from '../../../invoices/content';
 import { costKindSchema } from '../events/schemas';
 import { memberCostOf } from '../state/evolve/settlement';
 import type { CostAllocation, Purchase } from '../state/purchase';
 import { requireConfirmation } from '../state/required-parts';
 import type { MemberAllocation } from './allocation';
+import { totalFree } from './free-goods';
 import { isTakenBack } from './corrected-invoices';
 
 /**
@@ -37,12 +38,9 @@ export function memberInvoiceMaker(
     return !voided && isShared && hasGoods;
   });
   return (member: MemberAllocation): MemberInvoice => {
-    const { invoicedQuantity = '0', billings = [] } = memberCosts.get(member.enterpriseId) ?? {};
-    // This invoice states only the quantity that the member's earlier invoices have not stated. So all its invoices add
-    // up to the quantity that it took.
-    const billableQuantity = new Decimal(billsGoods ? member.acceptedQuantity.value : 0);
-    const quantity = billableQuantity.minus(invoicedQuantity);
-    const lines = billedLines(purchase, member, quantity).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
+    const { billings = [] } = memberCosts.get(member.enterpriseId) ?? {};
+    const quantities = calculateUnstated(purchase, member, billsGoods);
+    const lines = billedLines(purchase, member, quantities).map((line) => ({ ...line, ...(taxRate && { taxRate }) }));
     const taxes = taxRate ? [describeTax(member, taxRate)] : [];
     const total = invoiceTotal(lines, taxes, currency);
     // A credit note that corrects no particular billing names the member's latest one.
@@ -59,6 +57,21 @@ export function memberInvoiceMaker(
       total,
       ...prepaymentToState(purchase, member.enterpriseId, total),
     };
+  };
+}
+
+type Quantities = Readonly<Record<'kept' | 'free' | 'returned', Decimal>>;
+
+/** An invoice states only what the member's earlier invoices have not stated. So they all add up to what it keeps. */
+function calculateUnstated(purchase: Purchase, member: MemberAllocation, billsGoods: boolean): Quantities {
+  const { enterpriseId, acceptedQuantity } = member;
+  const stated = memberCostOf(purchase, enterpriseId);
+  const kept = new Decimal(billsGoods ? acceptedQuantity.value : 0);
+  const received = billsGoods ? purchase.accepted?.get(enterpriseId)?.value : undefined;
+  return {
+    kept: kept.minus(stated.invoicedQuantity),
+    free: Decimal.min(kept, purchase.free?.get(enterpriseId)?.value ?? 0).minus(stated.freeQuantity ?? 0),
+    returned: Decimal.sub(received ?? kept, kept).minus(stated.returnedQuantity ?? 0),
   };
 }
 
@@ -102,11 +115,11 @@ function findCorrectedBilling({ invoices }: Purchase, invoiceIds: readonly strin
 }
 
 /** One line for each kind of cost, and one for the part above the member's maximum price. */
-function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
+function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, quantities: Quantities): BilledLine[] {
   const costKinds = Object.keys(costKindSchema.words) as Static<typeof costKindSchema>[];
   const linesByKind = costKinds.map((kind): BilledLine => {
     const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
-    return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
+    return kind === 'GOODS' ? goodsLine(purchase, minor, quantities) : { kind, minor };
   });
   // Subtracting from zero avoids the value -0.
   const reliefLine: BilledLine = { kind: 'RELIEF', minor: 0 - relief.minor };
@@ -117,13 +130,16 @@ function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, qu
 }
 
 /** Members share the supplier's amount, so the price of one unit follows from the amount and the quantity. */
-function goodsLine({ item: { name, unit }, currency }: Purchase, minor: number, quantity: Decimal): BilledLine {
-  if (quantity.isZero()) return { kind: 'GOODS', name, minor };
-  const digits = currencyDigits(currency);
-  const price = new Decimal(minor).div(10 ** digits).div(quantity);
-  // A unit price that is not positive, or absurdly high, is left out.
-  const isPlausiblePrice = price.gt(0) && price.lt(1e12);
+function goodsLine(purchase: Purchase, minor: number, { kept, free, returned }: Quantities): BilledLine {
+  const { name, unit } = purchase.item;
+  if ([kept, free, returned].every((quantity) => quantity.isZero())) return { kind: 'GOODS', name, minor };
+  const digits = currencyDigits(purchase.currency);
+  const price = new Decimal(minor).div(10 ** digits).div(kept.minus(free));
   const priceDecimals = Math.min(6, digits + 2);
+  // A unit price is left out if it is not positive, absurdly high, or only an average over free and paid goods.
+  const isAverage = free.isZero() && price.decimalPlaces() > priceDecimals && totalFree(purchase).gt(0);
+  const isPlausiblePrice = price.gt(0) && price.lt(1e12) && !isAverage;
   const unitPriceField = isPlausiblePrice && { unitPrice: price.toDecimalPlaces(priceDecimals).toFixed() };
-  return { kind: 'GOODS', name, quantity: quantity.toFixed(), unit, ...unitPriceField, minor };
+  const parts = describeQuantityParts(free, returned);
+  return { kind: 'GOODS', name, quantity: kept.toFixed(), ...parts, unit, ...unitPriceField, minor };
 }

@@ -186,6 +186,9 @@ export interface MemberCost {
   /** The allocations for which it got a numbered invoice, and the quantity that these invoices state together. */
   readonly billings: readonly string[];
   readonly invoicedQuantity: string;
+  /** The free and the returned goods that they state. */
+  readonly freeQuantity?: string;
+  readonly returnedQuantity?: string;
 }
 
 interface Charge {

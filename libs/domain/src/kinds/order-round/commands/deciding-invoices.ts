@@ -13,7 +13,7 @@ import { requireLastPaper } from '../required-parts';
 import { standingPapers } from '../rules/invoice';
 import { exceedsAgreed, calculateInvoicedExcess } from '../rules/invoice-approval';
 import type { RoundEvent } from '../events';
-import { withoutPaper, type Round, type SupplierInvoice } from '../state';
+import { withoutPaper, withVoidedPaper, type Round, type SupplierInvoice } from '../state';
 import { returnBillingEvents } from './billing-returns';
 import { isNotBusy, roundCommand, type RoundRule } from './round-command';
 
@@ -104,8 +104,9 @@ const voidRoundInvoice = roundCommand({
   decide: (command, round, known) => {
     const { invoiceId, reason } = command.data;
     const paper = orThrow(findInvoice(round, invoiceId), 'the invoice to void');
-    const billsAtOnce = paper.returned && requireLastPaper(round).approval !== 'AWAITED';
-    const rounds = { before: round, after: withoutPaper(round, invoiceId) };
+    const rounds = { before: round, after: withVoidedPaper(round, invoiceId) };
+    // The billing after a rejected return changes no bill. It marks the round as billed again.
+    const billsAtOnce = paper.returned && requireLastPaper(rounds.after).approval !== 'AWAITED';
     const billing = billsAtOnce ? returnBillingEvents(command, rounds, known) : [];
     return accept<RoundEvent>(paperVoidedEvent(paper, reason), ...billing);
   },

@@ -7,7 +7,7 @@ import { noSuch } from '../../../framework/refusals';
 import type { CreditedReturn, ReturnedArticle } from '../events/returns';
 import type { Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
-import { calculateInvoiceGross, linesByArticle, type Invoiced } from '../rules/invoice';
+import { calculateInvoiceGross, linesByArticle, standingPapers, type Invoiced } from '../rules/invoice';
 import {
   getChargedQuantity,
   getKeptQuantity,
@@ -56,6 +56,19 @@ export const withoutReturned = (invoice: Invoiced, returns: Returns): Invoiced =
     quantity: Decimal.sub(line.quantity, countPaidReturned(returns, line.article)).toFixed(),
   })),
 });
+
+/** What the goods of a credit note that does not count yet were invoiced at, with tax and deposits. */
+export function valueReturnedArticles(
+  round: Round,
+  { credits = '', returned }: { readonly credits?: string; readonly returned?: Returns },
+): Money | undefined {
+  const invoice = standingPapers(round).get(credits);
+  if (!invoice || !returned) return undefined;
+  const lines = linesByArticle(invoice);
+  if (returned.some(({ article }) => !lines.has(article))) return undefined;
+  const rest = withoutReturned(invoice, withFreeParts(round, invoice, returned));
+  return money(calculateInvoiceGross(round, invoice) - calculateInvoiceGross(round, rest), round.currency);
+}
 
 /** Shares what the supplier withholds, with tax, among the returns. */
 export function creditReturns(round: Round, invoice: Invoiced, returns: Returns, withheld: Money): CreditedReturn[] {

@@ -26,6 +26,7 @@ const isSame = (billedLine: BilledLine, rightLine: BilledLine): boolean =>
   billedLine.unit === rightLine.unit &&
   billedLine.minor === rightLine.minor &&
   billedLine.quantity === rightLine.quantity &&
+  billedLine.freeQuantity === rightLine.freeQuantity &&
   billedLine.unitPrice === rightLine.unitPrice &&
   billedLine.taxRate === rightLine.taxRate;
 
@@ -35,6 +36,7 @@ const indexLines = (lines: readonly BilledLine[]) => new Map(lines.map((line) =>
 export const reverseBilledLine = (line: BilledLine): BilledLine => ({
   ...line,
   minor: 0 - line.minor,
+  ...(line.freeQuantity !== undefined && { freeQuantity: new Decimal(line.freeQuantity).neg().toFixed() }),
   ...(line.quantity !== undefined && { quantity: new Decimal(line.quantity).neg().toFixed() }),
 });
 

@@ -1,7 +1,7 @@
 // Calculates what one member pays in a round, and what it saves over buying alone. Amounts are in minor units.
 import { Decimal, ifSet, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { taxOnLines, type BilledLine } from '../../../invoices/content';
+import { describeQuantityParts, taxOnLines, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { isDepositOnly, sharesCharges } from '../extras/articles';
@@ -13,7 +13,7 @@ import { mergeBilledLines, reverseBilledLine } from './correction';
 import { createMemberPriceLookup } from './invoice';
 import { depositAmounts } from './order';
 import { reliefLines } from './relief';
-import { listReturnsOf } from './returns';
+import { countReturned, listReturnsOf } from './returns';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
@@ -80,26 +80,28 @@ function listChargedLines(round: Round, articles: Articles, charges: MemberCharg
   ];
 }
 
-/** Takes the goods that went back off a member's lines. A line with free goods gets its average price. */
+/** Takes the goods that went back off a member's lines, and states what is free. */
 function listKeptGoods(round: Round, { enterpriseId }: Basket, goods: readonly GoodsLine[]): GoodsLine[] {
-  const returnedCodes = new Set(listReturnsOf(round, enterpriseId).map(({ article }) => article));
+  const returns = listReturnsOf(round, enterpriseId);
+  const returnedCodes = new Set(returns.map(({ article }) => article));
   return goods.flatMap((line) => {
     if (!returnedCodes.has(line.code) && !round.receipt?.free?.has(line.code)) return line;
     const quantity = getKeptQuantity(round, enterpriseId, line.code);
     if (quantity === '0') return [];
     const charged = getChargedQuantity(round, enterpriseId, line.code);
     const { unitPrice: amount = '0' } = line;
-    const unitPrice = Decimal.mul(amount, charged).div(quantity).toDecimalPlaces(6).toFixed();
-    return { ...line, quantity, unitPrice, minor: minorAt({ amount, currency: round.currency }, charged) };
+    const parts = describeQuantityParts(Decimal.sub(quantity, charged), countReturned(returns, line.code));
+    return { ...line, quantity, ...parts, minor: minorAt({ amount, currency: round.currency }, charged) };
   });
 }
 
 /** A member gets what the supplier credits. If that is not the goods' value, a line names article and credit note. */
 function listWithheldLines({ invoices }: Round, articles: Articles, { enterpriseId }: Basket): BilledLine[] {
   return invoices.flatMap((paper) =>
-    listReturnsOf({ invoices: [paper] }, enterpriseId).flatMap(({ article, withheld, taxRate }) => {
+    listReturnsOf({ invoices: [paper] }, enterpriseId).flatMap(({ article, withheld, taxRate }, _index, returns) => {
+      const returnedQuantity = countReturned(returns, article).toFixed();
       const name = `${getOrThrow(articles, article).name.slice(0, 60)} (${paper.owed.number.slice(0, 30)})`;
-      return withheld ? { kind: 'OTHER', name, minor: withheld.minor, taxRate } : [];
+      return withheld ? { kind: 'OTHER', name, returnedQuantity, minor: withheld.minor, taxRate } : [];
     }),
   );
 }

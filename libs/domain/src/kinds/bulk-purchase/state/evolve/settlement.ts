@@ -12,6 +12,7 @@ import {
   type Instant,
   type PersonId,
 } from '@jointly/kernel';
+import { describeQuantityParts } from '../../../../invoices/content';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -241,6 +242,8 @@ export function memberCostWith(
   const prepaidParts = prepaidPart ? [...(before.prepaid ?? []), prepaidPart] : before.prepaid;
   const invoiceLines = memberInvoice?.lines ?? [];
   const quantities = invoiceLines.map(({ quantity }) => quantity).filter((quantity) => quantity !== undefined);
+  const sumStated = (part: 'freeQuantity' | 'returnedQuantity') =>
+    Decimal.sum(before[part] ?? 0, ...invoiceLines.map((line) => line[part] ?? 0));
   const supplierTax = (before.supplierTax ?? 0) + sumSupplierTax(purchase, lines);
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
@@ -251,6 +254,7 @@ export function memberCostWith(
     includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
     billings: memberInvoice ? [...before.billings, memberInvoice.billingId] : before.billings,
     invoicedQuantity: Decimal.sum(before.invoicedQuantity, ...quantities).toFixed(),
+    ...describeQuantityParts(sumStated('freeQuantity'), sumStated('returnedQuantity')),
   };
 }
 
