@@ -54,7 +54,8 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       expect(await flawsOf(phone)).toEqual([]);
       await expectStop(phone, 'Record return', /you entered 180.00.*about 80.00/);
       await fill(phone, { 'Amount credited': '80' });
-      await submit(phone, 'Record return');
+      await phone.getByRole('button', { name: 'Record return' }).click();
+      await phone.locator('#done').waitFor();
     }
 
     await coordinator.goto(`${server.url}/village/purchases/new`);
@@ -158,6 +159,15 @@ describeInBrowser('A member and the treasurer’s firm buy 60 and 40 kg at 8.00'
       expect(await read(coordinator, round)).toMatch(/went back[^]*Presser 1[^]*44/);
       await send(coordinator, 'Approve');
       expect(await readDebts()).toEqual([900, 240]);
+    });
+
+    await step('the member’s invoices state free goods, the return and the low credit', async () => {
+      const { memberInvoices } = await members[2]!.by.ask('{ memberInvoices(first: 20) { nodes { id } } }');
+      let text = '';
+      for (const { id } of memberInvoices.nodes) text += await read(member, `${server.url}/village/invoices/${id}`);
+      expect(text.match(/Plus 6\skg free\D*60\skg\D*8\.00/g)).toHaveLength(2);
+      expect(text).toMatch(/10\skg went back/);
+      expect(text).toMatch(/less the supplier’s credit\D*20\.00/);
     });
 
     await expectHledgerAgrees(server, village);

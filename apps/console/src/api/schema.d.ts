@@ -3004,10 +3004,12 @@ export type introspection_types = {
     'MemberInvoiceKind': { name: 'MemberInvoiceKind'; enumValues: 'CREDIT_NOTE' | 'INVOICE'; };
     'MemberInvoiceLine': { kind: 'OBJECT'; name: 'MemberInvoiceLine'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'code': { name: 'code'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'freeQuantity': { name: 'freeQuantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'isCorrection': { name: 'isCorrection'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'InvoiceLineKind'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'returnedQuantity': { name: 'returnedQuantity'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'taxRate': { name: 'taxRate'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'unit': { name: 'unit'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'unitPrice': { name: 'unitPrice'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };
