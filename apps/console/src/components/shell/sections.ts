@@ -188,14 +188,12 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
     if (!pages.includes(page) || isListWithheld) return false;
     return isFor ? isFor(visit, auditsBooks) : true;
   };
-  return entries
-    .filter(isOffered)
-    .map((entry) => ({
-      ...entry,
-      group: chooseGroup(visit, entry),
-      limits,
-      isUnused: isUnused(visit, entry.page, lists),
-    }));
+  return entries.filter(isOffered).map((entry) => ({
+    ...entry,
+    group: chooseGroup(visit, entry),
+    limits,
+    isUnused: isUnused(visit, entry.page, lists),
+  }));
 }
 
 /** Whether the association has begun to use a feature, such as `sales`. Until then, other pages don't mention it. */

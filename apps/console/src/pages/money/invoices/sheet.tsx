@@ -168,7 +168,8 @@ function Lines({ invoice: { lines, taxes, number, total, supplier, periodEndsAt 
         name: {
           label: t('invoices.description'),
           value: (line) => describeLine(visit, line),
-          note: (line) => (supplier ? line.code && describeLot(visit, line.code) : describeFreeAndReturned(visit, line)),
+          note: (line) =>
+            supplier ? line.code && describeLot(visit, line.code) : describeFreeAndReturned(visit, line),
         },
         quantity: !periodEndsAt && {
           label: t('common.quantity'),
