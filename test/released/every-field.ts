@@ -17,8 +17,8 @@ export type Given = Readonly<Record<string, string>>;
 
 /** A server takes 4,000 tokens in a document. */
 const maxTokens = 3_500;
-/** With a round's other fields, these would cost more than a request may. So each fills a document. */
-const costly = /: (earlierExtras|formerDepositArticles|goodsByPlace|newerPrices)\b/;
+/** With the other fields of a round or a cluster, these would cost more than a request may. So each fills a document. */
+const costly = /: (earlierExtras|formerDepositArticles|goodsByPlace|newerPrices|targetCourses|quarters|independence)\b/;
 const countTokens = (selection: string): number =>
   costly.test(selection) ? maxTokens : selection.match(/[{}():]|[^\s{}():]+/g)!.length;
 

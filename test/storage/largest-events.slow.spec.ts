@@ -36,6 +36,8 @@ const longest: Readonly<Record<string, number>> = {
   'RoundInvoiceRecorded.lines': articles,
   'RoundInvoiceRecorded.freeLines': 1_000,
   'RoundInvoiceRecorded.grounds': 6,
+  'RoundInvoiceRecorded.returned': 30,
+  'RoundReceiptRecorded.freeGoods': 100,
   'ArticleAllotted.shares': baskets,
   'RoundBilled.weights': baskets,
   'RoundComparedAgain.members': baskets,

@@ -53,9 +53,9 @@ it('Every object within an entity, a page or a payload has an id, except the typ
       'Lists that are replaced as a whole':
         'BidderAnswer CollectionPlace LawRule RecordedPart RecordedRow RoundExtra StatutesRule',
       'Figures that are computed':
-        'ActionResult AgedDebt ClusterMonth ConsortiumYear DeclineCount MemberParticipation Participation PhoneOrderSheet PlaceGoods Readiness Reliability ResultRow Stake Savings TargetResult UninvoicedCost',
+        'ActionResult ActivityProgress AgedDebt ClusterMonth ClusterQuarter ConsortiumYear DeclineCount Independence MemberParticipation Participation PhoneOrderSheet PlaceGoods Ratio Readiness Reliability ResultRow Stake Savings TargetCourse TargetResult UninvoicedCost',
       'Views of things that have ids':
-        'ApprovalWarning CalendarDay CalendarEntry FindingPart ProposalChange ProposalTerm ReviewLine SearchHit ToDo ViewerAction WaitingLotEntry',
+        'ApprovalWarning CalendarDay CalendarEntry FindingPart MemberPickup ProposalChange ProposalTerm ReviewLine SearchHit ToDo ViewerAction WaitingLotEntry',
     }),
   );
 });

@@ -5,7 +5,7 @@ import { daysAfter, described, earliest, nullable, optional, type Instant } from
 import { clusterShape, defineDocument, directory, sealedText } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { requireCluster } from './cluster-actions';
-import { findPlan, PlanArgs } from './plan-version';
+import { findPlan, PlanArgs } from './plan.args';
 
 const daysOfNotice = 14;
 

@@ -25,7 +25,7 @@ import { findClusterScope, requireCluster } from './cluster-actions';
 import { countOwnRecords, countTraders, findEnteredFigure, findReportedYear, pickFigure } from './figures';
 import { sumFirmReports } from './firm-totals';
 import { daysInTenYears } from './period.args';
-import { findPlan, lastCountedAt, PlanArgs } from './plan-version';
+import { findPlan, lastCountedAt, PlanArgs } from './plan.args';
 import { basisFields, targetResults } from './programme.fields';
 import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
 import { countLateRecords } from './recorded-actions';

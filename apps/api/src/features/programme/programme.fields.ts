@@ -30,7 +30,7 @@ import { figuresAt, findEnteredFigure } from './figures';
 import { countMembersBehind } from './recorded-actions';
 import { smallestGroup } from './training.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
-import { findPlan, lastCountedAt } from './plan-version';
+import { findPlan, lastCountedAt } from './plan.args';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
 import { findLateBaseline, judgeTarget, standingSchema } from './target-standing';
