@@ -18,7 +18,7 @@ const targets = [
   computed('TAKING_PART', '3'),
   computed('JOINT_ACTIONS'),
   computed('JOBS'),
-  { name: 'Waste', level: 'IMPACT', value: '10' },
+  { name: 'Waste', level: 'IMPACT', value: '10', isLowerBetter: true },
 ];
 const activities = [
   { name: 'Trade fair', responsible: 'Chamber', dueAt: midnight('2026-03-01') },
@@ -181,6 +181,9 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
     for (const part of ['targets', 'activities']) await agent.getByLabel(`Yes, change the ${part}`).check();
     await agent.getByRole('button', { name: 'Adopt this plan' }).click();
     await shows(agent, home, /3 January 2026 to 31 December 2026[^]*Refuse/);
+    await caughtUp(server);
+    const { cluster } = await by.agent.ask(`{ cluster(id: "${clusterId}") { targets { name isLowerBetter } } }`);
+    expect(cluster.targets).toContainEqual({ name: 'Refuse', isLowerBetter: true });
   });
 
   await step('a target that should fall starts at its first figure', async () => {

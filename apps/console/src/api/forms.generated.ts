@@ -53,6 +53,7 @@ const ClusterTargetInput: Fields = [
   { name: 'every', type: 'ReportingInterval', codes: ReportingInterval },
   { name: 'forWhom', type: 'String' },
   { name: 'indicator', type: 'ClusterIndicator', codes: ClusterIndicator },
+  { name: 'isLowerBetter', type: 'Boolean' },
   { name: 'level', type: 'ResultLevel', isRequired: true, codes: ResultLevel },
   { name: 'name', type: 'String', isRequired: true },
   { name: 'reporterId', type: 'ID' },

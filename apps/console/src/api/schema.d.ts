@@ -1375,11 +1375,12 @@ export type introspection_types = {
     'ClusterTarget': { kind: 'OBJECT'; name: 'ClusterTarget'; fields: { 'every': { name: 'every'; type: { kind: 'ENUM'; name: 'ReportingInterval'; ofType: null; } };
       'forWhom': { name: 'forWhom'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'indicator': { name: 'indicator'; type: { kind: 'ENUM'; name: 'ClusterIndicator'; ofType: null; } };
+      'isLowerBetter': { name: 'isLowerBetter'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'level': { name: 'level'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ResultLevel'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'reporter': { name: 'reporter'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } }; }; };
-    'ClusterTargetInput': { kind: 'INPUT_OBJECT'; name: 'ClusterTargetInput'; isOneOf: false; inputFields: [{ name: 'every'; type: { kind: 'ENUM'; name: 'ReportingInterval'; ofType: null; }; defaultValue: null }, { name: 'forWhom'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'indicator'; type: { kind: 'ENUM'; name: 'ClusterIndicator'; ofType: null; }; defaultValue: null }, { name: 'level'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ResultLevel'; ofType: null; }; }; defaultValue: null }, { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reporterId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }]; };
+    'ClusterTargetInput': { kind: 'INPUT_OBJECT'; name: 'ClusterTargetInput'; isOneOf: false; inputFields: [{ name: 'every'; type: { kind: 'ENUM'; name: 'ReportingInterval'; ofType: null; }; defaultValue: null }, { name: 'forWhom'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'indicator'; type: { kind: 'ENUM'; name: 'ClusterIndicator'; ofType: null; }; defaultValue: null }, { name: 'isLowerBetter'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }, { name: 'level'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ResultLevel'; ofType: null; }; }; defaultValue: null }, { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reporterId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }]; };
     'ClusterTie': { kind: 'OBJECT'; name: 'ClusterTie'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'group': { name: 'group'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'places': { name: 'places'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; }; } }; }; };
@@ -5999,6 +6000,7 @@ export type introspection_types = {
       'first': { name: 'first'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'forWhom': { name: 'forWhom'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'indicator': { name: 'indicator'; type: { kind: 'ENUM'; name: 'ClusterIndicator'; ofType: null; } };
+      'isLowerBetter': { name: 'isLowerBetter'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'level': { name: 'level'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ResultLevel'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'membersAtStart': { name: 'membersAtStart'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };

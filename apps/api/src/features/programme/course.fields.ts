@@ -118,8 +118,7 @@ export const targetCourses = defineField(clusterShape, 'targetCourses', {
         const { value, ...basis } = pickFigure(indicator, totals, calculated);
         return { asOf, ...basis, achieved: limit(indicator, asOf, value) };
       });
-      const baseline =
-        points[0]?.achieved ?? findLateBaseline(cluster, plan, target, countedUntil(moments.reduce(latest)));
+      const baseline = points[0]?.achieved ?? findLateBaseline(cluster, target, countedUntil(moments.reduce(latest)));
       return { name, points, expectedAtStart: findStartOfLine({ ...target, baseline }).toFixed() };
     });
   },

@@ -57,7 +57,7 @@ const targetResultShape = defineDocument('TargetResult', 'A target beside the fi
   ),
   baseline: nullable(
     quantityValueSchema,
-    'What was `achieved` when the plan started, or else a first reported figure above the goal in the plan’s first half. Null if there was no figure.',
+    'What was `achieved` when the plan started, or else the first reported figure if `isLowerBetter`. Null if there was no figure.',
   ),
   expected: described(
     quantityValueSchema,
@@ -185,7 +185,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const { timeZone } = await requireAssociation(models);
     return plan.targets.map((target) => {
       const measured = measureTarget(target, { baselines, atStart, atEnd });
-      const baseline = measured.baseline ?? findLateBaseline(cluster, plan, target, countedUntil);
+      const baseline = measured.baseline ?? findLateBaseline(cluster, target, countedUntil);
       return { ...measured, baseline, ...judgeTarget({ ...measured, baseline }, plan, { at, timeZone }) };
     });
   },

@@ -21,6 +21,8 @@ it.each([
     '80',
     'BEHIND',
   ],
+  ['that should stay low and rose', halfway, { isLowerBetter: true, achieved: '250' }, '200', 'BEHIND'],
+  ['that should stay low and does', halfway, { isLowerBetter: true }, '200', 'REACHED'],
   ['that firms report, in the first year', '2026-11-01', { indicator: 'JOBS' }, '100', 'ON_TRACK'],
   ['that is reported yearly, in the first year', '2026-11-01', { every: 'YEAR' }, '100', 'ON_TRACK'],
   ['that lacks a fraction of one', '2026-07-01', { indicator: 'JOINT_VENTURES', value: '101' }, '100', 'ON_TRACK'],

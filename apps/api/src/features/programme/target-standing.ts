@@ -19,7 +19,7 @@ export const standingSchema = enumSchema('TargetStanding', 'How a target stands 
 /** The share of the way to the goal by which a figure may miss the line. */
 const tolerance = 0.1;
 
-interface MeasuredTarget extends Pick<Plan['targets'][number], 'indicator' | 'every' | 'value'> {
+interface MeasuredTarget extends Pick<Plan['targets'][number], 'indicator' | 'every' | 'value' | 'isLowerBetter'> {
   readonly baseline: string | null;
   readonly achieved: string | null;
   readonly isIncomplete?: boolean;
@@ -45,25 +45,26 @@ function computeElapsedShare(target: MeasuredTarget, plan: Plan, now: Now): numb
   return clamp(elapsed / millisecondsBetween(plan.startsAt, plan.endsAt), 0, 1);
 }
 
-/**
- * Finds the start of a target that should fall, but had no figure on the plan's first day. It is the first reported
- * figure, if that lies above the goal. In the plan's second half, such a figure more likely means a goal was passed.
- */
-export function findLateBaseline(cluster: ClusterDocument, plan: Plan, target: Plan['targets'][number], asOf: Instant) {
+/** A target that should fall can't start at zero. Without a figure on the plan's first day, it starts at its first. */
+export function findLateBaseline(cluster: ClusterDocument, target: Plan['targets'][number], asOf: Instant) {
+  if (target.indicator || !target.isLowerBetter) return null;
   const first = sortBy(cluster.figures, ['countedAt']).find(({ name }) => name === target.name)?.countedAt;
-  if (target.indicator || !first || first > asOf) return null;
-  const isInFirstHalf = millisecondsBetween(plan.startsAt, first) <= millisecondsBetween(first, plan.endsAt);
-  const figure = findEnteredFigure(cluster, target.name, first);
-  return isInFirstHalf && figure !== null && new Decimal(figure).gt(target.value) ? figure : null;
+  return first && first <= asOf ? findEnteredFigure(cluster, target.name, first) : null;
 }
 
 /**
  * Only a figure that people report can have a goal below its start, such as waste. For a computed one, more is always
  * better. The share of obligations kept does not grow from zero, so without a baseline its goal applies at once.
  */
-export function findStartOfLine({ indicator, baseline, value }: Omit<MeasuredTarget, 'achieved'>): Decimal {
+export function findStartOfLine({
+  indicator,
+  baseline,
+  value,
+  isLowerBetter,
+}: Omit<MeasuredTarget, 'achieved'>): Decimal {
   const start = new Decimal(baseline ?? (indicator === 'KEPT' ? value : 0));
-  return indicator ? Decimal.min(start, value) : start;
+  if (indicator) return Decimal.min(start, value);
+  return isLowerBetter ? Decimal.max(start, value) : start;
 }
 
 export function judgeTarget(target: MeasuredTarget, plan: Plan, now: Now): Judgement {
@@ -75,7 +76,8 @@ export function judgeTarget(target: MeasuredTarget, plan: Plan, now: Now): Judge
   const decimals = Math.max(...[goal, start, achieved ?? 0].map((figure) => new Decimal(figure).decimalPlaces()));
   const expected = lineAt(elapsed).toDecimalPlaces(decimals).toFixed();
   if (achieved === null) return { expected, standing: 'UNKNOWN' };
-  const misses = (mark: Decimal) => (way.lt(0) ? mark.lt(achieved) : mark.gt(achieved));
+  const shouldFall = way.lt(0) || (target.isLowerBetter && !target.indicator);
+  const misses = (mark: Decimal) => (shouldFall ? mark.lt(achieved) : mark.gt(achieved));
   if (!misses(lineAt(1))) return { expected, standing: 'REACHED' };
   // `expected` is rounded, so that nobody is behind by a fraction of a member.
   const isBehind = elapsed === 1 || (misses(lineAt(elapsed - tolerance)) && misses(new Decimal(expected)));

@@ -50,6 +50,7 @@ const planFields = graphql(
         value
         forWhom
         every
+        isLowerBetter
         reporter {
           id
           name

@@ -2,7 +2,7 @@
 // computes the figure of a target that has an `indicator`. People count and report the figures of other targets.
 import { mapKeys } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
-import { FieldGroup, Hidden, Input, showsNextRow } from '../../components';
+import { Checkbox, FieldGroup, Hidden, Input, showsNextRow } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import type { Named } from '../../parts/pickers/parties';
 import { practices } from './firms';
@@ -155,6 +155,9 @@ function CountedTargetFields({ row, target, people }: TargetRowProps) {
         value={target?.level ?? 'IMPACT'}
       />
       <Input name={`targets.${row}.value`} label={t('programme.figures.value')} value={target?.value} expected={null} />
+      <Checkbox name={`targets.${row}.isLowerBetter`} checked={Boolean(target?.isLowerBetter)}>
+        {t('programme.plan.isLowerBetter')}
+      </Checkbox>
       <MeasuringFields row={row} target={target} people={people} />
     </FieldGroup>
   );

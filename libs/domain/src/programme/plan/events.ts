@@ -12,6 +12,7 @@ import {
   positiveIntegerSchema,
   reasonSchema,
   objectSchema,
+  optionalFlag,
   personIdSchema,
   textSchema,
 } from '../../framework/schemas';
@@ -56,6 +57,9 @@ export const targetSchema = named(
     ),
     level: described(resultLevelSchema, 'Its place in the result chain.'),
     value: described(quantityValueSchema, 'The figure to reach by the end of the plan.'),
+    isLowerBetter: optionalFlag(
+      'Set if a reported figure should fall, such as waste. It has no effect with `indicator`.',
+    ),
     forWhom: optional(nameSchema, 'Whom it is for, such as women who press oil.'),
     reporterId: optional(
       personIdSchema,
