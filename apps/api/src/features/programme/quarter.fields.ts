@@ -5,13 +5,12 @@ import { Max, Min } from 'class-validator';
 import { instantSchema } from '@jointly/domain';
 import { ratioShape, ResultSums, type Ratio } from '@jointly/indicators';
 import { described, moneySchema, nullable } from '@jointly/kernel';
-import { clusterShape, defineDocument } from '@jointly/read-models';
+import { clusterShape, defineDocument, wholeList } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
-import { listMembersDuring } from '../../core/queries/members-during';
+import { listMembersDuring, withEarlierAdmissions } from '../../core/queries/members-during';
 import { requireAssociation } from '../../core/queries/states';
 import { isFew } from '../../core/rights/small-groups';
-import { listEnterprises } from '../indicators/result-sheet';
 import { findKept, findSaved, readQuarters } from './cluster-quarters';
 import { targetResults } from './programme.fields';
 import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
@@ -51,7 +50,8 @@ export const quarters = defineField(clusterShape, 'quarters', {
   async answer(viewer, { id, last }, models) {
     if (!followsCluster(viewer)) return null;
     const { currency } = await requireAssociation(models);
-    const enterprises = await listEnterprises({ clusterId: id }, models);
+    const { entries } = await models.directory.enterprises(wholeList, { clusterId: id });
+    const enterprises = await withEarlierAdmissions(entries, models);
     const unlessFew = (members: Ratio) => (seesOnlyQuarters(viewer) && isFew(members.k) ? null : members);
     const sumsSoFar = new ResultSums();
     const rows: Static<typeof quarterShape>[] = [];

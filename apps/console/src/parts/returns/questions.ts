@@ -1,7 +1,7 @@
 // Asks about a credit that does not fit the returned goods, and about free goods that a count seems to leave out.
 // The figures only decide whether to ask, so plain numbers are exact enough.
 import { sumBy } from 'es-toolkit';
-import { currencyDigits, type Currency } from '@jointly/kernel';
+import { currencyDigits } from '@jointly/kernel';
 import { readTypedFigure, type Expectation } from '../../forms/far-off';
 import { parsedField, readText } from '../../forms/form-text';
 import { question, type Ask, type Question } from '../../forms/questions';
@@ -27,8 +27,7 @@ function askAboutCredit(form: FormData, visit: Visit, field: string, value: numb
   const credit = readNumber(form, path, visit);
   const isFarOff = credit > 0 && value > 0 && Math.abs(credit - value) > value * tolerance;
   if (!isFarOff) return [];
-  const write = (amount: number) =>
-    visit.format.money({ amount: amount.toFixed(currencyDigits(currency as Currency)), currency });
+  const write = (amount: number) => visit.format.money({ amount: amount.toFixed(currencyDigits(currency)), currency });
   const values = { label: visit.t('invoices.kind.CREDIT_NOTE'), figure: write(credit), expected: write(value) };
   return [question('FIGURE_FAR_OFF', `${path}=${value}:${credit}`, values, path)];
 }

@@ -68,7 +68,7 @@ function listFilters(visit: MemberVisit, book: Book): Record<string, string> {
   if (!book.hasSeveralBanks) return filters;
   const banks = book.bankAccounts
     .filter(({ account, isHidden }) => !isHidden || account === address.searchParams.get('show'))
-    .map(({ account }) => [account, nameBankAccount(visit, book, account)]);
+    .map(({ account }) => [account, nameBankAccount(visit, book, account)] as const);
   const { all, CASH, MOBILE } = filters;
   return { all, BANK: t('money.banks.all'), ...Object.fromEntries(banks), CASH, MOBILE };
 }
