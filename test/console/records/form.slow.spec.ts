@@ -102,7 +102,7 @@ describe('The form for a past action, without scripts', () => {
     await paste('Presser 0\t400\nPresser 1\t200');
     await send();
     // The sugar had the same supplier, day and total.
-    expect(await page.locator('#why.wait').innerText()).toContain('Sugar');
+    expect(await page.locator('.notice.bad').innerText()).toContain('Sugar');
     const recordId = shownId();
     const correct = async (freight: string) => {
       await open(`?corrects=${recordId}`);

@@ -34,8 +34,8 @@ const reasons: Readonly<Record<string, string>> = {
     MoveBidDeadline ApproveMoveBidDeadline RejectMoveBidDeadline OpenBids RecordBids ConfirmPaperBid RejectPaperBid`,
   'It needs a messaging service. Orders by phone bind by a confirmation here, and never by silence.':
     'NotePhoneOrderTold',
-  'It records only what does not fit into one append, which takes far more members or articles.':
-    'ContinueRound ContinueComparingUses',
+  'It records only what does not fit into one append, which takes far more members, articles or lots.':
+    'ContinueRound ContinueComparingUses BillRemainingSaleTax',
   'It is sent, but records something only if a waiting member has just lost the right to book.': 'ReviewPromotion',
 };
 
