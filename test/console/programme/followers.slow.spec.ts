@@ -39,7 +39,13 @@ async function giveRoleToMember(index: number, role: string): Promise<Client> {
 
 test('A target is behind for the agency only if its figure is complete', async () => {
   const askUntil = async (day: string) =>
-    (await askCluster(agency, `targets(periodEndsAt: "${day}T00:00:00Z") { name standing }`, weaversId)).targets;
+    (
+      await askCluster(
+        agency,
+        `targets(periodEndsAt: "${day}T00:00:00Z", byQuarter: true) { name standing }`,
+        weaversId,
+      )
+    ).targets;
   expect(await askUntil('2026-07-01')).toContainEqual({ name: 'SAVED', standing: 'BEHIND' });
   expect(await askUntil('2026-10-01')).toContainEqual({ name: 'SAVED', standing: 'INCOMPLETE' });
   expect(await askUntil('2026-10-01')).toContainEqual({ name: 'TAKING_PART', standing: 'BEHIND' });
@@ -53,7 +59,8 @@ test('A member with the role programme gets the agency’s figures in the pages,
   const rounded = await askCluster(village.members[2]!.by, plain);
   expect(await askCluster(member, plain)).toEqual(rounded);
   expect(await askCluster(village.members[2]!.by, byQuarter)).toEqual(rounded);
-  expect(await askCluster(member, byQuarter)).toEqual(await askCluster(agency, plain));
+  expect(await askCluster(member, byQuarter)).toEqual(await askCluster(agency, byQuarter));
+  expect(await askCluster(agency, `${plain} attendance { members }`)).toEqual({ targets: null, attendance: null });
   for (const path of ['all', village.clusterId, `${village.clusterId}/cycle`])
     expect(await read(member, `/clusters/${path}`)).toContain('260 ETB');
 });
@@ -89,8 +96,8 @@ test('A figure of a period’s first day is its start, and is not the end of the
   const countedAt = '2026-07-01T00:00:00+03:00';
   const figure = { clusterId, name: 'Waste', value: '20', countedAt, method: 'Weighed', evidence };
   await by.agent.does('reportClusterFigure', figure);
-  const fields = `before: targets(version: 2, periodEndsAt: "${countedAt}") { achieved }
-    after: targets(periodStartsAt: "${countedAt}") { atStart }`;
+  const fields = `before: targets(version: 2, periodEndsAt: "${countedAt}", byQuarter: true) { achieved }
+    after: targets(periodStartsAt: "${countedAt}", byQuarter: true) { atStart }`;
   for (const reader of [by.agent, agency]) {
     const { before, after } = await askCluster(reader, fields);
     expect([before.at(-1), after.at(-1)]).toEqual([{ achieved: null }, { atStart: '20' }]);

@@ -200,7 +200,7 @@ test('An agent and the agency follow a cluster’s progress, and print a quarter
     });
     await caughtUp(server);
     const query = `{ cluster(id: "${clusterId}") {
-      targets { baseline achieved } targetCourses { points { achieved } } independence { end } } }`;
+      targets(byQuarter: true) { baseline achieved } targetCourses { points { achieved } } independence { end } } }`;
     for (const reader of [by.agent, programme]) {
       const { cluster } = await reader.ask(query);
       const courses: { points: { achieved: string }[] }[] = cluster.targetCourses;

@@ -114,8 +114,8 @@ export async function checkClusterFigures({ server, village, purchaseId }: Story
     const saved = { members: 3, takingPart: 3, saved: { amount: '7670.00' } };
     expect(await totals(ministry)).toEqual({ start: '2025-12-31T21:00:00.000Z', ...saved });
     expect(await totals(village.members[0]!.by)).toBeNull();
-    const hidden = '{ clusters(first: 1) { nodes { results { members } ties { linked } } } stuck { command } }';
+    const hidden = '{ clusters(first: 1) { nodes { targets { name } ties { linked } } } stuck { command } }';
     const seen = await ministry.ask(hidden);
-    expect(seen).toEqual({ clusters: { nodes: [{ results: null, ties: null }] }, stuck: [] });
+    expect(seen).toEqual({ clusters: { nodes: [{ targets: null, ties: null }] }, stuck: [] });
   });
 }

@@ -21,11 +21,12 @@ function findLoneSavings(text: string): number[] {
 
 /** Asks for the savings at a day in each month, in both ways of counting. */
 async function askEachMonth(reader: Client): Promise<string> {
-  const answers = [await reader.ask('{ programmeStrategy { targets { achieved reached } } }')];
+  const answers = [await reader.ask('{ programmeStrategy(byQuarter: true) { targets { achieved reached } } }')];
   for (let month = 0; month < 12; month++) {
     const at = JSON.stringify(new Date(Date.UTC(2026, month, 20)));
     const query = `{ quarterTotals(at: ${at}) { saved { amount } achieved { amount } } clusters(first: 2) { nodes {
-      until: targets(periodEndsAt: ${at}) { achieved reached } since: targets(start: ${at}) { atStart first } } } }`;
+      until: targets(periodEndsAt: ${at}, byQuarter: true) { achieved reached }
+      since: targets(start: ${at}, byQuarter: true) { atStart first } } } }`;
     answers.push(await reader.ask(query));
   }
   return JSON.stringify(answers);

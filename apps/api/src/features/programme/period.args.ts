@@ -34,3 +34,15 @@ export const nullIfHidden = 'Null if the viewer may not see totals of all member
 
 /** The longest period of a chart. */
 export const daysInTenYears = 3_660;
+
+export const byQuarterDescription = 'The role PROGRAMME sends true to get its figures, which cover finished quarters.';
+
+export class ByQuarterArgs {
+  @OptionalArg(Boolean, byQuarterDescription)
+  byQuarter?: boolean | null;
+}
+
+export class AttendanceArgs extends SomePeriodArgs {
+  @OptionalArg(Boolean, byQuarterDescription)
+  byQuarter?: boolean | null;
+}

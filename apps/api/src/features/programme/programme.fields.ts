@@ -29,7 +29,7 @@ import { lastQuarterEnd, seesOnlyQuarters } from './quarters';
 import { figuresAt, findEnteredFigure } from './figures';
 import { countMembersBehind } from './recorded-actions';
 import { smallestGroup } from './training.fields';
-import { nullIfHidden, ReportPeriodArgs } from './period.args';
+import { nullIfHidden, ReportPeriodArgs, byQuarterDescription } from './period.args';
 import { findPlan, lastCountedAt } from './plan.args';
 import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
@@ -81,10 +81,7 @@ class TargetsArgs extends ReportPeriodArgs {
   @Min(1, { message: 'must be 1 or more' })
   version?: number | null;
 
-  @OptionalArg(
-    Boolean,
-    'True to get the figures of the role PROGRAMME, if the viewer has it and also acts for a member.',
-  )
+  @OptionalArg(Boolean, byQuarterDescription)
   byQuarter?: boolean | null;
 }
 
@@ -150,7 +147,7 @@ function measureTarget(
 }
 
 export const targetResults = defineField(clusterShape, 'targets', {
-  description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. The role PROGRAMME gets the figures at the end of finished quarters, with the savings and commitments of its \`quarters\`. Null for others who may not see totals.`,
+  description: `The targets of its plan with the figures so far, most of them computed from the log. Members can’t choose a period, and get savings and obligations kept rounded down. With \`byQuarter\`, the role PROGRAMME gets the figures at the end of finished quarters, with the savings and commitments of its \`quarters\`. Null for others who may not see totals.`,
   type: [targetResultShape],
   nullable: true,
   args: TargetsArgs,
@@ -159,7 +156,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
   waitsFor: [facts, directory, history, ...jointActions.waitsFor],
   async answer(viewer, { id, version, byQuarter, ...period }, models): Promise<TargetResult[] | null> {
     const isMember = !viewer.seesTotals && (await viewer.ownEnterprises()).length > 0;
-    const isAgency = seesOnlyQuarters(viewer) && (!isMember || byQuarter === true);
+    const isAgency = seesOnlyQuarters(viewer) && byQuarter === true;
     const isFollower = viewer.seesTotals || isAgency;
     if (!isFollower && !isMember) return null;
     // Members can't choose a period. The figures at two close moments would reveal what one member did in between.

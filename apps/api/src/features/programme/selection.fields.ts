@@ -21,6 +21,7 @@ import { defineField } from '../../core/fields/define-field';
 import { withoutWithheld } from './withheld-actions';
 import { visibleFiguresAt } from './agency';
 import type { ClusterFigures, FindFigure } from './figures';
+import { ByQuarterArgs } from './period.args';
 import { followsCluster } from './quarters';
 import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';
@@ -117,13 +118,15 @@ function sumOverClusters(target: Parameters<FindFigure>[0], clusters: readonly C
 
 export const strategy = defineField('Query', 'programmeStrategy', {
   description:
-    'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters. The role PROGRAMME gets the sums of its `Cluster.targets`.',
+    'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters. With `byQuarter`, the role PROGRAMME gets the sums of its `Cluster.targets`.',
   type: strategyShape,
+  args: ByQuarterArgs,
   cost: 10_000,
   waitsFor: targetResults.waitsFor,
-  async answer(viewer, _args, models): Promise<Static<typeof strategyShape> | null> {
+  async answer(viewer, { byQuarter }, models): Promise<Static<typeof strategyShape> | null> {
     const { strategy: adoptedStrategy } = await loadProgramme(models);
-    if (!adoptedStrategy || !followsCluster(viewer)) return null;
+    const isVisible = byQuarter ? followsCluster(viewer) : viewer.seesTotals;
+    if (!adoptedStrategy || !isVisible) return null;
     const { entries } = await models.directory.clusters({ first: maxClusters });
     // A strategy that names no clusters covers all of them.
     const coveredClusters =

@@ -15,8 +15,8 @@ import { defineField } from '../../core/fields/define-field';
 import { isFew } from '../../core/rights/small-groups';
 import type { Viewer } from '../../core/rights/viewer';
 import { hasEnded } from '../parties/has-ended';
-import { nullIfHidden, SomePeriodArgs } from './period.args';
-import { followsCluster, lastQuarterEnd, seesOnlyQuarters } from './quarters';
+import { AttendanceArgs, nullIfHidden } from './period.args';
+import { lastQuarterEnd, seesOnlyQuarters } from './quarters';
 
 /** The smallest group about which a figure is shown. A figure about fewer could reveal the details of one of them. */
 export const smallestGroup = 3;
@@ -77,15 +77,15 @@ export const trainings = defineField(clusterShape, 'trainings', {
 });
 
 export const attendance = defineField(clusterShape, 'attendance', {
-  description: `How many came to its trainings and visits in a period. ${nullIfHidden} The role PROGRAMME gets finished quarters, and null for one or two attendees.`,
+  description: `How many came to its trainings and visits in a period. ${nullIfHidden} With \`byQuarter\`, the role PROGRAMME gets finished quarters, and null for one or two attendees.`,
   type: attendanceShape,
   nullable: true,
-  args: SomePeriodArgs,
+  args: AttendanceArgs,
   cost: 100,
   waitsFor: [directory],
-  async answer(viewer, { id, ...period }, models): Promise<Attendance | null> {
-    if (!followsCluster(viewer)) return null;
-    const isAgency = seesOnlyQuarters(viewer);
+  async answer(viewer, { id, byQuarter, ...period }, models): Promise<Attendance | null> {
+    const isAgency = seesOnlyQuarters(viewer) && byQuarter === true;
+    if (!viewer.seesTotals && !isAgency) return null;
     const start = isAgency && period.start ? await lastQuarterEnd(models, period.start) : period.start;
     const end = isAgency ? await lastQuarterEnd(models, period.end ?? undefined) : period.end;
     const heldTrainings = await models.directory.trainings(id);

@@ -23,7 +23,7 @@ const document = graphql(`
         weight
       }
     }
-    programmeStrategy {
+    programmeStrategy(byQuarter: true) {
       title
       endsAt
       clusters {

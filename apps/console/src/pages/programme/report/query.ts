@@ -54,7 +54,7 @@ const document = graphql(
           withoutFirst
           alone
         }
-        attendance(start: $start, end: $end) {
+        attendance(start: $start, end: $end, byQuarter: true) {
           members
           guests
           sexUnknown
