@@ -2,15 +2,6 @@ import type { Instant } from '@jointly/kernel';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 
-/** A period whose start and end are both optional. */
-export class SomePeriodArgs {
-  @OptionalArg(DateTime, 'Its start. Absent for all before its end.')
-  start?: Instant | null;
-
-  @OptionalArg(DateTime, 'Its end, exclusive. Absent for all since its start.')
-  end?: Instant | null;
-}
-
 /**
  * The period of a report, given by one of two pairs. `periodStartsAt` and `periodEndsAt` count things by when they
  * happened. `start` and `end` count things by when they were recorded.
@@ -42,7 +33,11 @@ export class ByQuarterArgs {
   byQuarter?: boolean | null;
 }
 
-export class AttendanceArgs extends SomePeriodArgs {
-  @OptionalArg(Boolean, byQuarterDescription)
-  byQuarter?: boolean | null;
+/** A period whose start and end are both optional. */
+export class AttendanceArgs extends ByQuarterArgs {
+  @OptionalArg(DateTime, 'Its start. Absent for all before its end.')
+  start?: Instant | null;
+
+  @OptionalArg(DateTime, 'Its end, exclusive. Absent for all since its start.')
+  end?: Instant | null;
 }
