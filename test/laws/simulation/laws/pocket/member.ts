@@ -64,7 +64,8 @@ function findUsedShare(funding: Funding, raised: readonly Funding[], whole: Pock
   const [first, second, third] = raised;
   if (!first || !acquisition || third || first.outcome !== 'REACHED' || first.openedAt >= commissionedAt)
     return undefined;
-  const price = acquisition.price.minor;
+  // No funding pays for a machine that the group owned already.
+  const price = acquisition.isAlreadyOwned ? 0 : acquisition.price.minor;
   const isPricePaid = sumRaised(first) >= price + (acquisition.granted?.minor ?? 0);
   if (second && (second.openedAt < commissionedAt || !isPricePaid)) return undefined;
   if (funding === second) {
