@@ -26,6 +26,7 @@ import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import { translateToFacts } from '../facts';
 import { findGainersByFirstBill } from './first-bills';
+import { findSellersOfPrepaidLot } from './prepaid-lots';
 import { Trial, type Known, type TriedEvent } from './trial';
 
 /** What a decision means for one of the members that it concerns. */
@@ -59,7 +60,9 @@ export function tryOut(
   // An effect on a member's account replaces an effect on its later bills.
   const effects = new Map([...events.flatMap(effectsOnLaterBills), ...effectsOnAccounts(postings, association, known)]);
   const membersBilledTooLittle = events.flatMap((triedEvent) => findGainersByFirstBill(triedEvent, known));
-  for (const id of membersBilledTooLittle) effects.set(id, { ...effects.get(id), isGain: true });
+  const sellersPaidAtOnce = events.flatMap((triedEvent) => findSellersOfPrepaidLot(triedEvent, known));
+  for (const id of [...membersBilledTooLittle, ...sellersPaidAtOnce])
+    effects.set(id, { ...effects.get(id), isGain: true });
   const membersWithClearedRecord = events.flatMap(findClearedRecords);
   for (const id of membersWithClearedRecord) effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
   return effects;

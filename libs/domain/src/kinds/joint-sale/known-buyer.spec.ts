@@ -14,7 +14,7 @@ import {
   treasurer,
   verifier,
 } from '../../testing';
-import { CorrectSaleTerms, judgeGainProof, listSaleSteps, PromiseToSell } from '.';
+import { CorrectSaleTerms, judgeGainProof, listSaleSteps, PromiseToSell, RecordSaleLotResult } from '.';
 import { KnownBuyerStory } from './known-buyer.fixture';
 
 const allOfficers = officers.map(([person]) => person);
@@ -69,6 +69,15 @@ describe('If an officer who sells confirms the buyer’s payment, the proceeds',
     expect(listSaleSteps(story.sale, story.world.now)).toContain('shareSaleProceeds');
     story.shares();
     expect(story.credits).toEqual([260, 0, 0, 0, 0]);
+  });
+
+  it('don’t rise by her word alone if the buyer has credit', () => {
+    const story = sell({ 1: 100, 2: 100, 3: 0 }).buyerPays(26_000);
+    const [lotId = ''] = story.sale.lots.keys();
+    story.does(RecordSaleLotResult, { lotId, accepted: kg(200), evidence: paper }, secondTreasurer);
+    expect(story.credits).toEqual([130, 130, 0, 0, 0]);
+    story.decides('CHANGE', treasurer);
+    expect(story.credits).toEqual([260, 260, 0, 0, 0]);
   });
 
   it('are shared at once if another member gains too, or gains alone', () => {
