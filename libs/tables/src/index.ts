@@ -13,6 +13,7 @@ export * from './list/read-list';
 export type * from './list/reading';
 export { Report, unlessUnanswered } from './list/report';
 export type { ListLine, ListTable } from './list/table';
+export * from './member-numbers';
 export { pastActionLimits, pastActions } from './past-actions/kind';
 export type { ActionLine, ListedAction } from './past-actions/meanings';
 export { prices } from './price-list/kind';

@@ -1,0 +1,37 @@
+// Finds members by their numbers, however a list or a person writes them.
+import { groupBy } from '@jointly/kernel';
+import { withPlainDigits } from './figure';
+import { wordsOf } from './headings';
+
+const splitParts = (number: string): string => (wordsOf(withPlainDigits(number)).match(/\d+|\p{L}+/gu) ?? []).join(' ');
+
+/** The same for all spellings of a number: "KC-007" and "kc7" are "kc 7". "1-23" and "12-3" stay apart. */
+export const memberNumberKey = (number: string): string => splitParts(number).replace(/\b0+(?=\d)/g, '');
+
+/** Whether Jointly may have given the number, as it does to members without one. */
+export const looksGenerated = (number: string): boolean => /^M-[1-9]\d{0,6}$/.test(number);
+
+/** Words that only announce a number, as in "Member no. 107". */
+const label = /^(?:(?:member|membre|adherent|socio|miembro|mitglied|lid|number|numero|no|nr|nº) )+/;
+
+/**
+ * Returns the function that lists the members whose number is the whole text. Several are no answer.
+ * "7" also finds "KC-007" if all of the group's own numbers have a prefix. It never finds "M-7", since the group may
+ * know another member as 7.
+ */
+export function memberNumberFinder<Member extends { readonly memberNumber?: string | null | undefined }>(
+  members: readonly Member[],
+) {
+  const numbered = members.filter(({ memberNumber }) => memberNumber);
+  const keyOf = ({ memberNumber }: Member) => memberNumberKey(memberNumber ?? '');
+  const byKey = groupBy(numbered, keyOf);
+  const withOwnNumber = numbered.filter(({ memberNumber }) => !looksGenerated(memberNumber ?? ''));
+  const allHavePrefix = withOwnNumber.every((member) => /^\D/.test(keyOf(member)));
+  const byDigits = groupBy(allHavePrefix ? withOwnNumber : [], (member) => keyOf(member).replace(/^\D+/, ''));
+  return (text: string): readonly Member[] => {
+    const key = memberNumberKey(text.replace(/n ?°/i, 'no '));
+    const bareKey = key.replace(label, '');
+    if (!bareKey) return [];
+    return byKey.get(key) ?? byKey.get(bareKey) ?? byDigits.get(bareKey) ?? [];
+  };
+}
