@@ -1,6 +1,6 @@
 // Finds members by their numbers, however a list or a person writes them.
-import { groupBy } from '@jointly/kernel';
-import { withPlainDigits } from './figure';
+import { groupBy } from 'es-toolkit';
+import { withPlainDigits } from './cell';
 import { wordsOf } from './headings';
 
 const splitParts = (number: string): string => (wordsOf(withPlainDigits(number)).match(/\d+|\p{L}+/gu) ?? []).join(' ');
@@ -10,6 +10,9 @@ export const memberNumberKey = (number: string): string => splitParts(number).re
 
 /** Whether Jointly may have given the number, as it does to members without one. */
 export const looksGenerated = (number: string): boolean => /^M-[1-9]\d{0,6}$/.test(number);
+
+const indexBy = <Item>(items: readonly Item[], keyOf: (item: Item) => string) =>
+  new Map(Object.entries(groupBy(items, keyOf)));
 
 /** Words that only announce a number, as in "Member no. 107". */
 const label = /^(?:(?:member|membre|adherent|socio|miembro|mitglied|lid|number|numero|no|nr|nº) )+/;
@@ -24,10 +27,10 @@ export function memberNumberFinder<Member extends { readonly memberNumber?: stri
 ) {
   const numbered = members.filter(({ memberNumber }) => memberNumber);
   const keyOf = ({ memberNumber }: Member) => memberNumberKey(memberNumber ?? '');
-  const byKey = groupBy(numbered, keyOf);
+  const byKey = indexBy(numbered, keyOf);
   const withOwnNumber = numbered.filter(({ memberNumber }) => !looksGenerated(memberNumber ?? ''));
   const allHavePrefix = withOwnNumber.every((member) => /^\D/.test(keyOf(member)));
-  const byDigits = groupBy(allHavePrefix ? withOwnNumber : [], (member) => keyOf(member).replace(/^\D+/, ''));
+  const byDigits = indexBy(allHavePrefix ? withOwnNumber : [], (member) => keyOf(member).replace(/^\D+/, ''));
   return (text: string): readonly Member[] => {
     const key = memberNumberKey(text.replace(/n ?°/i, 'no '));
     const bareKey = key.replace(label, '');
