@@ -2,7 +2,7 @@ import { compare, type BookedMovement } from './comparison';
 import { readBankList } from './read.fixture';
 
 const closingOf = async (...lines: string[]) =>
-  (await readBankList(lines.join('\n'), { currency: 'KES', decimals: 2 })).closing;
+  (await readBankList(lines.join('\n'), { currency: 'KES', decimals: 2, isUnattended: true })).closing;
 
 describe('The closing balance of a bank statement', () => {
   const head = 'Date,Details,Amount,Balance';

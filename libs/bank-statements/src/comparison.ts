@@ -3,14 +3,15 @@
 import { sumMinor } from '@jointly/kernel';
 import { partition, uniq } from 'es-toolkit';
 import type { BankRow } from './list';
-import { daysApart, findPairs, transactionNumbers, type Movement } from './matching/pairs';
+import { findCodes, longestReference, type Movement } from './matching/fits';
+import { daysApart, findPairs } from './matching/pairs';
 
 /**
  * Builds the reference with which a row is entered in the book. It is the bank's text, followed by the bank's number of
  * the booking. That number distinguishes equal payments.
  */
 export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'reference'>): string =>
-  uniq([text, reference]).filter(Boolean).join(' ').slice(0, 200);
+  uniq([text, reference]).filter(Boolean).join(' ').slice(0, longestReference);
 
 /**
  * An entry of the book that moves money. The caller sets `isExact` for an entry in another account than the list's,
@@ -19,8 +20,6 @@ export const referenceOf = ({ text, reference }: Pick<BankRow, 'text' | 'referen
 export interface BookedMovement extends Movement {
   /** Whether the book's balance on the list's last day contains the entry. */
   readonly isCounted: boolean;
-  /** Whether it was entered from a list, so that it has the bank's own day and words. */
-  readonly isFromList?: boolean;
   /** Whether the entry is the opening balance, which contains all payments up to its day. */
   readonly isOpening?: boolean;
 }
@@ -28,6 +27,7 @@ export interface BookedMovement extends Movement {
 /**
  * Pairs the rows of a list with the entries of the book, and explains why the closing balances differ. It returns:
  * - `recorded`: the entry for each row that has one
+ * - `perhapsRecorded`: for other rows, an imported entry of the list's days that has no row and may be theirs
  * - `onlyInList`: the rows that the book's balance does not contain
  * - `onlyInBook`: the entries that the book's balance contains and the list lacks
  * - `earlier`: the amount by which bank and book differed before the list began
@@ -47,7 +47,7 @@ export function compare<Row extends Movement, Entry extends BookedMovement>(
   const [rows, rowsInOpeningBalance] = partition(listRows, isAfterOpening);
   const entries = booked
     .filter(isAfterOpening)
-    .map((entry) => (mayRecordOtherPayment(entry, firstDay, lastDay) ? { ...entry, isExact: true } : entry));
+    .map((entry) => (mayBeUnlisted(entry, firstDay, lastDay) ? { ...entry, mayBeUnlisted: true } : entry));
   const [entriesBeforeList, entriesWithinList] = partition(entries, ({ day }) => day < firstDay);
 
   // First, the rows are paired with the entries from the list's first day on.
@@ -72,12 +72,30 @@ export function compare<Row extends Movement, Entry extends BookedMovement>(
   for (const [row, entry] of findPairs(unpairedRows, earlierEntries, maxDaysApart)) entryByRow.set(row, entry);
 
   if (opening) for (const row of rowsInOpeningBalance) entryByRow.set(row, opening);
-  return { recorded: entryByRow, onlyInList: findUncountedRows(), onlyInBook, earlier: calculateUnexplained() };
+  const perhapsRecorded = pairAsIfTyped(
+    rows.filter((row) => !entryByRow.has(row)),
+    entriesWithinList.filter((entry) => entry.isFromList && entry.day <= lastDay && !pairedEntries.has(entry)),
+  );
+  return {
+    recorded: entryByRow,
+    perhapsRecorded,
+    onlyInList: findUncountedRows(),
+    onlyInBook,
+    earlier: calculateUnexplained(),
+  };
 }
 
-/** Whether an imported entry may record another payment of the same amount. It then needs an exact match. */
-function mayRecordOtherPayment(entry: BookedMovement, firstDay: string, lastDay: string): boolean {
-  if (!entry.isFromList) return false;
-  const isOutsideList = entry.day < firstDay || entry.day > lastDay;
-  return isOutsideList || transactionNumbers(entry.reference).length > 0;
+/** Pairs by party, amount and nearby days alone. */
+function pairAsIfTyped<Entry extends Movement>(rows: readonly Movement[], entries: readonly Entry[]) {
+  const asTyped = entries.map((entry) => ({ ...entry, reference: '', isFromList: false, mayBeUnlisted: false }));
+  return findPairs(rows, asTyped);
+}
+
+/**
+ * Whether a list may lack the row of an imported entry. A list can begin and end in the middle of a day, and messages
+ * with transaction numbers are pasted in any selection.
+ */
+function mayBeUnlisted({ isFromList, day, reference }: Movement, firstDay: string, lastDay: string): boolean {
+  if (!isFromList) return false;
+  return day <= firstDay || day >= lastDay || findCodes(reference).length > 0;
 }

@@ -3,4 +3,5 @@ export * from './kind';
 export type { BankRow, BankSummary } from './list';
 export * from './matching/known-data';
 export * from './matching/matching';
-export { partyFinderAmong, recurringWords, significantWords } from './matching/parties-named';
+export { partyFinderAmong } from './matching/parties-named';
+export { recurringWords, significantWords } from './matching/payer';

@@ -24,6 +24,8 @@ export interface BankRow {
   readonly direction: Direction;
   /** The bank's text about the other party and the purpose. */
   readonly text: string;
+  /** The parts of the text that name the account's own holder, if the list names both payer and payee. */
+  readonly ownNames?: readonly string[];
   /** The bank's own number of the booking. Two rows with the same number are the same booking. */
   readonly reference?: string | undefined;
   /** Set for the provider's fee for a payment. */
@@ -65,6 +67,8 @@ export function pickClosingBalance(balances: readonly ClosingBalance[]): BankSum
 export interface PlacedRow extends Booking {
   /** The line of an MT940 text, or else the number of the message or booking. The first one is 1. */
   readonly row: number;
+  /** The bank's number of the account. A file can have several accounts. */
+  readonly account?: string;
   /** Set if the bank reports that the payment was not carried out. */
   readonly isPending?: boolean;
 }

@@ -1,4 +1,5 @@
 // Reads the bank lists that are not tables: CAMT, OFX, MT940, and pasted messages of mobile money.
+import { omit, uniq } from 'es-toolkit';
 import { UnreadableTable, writtenDay, type ListRow, type Report } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance, PlacedRow, UncheckedList } from '../list';
 import { isMoney } from '../table/currency';
@@ -15,10 +16,20 @@ export function readOwnFormat(text: string, books: Books, report: Report) {
   const list = readStandard(text) ?? readMessages(text, books, report);
   if (!list) return undefined;
   const { rows, closing, ...summary } = list;
+  const chosenAccount = askForAccount(rows, books, report);
+  const chosenRows = rows.filter(({ account }) => chosenAccount === 'ALL' || account === chosenAccount);
   return {
-    rows: rows.map((row) => toCheckedRow(row, books)),
+    rows: chosenRows.map((row) => toCheckedRow(row, books)),
     summary: { ...summary, ...(closing && isUsable(closing, books) && { closing }) },
   };
+}
+
+/** All rows are entered in one account of the book. So a person chooses, if a file has several in the book's currency. */
+function askForAccount(rows: readonly PlacedRow[], books: Books, report: Report): string {
+  const rowsToEnter = rows.filter(({ currency }) => !currency || currency === books.currency);
+  const accounts = uniq(rowsToEnter.flatMap(({ account }) => account || []));
+  if (accounts.length < 2) return 'ALL';
+  return report.require('ACCOUNT', [...accounts, 'ALL'], {}, books.isUnattended ? 'ALL' : undefined);
 }
 
 /** Recognises CAMT and OFX by their root elements, and MT940 by field tags such as ":61:". */
@@ -50,7 +61,7 @@ function findObstacle({ isPending, amount, day }: PlacedRow, currency: string): 
 }
 
 function toCheckedRow(unchecked: PlacedRow, books: Books): ListRow<Booking> {
-  const { row, isPending, currency: namedCurrency, ...booking } = unchecked;
+  const { row, isPending, currency: namedCurrency, ...booking } = omit(unchecked, ['account']);
   const currency = namedCurrency || books.currency;
   const placeAndCells = { place: `${row}`, cells: [booking.day, booking.text, booking.amount] };
   const code = findObstacle(unchecked, currency);

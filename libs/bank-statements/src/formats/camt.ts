@@ -12,13 +12,20 @@ export function readCamt(text: string): UncheckedList {
   const file = parsedXml(text);
   // An entry without a status counts as booked.
   const isPending = (entry: Element) => !['BOOK', ''].includes(textAt(entry, 'Sts/Cd', 'Sts'));
-  return {
-    ...pickClosingBalance(['Stmt', 'Rpt'].flatMap((name) => elementsNamed(file, name)).flatMap(readClosingBalances)),
-    rows: elementsNamed(file, 'Ntry').flatMap((entry, index) =>
-      readEntry(entry).map((booking) => ({ ...booking, row: index + 1, isPending: isPending(entry) })),
-    ),
-  };
+  const statements = ['Stmt', 'Rpt', 'Ntfctn'].flatMap((name) => elementsNamed(file, name));
+  const statementByEntry = new Map(
+    statements.flatMap((statement) => elementsAt(statement, 'Ntry').map((entry) => [entry, statement] as const)),
+  );
+  const rows = elementsNamed(file, 'Ntry').flatMap((entry, index) => {
+    const statement = statementByEntry.get(entry) ?? '';
+    const currency = textAt(entry, 'Amt/@Ccy') || textAt(statement, 'Acct/Ccy', 'Bal/Amt/@Ccy');
+    const ofEntry = { row: index + 1, isPending: isPending(entry), account: readAccount(statement), currency };
+    return readEntry(entry).map((booking) => ({ ...booking, ...ofEntry }));
+  });
+  return { ...pickClosingBalance(statements.flatMap(readClosingBalances)), rows };
 }
+
+const readAccount = (statement: Element): string => textAt(statement, 'Acct/Id/IBAN', 'Acct/Id/Othr/Id');
 
 /** Reads the closing balances of a statement. The code CLBD marks the closing balance of the booked entries. */
 const readClosingBalances = (statement: Element): ClosingBalance[] =>
@@ -28,7 +35,7 @@ const readClosingBalances = (statement: Element): ClosingBalance[] =>
       day: textAt(balance, 'Dt/Dt', 'Dt/DtTm').slice(0, 10),
       amount: `${isCredit(balance) ? '' : '-'}${textAt(balance, 'Amt')}`,
       currency: textAt(balance, 'Amt/@Ccy'),
-      account: textAt(statement, 'Acct/Id/IBAN', 'Acct/Id/Othr/Id'),
+      account: readAccount(statement),
     }));
 
 const paymentsPath = 'NtryDtls/TxDtls';
@@ -59,7 +66,6 @@ function toRow(entry: Element, payments: readonly Element[], source: Element): B
   return {
     day: textAt(entry, 'BookgDt/Dt', 'BookgDt/DtTm', 'ValDt/Dt', 'ValDt/DtTm').slice(0, 10),
     amount: readAmount(source),
-    currency: textAt(entry, 'Amt/@Ccy'),
     direction: isCredit(entry) ? 'IN' : 'OUT',
     text: describeEntry(entry, payments),
     ...(reference && { reference }),

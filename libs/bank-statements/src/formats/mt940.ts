@@ -6,6 +6,7 @@ import {
   type PlacedRow,
   type UncheckedList,
 } from '../list';
+import { findCurrency } from '../table/currency';
 
 /**
  * Matches a booking: its value date, booking date, direction, amount, type, the customer's reference and the bank's
@@ -27,9 +28,41 @@ const fieldPattern = /^:(\d\d[A-Z]?):([^]*?)(?=\n(?::\d\d[A-Z]?:|-\})|$(?![^]))/
 /** Reads MT940 and MT942 of SWIFT. Field 61 is a booking, and the field 86 after it describes it. */
 export function readMt940(text: string): UncheckedList {
   const fields = splitFields(text.replace(/\r\n?/g, '\n'));
-  // Field 60 is the opening balance: C or D, the date in six digits, the currency and the amount.
-  const openingBalances = fields.filter(({ tag }) => tag.startsWith('60'));
-  const currency = openingBalances.map(({ value }) => value.slice(7, 10)).find(Boolean);
+  const currencies = new Map<string, string | undefined>();
+  let account = '';
+  const rows = splitStatements(fields).flatMap((statement) => {
+    // A further page of a statement may name neither its account nor its currency again.
+    account = statement.find(({ tag }) => tag === '25')?.value.trim() ?? account;
+    const currency = readCurrency(statement) ?? currencies.get(account) ?? findCurrency(account.slice(-3));
+    currencies.set(account, currency);
+    return readRows(statement, currency).map((row) => ({ ...row, account }));
+  });
+  return { rows, ...pickClosingBalance(readClosingBalances(fields)) };
+}
+
+/** A statement begins with its account in field 25, or with a further opening balance in field 60. */
+function splitStatements(fields: readonly Field[]): Field[][] {
+  let statement: Field[] = [];
+  const statements = [statement];
+  for (const field of fields) {
+    const opensAgain = field.tag.startsWith('60') && statement.some(({ tag }) => tag.startsWith('6'));
+    if (field.tag === '25' || opensAgain) {
+      statement = [];
+      statements.push(statement);
+    }
+    statement.push(field);
+  }
+  return statements;
+}
+
+/** The balances (60, 62, 64) name the currency. An interim report has it in its limit (34) and its sums (90). */
+const readCurrency = (statement: readonly Field[]): string | undefined =>
+  statement
+    .filter(({ tag }) => /^(6[024]|34|90)/.test(tag))
+    .map(({ value }) => /^(?:[CD]?\d+)?([A-Z]{3})/.exec(value)?.[1])
+    .find(Boolean);
+
+function readRows(fields: readonly Field[], currency: string | undefined): PlacedRow[] {
   const rows: PlacedRow[] = [];
   for (const [index, { tag, value, line }] of fields.entries()) {
     if (tag !== '61') continue;
@@ -38,7 +71,7 @@ export function readMt940(text: string): UncheckedList {
     const row = readBooking(value, description || readFurtherLines(value), currency);
     rows.push(row ? { ...row, row: line } : { ...noBooking, text: `${value} ${description}`, row: line });
   }
-  return { rows, ...pickClosingBalance(readClosingBalances(fields)) };
+  return rows;
 }
 
 function splitFields(text: string): Field[] {

@@ -19,11 +19,16 @@ export function readOfx(text: string): UncheckedList {
   const xml = toXml(text);
   const statements = ['STMTRS', 'CCSTMTRS'].flatMap((name) => elementsNamed(parsedXml(xml), name));
   const rows = statements.flatMap((statement) =>
-    elementsNamed(statement, 'STMTTRN').map((booking) => readBooking(booking, textAt(statement, 'CURDEF'))),
+    elementsNamed(statement, 'STMTTRN').map((booking) => ({
+      ...readBooking(booking, textAt(statement, 'CURDEF')),
+      account: readAccount(statement),
+    })),
   );
   const closing = pickClosingBalance(statements.flatMap(readClosingBalances));
   return { rows: rows.map((row, index) => ({ ...row, row: index + 1 })), ...closing };
 }
+
+const readAccount = (statement: Element): string => textAt(statement, 'BANKACCTFROM/ACCTID', 'CCACCTFROM/ACCTID');
 
 const toDay = (time: string): string => time.replace(/^(\d{4})(\d\d)(\d\d).*/, '$1-$2-$3');
 
@@ -32,7 +37,7 @@ const readClosingBalances = (statement: Element): ClosingBalance[] =>
     day: toDay(textAt(balance, 'DTASOF')),
     amount: textAt(balance, 'BALAMT').replace(',', '.').replace('+', ''),
     currency: textAt(statement, 'CURDEF'),
-    account: textAt(statement, 'BANKACCTFROM/ACCTID', 'CCACCTFROM/ACCTID'),
+    account: readAccount(statement),
   }));
 
 function readBooking(booking: Element, currency: string): BankRow {

@@ -15,6 +15,7 @@ export interface OpenItem {
 export interface KnownParty {
   readonly id: string;
   readonly name: string;
+  readonly memberNumber?: string | null;
 }
 
 /** A payment that was entered before. */

@@ -2,7 +2,7 @@ import { makePaymentReference } from '@jointly/domain';
 import type { BankRow } from '../list';
 import type { Known } from './known-data';
 import { matchBankRows } from './matching';
-import { recurringWords } from './parties-named';
+import { recurringWords } from './payer';
 
 const row = (text: string, amount: string, over: Partial<BankRow> = {}): BankRow => ({
   day: '2027-01-18',

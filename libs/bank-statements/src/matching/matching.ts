@@ -44,6 +44,17 @@ export function matchBankRows(rows: readonly BankRow[], known: Known, isRecorded
 export const referencesIn = ({ text, reference = '' }: BankRow): string[] =>
   findPaymentReferences(`${text} | ${reference}`);
 
+/** Returns a function that finds the parties whose payment a row may be, by the bills and the payer that it names. */
+export function rowPartyFinder(known: Known): (row: BankRow) => string[] {
+  const findParties = partyFinderAmong(known);
+  const billsByReference = groupBy(known.bills, ({ paymentReference }) => paymentReference);
+  return (row) => {
+    if (row.isFee) return [];
+    const bills = referencesIn(row).flatMap((reference) => billsByReference.get(reference) ?? []);
+    return uniq([...bills.map(({ partyId }) => partyId), ...findParties(row.text, row.ownNames)]);
+  };
+}
+
 const isOfDebt = ({ id, debtBillIds = [id] }: Bill, itemId: string): boolean => debtBillIds.includes(itemId);
 
 /**
@@ -86,7 +97,7 @@ function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRo
 function nameMatcher(known: Known, openItems: OpenItems): (row: BankRow) => Match {
   const findParties = partyFinderAmong(known);
   return (row) => {
-    const partyIds = findParties(row.text);
+    const partyIds = findParties(row.text, row.ownNames);
     const itemsOfSameAmount = openItems.settledBy(row);
     const namedItemsOfSameAmount = itemsOfSameAmount.filter(({ partyId }) => partyIds.includes(partyId));
     const isSure = partyIds.length === 1 && namedItemsOfSameAmount.length === 1;

@@ -1,13 +1,37 @@
 // Finds the members and suppliers ("parties") that the text of a payment names, so that their bills can be suggested.
-import { uniq } from 'es-toolkit';
+import { isSubset, memoize, uniq } from 'es-toolkit';
 import { getOrAdd, groupBy, idsOf, orThrow } from '@jointly/kernel';
-import { isMonthName, wordsOf } from '@jointly/tables';
-import type { Known, KnownParty, Payment } from './known-data';
+import { wordsOf } from '@jointly/tables';
+import type { Known, KnownParty } from './known-data';
+import { extractPayer, findNumberOfPayer, significantWords, wordsOfPayer } from './payer';
 
 /** A party with the words of its name. */
 interface PartyWords {
   readonly id: string;
   readonly words: readonly string[];
+  /** The whole name, with its short words and a blank at each end. */
+  readonly phrase: string;
+}
+
+/** "Atelier no. 2" becomes " atelier 2 ". */
+const toPhrase = (text: string): string => ` ${wordsOf(text)} `.replace(/ n[or]?(?= \d)/g, '');
+
+/** Whether each number of a name stands beside a word of that name. "Atelier 2, part 1" does not name "Atelier 1". */
+function hasNumbersInPlace({ phrase }: PartyWords, textPhrase: string): boolean {
+  const words = phrase.trim().split(' ');
+  const isBesideWord = (number: string) =>
+    words.some((word, index) =>
+      textPhrase.includes(index < words.indexOf(number) ? ` ${word} ${number} ` : ` ${number} ${word} `),
+    );
+  return words.filter((word) => /^\d+$/.test(word)).every(isBesideWord);
+}
+
+/** Drops the parties whose words only belong to another name in the text: "Farm B" does not name "Farm A". */
+function withoutNamesakes(parties: readonly PartyWords[], textPhrase: string): PartyWords[] {
+  const spelledOut = parties.filter(({ phrase }) => textPhrase.includes(phrase));
+  return parties.filter(
+    (party) => spelledOut.includes(party) || !spelledOut.some(({ words }) => isSubset(words, party.words)),
+  );
 }
 
 /**
@@ -18,6 +42,7 @@ interface PartyWords {
 function partyFinder(parties: readonly KnownParty[]): (text: string) => string[] {
   const partiesWithWords = parties.map(({ id, name }) => ({
     id,
+    phrase: toPhrase(name),
     words: uniq(significantWords(name)).filter((word) => word.length > 2 || /\d/.test(word)),
   }));
   const partiesByWord = new Map<string, Set<string>>();
@@ -34,68 +59,55 @@ function partyFinder(parties: readonly KnownParty[]): (text: string) => string[]
   const byWord = groupBy(keyWords, ({ word }) => word);
   return (text) => {
     const textWords = new Set(significantWords(text));
+    const textPhrase = toPhrase(text);
     const keyWordsInText = [...textWords].flatMap((word) => byWord.get(word) ?? []);
     const candidates = new Set(keyWordsInText.map(({ party }) => party));
-    const isFullyNamed = ({ words }: PartyWords): boolean => words.every((word) => textWords.has(word));
+    const isFullyNamed = (party: PartyWords): boolean =>
+      party.words.every((word) => textWords.has(word)) && hasNumbersInPlace(party, textPhrase);
     const isNamedByUniqueWord = ({ words }: PartyWords): boolean =>
       words.some((word) => isUnique(word) && textWords.has(word));
     const namedParties = [...candidates].filter((party) => isFullyNamed(party) || isNamedByUniqueWord(party));
     // A party that is named in full takes precedence over others that share a word with it.
-    const fullyNamedParties = namedParties.filter(isFullyNamed);
+    const fullyNamedParties = withoutNamesakes(namedParties.filter(isFullyNamed), textPhrase);
     return uniq(idsOf(fullyNamedParties.length > 0 ? fullyNamedParties : namedParties));
   };
 }
 
-/** Words that banks write beside any payer. */
-const bankWords = new Set(
-  'cash deposit transfer mobile payment bank trf from to by for the of credit inv invoice ref virement versement depot especes de du la paiement facture transferencia recibida pago deposito efectivo factura pay bill acc cheque'.split(
-    ' ',
-  ),
-);
-
-/** The payer as the bank writes it, without numbers, which differ from payment to payment. */
-const extractPayer = (text: string): string =>
-  significantWords(text)
-    .filter((word) => !/\d/.test(word) && !bankWords.has(word))
-    .join(' ');
-
-/**
- * Returns a function that finds the one party for which earlier payments by the same payer were entered. So a person
- * has to choose the party of a payer only once.
- */
-function partyFinderByPayer(payments: readonly Payment[]): (text: string) => string | undefined {
-  const paymentsByPayer = groupBy(payments, ({ reference }) => extractPayer(reference));
-  return (text) => {
-    const payer = extractPayer(text);
-    if (payer === '') return undefined;
-    const earlierPayments = paymentsByPayer.get(payer) ?? [];
-    const partyIds = uniq(earlierPayments.map(({ partyId }) => partyId));
-    return partyIds.length === 1 ? partyIds[0] : undefined;
-  };
-}
+/** Lists the whole numbers of a text without leading zeros. The parts of dates, times and amounts are left out. */
+const listNumbers = (text: string): string[] =>
+  (text.match(/\d+(?:[-/.,:]\d+)*/g) ?? [])
+    .filter((figure) => !/\D/.test(figure))
+    .map((digits) => digits.replace(/^0+/, ''));
 
 /**
  * Returns a function that finds the ids of the parties for a payment's text. If earlier payments of this payer were
- * entered for one party, it finds that party. Otherwise it finds the parties whose names are in the text.
+ * entered for one party, it finds that party, so a person has to choose only once. Otherwise it finds the parties whose
+ * names are in the text. `ownNames` are the parts of the text that name the holder of the statement's account.
  */
-export function partyFinderAmong({ parties, payments }: Known): (text: string) => string[] {
-  const findPartiesByName = partyFinder(parties);
-  const findPartyByPayer = partyFinderByPayer(payments);
-  return (text) => {
-    const partyId = findPartyByPayer(text);
-    return partyId ? [partyId] : findPartiesByName(text);
+export function partyFinderAmong({ parties, payments }: Known) {
+  const findByName = memoize(partyFinder(parties));
+  const paymentsByPayer = groupBy(payments, ({ reference }) => toPayerKey(reference));
+  const memberNumbers = new Set(parties.flatMap(({ memberNumber }) => listNumbers(memberNumber ?? '')));
+  const findMemberNumbers = memoize((text: string) => listNumbers(text).filter((number) => memberNumbers.has(number)));
+  return (text: string, ownNames: readonly string[] = []): string[] => {
+    const withoutOwnNames = (whole: string) => ownNames.reduce((rest, name) => rest.replace(name, ''), whole);
+    const payersText = withoutOwnNames(text);
+    const namedIds = findByName(payersText);
+    // Any member may write "Dues January".
+    const namesPayer = wordsOfPayer(payersText).some(({ length }) => length > 1) || findNumberOfPayer(payersText);
+    if (!namesPayer) return namedIds;
+    const earlierPayments = (paymentsByPayer.get(toPayerKey(text)) ?? []).filter(
+      ({ reference }) =>
+        findByName(withoutOwnNames(reference)).join() === namedIds.join() &&
+        isSubset(findMemberNumbers(reference), findMemberNumbers(text)),
+    );
+    const partyIds = uniq(earlierPayments.map(({ partyId }) => partyId));
+    return partyIds.length === 1 ? partyIds : namedIds;
   };
 }
 
-/** What the bank writes again from month to month: its text without numbers and without the names of months. */
-export const recurringWords = (text: string): string =>
-  extractPayer(text)
-    .split(' ')
-    .filter((word) => !isMonthName(word))
-    .join(' ');
-
-/** The words of a text, in lower case and without accents. Single letters are left out. */
-export const significantWords = (text: string): string[] =>
-  wordsOf(text)
-    .split(' ')
-    .filter((word) => word.length > 1 || /\d/.test(word));
+/** Two texts with the same key have the same words, initials and number of the payer. */
+function toPayerKey(text: string): string {
+  const initials = text.toLowerCase().match(/(?<!\S)\p{L}(?=\.?(\s|$))/gu) ?? [];
+  return [extractPayer(text), ...initials, findNumberOfPayer(text)].join(' ');
+}

@@ -12,8 +12,8 @@ import { directionInCell } from './sides';
 /** What was found out from the whole table, and is needed to read each line. */
 export interface TableFormat {
   readonly books: Books;
-  /** The currency of the whole list, if it names one. */
-  readonly currency: string | undefined;
+  /** The currency of a line's account, if the headings or a title name one. */
+  readonly currencyOf: (line: BankLine) => string | undefined;
   /** Whether a figure counts cents, or another smallest unit of the currency. */
   readonly isInMinorUnits: boolean;
   readonly readDay: (cell: Cell) => string | undefined;
@@ -77,7 +77,7 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
 
   const currency = readCurrency(line.text('currency').toUpperCase(), format.books);
   if (currency === 'UNKNOWN') return { remark: 'NO_CURRENCY', at: 'currency' };
-  return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currency };
+  return { ...amounts, day, currency: currency ?? amounts.currency ?? format.currencyOf(line) };
 }
 
 /** Whether the words of a line say that it is a total, a memo or a balance. */
@@ -148,7 +148,7 @@ const isOtherCurrency = (fee: Amount, currency: string): boolean =>
 
 /** The currency of a line whose amount names none. */
 export const findLineCurrency = (line: BankLine, format: TableFormat): string =>
-  findCurrency(line.text('currency').toUpperCase()) ?? format.currency ?? format.books.currency;
+  findCurrency(line.text('currency').toUpperCase()) ?? format.currencyOf(line) ?? format.books.currency;
 
 /** Reads the amount in a cell. An empty cell is zero. Undefined if the cell has something else than an amount. */
 function readAmount(cell: Cell, { readFigure, books, isInMinorUnits }: TableFormat): Amount | undefined {

@@ -6,41 +6,46 @@ import { groupBy, indexBy, orThrow } from '@jointly/kernel';
 import { columnName, dayReader, figureReader, wordsOf } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
 import { findBreaks, findLastBalance } from './balance';
-import { findCurrency, findCurrencyInTitle, isMoney } from './currency';
+import { findAccountCurrencies, findCurrency, isMoney } from './currency';
 import { setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
 import { calculateSignedGross, setFees } from './fees';
 import { findLineCurrency, readBalance, readLine, joinTextCells, type TableFormat } from './line';
+import { findHolderColumns, readOwnNames } from './party-columns';
 import { askAboutPlainAmounts } from './plain-amounts';
 import type { BankLine, BankTable } from './meanings';
 import { askWhichAreNoPayments } from './same-texts';
 
 /** Analyses the whole table, and returns the function that gives the booking of each line. */
 export function bookingReader(table: BankTable, books: Books): (line: BankLine) => Booking | undefined {
-  const format = findFormat(table, books);
-  const linesWithoutPayment = askWhichAreNoPayments(table);
   // The running balance also counts the lines that are left out.
-  const entries = sortBy([...table.lines, ...table.leftOut], ['row']).map((line) =>
-    toEntry(line, format, linesWithoutPayment.has(line)),
-  );
+  const lines = sortBy([...table.lines, ...table.leftOut], ['row']);
+  const format = findFormat(table, lines, books);
+  const linesWithoutPayment = askWhichAreNoPayments(table);
+  const entries = lines.map((line) => toEntry(line, format, linesWithoutPayment.has(line)));
   const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
   for (const column of table.columns.unexplained ?? [])
     table.report.note('UNUSED_AMOUNTS', { column: columnName(column), heading: table.headingOf(column) });
   settleSignsAndFees(table, [...byCurrency.values()], books);
   const closing = findClosing(byCurrency.get(books.currency) ?? [], books);
   const byLine = indexBy(entries, 'line');
-  return (line) => toBooking(orThrow(byLine.get(line), 'the entry of a line'), books, closing);
+  const holderColumns = findHolderColumns(table);
+  return (line) => {
+    const booking = toBooking(orThrow(byLine.get(line), 'the entry of a line'), books, closing);
+    return booking && { ...booking, ...readOwnNames(line, holderColumns, booking.direction) };
+  };
 }
 
-function findFormat(table: BankTable, books: Books): TableFormat {
+function findFormat(table: BankTable, lines: readonly BankLine[], books: Books): TableFormat {
   const { columns, title, language, report } = table;
   const moneyColumns = (['amount', 'in', 'out', 'net', 'balance', 'fee'] as const).flatMap(
     (meaning) => columns[meaning] ?? [],
   );
+  const headedCurrency = findCurrency(moneyColumns.map((column) => table.headingOf(column)).join(' '));
+  const accountCurrencies = findAccountCurrencies(table, lines);
   return {
     books,
-    currency:
-      findCurrency(moneyColumns.map((column) => table.headingOf(column)).join(' ')) ?? findCurrencyInTitle(title),
+    currencyOf: (line) => headedCurrency ?? accountCurrencies.get(line),
     isInMinorUnits: books.decimals > 0 && countsMinorUnits(table),
     readDay: dayReader(table.cells('day'), title, report),
     readFigure: figureReader(table.cells(...moneyColumns), books.decimals, language, report),

@@ -2,6 +2,7 @@
 // are given by their indexes. `sample.headed(meaning)` lists the columns whose headings propose a meaning.
 import { difference, uniq } from 'es-toolkit';
 import { wordsOf } from '@jointly/tables';
+import { findFurtherNames } from './party-columns';
 import type { Sample } from './sample';
 
 /** Whether a text has a real word. Then the payer wrote it, since banks number their bookings with digits and codes. */
@@ -48,5 +49,6 @@ export function findTextColumns(sample: Sample, amountColumns: readonly number[]
   const text = uniq([...headedTextColumns, ...payersReferences, ...otherColumnsWithWords]).filter((column) =>
     freeColumns.includes(column),
   );
-  return { reference, text: difference(text, reference) };
+  const names = findFurtherNames(sample, difference(freeColumns, [...text, ...amountColumns]), text);
+  return { reference, text: difference([...text, ...names], reference) };
 }

@@ -68,7 +68,7 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
   categoryAccount: nullable(Type.String(), 'The category in which a row with the same words was entered last.'),
   repeatsId: nullable(
     idSchema,
-    'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day, or its entry in another bank account that has most of the rows.',
+    'For ENTERED: the entry or the opening balance that records it. Otherwise an entry with the same party, amount and day, a similar imported entry that the list lacks, or its entry in another bank account that has most of the rows.',
   ),
   notRead: described(
     Type.Array(unreadRowShape),
@@ -121,7 +121,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
     // `rows` are the statement's payments, and `lines` are the book's entries. `recorded` maps a row to the line that
     // already records it. `known` has the open items and the parties against which the rows are matched.
     const comparison = await compareList(viewer, args, models);
-    const { account, list, payments, rows, lines, entries, known, items, recorded } = comparison;
+    const { account, list, payments, rows, lines, entries, known, items, recorded, perhapsRecorded } = comparison;
     const unread = listUnread(list);
     const notes = list.notes.filter(({ code }) => !harmlessNotes.includes(code)).slice(0, maxNotes);
     const [firstUnread] = unread;
@@ -141,7 +141,7 @@ export const readBankRows = defineField('Query', 'bankRows', {
     const matches = matchBankRows(payments, known, (index) => recorded.has(requireRow(index)));
     return matches.map(({ certainty, itemIds, partyId = null }, index) => {
       const row = requireRow(index);
-      const repeatedLine = recorded.get(row) ?? lookalikes.get(toLookalikeKey(row));
+      const repeatedLine = recorded.get(row) ?? perhapsRecorded.get(row) ?? lookalikes.get(toLookalikeKey(row));
       const { day, direction, text, reference } = row;
       return {
         day,

@@ -1,7 +1,7 @@
 // Reads a bank statement and compares it with the book. The queries `bankRows` and `bankComparison` both answer from
 // this comparison. The statement is called the "list" and has "rows". The book's entries become "lines".
 import { Temporal } from 'temporal-polyfill';
-import { compare, partyFinderAmong, referenceOf } from '@jointly/bank-statements';
+import { compare, partyFinderAmong, referenceOf, rowPartyFinder } from '@jointly/bank-statements';
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { instant, orThrow, parseMoney, type Instant } from '@jointly/kernel';
@@ -117,20 +117,22 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
 
   const entries = withoutMistakes(await models.accounts.movements(rememberedSince, book));
   const { known, items } = await readKnownForRows(models, payments, entries, book);
-  const findParties = partyFinderAmong(known);
+  const findParties = rowPartyFinder(known);
+  const findNamedParties = partyFinderAmong({ ...known, payments: [] });
   // The book's own account is no payer or payee.
   const withoutBook = (partyIds: string[]) => partyIds.filter((id) => id !== (book ?? associationBook));
   const rows = payments.map((row) => ({
     ...row,
     reference: referenceOf(row),
     minor: parseSignedAmount(row, list.currency),
-    partyIds: row.isFee ? [] : withoutBook(findParties(row.text)),
+    partyIds: withoutBook(findParties(row)),
   }));
   const comparedEntries = entries.filter((item) => !isOwnEntryOfOtherBank(item, [account]));
-  const lines = comparedEntries.map((item) => ({
-    ...toBookLine(item, { account, datedUntil }, models),
-    partyIds: withoutBook([item.partyId]),
-  }));
+  const lines = comparedEntries.map((item) => {
+    const line = toBookLine(item, { account, datedUntil }, models);
+    const namedIds = line.day < period.firstDay ? [] : findNamedParties(line.reference);
+    return { ...line, partyIds: withoutBook([item.partyId]), namedIds };
+  });
 
   const ledgers = await models.accounts.balances({ ...bookFilter, datedUntil });
   const bookBalance = ledgers.find((ledger) => ledger.account === account)?.balance.minor ?? 0;

@@ -49,13 +49,12 @@ export async function readKnownForRows(
 
 /** All members and suppliers. A member is listed again with the name of each person who represents it. */
 export async function loadKnownParties(models: ReadModels): Promise<Known['parties']> {
-  const parties = [
-    ...(await models.directory.enterprises(wholeList)).entries,
-    ...(await models.directory.suppliers(wholeList)).entries,
-  ];
+  const { entries: members } = await models.directory.enterprises(wholeList);
+  const { entries: suppliers } = await models.directory.suppliers(wholeList);
   const delegates = await loadDelegateNames(models);
   return [
-    ...parties.map(({ id, name: sealedName }) => ({ id, name: models.name(sealedName) ?? '' })),
+    ...members.map(({ id, name, memberNumber }) => ({ id, name: models.name(name) ?? '', memberNumber })),
+    ...suppliers.map(({ id, name }) => ({ id, name: models.name(name) ?? '' })),
     ...[...delegates].flatMap(([id, names]) => names.map((name) => ({ id, name: name ?? '' }))),
   ];
 }

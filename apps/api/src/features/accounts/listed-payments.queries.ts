@@ -25,7 +25,7 @@ async function readRows(viewer: Viewer, list: BankRowsArgs, models: ReadModels) 
   // The payers that are remembered from earlier payments are left out. They change with each entered payment, and a
   // retry must get the same answer.
   const findNamedParties = partyFinderAmong({ ...known, payments: [] });
-  return rows.map((row) => ({ ...row, namedPartyIds: findNamedParties(row.text) }));
+  return rows.map((row) => ({ ...row, namedPartyIds: findNamedParties(row.text, row.ownNames) }));
 }
 
 type Row = Awaited<ReturnType<typeof readRows>>[number];
