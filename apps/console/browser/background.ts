@@ -65,9 +65,11 @@
     if (response.headers.get('content-type')?.includes('json'))
       return explain((JSON.parse(text) as { errors: Error[] }).errors.map(({ message }) => message));
     const page = new DOMParser().parseFromString(text, 'text/html');
-    // The server is busy and asks to send the form again. So the form stays, with its files and its idempotency key.
+    // The server is busy, or the form was too large. So the form stays, with its files and its idempotency key.
     if (page.getElementById('again'))
       return explain([...page.querySelectorAll('[role=alert]')].map(({ textContent }) => textContent));
+    // A proxy refuses a large form with a page of its own.
+    if (response.status === 413) return explain([page.title]);
     const shownMain = document.querySelector('main');
     const nextMain = page.querySelector('main');
     const shell = document.querySelector('.shell');
@@ -162,6 +164,9 @@
     if (event.defaultPrevented || 'plain' in form.dataset || withoutHash(form.action) !== shownAddress) return;
     event.preventDefault();
     const data = new FormData(form, event.submitter);
+    // A list that is too large is refused before it uses up a phone's data.
+    const { mostBytes, tooLarge = '' } = form.dataset;
+    if (mostBytes && (data.get('file') as File).size > Number(mostBytes)) return explain([tooLarge]);
     // In a form with a field named `method`, `form.method` is this field.
     if (form.getAttribute('method') === 'post') {
       const sendByBrowser = (): void => {

@@ -50,9 +50,9 @@ function Outcome() {
       </Notice>
     ) : null;
   const savedParts = refused.savedMutations?.flatMap((mutation) => t.optional(`frame.savedPart.${mutation}`) ?? []);
-  // A question is no error: the person only has to tick a box (see forms/questions.ts).
+  // A question is no error: the person only has to tick a box (see forms/questions.ts), or check a new preview.
   const askedCodes = refused.form.getAll('asked').map((value) => (value as string).split(' ')[0]);
-  const onlyAsks = refused.reasons.every(({ code }) => askedCodes.includes(code));
+  const onlyAsks = refused.reasons.every(({ code }) => askedCodes.includes(code) || code === 'LIST_CHANGED');
   return (
     <Notice tone={onlyAsks ? 'wait' : 'bad'} role="alert" id={reasonsId}>
       {savedParts?.map((text) => (

@@ -43,6 +43,7 @@ import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
 import { noticeMessage } from './messages/notice';
 import { adoptLanguage, switchLanguage } from './language/chosen-language';
+import { renderTooLarge } from './too-large';
 import { waitingPage } from './waiting';
 import { readCookie, withCookie } from './cookies/cookies';
 
@@ -50,6 +51,7 @@ import { readCookie, withCookie } from './cookies/cookies';
 export const consoleApp: ConsoleApp = {
   respond,
   busyPage,
+  tooLargePage: (request) => renderTooLarge(createVisit(request, new Date().toISOString())),
   wrongAddressPage,
   markPage,
   messageOf,

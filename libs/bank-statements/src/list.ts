@@ -11,6 +11,8 @@ export interface Books {
    * the list leaves that unclear.
    */
   readonly isUnattended?: boolean;
+  /** Whether a person sees the questions. An answer is then proposed only if the list shows it. */
+  readonly isPreview?: boolean;
 }
 
 /** One booking of a bank's list. */

@@ -142,6 +142,8 @@ export interface ConsoleApp {
   respond(request: Request, server: Server): Promise<Response>;
   /** The page for a request that the server refused for now, before `respond` could answer it. */
   busyPage(request: Request, fault: Error): Response;
+  /** The page for a form whose files are larger than the server reads. */
+  tooLargePage(request: Request): Response;
   /**
    * The page for a form that came from another address than the server's. `publicUrl` is that setting, if it is set.
    */

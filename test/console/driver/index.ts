@@ -78,8 +78,17 @@ export async function send(page: Page, button: string, fields: Record<string, st
   expect(await page.getByRole('alert').allTextContents()).toEqual([]);
 }
 
-/** Confirms the columns in the preview of a list, unless a list with its headings was imported before. */
+/** Shows a list's preview with the changes, as the Enter key does. */
+export const updatePreview = (page: Page): Promise<void> => page.locator('.list-preview > button').press('Enter');
+
+/**
+ * Confirms the columns in the preview of a list, unless a list with its headings was imported before. If a statement
+ * has no signs, it answers that the money came in.
+ */
 export async function confirmColumns(page: Page): Promise<void> {
   const button = page.getByRole('button', { name: 'Confirm the columns' });
-  if ((await button.count()) > 0) await button.click();
+  const cameIn = page.locator('#questions [name="answer.PLAIN_AMOUNTS"][value=IN]');
+  const isAsked = (await cameIn.count()) > 0;
+  if (isAsked) await cameIn.check();
+  if (isAsked || (await button.count()) > 0) await page.locator('.pinned button').click();
 }

@@ -6,7 +6,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, send, signIn } from '../driver';
+import { confirmColumns, send, signIn, updatePreview } from '../driver';
 
 test('A person chooses the encoding of an uploaded text file by looking at how its letters appear', async () => {
   const server = await SpawnedServer.here();
@@ -23,7 +23,7 @@ test('A person chooses the encoding of an uploaded text file by looking at how i
 
   async function choose(page: typeof coordinator, label: string): Promise<void> {
     await page.getByLabel('Encoding').selectOption(label);
-    await page.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(page);
   }
 
   const priceList = (name: string) => encode(`名称;Unit;Price excl. VAT;VAT\n${name};jar;2.00;7%`, 'gb18030');
@@ -31,7 +31,7 @@ test('A person chooses the encoding of an uploaded text file by looking at how i
   await step('imports a Chinese price list, and keeps the column that was chosen first', async () => {
     await bring(coordinator, 'rounds/import', priceList('花生油'));
     await coordinator.locator('select[name="field.name.0"]').selectOption('A');
-    await coordinator.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(coordinator);
     expect(await savedRows()).not.toContain('花生油');
     await choose(coordinator, 'utf-8');
     expect(await coordinator.getByRole('main').innerText()).toContain('1 row has letters that can’t be read');

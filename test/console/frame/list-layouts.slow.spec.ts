@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, paper, send, signIn } from '../driver';
+import { confirmColumns, paper, send, signIn, updatePreview } from '../driver';
 import { submission } from '../driver/form';
 import type { HttpPage } from '../driver/http-page';
 
@@ -29,7 +29,7 @@ test('A person confirms the columns of an imported list once, and previews each 
     await confirmColumns(page);
     expect(await buttons(/^Import/)).toBe(0);
     await page.getByLabel('Business name', { exact: true }).selectOption('B: Plot name (Elm Dairy)');
-    await page.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(page);
     expect(await text()).toContain('These columns are not used: Zone name, Notes.');
   });
 
@@ -52,7 +52,7 @@ test('A person confirms the columns of an imported list once, and previews each 
   await step('asks again after a change, and frees the column that a field gives up', async () => {
     await page.getByText('Change the columns').click();
     await page.getByLabel('Phone', { exact: true }).selectOption('Not used');
-    await page.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(page);
     expect(await text()).toContain('not used: Zone name, Phone, Notes.');
     expect([await buttons('Confirm the columns'), await buttons(/^Import/)]).toEqual([1, 0]);
   });
@@ -92,7 +92,7 @@ test('A person confirms the columns of an imported list once, and previews each 
     expect([await saved(), await buttons('Import price list')]).toEqual([expect.stringContaining('crock'), 1]);
     await page.getByText('Change the columns').click();
     await unit.fill('');
-    await confirmColumns(page);
+    await updatePreview(page);
     expect(await text()).not.toContain('crock');
   });
 

@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, send, signIn } from '../driver';
+import { confirmColumns, send, signIn, updatePreview } from '../driver';
 
 /** A workbook with old prices in its first sheet, and a hidden last row in its second. */
 function offer(...lines: string[]) {
@@ -23,7 +23,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
   const [page, books] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
   const text = () => page.getByRole('main').innerText();
   const saved = (on = page) => on.getByRole('table', { name: 'Rows as they will be saved' }).innerText();
-  const update = (on = page) => on.getByRole('button', { name: 'Update preview' }).first().click();
+  const update = (on = page) => updatePreview(on);
   const table = ['Product catalogue;;Price list', 'Kitu;Kipimo;Bei', 'Millet;jar;2.00', 'Sorghum;jar;3.00'];
 
   async function bringFile(file: ReturnType<typeof offer>): Promise<void> {
@@ -81,7 +81,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await page.getByLabel('Sheet', { exact: true }).selectOption('Pulses');
     await update();
     expect(await saved()).toMatch(/Lentils[^]*5\.00[^]*19%/);
-    expect(await text()).toContain('Confirm the columns above.');
+    expect(await text()).toContain('Check the columns');
   });
 
   await step('is asked again whether prices include tax when the heading row or the sheet changes', async () => {
@@ -94,13 +94,13 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await update();
     await page.getByLabel('Row with the headings').selectOption('3');
     await update();
-    expect(await text()).toContain('The list can’t be imported yet.');
+    expect(await text()).toContain('Open questions');
     await answer('YES').check();
     await update();
     expect(await saved()).toMatch(/Plum[^]*3\.00/);
     await page.getByLabel('Sheet', { exact: true }).selectOption('Honey');
     await update();
-    expect(await text()).toContain('The list can’t be imported yet.');
+    expect(await text()).toContain('Open questions');
     await answer('NO').check();
     await confirmColumns(page);
     await send(page, 'Import price list');

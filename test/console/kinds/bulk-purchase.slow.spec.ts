@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf, isOnOnePage, lookAt, withScript } from '../browser/browser';
-import { choose, confirmColumns, openTask, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, openTask, send, signIn, updatePreview, type Page } from '../driver';
 
 test('A bulk purchase goes from its opening to its savings, using only the console', async () => {
   let purchase: string;
@@ -195,7 +195,7 @@ test('A bulk purchase goes from its opening to its savings, using only the conso
     await cashier.getByText('2 recorded already').waitFor();
     await cashier.getByText('Edit row 3').click();
     await cashier.getByLabel('Cell A3').fill('12 Feb 2026');
-    await cashier.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(cashier);
     await send(cashier, 'Enter 1 payment');
     await cashier.goto(`${server.url}/village/money/pay`);
     await cashier.getByRole('link', { name: 'Record payment' }).click();

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { download } from '../browser/browser';
-import { choose, confirmColumns, openTask, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, openTask, send, signIn, updatePreview, type Page } from '../driver';
 import {
   alert,
   button,
@@ -56,7 +56,7 @@ test('Officers and members run order rounds in the pages, from the price list to
     await coordinator.getByLabel('Name', { exact: true }).selectOption('B');
     await confirmColumns(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
-    await button(coordinator, 'Update preview').click();
+    await updatePreview(coordinator);
     expect(await row(coordinator, 'White flor')).toMatch(/bag\s+100.00.*\s+4 × bag\s+400.00.*\s+10%\s+120.00/);
     expect(await row(coordinator, 'Teff')).toContain('in steps of 0.1');
     await coordinator
@@ -64,7 +64,7 @@ test('Officers and members run order rounds in the pages, from the price list to
       .first()
       .click();
     await coordinator.getByLabel('Cell B4', { exact: true }).fill('White flour');
-    await button(coordinator, 'Update preview').click();
+    await updatePreview(coordinator);
     await send(coordinator, 'Import price list');
     expect(await text(coordinator)).toContain('43 articles');
     expect(await text(coordinator)).toMatch(/10%\s+120.00\s+100.00/);
@@ -252,7 +252,9 @@ test('Officers and members run order rounds in the pages, from the price list to
     await button(coordinator, 'Preview').click();
     await confirmColumns(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
-    await button(coordinator, 'Update preview').click();
+    await updatePreview(coordinator);
+    await coordinator.getByLabel('Also send it for approval').uncheck();
+    await updatePreview(coordinator);
     await send(coordinator, 'Import price list');
     expect(await text(coordinator)).toMatch(/882.00 ETB[^]*962.00 ETB[^]*Higher prices: 1\./);
     await open(coordinator, 'rounds/prices');

@@ -102,7 +102,7 @@ export async function countClicks(
   await click(button(coordinator, 'Preview'));
   // Only the first list with its headings needs this, so it is no click of a round.
   await confirmColumns(coordinator);
-  await click(button(coordinator, 'Import and send for approval'));
+  await click(button(coordinator, 'Import price list'));
   expect(await text(coordinator)).toContain('A second person now has to approve it');
   await task(approver, 'Approve these prices');
   await click(button(approver, 'Approve'));

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { evidence, found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, paper, signIn } from '../driver';
+import { confirmColumns, paper, signIn, updatePreview } from '../driver';
 import { submission } from '../driver/form';
 import type { HttpPage } from '../driver/http-page';
 
@@ -22,7 +22,7 @@ test('A coordinator imports a list of members', async () => {
     await page.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(page);
   }
-  const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
+  const update = () => updatePreview(page);
   async function enter(button: string): Promise<void> {
     await page.getByLabel('Signed list').setInputFiles(paper);
     await page.getByRole('button', { name: button }).click();

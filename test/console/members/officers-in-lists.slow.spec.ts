@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { evidence, found, giveRole } from '../../support/scenes/village';
-import { confirmColumns, paper, signIn } from '../driver';
+import { confirmColumns, paper, signIn, updatePreview } from '../driver';
 
 test('Importing a member list that names existing officers makes them the contact persons of their firms', async () => {
   const server = await SpawnedServer.here();
@@ -12,7 +12,7 @@ test('Importing a member list that names existing officers makes them the contac
   await giveRole(server, village, 'sara', { role: 'VERIFIER' }, { name: 'Sara Alemu' });
   const [page, approver] = await signIn(server, village, [by.coordinator, by.treasurer]);
 
-  const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
+  const update = () => updatePreview(page);
   async function paste(...rows: string[]): Promise<void> {
     await page.goto(`${server.url}/village/members/import`);
     await page.getByLabel('paste them here').fill(['Business name;Contact person;E-mail', ...rows].join('\n'));

@@ -79,11 +79,11 @@ test('Officers save each thing with one form, and are told what is missing', asy
     }
   });
 
-  await step('A list’s preview has one button that updates it, and Enter only updates it', async () => {
+  await step('A list’s preview has one button, and Enter only updates it', async () => {
     await open('members/import');
     await page.locator('textarea').fill('Name\tPhone\nMill\t0911000011\nPress\t12');
     await page.getByRole('button', { name: 'Preview' }).click();
-    expect(await page.getByRole('button', { name: 'Update preview', includeHidden: true }).count()).toBe(1);
+    expect(await page.getByRole('main').getByRole('button').count()).toBe(1);
     expect(await page.locator('main form button').first().getAttribute('value')).toBe('{}');
   });
 

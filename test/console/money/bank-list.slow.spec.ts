@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf, lookAt, withScript } from '../browser/browser';
-import { choose, confirmColumns, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, send, signIn, updatePreview, type Page } from '../driver';
 
 test('A treasurer uploads a bank statement, previews its rows, and enters them as payments and expenses', async () => {
   const server = await SpawnedServer.here();
@@ -14,7 +14,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
   const [treasurer, coordinator] = await signIn(server, village, [village.by.treasurer, village.by.coordinator]);
 
   const payments = (page: Page) => page.getByRole('table', { name: 'Rows as they will be saved' });
-  const update = (page = treasurer) => page.getByRole('button', { name: 'Update preview' }).first().click();
+  const update = (page = treasurer) => updatePreview(page);
 
   const bring = async (name: string, text: string | Buffer, page = treasurer): Promise<void> => {
     await page.goto(`${server.url}/village/money/bank`);

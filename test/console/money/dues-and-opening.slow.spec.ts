@@ -2,7 +2,7 @@ import { eventually } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found } from '../../support/scenes/village';
-import { choose, confirmColumns, openTask, paper, send, signIn, type Page } from '../driver';
+import { choose, confirmColumns, openTask, paper, send, signIn, updatePreview, type Page } from '../driver';
 
 test('A treasurer enters the opening balances, charges dues, and records the first expenses', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
@@ -52,12 +52,10 @@ test('A treasurer enters the opening balances, charges dues, and records the fir
     await treasurer.getByLabel(/paste/i).fill(rows.join('\n'));
     await press(treasurer, 'Preview');
     await confirmColumns(treasurer);
-    expect(await text(treasurer)).toMatch(
-      /No member or supplier has this name.*A formula failed.*can’t be imported yet/,
-    );
+    expect(await text(treasurer)).toMatch(/No member or supplier has this name.*A formula failed.*rows to correct/);
     await treasurer.getByLabel('Cell A3').fill('Seed Union');
     await treasurer.getByLabel('Leave out row 4').check();
-    await press(treasurer, 'Update preview');
+    await updatePreview(treasurer);
     expect(await text(treasurer)).toMatch(/Left for the reserve\s*(ETB )?6,900\.00/);
     await send(treasurer, 'Send for approval');
     expect(await text(treasurer)).toMatch(/Waiting for approval.*Presser 0/);

@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { confirmColumns, signIn } from '../driver';
+import { confirmColumns, signIn, updatePreview } from '../driver';
 
 const statement = (day: number) =>
   [
@@ -24,7 +24,7 @@ test('A bank statement that can be read in several ways makes the page ask befor
     await page.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(page);
   }
-  const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
+  const update = () => updatePreview(page);
   const amounts = async () =>
     (await page.getByRole('table', { name: 'Rows as they will be saved' }).locator('td.num').allInnerTexts()).sort();
 

@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { confirmColumns, send, signIn } from '../driver';
+import { confirmColumns, send, signIn, updatePreview } from '../driver';
 
 test('A coordinator answers the import’s questions about unusual rows of a price list', async () => {
   const server = await SpawnedServer.here();
@@ -9,7 +9,7 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
   const village = await found(server, 'village', 2);
   const [page] = await signIn(server, village, [village.by.coordinator]);
   const text = () => page.getByRole('main').innerText();
-  const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
+  const update = () => updatePreview(page);
 
   async function bring(...lines: string[]): Promise<void> {
     await page.goto(`${server.url}/village/rounds/import`);

@@ -2,7 +2,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, send, signIn } from '../driver';
+import { confirmColumns, send, signIn, updatePreview } from '../driver';
 
 test('A price list import asks whether prices are per case or per unit, and applies the answer to the next list too', async () => {
   const server = await SpawnedServer.here();
@@ -27,7 +27,7 @@ test('A price list import asks whether prices are per case or per unit, and appl
     await page.getByLabel('The whole case: 6 × jar').check();
     await page.getByLabel('One kilogram').first().check();
     await page.getByLabel('Yes, take the tax off').check();
-    await page.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(page);
     expect(await text()).toMatch(/jar\s+5.00\s+6 × jar\s+30.00\s+10%/);
     expect(await text()).toMatch(/2.00\s+25 × kg\s+50.00/);
     await send(page, 'Import price list');
@@ -39,7 +39,7 @@ test('A price list import asks whether prices are per case or per unit, and appl
     expect(await text()).toContain('Number 1 was “Honey” in the last list, and is now “Forest honey”.');
     expect(await text()).toMatch(/6.00\s+6 × jar/);
     await page.getByLabel('It is the same article').check();
-    await page.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(page);
     await send(page, 'Import price list');
     const { knownArticles } = await village.by.coordinator.ask(
       `{ knownArticles(supplierId: "${village.supplierId}") { code name } }`,

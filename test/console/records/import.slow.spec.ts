@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { download, flawsOf } from '../browser/browser';
-import { openTask, signIn } from '../driver';
+import { openTask, signIn, updatePreview } from '../driver';
 import { HttpPage } from '../driver/http-page';
 import { press } from './record-form';
 
@@ -60,15 +60,15 @@ test('Two officers enter last year from a spreadsheet', async () => {
     ];
     await preview([headings.replace('Presser 1', 'Preser 1'), ...rows]);
     await coordinator.getByLabel('What is in column I').selectOption('Presser 1');
-    await press(coordinator, 'Update preview');
+    await updatePreview(coordinator);
     await coordinator.getByText('The action that begins in this row can’t be recorded.').waitFor();
     await coordinator.getByText('May be the same as “Seed 3”').waitFor();
     expect(await flawsOf(coordinator)).toEqual([]);
     await coordinator.getByLabel('Leave out row 5').check();
-    await press(coordinator, 'Update preview');
+    await updatePreview(coordinator);
     expect(await coordinator.getByRole('button', { name: /^Send/ }).count()).toBe(0);
     await coordinator.getByLabel('Send the list’s figures').check();
-    await press(coordinator, 'Update preview');
+    await updatePreview(coordinator);
     await press(coordinator, 'Send 2 actions for approval');
     await coordinator.getByText('Your list of 2 actions is entered.').waitFor();
   });
@@ -102,7 +102,7 @@ test('Two officers enter last year from a spreadsheet', async () => {
       '14.9.2025;Purchase;Salt;Saltworks;kg;8.00;10.00;7;;;;;',
     ]);
     await coordinator.getByLabel('What is in column G').selectOption('Price alone per unit');
-    await press(coordinator, 'Update preview');
+    await updatePreview(coordinator);
     expect(await coordinator.locator('tfoot').innerText()).toMatch(/56\.00.*14\.00/s);
     await press(coordinator, 'Send 1 action for approval');
     await coordinator.getByText('Your list of 1 action is entered.').waitFor();

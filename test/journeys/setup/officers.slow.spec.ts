@@ -1,4 +1,4 @@
-import { choose, confirmColumns, newPage, paper, send, type Page } from '../../console/driver';
+import { choose, confirmColumns, newPage, paper, send, updatePreview, type Page } from '../../console/driver';
 import { Client, moveClock, proposals, verdict } from '../../support/harness/client';
 import { expectSoundLog, jointly as run } from '../../support/harness/command-line';
 import { freePort } from '../../support/harness/free-port';
@@ -52,7 +52,7 @@ test('Officers are given e-mail addresses, and one who lost her phone signs in o
     await coordinator.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(coordinator);
     await coordinator.getByLabel('Yes, this is Almaz Tekle').check();
-    await coordinator.getByRole('button', { name: 'Update preview' }).first().click();
+    await updatePreview(coordinator);
     await coordinator.locator('[name=sector]').fill('Edible oil');
     await send(coordinator, 'Import 2 members');
     await approveAll();

@@ -175,11 +175,25 @@ interface FollowUpProps extends Pick<MutationFormProps, 'values' | 'done' | 'chi
  * the id of what the form creates. The next step is left out if the form needs approval. If the step is refused, the
  * page that follows the form says why.
  */
-export function FollowUpButton({ mutation, values, then, done, children }: FollowUpProps) {
-  const fields = omitBy({ do: mutation, then, 'notice.done': done, ...values }, isUndefined);
+export const FollowUpButton = (step: FollowUpProps) => (
+  <button name="followUp" value={writeFollowUp(step)}>
+    {step.children}
+  </button>
+);
+
+/** The same as a tick box, for a form with one button. It is ticked until the person unticks it. */
+export function FollowUpTick(step: FollowUpProps) {
+  const { form } = useVisit();
+  const wasUnticked = form?.has('offersFollowUp') && !form.has('followUp');
   return (
-    <button name="followUp" value={JSON.stringify(fields)}>
-      {children}
-    </button>
+    <>
+      <Hidden values={{ offersFollowUp: 'true' }} />
+      <Checkbox name="followUp" value={writeFollowUp(step)} checked={!wasUnticked}>
+        {step.children}
+      </Checkbox>
+    </>
   );
 }
+
+const writeFollowUp = ({ mutation, values, then, done }: FollowUpProps): string =>
+  JSON.stringify(omitBy({ do: mutation, then, 'notice.done': done, ...values }, isUndefined));

@@ -8,7 +8,7 @@ const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><path 
 const builtScript = (name: string): string => readFileSync(join(__dirname, '../../browser', `${name}.js`), 'utf8');
 
 /** Each part has its own scope. `background` comes last, since it follows the links that the others change or handle. */
-const pageScript = ['figures', 'menus', 'rows', 'shortcuts', 'ticks', 'background']
+const pageScript = ['figures', 'menus', 'preview', 'rows', 'shortcuts', 'ticks', 'background']
   .map((name) => `(()=>{${builtScript(name)}})();`)
   .join('');
 

@@ -24,7 +24,14 @@ thead .num { white-space: normal }
 .card > .table:last-child tfoot tr { background: none }
 .table tbody tr:is(:target, :has(.pick :checked)) { background: var(--sunk) }
 .table tbody tr:target { scroll-margin-block: 6rem }
-.bulk.pinned { position: sticky; gap: .5rem 1rem; margin: 0; box-shadow: var(--float) }
+/* The form has no box, so that its bar also stays in view beside what follows the form. */
+.list-preview { display: contents }
+.bulk.pinned { position: sticky; z-index: 1; order: 1; gap: .25rem 1.5rem; margin: 0; box-shadow: var(--float) }
+.pinned > p { flex: 99 1 16rem; display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 1rem; font-size: .875rem }
+.pinned > p > * { padding-block: .25rem }
+.pinned > p > :first-child { font-weight: 600 }
+.bulk.pinned > button { padding-inline: 1.25rem }
+.open-question { padding-inline-start: .875rem; border-inline-start: 3px solid var(--wait); overflow-wrap: anywhere }
 .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }
 .card > .table:first-child thead, .card > .table:first-child thead tr { border: 0; background: none }

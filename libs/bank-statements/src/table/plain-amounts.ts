@@ -25,7 +25,7 @@ function looksLikeCard(payments: readonly Payment[], { title, heading }: BankTab
  * and an amount with a plus or CR came in. Nothing is asked if a running balance can tell, except for a credit card.
  * `report.require` returns the answer, or else the proposed one, and throws if there is neither.
  */
-export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable): void {
+export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable, isPreview = false): void {
   const payments = entries.filter(isPayment);
   const plainPayments = payments.filter(({ sign }) => !sign);
   const [example] = plainPayments;
@@ -40,7 +40,8 @@ export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable
   const unlikelyAnswer = isCard ? 'IN' : 'OUT';
   const contradictsEarlierAnswer = table.report.earlier('PLAIN_AMOUNTS') === unlikelyAnswer;
   if (contradictsEarlierAnswer) table.report.forget('PLAIN_AMOUNTS');
-  const proposedAnswer = contradictsEarlierAnswer || isCard ? undefined : 'IN';
+  const isGuess = isPreview && !payments.some(({ sign }) => sign === -1);
+  const proposedAnswer = contradictsEarlierAnswer || isCard || isGuess ? undefined : 'IN';
   const answer = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposedAnswer);
 
   const arePlainAmountsIn = answer === 'IN';

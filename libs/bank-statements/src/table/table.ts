@@ -111,7 +111,7 @@ function settleSignsAndFees(table: BankTable, entriesByCurrency: readonly (reado
   const payments = entries.filter(isPayment);
   const isSigned = setWrittenSigns(payments, table);
   const showsNoDirection = !payments.some(hasSign) && entries.every(({ balance }) => balance === undefined);
-  if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table);
+  if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table, books.isPreview);
   setFees(table, entriesByCurrency, books);
   const unsignedPayments = payments.filter(({ sign }) => !sign);
   for (const entriesOfCurrency of entriesByCurrency) {

@@ -1,7 +1,7 @@
 // Reads a list of any kind, such as a price list or a bank's list. The headings propose what each column means, and the
 // cells decide. Whatever is not read is reported. Each row that is read gets a "shape": a key that is equal for rows
 // that are written and read alike. A person then needs to check only one row of each shape.
-import { range, sortBy } from 'es-toolkit';
+import { range, sortBy, sumBy } from 'es-toolkit';
 import { textIn } from '../cell';
 import { describeColumns } from '../choices';
 import type { EncodingName } from '../decoded';
@@ -101,6 +101,7 @@ function readTables<Meaning extends string, Value, Known, Summary>(
     ...report.told,
     rows: withCorrections(rows, corrections),
     summary,
+    lineCount: sumBy(foundTables, ({ lines }) => lines.filter(hasContent).length),
     columns: describeColumns(main, (index) =>
       kind.meanings.find((candidate) => main.columns[candidate]?.includes(index)),
     ),
@@ -110,6 +111,9 @@ function readTables<Meaning extends string, Value, Known, Summary>(
     remembered,
   };
 }
+
+/** A row of separators or dashes has no content. */
+const hasContent = ({ cells }: Pick<ListRow<unknown>, 'cells'>): boolean => /[\p{L}\p{N}]/u.test(cells.join(''));
 
 /** Reads the lines of a table, with regard to the merged and the faded cells of its sheet. */
 function readTable<Meaning extends string, Value, Known>(

@@ -84,6 +84,8 @@ export interface Reading<Value, Summary = undefined> {
   /** In the order of the list. */
   readonly rows: readonly ListRow<Value>[];
   readonly summary: Summary | undefined;
+  /** How many filled rows all tables have below their headings, read or not. Absent if the list is no table. */
+  readonly lineCount?: number;
   /** The columns of the first table. */
   readonly columns: readonly ListColumn[];
   /** Absent if the list is no table. */

@@ -45,7 +45,7 @@ function toAction(first: ReadLine, lines: readonly ReadLine[], known: PastAction
     for (const line of lines) line.skip('NO_PART');
     return [];
   }
-  refuseRepeats(lines, known.isPreview);
+  refuseRepeats(lines);
   const unit = findOnlyUnit(first, lines);
   const stated = separateTax(first, separateFigures(first, lines), known);
   const amounts = calculateAmounts(first, stated, known.decimals);

@@ -77,8 +77,7 @@ export function dateReader(table: Table, lines: readonly Line[], known: PastActi
   const isDate = (text: string) => isWhole(text) || findFirstOfMonth(text, hasMonths);
   const lacksYear = (text: string) =>
     (hasMonths || /\D/.test(text)) && !isDate(text) && isDate(withYear(text, leapYear));
-  const takesDateAbove = (line: Line) =>
-    line.ask('DATE_ABOVE', ['YES', 'NO'], 'title', known.isPreview ? 'YES' : undefined) === 'YES';
+  const takesDateAbove = (line: Line) => line.ask('DATE_ABOVE', ['YES', 'NO'], 'title') === 'YES';
 
   return (line: Line): string => {
     const written = dates.get(line)?.slice(0, 100);

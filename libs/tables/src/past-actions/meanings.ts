@@ -28,7 +28,7 @@ export interface PastActionsKnown {
   readonly decimals: number;
   readonly members: readonly KnownParty[];
   readonly suppliers: readonly KnownParty[];
-  /** Whether a person sees the questions. Only then is a likely answer proposed. */
+  /** Whether a person sees the questions. Only then is an answer that the list shows proposed. */
   readonly isPreview?: boolean;
 }
 

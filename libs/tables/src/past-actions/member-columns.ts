@@ -60,7 +60,7 @@ export function memberColumnsReader(table: Table, known: PastActionsKnown, colum
 
   function readTicks(line: Line, ticked: typeof columns): Omit<ActionLine, 'head'> {
     const owners = uniqBy(ticked, ({ owner, index }) => owner?.memberId ?? index);
-    const whole = toEqualShares(line, figureCells.readAll(line).figures, owners.length, isPreview);
+    const whole = toEqualShares(line, figureCells.readAll(line).figures, owners.length);
     return { whole, parts: owners.map(({ owner }) => ({ ...requireOwner(owner), quantity: '1' })), units: [] };
   }
 

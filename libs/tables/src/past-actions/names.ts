@@ -96,8 +96,8 @@ export function memberReader<Field extends string = never>(
     const code = column ? `MEMBER_COLUMN:${column} ${toSubject(text)}`.trim() : `MEMBER:${toSubject(text)}`;
     const listCandidates = () => (namesakes.length > 0 ? namesakes : rank(text));
     const values = { text: text.slice(0, 80), letters: column };
-    // "Kebede Abebe" can be another person than "Abebe Kebede", so the same words in another order are only proposed.
-    const [likely, namesake] = isPreview ? findInAnyOrder(sortWords(text)) : [];
+    // "Kebede Abebe" can be another person than "Abebe Kebede", so another order is proposed only after a comma.
+    const [likely, namesake] = isPreview && text.includes(',') ? findInAnyOrder(sortWords(text)) : [];
     const proposed = namesake ? undefined : likely;
     const answer = askForParty<Field | 'OUTSIDER' | 'IGNORE'>(report, { code, values, listCandidates, proposed }, [
       ...fields,

@@ -4,19 +4,19 @@ import { endOfLine } from '../list/table';
 import { sumOf } from './figures';
 import type { ListedAction, ReadLine } from './meanings';
 
-/** Adding is proposed only for rows of one table that have different figures. */
-function isAdded(line: ReadLine, earlier: readonly ReadLine[], isPreview: boolean): boolean {
+/** Rows that may be copies get a question of their own. */
+function isAdded(line: ReadLine, earlier: readonly ReadLine[]): boolean {
   const [part = {}] = line.value.parts;
   const listSizes = ({ value }: ReadLine) =>
     value.parts.flatMap(({ quantity, amount, alone }) => [quantity, amount, alone].map(Boolean));
   if (!earlier.every((twin) => isEqual(listSizes(twin), listSizes(line)))) return false;
   const mayBeCopy = earlier.some(({ table, value }) => table !== line.table || isEqual(value.parts[0], part));
   const code = mayBeCopy ? 'MEMBER_TWICE:COPY' : 'MEMBER_TWICE';
-  return line.ask(code, ['ADD', 'CORRECT'], 'member', isPreview && !mayBeCopy ? 'ADD' : undefined) === 'ADD';
+  return line.ask(code, ['ADD', 'CORRECT'], 'member') === 'ADD';
 }
 
 /** Refuses each line that repeats its action, or a member whose figures are not to be added. @throws Unanswered */
-export function refuseRepeats(lines: readonly ReadLine[], isPreview = false): void {
+export function refuseRepeats(lines: readonly ReadLine[]): void {
   const linesByKey = new Map<string, ReadLine[]>();
   for (const line of lines) {
     const key = line.text('member') ? line.value.parts[0]?.memberId : 'action';
@@ -24,7 +24,7 @@ export function refuseRepeats(lines: readonly ReadLine[], isPreview = false): vo
     const earlier = linesByKey.get(key) ?? [];
     const first = earlier[0]?.place;
     if (first && key === 'action') line.refuse('ACTION_REPEATED', 'title', { first });
-    else if (first && !isAdded(line, earlier, isPreview)) line.refuse('MEMBER_REPEATED', 'title', { first });
+    else if (first && !isAdded(line, earlier)) line.refuse('MEMBER_REPEATED', 'title', { first });
     else linesByKey.set(key, [...earlier.slice(-20), line]);
   }
   if (lines.some(({ status }) => status === 'WRONG')) throw endOfLine;

@@ -10,12 +10,11 @@ export const saysNo = (text: string): boolean =>
   isBlank(text) || /^(?:0|n|non?|não|nein|nee|false|faux|falso)$/iu.test(text);
 
 /** Returns the figures of the whole action, in which a quantity of 1 is one share. @throws Unanswered */
-export function toEqualShares(line: Line, figures: Figures, count: number, isPreview = false) {
+export function toEqualShares(line: Line, figures: Figures, count: number) {
   const { quantity, price, priceAlone, ...amounts } = figures;
   const whole: Figures = amounts;
   for (const meaning of ['amount', 'alone', 'saved'] as const) {
-    const proposed = isPreview && meaning === 'amount' ? 'ACTION' : undefined;
-    if (whole[meaning] && line.ask(`TICKED:${meaning}`, ['ACTION', 'MEMBER'], meaning, proposed) === 'MEMBER')
+    if (whole[meaning] && line.ask(`TICKED:${meaning}`, ['ACTION', 'MEMBER'], meaning) === 'MEMBER')
       whole[meaning] = multiply(whole[meaning], count);
   }
   const cost = whole.amount ?? whole.total;

@@ -89,7 +89,7 @@ const lists: { name: string; file: string | Uint8Array; answers?: Record<string,
       '14 June 2025,Summer fair,Fair,300,x,X,',
       '13 Dec 2025,Xmas market,Market,450,x,x,x',
     ]),
-    answers: { 'KIND_OF:market': 'CAMPAIGN' },
+    answers: { 'TICKED:amount': 'ACTION', 'KIND_OF:market': 'CAMPAIGN' },
     expected: [
       '2025-06-14 CAMPAIGN 300+: Alder 1//, Cedar 1//',
       '2025-12-13 CAMPAIGN 450+: Alder 1//, Cedar 1//, Damson 1//',
@@ -98,12 +98,13 @@ const lists: { name: string; file: string | Uint8Array; answers?: Record<string,
   {
     name: 'a member’s second order',
     file: csv([
+      'Purchases',
       'Date,Item,Member,kg,Paid',
       '2025-03-14,Flour,Alder,100,80',
       '2025-03-14,Flour,Cedar,200,160',
       '2025-03-14,Flour,Alder,50,40',
     ]),
-    answers: { KIND: 'PURCHASE' },
+    answers: { MEMBER_TWICE: 'ADD' },
     expected: ['2025-03-14 PURCHASE +: Alder 150/120/, Cedar 200/160/'],
   },
   {

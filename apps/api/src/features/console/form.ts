@@ -49,12 +49,20 @@ interface FieldPosition {
  * `findField`, which turns a path in the input into the name of the form's field.
  */
 export async function readForm(type: GraphQLInputObjectType, form: FormData, reading: FormReader) {
-  const unclear: FormReading['unclear'] = [];
+  const unclear: FormReading['unclear'] = listEmptyFiles(form);
   const rows: FormReading['rows'] = new Map();
   const rootPath = '';
   const input = await readObject(type, buildTree(form), { ...reading, unclear, rows }, rootPath);
   const findField = (inputPath: string): string => toFormPath(inputPath, rows);
   return { input, unclear, findField };
+}
+
+/** A browser sends an empty file without a name if none was chosen. One with a name must not be dropped in silence. */
+function listEmptyFiles(form: FormData): FormReading['unclear'] {
+  return [...form].flatMap(([path, file]) => {
+    if (typeof file === 'string' || file.size > 0 || !file.name) return [];
+    return { code: 'FILE_EMPTY', message: 'The file is empty.', values: [{ name: 'name', text: file.name }], path };
+  });
 }
 
 /** If the first row of a form was left empty, "lines.0.amount" in the input is "lines.1.amount" in the form. */

@@ -1,4 +1,5 @@
 // Serves the pages of the console, and lets them use the API.
+import { finished } from 'node:stream/promises';
 import cookies from '@fastify/cookie';
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
 import { holderOfSession } from '@jointly/installation';
@@ -31,11 +32,23 @@ export function consolePages(parts: ConsoleParts): FastifyPluginAsync {
   };
 }
 
-/** A browser that has to try again later gets a page that says so. Every other error is sent as JSON. */
+/** A browser gets a page if it has to try again later, or sent too large a file. Every other error is sent as JSON. */
 function sendError(error: unknown, request: FastifyRequest, reply: FastifyReply) {
+  const isTooLarge = (error as { readonly code?: string }).code === 'FST_ERR_CTP_BODY_TOO_LARGE';
+  const takesFiles = request.routeOptions.bodyLimit >= maxPaperBytes;
+  if (isTooLarge && takesFiles && acceptsHtml(request)) return sendTooLarge(request, reply);
   const isTemporary = error instanceof Fault && Boolean(error.extensions['retryAfter']);
   if (!isTemporary || !acceptsHtml(request)) return sendFault(request, reply, error);
   return sendPage(reply, openConsole().busyPage(asRequest(request, 'http://localhost'), error));
+}
+
+const mostDiscardedBytes = 10 * maxPaperBytes;
+
+/** A browser that is cut off while it sends may show a network error. So the rest of its form is received and dropped. */
+async function sendTooLarge(request: FastifyRequest, reply: FastifyReply) {
+  const isWorthWaiting = Number(request.headers['content-length']) <= mostDiscardedBytes;
+  if (isWorthWaiting) await finished(request.raw.resume()).catch(() => undefined);
+  return sendPage(reply, openConsole().tooLargePage(asRequest(request, 'http://localhost')));
 }
 
 const acceptsHtml = ({ headers }: FastifyRequest): boolean => headers.accept?.includes('text/html') ?? false;

@@ -1,5 +1,5 @@
 import type { Encoding, ListRow } from '@jointly/tables';
-import { Card, Notice } from '../../components';
+import { Notice } from '../../components';
 import { useVisit } from '../../visit';
 import { ListField } from './fields';
 
@@ -18,7 +18,7 @@ export function EncodingChoice({ chosen, guessed, options, rows }: Props) {
   ).length;
   const labels = options.map(({ name, sample }) => [name, `${sample} (${t(`list.encodings.${name}`)})`] as const);
   return (
-    <Card>
+    <>
       {damagedRowCount > 0 && <Notice tone="wait">{t('list.unreadableLetters', { count: damagedRowCount })}</Notice>}
       <ListField
         name="answer.ENCODING"
@@ -27,6 +27,6 @@ export function EncodingChoice({ chosen, guessed, options, rows }: Props) {
         value={chosen ?? guessed}
         options={Object.fromEntries(labels)}
       />
-    </Card>
+    </>
   );
 }

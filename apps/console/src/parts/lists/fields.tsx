@@ -32,15 +32,14 @@ interface ButtonProps {
   /** The settings that the button adds, such as `{ 'out.6': 'true' }` to leave out row 6. */
   readonly says?: Said;
   readonly isPrimary?: boolean;
-  readonly children?: ComponentChildren;
+  readonly children: ComponentChildren;
 }
 
 /** Shows the preview again, and imports nothing. */
 export function UpdateButton({ says = {}, isPrimary, children }: ButtonProps) {
-  const { t } = useVisit();
   return (
-    <Button name="ask" value={JSON.stringify(says)} look={isPrimary ? 'primary' : undefined} formNoValidate>
-      {children ?? t('list.update')}
+    <Button name="ask" value={JSON.stringify(says)} look={isPrimary ? 'primary' : 'quiet'} formNoValidate>
+      {children}
     </Button>
   );
 }

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Alert, Button, Card, Field, Row } from '../../components';
+import { bytesInMegabyte, findMostMegabytes } from '../../forms/upload-limit';
 import { useVisit } from '../../visit';
 
 interface Props {
@@ -11,7 +12,7 @@ interface Props {
   readonly paste?: string;
   /** Further file endings that this kind of list accepts, each after a comma, such as ",.bnn". */
   readonly accept?: string;
-  /** Why the last list could not be read. */
+  /** Why the last list was refused. */
   readonly fault?: string | undefined;
   /** Fields that stand before the list. */
   readonly children?: ComponentChildren;
@@ -20,10 +21,17 @@ interface Props {
 /** Asks for a list, as a file or pasted, and leads to its preview. */
 export function ListForm({ title, label, hint, paste, accept = '', fault, children }: Props) {
   const { t } = useVisit();
+  const megabytes = findMostMegabytes(useVisit());
   return (
     <Card title={title}>
-      {fault && <Alert>{t.optional(`list.unreadable.${fault}`)}</Alert>}
-      <form method="post" encType="multipart/form-data" class="stack">
+      <Alert>{fault}</Alert>
+      <form
+        method="post"
+        encType="multipart/form-data"
+        class="stack"
+        data-most-bytes={megabytes * bytesInMegabyte}
+        data-too-large={t('list.unreadable.TOO_LARGE', { megabytes })}
+      >
         {children}
         <Field type="file" name="file" label={label} hint={hint} accept={`.xlsx,.xls,.ods,.csv,.tsv,.txt${accept}`} />
         <Field name="text" type="textarea" label={paste ?? t('list.paste')} />

@@ -3,17 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { partition, sortBy, uniq } from 'es-toolkit';
 import type { ListRow, Remark } from '@jointly/tables';
-import {
-  Alert,
-  Button,
-  Card,
-  Hidden,
-  MutationForm,
-  Notice,
-  Row,
-  type MutationFormProps,
-  type TableColumns,
-} from '../../components';
+import { Alert, Card, Hidden, MutationForm, Notice, type MutationFormProps, type TableColumns } from '../../components';
 import { keepLongValues } from '../../forms/kept-values';
 import { useMemberVisit, useVisit, VisitContext } from '../../visit';
 import { countEarlierExceptions } from './answers';
@@ -21,9 +11,11 @@ import { EncodingChoice } from './encoding';
 import { remarkText, UpdateButton } from './fields';
 import type { LoadedList } from './load-list';
 import { Mapping, useConstantNames } from './mapping';
-import { Questions } from './questions';
+import { NextStep } from './next-step';
+import { listOpenFields, OpenQuestions } from './open-questions';
+import { AnsweredQuestions } from './questions';
 import { Rows } from './rows';
-import { isAnswered } from './said';
+import { isAsked } from './said';
 import { Shapes } from './shapes';
 
 /** A row that will be imported. */
@@ -37,19 +29,21 @@ interface Props<Value> extends MutationFormProps {
   /** The columns that show a row as it will be stored. A column with input fields needs the place `full`. */
   readonly columns: TableColumns<TakenRow<Value>>;
   readonly pageSize?: number;
-  /** What the rows come to. It stands before the button, in place of the rows or their samples. */
+  /** What the rows come to. It stands in place of the rows or their samples. */
   readonly overview?: ComponentChildren;
-  /** The heading of the card that has the children and the button. */
+  /** The heading of the card that has the children. */
   readonly title: ComponentChildren;
   /** The text of the button that imports the list. Without it, there is nothing to import. */
   readonly submit: string | false;
-  /** A `FollowUpButton` that stands beside that button. */
+  /** A `FollowUpTick` that stands beside that button. */
   readonly followUp?: ComponentChildren;
-  /** Whether people choose something in the rows. The button then comes after them. */
+  /** Whether people choose something in the rows. The children then come before them. */
   readonly asksInRows?: boolean;
+  /** A field for each open question about a single row. */
+  readonly rowQuestions?: readonly ComponentChildren[];
 }
 
-/** A list of up to this many rows is shown whole above the button. A longer one shows a sample of its rows there. */
+/** A list of up to this many rows is shown whole above the children. A longer one shows samples there. */
 const mostShownWhole = 12;
 
 const mostNotes = 20;
@@ -73,21 +67,20 @@ export function ListPreview<Value>({
   submit,
   followUp,
   asksInRows,
+  rowQuestions = [],
   values,
   children,
   ...form
 }: Props<Value>) {
   const { t, isAlone } = useVisit();
-  const { rows, said, faults, questions, isConfirmed } = list;
+  const { rows, said, encoding } = list;
   const withStatus = (status: ListRow<Value>['status']) => rows.filter((row) => row.status === status);
   const wrongRows = withStatus('WRONG');
   const omittedRows = [...withStatus('LEFT_OUT'), ...withStatus('SKIPPED')];
   const rowsToImport = sortBy(takenRows(list), [rankRow]);
   const doubtfulCount = rowsToImport.filter(({ remarks }) => remarks.length > 0).length;
 
-  const hasNoProblems =
-    faults.length === 0 && wrongRows.length === 0 && questions.every((question) => isAnswered(question, said));
-  const isReady = hasNoProblems && isConfirmed;
+  const openFields = [...listOpenFields(list), ...rowQuestions];
   const settingsToOmitWrongRows = Object.fromEntries(wrongRows.map(({ place }) => [`out.${place}`, 'true']));
   const constants = useConstantNames(list);
   const isShort = rowsToImport.length <= mostShownWhole;
@@ -103,21 +96,21 @@ export function ListPreview<Value>({
       constants={constants}
     />
   );
-  const buttons = isReady && submit && (
-    <Row>
-      <Button look="primary">{submit}</Button>
-      {followUp}
-    </Row>
-  );
   return (
-    <MutationForm {...form} class="stack">
+    <MutationForm {...form} class="list-preview">
       <Hidden values={{ ...list.carried, ...keepLongValues(isAlone, values) }} />
       {/* The Enter key presses the first button of a form. It must neither confirm the columns nor import the list. */}
       <button class="hide" name="ask" value="{}" formNoValidate tabIndex={-1} aria-hidden="true" />
-      {list.encoding && <EncodingChoice {...list.encoding} rows={rows} />}
-      <Remarks of={list} />
+      <Faults of={list} />
+      <OpenQuestions fields={openFields} />
+      {encoding && !isAsked(list, 'ENCODING') && (
+        <Card>
+          <EncodingChoice {...encoding} rows={rows} />
+        </Card>
+      )}
+      <Notes of={list} />
       <Mapping of={list} />
-      <Questions of={list} />
+      <AnsweredQuestions of={list} />
       <Rows group="WAITING" rows={withStatus('WAITING')} said={said} pageSize={5} />
       <Rows
         group="WRONG"
@@ -136,16 +129,12 @@ export function ListPreview<Value>({
         <KeepingTyped>{children}</KeepingTyped>
         {doubtfulCount > 0 && <Notice tone="wait">{t('list.toCheck', { count: doubtfulCount })}</Notice>}
         {omittedRows.length > 0 && <Notice>{t('list.notImported', { count: omittedRows.length })}</Notice>}
-        {!isReady && <Notice tone="wait">{t(hasNoProblems ? 'list.notConfirmed' : 'list.notReady')}</Notice>}
-        {!asksInRows && buttons}
       </Card>
       {!showsAllRowsFirst && allRows}
-      {asksInRows && buttons}
       <Rows group="OTHER" rows={omittedRows} said={said} />
-      <div class="bulk pinned">
-        <UpdateButton />
-        <a href="">{t('list.chooseAnother')}</a>
-      </div>
+      <NextStep of={list} openCount={openFields.length} wrongCount={wrongRows.length} submit={submit}>
+        {followUp}
+      </NextStep>
     </MutationForm>
   );
 }
@@ -171,21 +160,19 @@ function chooseNotes({ notes, remembered }: LoadedList<unknown>): Remark[] {
   return [...summaryNotes, ...limitedNotes];
 }
 
-/** Shows the faults and notes of the list as a whole. */
-function Remarks({ of: list }: { readonly of: LoadedList<unknown> }) {
+function Faults({ of: { faults, kind } }: { readonly of: LoadedList<unknown> }) {
   const { t } = useVisit();
-  const { faults, kind } = list;
   const translateMeaning = ({ meaning = '' }) => t.optional(`list.meanings.${kind.name}.${meaning}`) ?? '';
-  return (
-    <>
-      {faults.map(({ code, values }) => (
-        <Alert>{remarkText(t, { code, values: { ...values, meaning: translateMeaning(values) } })}</Alert>
-      ))}
-      {chooseNotes(list).map((note) => (
-        <Notice tone={harmlessNotes.includes(note.code) ? undefined : 'wait'}>{remarkText(t, note)}</Notice>
-      ))}
-    </>
-  );
+  return faults.map(({ code, values }) => (
+    <Alert>{remarkText(t, { code, values: { ...values, meaning: translateMeaning(values) } })}</Alert>
+  ));
+}
+
+function Notes({ of: list }: { readonly of: LoadedList<unknown> }) {
+  const { t } = useVisit();
+  return chooseNotes(list).map((note) => (
+    <Notice tone={harmlessNotes.includes(note.code) ? undefined : 'wait'}>{remarkText(t, note)}</Notice>
+  ));
 }
 
 /**

@@ -1,15 +1,17 @@
 // Reads an uploaded or pasted list for its preview. It applies the person's settings in the form (`Said`, see said.ts),
 // and the choices that are remembered from earlier lists with the same headings.
 import { isEqual, uniqBy } from 'es-toolkit';
-import type { ListChoices, ListKind, Question, Reading } from '@jointly/tables';
+import { limits, type ListChoices, type ListKind, type Question, type Reading } from '@jointly/tables';
 import { graphql } from '../../api/graphql';
 import { parsedField, readText } from '../../forms/form-text';
 import { keepLongValues } from '../../forms/kept-values';
+import { findMostMegabytes } from '../../forms/upload-limit';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
 import { countEarlierExceptions, isLasting, chooseAnswersToRemember, withoutSubject } from './answers';
 import { collectMeaningsByHeading, mapColumnsToHeadings, proposeSettingsAfterMove } from './moved-columns';
 import { readChangedListFields, toLayoutSettings, readSaid, adoptProposedAnswers, toChoices, type Said } from './said';
+import { countRows, findSizeFault, isEmpty, readContent } from './upload';
 
 const rememberedDocument = graphql(`
   query RememberedListChoices($list: String!, $book: ID) {
@@ -52,6 +54,7 @@ interface Options {
   /** Choices are remembered for each owner, such as a supplier, and for each book. */
   readonly owner?: string;
   readonly book?: string | null | undefined;
+  /** How many rows the import's mutation takes. */
   readonly mostRows?: number;
   /** Whether a form without a list gives a list without rows. */
   readonly isOptional?: boolean;
@@ -59,31 +62,47 @@ interface Options {
   readonly needsNoConfirmation?: boolean;
 }
 
-async function readContent(form: FormData) {
-  const fileField = form.get('file') ?? form.get('list') ?? '';
-  const file =
-    typeof fileField === 'string' ? fileField : Buffer.from(await fileField.arrayBuffer()).toString('base64');
-  // A page that an earlier release rendered sends the text as `cells` or `rows`.
-  const text = readText(form, 'text') || readText(form, 'cells') || readText(form, 'rows');
-  if (file) return { file };
-  const isBlank = text.trim() === '';
-  return { text: isBlank ? '' : text };
-}
-
-/**
- * Reads the list that a form has sent. Returns undefined if it sent none, and the reason if the list can't be read.
- * The list is read up to three times, since a reading can bring up further settings that change how it is read.
- */
+/** Reads the list that a form has sent. Returns undefined if it is another form, and a message if the list is refused. */
 export async function loadList<Meaning extends string, Value, Known, Summary>(
-  { form, query, readList, isAlone }: MemberVisit,
+  visit: MemberVisit,
   kind: ListKind<Meaning, Value, Known, Summary>,
   known: Known,
-  { owner = '', book = null, mostRows = Infinity, isOptional, needsNoConfirmation }: Options = {},
+  options: Options = {},
 ): Promise<LoadedList<Value, Summary> | string | undefined> {
+  const { t, form } = visit;
+  const { mostRows = limits.rows, isOptional } = options;
+  if (!form) return undefined;
+  const megabytes = findMostMegabytes(visit);
+  const explain = (reason: string) => t.optional(`list.unreadable.${reason}`, { megabytes, rows: mostRows });
   // The server can keep a long list in memory between previews. The form has `isExpired` if that list is gone.
-  if (form?.has('isExpired')) return 'EXPIRED';
-  const content = form && (await readContent(form));
-  if (!content || (content.text === '' && !isOptional)) return undefined;
+  if (form.has('isExpired')) return explain('EXPIRED');
+  const content = await readContent(form);
+  const sizeFault = findSizeFault(form, decode(content), megabytes);
+  const isMissing = sizeFault === 'MISSING';
+  if (isMissing && !isOptional) return form.has('text') ? explain(sizeFault) : undefined;
+  if (sizeFault && !isMissing) return explain(sizeFault);
+
+  const list = await readWithSettings({ ...visit, form, content }, kind, known, options);
+  if (typeof list === 'string') return explain(list);
+  // A preview stays if the person's own choices have emptied it, so that they can be undone.
+  const isUpload = !form.has('said') && !isMissing;
+  if (isUpload && isEmpty(list)) return explain('EMPTY');
+  return countRows(list) > mostRows ? explain('TOO_MANY_ROWS') : list;
+}
+
+const decode = (content: LoadedList<unknown>['content']) =>
+  'file' in content ? Buffer.from(content.file, 'base64') : content.text;
+
+/**
+ * Returns the list, or the reason why it can't be read. The list is read up to three times, since a reading can bring
+ * up further settings that change how it is read.
+ */
+async function readWithSettings<Meaning extends string, Value, Known, Summary>(
+  { form, content, query, readList, isAlone }: MemberVisit & { form: FormData } & Pick<LoadedList<Value>, 'content'>,
+  kind: ListKind<Meaning, Value, Known, Summary>,
+  known: Known,
+  { owner = '', book = null, needsNoConfirmation }: Options,
+): Promise<LoadedList<Value, Summary> | string> {
   const memoryKey = { list: `${kind.name} ${owner}`.trim(), book };
   const settingsInForm = readSaid(form, kind.several);
   const earlierLists = (await query(rememberedDocument, memoryKey)).rememberedListChoices ?? [];
@@ -93,7 +112,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
     ...earlier,
     answers: earlier.answers.filter((answer) => isLasting(answer) && !wasEmptied(answer.question)),
   }));
-  const list = { content: content.text ?? Buffer.from(content.file, 'base64'), known, remembered };
+  const list = { content: decode(content), known, remembered };
   const readWith = (settings: Said) => readList(kind, { ...list, choices: toChoices(settings, kind.meanings) });
 
   // 1. Read the list with the settings in the form.
@@ -118,8 +137,6 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   };
   const reading = isEqual(said, proposedSettings) ? secondReading : await readWith(said);
   if ('reason' in reading) return reading.reason;
-  const rowsWithValue = reading.rows.filter(({ value }) => value);
-  if (rowsWithValue.length > mostRows) return 'TOO_MANY_ROWS';
 
   const choices = toChoices(said, kind.meanings);
   const answeredQuestions = findAnsweredQuestions(form, said, reading.questions);

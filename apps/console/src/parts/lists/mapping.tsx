@@ -5,12 +5,12 @@
 import type { ComponentChildren } from 'preact';
 import { partition } from 'es-toolkit';
 import type { ListColumn } from '@jointly/tables';
-import { Card, Notice, Row } from '../../components';
+import { Card, Notice } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { useVisit } from '../../visit';
-import { ListField, remarkText, UpdateButton } from './fields';
+import { ListField, remarkText } from './fields';
 import type { LoadedList } from './load-list';
-import { confirmation } from './said';
+import { isAsked } from './said';
 import { SourceFields } from './source';
 
 interface Props {
@@ -46,12 +46,26 @@ function listSlots(list: Props['of']): Slot[] {
   });
 }
 
+/** Whether the person has to choose a slot's column, since several fit or none was found. */
+const isOpen = (list: Props['of'], { meaning }: Slot): boolean =>
+  Boolean(findColumnQuestion(list, meaning)) ||
+  list.faults.some(({ code, values }) => code === 'NO_COLUMN' && values['meaning'] === meaning);
+
+const isSourceOpen = (list: Props['of']): boolean => isAsked(list, 'SHEET', 'HEADING_ROW');
+
+/** The fields that stand among the open questions, and not in the card of the columns. */
+export function listOpenColumnFields(list: Props['of']) {
+  const openSlots = listSlots(list).filter((slot) => isOpen(list, slot));
+  const fields = openSlots.map((slot) => <ColumnChoice of={list} slot={slot} />);
+  return list.source && isSourceOpen(list) ? [<SourceFields {...list.source} />, ...fields] : fields;
+}
+
 /**
- * Whether a slot is shown at once, and not folded away. A slot is shown if it has a column or an open question. The
+ * Whether a slot is shown at once, and not folded away. A slot is shown if it has a column. The
  * first slot of a meaning is also shown if the list still needs that meaning, or if it can have one value for all rows.
  */
 function isInView(list: Props['of'], { meaning, index, column }: Slot): boolean {
-  if (column || findColumnQuestion(list, meaning)) return true;
+  if (column) return true;
   if (index > 0) return false;
   // A list needs a column for one meaning of each group in `needs`.
   const { needs, constants = [] } = list.kind;
@@ -70,7 +84,7 @@ export function Mapping({ of: list }: Props) {
   const notice = unusedColumnsNote && <Notice tone="wait">{remarkText(t, unusedColumnsNote)}</Notice>;
   if (!isConfirmed)
     return (
-      <Card title={t('list.columns')} note={t('list.columnsHelp')}>
+      <Card id="columns" title={t('list.columns')} note={t('list.columnsHelp')}>
         <Fields of={list}>{notice}</Fields>
       </Card>
     );
@@ -123,17 +137,18 @@ function Summary({ of: list }: Props) {
 
 function Fields({ of: list, children }: Props & { readonly children?: ComponentChildren }) {
   const { t } = useVisit();
-  const [visibleSlots, foldedSlots] = partition(listSlots(list), (slot) => isInView(list, slot));
-  const grid = (slots: readonly Slot[]) => (
+  const slots = listSlots(list).filter((slot) => !isOpen(list, slot));
+  const [visibleSlots, foldedSlots] = partition(slots, (slot) => isInView(list, slot));
+  const grid = (slotsInGrid: readonly Slot[]) => (
     <div class="mapping">
-      {slots.map((slot) => (
+      {slotsInGrid.map((slot) => (
         <ColumnChoice of={list} slot={slot} />
       ))}
     </div>
   );
   return (
     <>
-      {list.source && <SourceFields {...list.source} />}
+      {list.source && !isSourceOpen(list) && <SourceFields {...list.source} />}
       {grid(visibleSlots)}
       {children}
       {foldedSlots.length > 0 && (
@@ -142,11 +157,6 @@ function Fields({ of: list, children }: Props & { readonly children?: ComponentC
           {grid(foldedSlots)}
         </details>
       )}
-      <Row>
-        <UpdateButton says={confirmation} isPrimary={!list.isConfirmed}>
-          {t('list.confirm')}
-        </UpdateButton>
-      </Row>
     </>
   );
 }
@@ -172,7 +182,7 @@ function ColumnChoice({ of: list, slot: { meaning, index, column } }: Props & { 
       <ListField
         name={`field.${meaning}.${index}`}
         label={index === 0 ? name : t('list.furtherColumn', { field: name, number: index + 1 })}
-        hint={question ? <b class="error">{t.optional('list.questions.COLUMN', question.values)}</b> : examples}
+        hint={question ? t.optional('list.questions.COLUMN', question.values) : examples}
         value={question ? '' : (column?.column ?? 'none')}
         blank={question && ''}
         options={{ none: t('list.leaveOut'), ...Object.fromEntries(list.columns.map(toOption)) }}

@@ -1,4 +1,4 @@
-import { sortBy } from 'es-toolkit';
+import { partition, sortBy } from 'es-toolkit';
 import type { ListRow, Question } from '@jointly/tables';
 import { Card } from '../../components';
 import { useVisit } from '../../visit';
@@ -6,31 +6,34 @@ import { isAboutSource, withoutSubject } from './answers';
 import { ListField } from './fields';
 import type { LoadedList } from './load-list';
 import { withHeadings } from './rows';
+import { isAnswered } from './said';
 
 const longestHint = 500;
 /** More options are shown as a drop-down list. */
 const mostRadioButtons = 6;
 
 /**
- * Shows the questions about a list as a whole. Those about a column, the encoding, the sheet or the heading row have
- * their fields elsewhere in the preview.
+ * Returns the fields for the questions about a list as a whole. Those about a column, the encoding, the sheet or the
+ * heading row have fields of another kind.
  */
-export function Questions({ of: { questions, said, rows, kind } }: { readonly of: LoadedList<unknown> }) {
-  const { t } = useVisit();
+export function listQuestionFields({ questions, said, rows, kind }: LoadedList<unknown>) {
   const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
-  if (generalQuestions.length === 0) return null;
-  return (
-    <Card title={t('list.questionsTitle')}>
-      {sortBy(generalQuestions, ['code']).map((question) => (
-        <QuestionField
-          {...question}
-          listName={kind.name}
-          answer={said[`answer.${question.code}`]}
-          row={rows.find(({ place }) => place === question.values['row'])}
-        />
-      ))}
-    </Card>
+  const [answered, open] = partition(sortBy(generalQuestions, ['code']), (question) => isAnswered(question, said));
+  const toField = (question: Question) => (
+    <QuestionField
+      {...question}
+      listName={kind.name}
+      answer={said[`answer.${question.code}`]}
+      row={rows.find(({ place }) => place === question.values['row'])}
+    />
   );
+  return { answered: answered.map(toField), open: open.map(toField) };
+}
+
+export function AnsweredQuestions({ of: list }: { readonly of: LoadedList<unknown> }) {
+  const { t } = useVisit();
+  const { answered } = listQuestionFields(list);
+  return answered.length > 0 && <Card title={t('list.answered')}>{answered}</Card>;
 }
 
 /**

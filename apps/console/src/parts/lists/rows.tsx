@@ -58,7 +58,7 @@ export function PagedRows<PreviewRow>(props: Props<PreviewRow>) {
     </Row>
   );
   return (
-    <Card title={title} note={note} count={count ?? total} footer={footer} isFlush>
+    <Card id={`rows-${group}`} title={title} note={note} count={count ?? total} footer={footer} isFlush>
       <Table<PreviewRow> isBare name={title} rows={shown} pageSize={Infinity} columns={columns} />
     </Card>
   );

@@ -125,7 +125,8 @@ function keepAfterMove(earlier: Said, changes: Said): Said {
 export function adoptProposedAnswers(questions: readonly Question[], said: Said): Said {
   const adopted: Record<string, string> = {};
   for (const { code, answer: proposal } of questions) {
-    if (!proposal) continue;
+    // A file does not say why rows are hidden. A filter may have been left on.
+    if (!proposal || code === 'HIDDEN_ROWS') continue;
     const ownAnswer = said[`own.${code}`] ?? proposal;
     const personAnsweredOtherwise = ownAnswer !== proposal;
     if (!personAnsweredOtherwise) adopted[`answer.${code}`] = proposal;
@@ -138,6 +139,10 @@ export function isAnswered({ code, options }: Question, said: Said): boolean {
   const answer = said[`answer.${code}`] ?? '';
   return options.length > 0 ? options.includes(answer) : answer !== '';
 }
+
+/** Whether one of the questions with these codes is open. */
+export const isAsked = (list: { questions: readonly Question[]; said: Said }, ...codes: string[]): boolean =>
+  list.questions.some((question) => codes.includes(question.code) && !isAnswered(question, list.said));
 
 /**
  * Reads all settings of a form: the earlier ones, then the changed fields, and then those of the pressed button, `ask`.

@@ -27,9 +27,20 @@ export const memberColumns = (t: Translate): TableColumns<Row> => ({
   changes: {
     label: t('people.import.changes'),
     place: 'full',
-    cell: (row) => [askWhichMember(t, row), askWhetherOfficer(t, row), listDifferences(t, row.value)],
+    cell: (row) => [
+      row.value.answer && askWhichMember(t, row),
+      row.value.officerAnswer && askWhetherOfficer(t, row),
+      listDifferences(t, row.value),
+    ],
   },
 });
+
+/** A row's questions stand at the top of the preview until they are answered. */
+export function listOpenQuestions(t: Translate, row: Row) {
+  const { answer, officerAnswer, input } = row.value;
+  const hint = t('list.open.row', { row: row.place, text: joinWithCommas(input.name, describeDetails(t, row.value)) });
+  return [!answer && askWhichMember(t, row, hint), !officerAnswer && askWhetherOfficer(t, row, hint)].filter(Boolean);
+}
 
 const translateValue = (t: Translate, field: string, value: string | undefined) =>
   t.optional(`people.import.values.${field}.${value}`) ?? value;
@@ -45,7 +56,7 @@ function describeDetails(t: Translate, { input }: Compared): string {
 }
 
 /** Asks which member the row is, if it resembles existing members (`like`). `place` is the row's number in the file. */
-function askWhichMember(t: Translate, { place, value: { like, answer } }: Row) {
+function askWhichMember(t: Translate, { place, value: { like, answer } }: Row, hint?: string) {
   if (!like) return null;
   const similarMembers = like.map(({ id, name, village, memberNumber }) => ({
     id,
@@ -56,6 +67,7 @@ function askWhichMember(t: Translate, { place, value: { like, answer } }: Row) {
     <ListField
       name={`match.${place}`}
       type="radio"
+      hint={hint}
       label={t('people.import.isItTheSame')}
       options={options}
       value={answer}
@@ -67,7 +79,7 @@ function askWhichMember(t: Translate, { place, value: { like, answer } }: Row) {
  * Asks whether the row's person is an officer with the same name or contact. No answer is chosen in advance, since it
  * would still be sent after the row's contacts were corrected.
  */
-function askWhetherOfficer(t: Translate, { place, value: { likeOfficers, officerAnswer } }: Row) {
+function askWhetherOfficer(t: Translate, { place, value: { likeOfficers, officerAnswer } }: Row, hint?: string) {
   if (likeOfficers.length === 0) return null;
   const officers = likeOfficers.map(({ id, name, phone, email }) => ({
     id,
@@ -77,6 +89,7 @@ function askWhetherOfficer(t: Translate, { place, value: { likeOfficers, officer
     <ListField
       name={`person.${place}`}
       type="radio"
+      hint={hint}
       label={t('people.import.isItTheOfficer')}
       options={[...officers, { id: 'new', name: t('people.import.isNewPerson') }]}
       value={officerAnswer}

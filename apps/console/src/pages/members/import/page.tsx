@@ -10,7 +10,7 @@ import { loadList } from '../../../parts/lists/load-list';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { compareMembers, type Compared } from './changes';
-import { memberColumns } from './columns';
+import { listOpenQuestions, memberColumns } from './columns';
 import { members } from './member-list';
 import { linkToCodesForAll, importProgress, loadLatestImport, linkToProgress } from './progress';
 import { withHeader } from '../../../parts/page-content';
@@ -37,7 +37,7 @@ export const importMembers: Page = async (visit, step) => {
   const latestImport = visit.form ? null : await loadLatestImport(visit);
   // Whoever comes back sees the import that is running, and not the form to start it again.
   if (step === 'progress' || latestImport?.status === 'RUNNING') return importProgress(visit, latestImport);
-  // The result is undefined until a list is sent. It is the code of a fault if the list could not be read.
+  // The result is undefined until a list is sent. It is a message if the list is refused.
   const previewOrFault = visit.form && (await loadPreview(visit));
   const isPreview = typeof previewOrFault === 'object';
   return withHeader(
@@ -76,6 +76,7 @@ async function loadPreview(visit: MemberVisit) {
   return (
     <ListPreview
       of={{ ...list, rows: [...sortedRows, ...unreadRows] }}
+      rowQuestions={sortedRows.flatMap((row) => listOpenQuestions(t, row))}
       columns={memberColumns(t)}
       title={t('people.import.foundCount', { count: comparedRows.length })}
       mutation="registerEnterprises"

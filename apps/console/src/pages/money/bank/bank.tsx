@@ -20,7 +20,7 @@ import { listTills } from '../till';
 export async function bank(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
   const { currency } = orThrow(who.association, 'the association');
-  const currencyOfList = { currency, decimals: currencyDigits(currency) };
+  const currencyOfList = { currency, decimals: currencyDigits(currency), isPreview: true };
   const list = await loadList(visit, bankList, currencyOfList, { book: book.consortium });
   const header = { back: book.back, title: t('money.bank.title') };
   // Without a readable list, the page asks for one. A string says why the list that was sent can't be read.

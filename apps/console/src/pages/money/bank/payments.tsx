@@ -133,6 +133,11 @@ export function Payments({ book, till, balance, list, parties }: Props) {
       columns={paymentColumns(visit, book)}
       pageSize={pageSize}
       asksInRows
+      rowQuestions={
+        countByGroup.CHOOSE
+          ? [<a href="#rows-TAKEN">{t('money.bank.toChoose', { count: countByGroup.CHOOSE })}</a>]
+          : []
+      }
       title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: rowsToImport.length })}
       submit={
         (readyRows.length > 0 || hasRowsToChoose) &&

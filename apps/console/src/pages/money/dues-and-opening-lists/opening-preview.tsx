@@ -7,7 +7,7 @@ import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { Facts, Field, FieldGroup, Hidden, Input, Notice, type TableColumns } from '../../../components';
 import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
-import { loadList } from '../../../parts/lists/load-list';
+import { loadList, type LoadedList } from '../../../parts/lists/load-list';
 import { loadSuppliers } from '../../../parts/pickers/parties';
 import { VisitContext, useVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { Book } from '../book';
@@ -93,18 +93,29 @@ type Line = Partial<Omit<OpenRow, 'kind'>> & {
   readonly bankAccount?: string | undefined;
 };
 
+/** The API takes this many lines, and this many rows that were corrected or left out. */
+const mostLines = 3_000;
+const mostEditedRows = 500;
+
+/** Says at once if more rows need an edit than can be recorded. The preview stays, since a column may be the cause. */
+function withEditLimit(list: LoadedList<OpenRow>): LoadedList<OpenRow> {
+  const rowsToEdit = list.rows.filter(({ status, original }) => original || ['WRONG', 'LEFT_OUT'].includes(status));
+  if (rowsToEdit.length <= mostEditedRows) return list;
+  return { ...list, faults: [...list.faults, { code: 'TOO_MANY_EDITS', values: { most: mostEditedRows } }] };
+}
+
 /** Returns the preview of the list that was sent. If its file can't be read, it returns the reason as a text. */
 export async function openingPreview(visit: MemberVisit, book: Book, typedForm: Typed) {
   const { currency, consortium } = book;
   const { t, format, linkTo } = visit;
   const readingContext = { parties: await loadParties(visit), currency, language: format.language };
-  // The API takes 3,000 lines.
-  const list = await loadList(visit, opening, readingContext, { book: consortium, mostRows: 3_000, isOptional: true });
-  if (typeof list !== 'object') return list;
   const balances = listBalances(visit, book, [...moneyKinds, ...fundKinds]).flatMap(({ kind, bankAccount, field }) => {
     const { amount = '0' } = typedForm.money(field) ?? {};
     return Number(amount) > 0 ? { kind, bankAccount, amount } : [];
   });
+  const mostRows = mostLines - balances.length;
+  const list = await loadList(visit, opening, readingContext, { book: consortium, mostRows, isOptional: true });
+  if (typeof list !== 'object') return list;
   // The typed balances come first, and then the rows of the list that can be imported.
   const lines: Line[] = [...balances, ...takenRows(list).map(({ value }) => value)];
   const inputLines = lines.map(({ kind, party, amount, due, document, bankAccount }) => ({
@@ -122,7 +133,7 @@ export async function openingPreview(visit: MemberVisit, book: Book, typedForm: 
   const datedAt = format.moment(typedForm.text('opening.day'), 'start');
   return (
     <ListPreview
-      of={isListEmpty ? { ...list, faults: [] } : list}
+      of={isListEmpty ? { ...list, faults: [] } : withEditLimit(list)}
       columns={itemColumns(visit, currency)}
       title={t('opening.title')}
       mutation="proposeOpeningList"

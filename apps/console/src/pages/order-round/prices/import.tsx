@@ -8,7 +8,7 @@ import {
   Card,
   EmptyState,
   Field,
-  FollowUpButton,
+  FollowUpTick,
   Input,
   LinkButton,
   MenuForm,
@@ -78,7 +78,12 @@ async function loadPrices(visit: MemberVisit, supplierId: string, currency: stri
   const book = visit.book?.id ?? null;
   // The articles of the supplier's last list keep their codes in the new list.
   const earlierArticles = (await visit.query(knownDocument, { supplierId, book })).knownArticles ?? [];
-  return loadList(visit, prices, { currency, isPreview: true, earlier: earlierArticles }, { owner: supplierId, book });
+  return loadList(
+    visit,
+    prices,
+    { currency, isPreview: true, earlier: earlierArticles },
+    { owner: supplierId, book, mostRows: mostArticles },
+  );
 }
 
 /** Whether an article is sold loose. Its case is then just one step, such as 0.1 kg. */
@@ -188,14 +193,14 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const agreement = (await loadAllAgreements(visit)).find(
     (candidate) => candidate.supplier?.id === supplier.id && findAgreementVersion(candidate, 'CURRENT'),
   );
-  const proposeButton = agreement && (
-    <FollowUpButton
+  const proposeTick = agreement && (
+    <FollowUpTick
       mutation="proposePriceChange"
       values={{ agreementId: agreement.id, priceListId: '{id}' }}
       then={linkTo('rounds', agreement.id)}
     >
-      {t('round.import.submitAndPropose')}
-    </FollowUpButton>
+      {t('round.import.alsoPropose')}
+    </FollowUpTick>
   );
   return (
     <ListPreview
@@ -205,14 +210,10 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
       then={linkTo('rounds', '{id}')}
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
-      submit={count > 0 && count <= mostArticles && t('round.import.submit')}
-      followUp={proposeButton}
+      submit={count > 0 && t('round.import.submit')}
+      followUp={proposeTick}
     >
-      <p>
-        {count > mostArticles
-          ? t('refusal.PRICE_LIST_TOO_LONG', { most: mostArticles })
-          : joinWithDots(t('round.articleCount', { count }), t('round.withoutTax'))}
-      </p>
+      <p>{joinWithDots(t('round.articleCount', { count }), t('round.withoutTax'))}</p>
       <HighShopPrices rows={takenRows(list)} />
       {agreement && <p>{t('round.import.sameTerms')}</p>}
     </ListPreview>

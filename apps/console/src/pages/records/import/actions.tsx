@@ -1,11 +1,11 @@
 // The actions in the preview of a spreadsheet, with what the import does with each.
 import { sortBy } from 'es-toolkit';
-import type { TableColumns } from '../../../components';
+import { Badge, Row, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import { ListField, UpdateButton } from '../../../parts/lists/fields';
 import { PagedRows } from '../../../parts/lists/rows';
 import { joinWithDots } from '../../../texts/join';
-import { useMemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { PlannedAction, Preview } from './preview.query';
 
 export const needsAnswer = ({ question }: PlannedAction): boolean => question?.answer === null;
@@ -22,11 +22,12 @@ function rank(action: PlannedAction): number {
   return hasRemark(action) ? 1 : 2;
 }
 
-function Remarks({
-  of: { status, recordedAction, question, similarActions, similarRow, row },
-}: {
+interface Props {
   readonly of: PlannedAction;
-}) {
+}
+
+/** Names the record that the action has already, and asks what to do if the two differ. */
+function EarlierRecord({ of: { status, recordedAction, question, row } }: Props) {
   const { t, format, linkTo } = useMemberVisit();
   const total = recordedAction?.total ? format.money(recordedAction.total) : '';
   const canBeSent = question?.options.includes('SEND');
@@ -47,6 +48,30 @@ function Remarks({
           options={{ KEEP: t('recorded.import.keep'), ...(canBeSent && { SEND: t('recorded.import.replace') }) }}
         />
       )}
+    </>
+  );
+}
+
+/** An action's question stands at the top of the preview until it is answered. The first can be answered for all. */
+export const listOpenQuestions = ({ t, format }: MemberVisit, actions: readonly PlannedAction[]) =>
+  actions.filter(needsAnswer).map((action, index, { length }) => (
+    <>
+      <b>{joinWithDots(action.title, action.total && format.money(action.total))}</b>
+      <EarlierRecord of={action} />
+      {index === 0 && length > 1 && (
+        <Row>
+          <UpdateButton says={{ 'answer.RECORD': 'KEEP' }}>{t('recorded.import.keepAll')}</UpdateButton>
+        </Row>
+      )}
+    </>
+  ));
+
+function Remarks({ of: action }: Props) {
+  const { t, linkTo } = useMemberVisit();
+  const { similarActions, similarRow } = action;
+  return (
+    <>
+      {needsAnswer(action) ? <Badge tone="wait">{t('list.open.mark')}</Badge> : <EarlierRecord of={action} />}
       {similarActions.map(({ id, title }) => (
         <p>
           <a href={linkTo(id)}>{t('recorded.import.similar', { title })}</a>
@@ -82,8 +107,5 @@ export function Actions({ list, actions }: Preview) {
       cell: (action) => hasRemark(action) && <Remarks of={action} />,
     },
   };
-  const keepAll = rows.filter(needsAnswer).length > 1 && (
-    <UpdateButton says={{ 'answer.RECORD': 'KEEP' }}>{t('recorded.import.keepAll')}</UpdateButton>
-  );
-  return <PagedRows group="ACTIONS" rows={rows} columns={columns} said={list.said} action={keepAll} />;
+  return <PagedRows group="ACTIONS" rows={rows} columns={columns} said={list.said} />;
 }

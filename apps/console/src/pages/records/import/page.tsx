@@ -10,7 +10,7 @@ import { padToCurrencyDigits } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { joinWithDots } from '../../../texts/join';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
-import { Actions, mayRepeat, needsAnswer } from './actions';
+import { Actions, listOpenQuestions, mayRepeat, needsAnswer } from './actions';
 import { loadPreview, type Preview } from './preview.query';
 
 const rowsOnPage = 10;
@@ -49,6 +49,7 @@ function ImportPreview(preview: Preview) {
   return (
     <ListPreview
       of={list}
+      rowQuestions={listOpenQuestions(visit, actions)}
       overview={<Actions {...preview} />}
       columns={rowColumns(visit, preview)}
       pageSize={rowsOnPage}
@@ -63,7 +64,6 @@ function ImportPreview(preview: Preview) {
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
       {showsNoSaving && <Notice tone="wait">{t('recorded.import.noComparison')}</Notice>}
-      {hasOpenQuestion && <Notice tone="wait">{t('recorded.import.unanswered')}</Notice>}
     </ListPreview>
   );
 }

@@ -1,6 +1,6 @@
 // Reads a spreadsheet of past actions for its preview, and asks the API what the import would do with each action.
 import { currencyDigits, orThrow } from '@jointly/kernel';
-import { pastActions, type ActionLine, type ListRow } from '@jointly/tables';
+import { pastActionLimits, pastActions, type ActionLine, type ListRow } from '@jointly/tables';
 import { loadAll } from '../../../api/all';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { loadList } from '../../../parts/lists/load-list';
@@ -101,8 +101,13 @@ export async function loadPreview(visit: MemberVisit) {
   const members = enterprises.filter(({ membership }) => membership !== 'NONE');
   const suppliers = await loadSuppliers(visit);
   const known = { currency, decimals: currencyDigits(currency), members, suppliers, isPreview: true };
-  const list = await loadList(visit, pastActions, known, { needsNoConfirmation: true });
+  const list = await loadList(visit, pastActions, known, {
+    needsNoConfirmation: true,
+    mostRows: pastActionLimits.rows,
+  });
   if (typeof list !== 'object') return list;
+  if (list.faults.some(({ code }) => code === 'TOO_MANY_ACTIONS'))
+    return visit.t('list.remarks.TOO_MANY_ACTIONS', pastActionLimits);
   const variables = { ...list.content, choices: list.choices as never };
   const plan = list.summary?.length ? (await visit.query(planDocument, variables)).pastActionList : undefined;
   const actions = plan?.actions ?? [];

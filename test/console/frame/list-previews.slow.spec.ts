@@ -1,0 +1,156 @@
+import { range } from 'es-toolkit';
+import type { Page } from 'playwright-core';
+import { SpawnedServer } from '../../support/harness/spawned-server';
+import { afterTest, step } from '../../support/harness/story';
+import { found } from '../../support/scenes/village';
+import { describeInBrowser, openPhoneLike } from '../browser/browser';
+import { paper, signIn } from '../driver';
+import type { HttpPage } from '../driver/http-page';
+
+/** Each list leaves a question open, and `answer` answers it. */
+const imports = [
+  {
+    path: 'members/import',
+    headings: 'Zone name;Plot name',
+    row: (index: number) => `Zone ${index};Mill ${index}`,
+    answer: (page: Page) => page.locator('#questions select').selectOption('B'),
+    submit: /^Import/,
+    limits: { rows: 2_000, megabytes: 7 },
+  },
+  {
+    path: 'money/opening',
+    headings: 'Name;Invoice;Amount;Due',
+    row: (index: number) => `Presser 0;A${index};5.00;03/04/2025`,
+    answer: (page: Page) => page.getByLabel('The day', { exact: true }).check(),
+    submit: /^Send for approval/,
+    limits: { rows: 3_000, megabytes: 7 },
+  },
+  {
+    path: 'rounds/import',
+    headings: 'Name;Unit;Price excl. VAT',
+    row: (index: number) => `Jam ${index};jar;2.50`,
+    answer: (page: Page) => page.getByLabel('Tax rate in % for rows').fill('7'),
+    submit: /^Import price list/,
+    limits: { rows: 10_000, megabytes: 7 },
+  },
+  {
+    path: 'money/bank',
+    headings: 'Date;Text;Amount',
+    row: (index: number) => `2025-12-23;Payer ${index};5.00`,
+    answer: (page: Page) => page.getByLabel('Money that came in').check(),
+    submit: /^Enter/,
+    limits: { rows: 50_000, megabytes: 20 },
+  },
+  {
+    path: 'recorded/import',
+    headings: 'Date;What;Member;Amount',
+    row: (index: number) => `2025-10-14;Seed ${index};Presser 0;${index + 1}.00`,
+    answer: (page: Page) => page.getByLabel('Purchase', { exact: true }).check(),
+    submit: /^Send .* for approval/,
+    limits: { rows: 5_000, megabytes: 7 },
+  },
+] as const;
+type Import = (typeof imports)[number];
+
+const writeList = ({ headings, row }: Import, length: number) => [headings, ...range(length).map(row)].join('\n');
+const toFile = (text: string) => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+const theButton = (page: Page) => page.locator('.pinned button');
+
+async function press(page: Page, button = theButton(page)): Promise<void> {
+  await Promise.all([page.waitForEvent('load'), button.click()]);
+}
+
+/** Expects that nothing covers the button at the top, the middle and the end of the page, on a phone and a laptop. */
+async function expectButtonInView(page: Page): Promise<void> {
+  expect(await page.locator('main button.primary, .pinned button').count()).toBe(1);
+  for (const width of [1280, 360]) {
+    await page.setViewportSize({ width, height: 640 });
+    const seen = await theButton(page).evaluate((button) =>
+      [1, 0.5, 0].map((share) => {
+        scrollTo(0, share * document.documentElement.scrollHeight);
+        const { left, right, bottom } = button.getBoundingClientRect();
+        return right <= innerWidth && document.elementFromPoint((left + right) / 2, bottom - 2) === button;
+      }),
+    );
+    expect(seen).toEqual([true, true, true]);
+  }
+}
+
+describeInBrowser('Every import', () => {
+  it('refuses a file at the upload, asks first, and has one button in view', async () => {
+    const server = await SpawnedServer.here();
+    afterTest(() => server.discard());
+    const village = await found(server, 'village', 2);
+    const [coordinator] = await signIn(server, village, [village.by.coordinator]);
+    const page = await openPhoneLike(coordinator as HttpPage, { javaScriptEnabled: false });
+    const [members] = imports;
+
+    /** Fills the form, and returns its button. */
+    async function choose<Tab extends typeof coordinator>(tab: Tab, { path }: Import, text: string) {
+      await tab.goto(`${server.url}/village/${path}`);
+      if (path === 'money/opening') await tab.getByLabel('Balances at the end of').fill('2025-12-31');
+      await tab.locator('[name=file]').setInputFiles(toFile(text));
+      return tab.getByRole('button', { name: 'Preview' }) as ReturnType<Tab['getByRole']>;
+    }
+
+    async function readRefusal(list: Import, text: string): Promise<string> {
+      await (await choose(coordinator, list, text)).click();
+      return (await coordinator.getByRole('alert').allInnerTexts()).join();
+    }
+
+    for (const list of imports) {
+      await step(`${list.path} refuses what is empty or too large, and names the limit`, async () => {
+        const { rows, megabytes } = list.limits;
+        for (const text of ['', '\uFEFF \r\n', ';;\n;;\n', `${list.headings}\n;\n`, 'Kundi;Mahali', 'Name\n'])
+          expect([text, await readRefusal(list, text)]).toEqual([text, expect.stringContaining('is empty')]);
+        expect(await readRefusal(list, writeList(list, rows + 1))).toContain(`${rows.toLocaleString('en')} rows`);
+        expect(await readRefusal(list, 'x'.repeat(megabytes * 2 ** 20 + 1))).toContain(`${megabytes} MB`);
+      });
+
+      await step(`${list.path} asks first, and keeps its button in view without script`, async () => {
+        await press(page, await choose(page, list, writeList(list, 2_000)));
+        const firstCard = page.locator('main .card').first();
+        expect(await firstCard.innerText()).toMatch(/^Open questions 1\s+Needs your answer/);
+        expect(await firstCard.locator('input:checked').count()).toBe(0);
+        await expectButtonInView(page);
+        await list.answer(page);
+        await press(page);
+        expect(await theButton(page).innerText()).toMatch(list.submit);
+        await expectButtonInView(page);
+      });
+    }
+
+    await step('a changed answer leads to the new preview, and saves nothing', async () => {
+      await page.getByLabel('Sale', { exact: true }).check();
+      await press(page);
+      expect(await page.getByRole('alert').innerText()).toContain('Nothing is imported yet.');
+      const { recordedActions } = await village.by.coordinator.ask('{ recordedActions(first: 1) { nodes { id } } }');
+      expect(recordedActions.nodes).toEqual([]);
+    });
+
+    await step('a file beyond what the server reads gets a page with the limit', async () => {
+      await press(page, await choose(page, members, 'x'.repeat(11 * 2 ** 20)));
+      expect(await page.getByRole('alert').innerText()).toContain('7 MB');
+    });
+
+    await step('with script, the button says when it will update, and an empty paper is refused', async () => {
+      const phone = await openPhoneLike(coordinator as HttpPage);
+      await (await choose(phone, members, 'x'.repeat(8 * 2 ** 20))).click();
+      await phone.getByRole('alert').getByText('7 MB').waitFor();
+      await (await choose(phone, members, 'Name;Village\nMill;Ambo')).click();
+      await phone.getByRole('button', { name: 'Confirm the columns' }).click();
+      const importButton = phone.getByRole('button', { name: 'Import 1 member' });
+      await importButton.waitFor();
+      await phone.getByText('Edit row 2').click();
+      await phone.getByLabel('Cell B2').fill('Guder');
+      await phone.getByRole('button', { name: 'Update preview' }).click();
+      await importButton.waitFor();
+      await phone.getByLabel('Signed list').setInputFiles({ ...paper, buffer: Buffer.alloc(0) });
+      await importButton.click();
+      await phone.getByRole('alert').getByText('“paper.pdf” is empty').waitFor();
+      await phone.getByLabel('Signed list').setInputFiles(paper);
+      await importButton.click();
+      await phone.getByText('1 member added').waitFor();
+    });
+  });
+});
