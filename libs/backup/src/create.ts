@@ -128,6 +128,8 @@ async function removeOldBackups(options: BackupRequest, { logId }: LogIdentity, 
       await place.remove(name);
       removed.push(name);
     }
+    // A newer backup that somebody has deleted by mistake can still be brought back.
+    await place.removeVersions?.((name) => isBackupOf(logId, name) && removed.some((expired) => name <= expired));
     return { removed };
   } catch (error) {
     return { removed, whyNotRemoved: (error as Error).message };

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsClient } from 'aws4fetch';
 import { TransientFault } from '@jointly/event-store';
 import { NamedError, withEncodedLogin } from '@jointly/kernel';
+import { adviseOnRegion, findNamedRegion } from './bucket-region';
 
 /** The store did not answer, or answered with a fault of its own. */
 export class BucketUnreachable extends TransientFault {
@@ -16,7 +17,10 @@ export class BucketUnreachable extends TransientFault {
 
 /** This server can't use the store. */
 export class BucketRefused extends NamedError {
-  constructor(host: string, reason: string) {
+  constructor(
+    host: string,
+    readonly reason: string,
+  ) {
     super(`The store of papers at ${host} can't be used: ${reason}. Check JOINTLY_PAPERS_DIR.`);
   }
 }
@@ -69,7 +73,7 @@ export class BucketClient {
   fault: string | undefined;
   /** Ceph and DigitalOcean Spaces send an ETag in quotes, but recognise it only without them. */
   etags: 'as sent' | 'without quotes' = 'as sent';
-  /** Whether the last write got a version id, as it does in a bucket with versioning. */
+  /** Whether the last write got a version id, or a deletion left a marker, as in a bucket with versioning. */
   keepsVersions = false;
   private readonly signer: AwsClient;
 
@@ -123,8 +127,9 @@ export class BucketClient {
     const { ok, status, headers } = answer;
     this.fault = undefined;
     if (ok && method === 'PUT') this.keepsVersions = hasVersionId(headers);
+    if (headers.get('x-amz-delete-marker') === 'true') this.keepsVersions = true;
     if (ok || options.expected?.includes(status)) return answer;
-    const reason = describeFailure(method, answer);
+    const reason = [describeFailure(method, answer), adviseOnRegion(answer)].filter(Boolean).join('. ');
     this.fault = reason;
     if (status === 429) throw new BucketUnreachable(reason, 'gets too many requests');
     // Only conditional writes have headers of their own.
@@ -144,7 +149,7 @@ export class BucketClient {
     const stopWaitingAt = performance.now() + this.patience / 2;
     for (let tries = 1; ; tries++) {
       const isLast = tries >= maxTries;
-      const answer = await this.send(name, init).catch((error: unknown): Answer => {
+      const answer = await this.sendToRegion(name, init).catch((error: unknown): Answer => {
         if (isLast || signal.aborted) throw error;
         return { ok: false, status: dropped, headers: new Headers(), bytes: Buffer.alloc(0) };
       });
@@ -159,6 +164,19 @@ export class BucketClient {
       if (isLast || !isWorthRetrying) return answer;
       await pauseAfter(tries);
     }
+  }
+
+  /** If the store names another region, the request is sent again. Later requests are signed for that region too. */
+  private async sendToRegion(name: string, init: RequestInit): Promise<Answer> {
+    const usedRegion = this.signer.region;
+    const answer = await this.send(name, init);
+    // The answer to HEAD has no body that could name the region.
+    const lacksReason = init.method === 'HEAD' && answer.status === 400;
+    const refusal = lacksReason
+      ? await this.send(name, { ...init, method: 'GET', headers: { range: 'bytes=0-0' } })
+      : answer;
+    this.signer.region = findNamedRegion(refusal) ?? this.signer.region;
+    return this.signer.region === usedRegion ? { ...answer, bytes: refusal.bytes } : this.send(name, init);
   }
 
   private async send(name: string, init: RequestInit): Promise<Answer> {

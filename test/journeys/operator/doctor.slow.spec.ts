@@ -81,6 +81,7 @@ test('`jointly doctor` reports each fault of an installation, and says what to d
   const proxy = await startProxy(pem, port);
   const sms = await startSmsProvider();
   const bucket = await startBucket();
+  bucket.faults.versioning = 'off';
   afterTest(async () => [sms.stop(), bucket.stop()]);
   const settings: Settings = {
     ...sms.settings,

@@ -1,5 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { openPlace } from '@jointly/backup';
 import { Bucket } from '@jointly/papers';
 import { itWith } from '../faults/real-faults';
 import { jointly } from '../../support/harness/command-line';
@@ -9,7 +10,7 @@ import { found } from '../../support/scenes/village';
 import { backupKeys, enterWithPaper, filesIn, generous, pathIn } from './scene';
 
 itWith(['seaweedfs'], 'papers in a bucket are backed up to a bucket, and restored on an empty machine', async () => {
-  const { setting, stop } = await startSeaweed();
+  const { setting, stop, keepVersions, listVersions } = await startSeaweed();
   const root = freshDirectory();
   const { making, opening } = await backupKeys();
   const papers = { JOINTLY_PAPERS_DIR: `${setting}/first` };
@@ -17,6 +18,7 @@ itWith(['seaweedfs'], 'papers in a bucket are backed up to a bucket, and restore
   const run = (name: string, args: string[], settings: object = {}) =>
     jointly(join(root, name), ['backup', ...args], { ...making, ...opening, ...place, ...settings });
   try {
+    expect((await keepVersions()).status).toBe(200);
     const server = await SpawnedServer.here(join(root, 'data'), { ...generous, ...papers });
     const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
     // Together they need two parts.
@@ -25,6 +27,14 @@ itWith(['seaweedfs'], 'papers in a bucket are backed up to a bucket, and restore
     const made = await run('data', ['create'], papers);
     await server.stop();
     expect(made).toEqual({ code: 0, err: '', out: expect.stringMatching(/2 papers.*\nDeleted 1 older backup/) });
+    expect([(await listVersions('backups/')).length, await listVersions('first/check-')]).toEqual([1, []]);
+    expect(await openPlace(place.JOINTLY_BACKUP_TO).checkDeleting!()).toBeUndefined();
+    const counts = Bucket.at(`${setting}/counts`);
+    await counts.check();
+    const addDot = () => counts.change('count', (before) => Buffer.from(`${before?.toString() ?? ''}.`));
+    for (let round = 0; round < 4; round++) await Promise.all([addDot(), addDot()]);
+    await addDot();
+    expect([(await counts.read('count'))?.length, await listVersions('counts/')]).toEqual([9, ['counts/count']]);
     const { out: listed } = await run('empty', ['list']);
     expect([listed.split('\n').length, pathIn({ out: listed })]).toEqual([2, pathIn(made)]);
     expect(listed).not.toContain('secret');

@@ -10,6 +10,8 @@ import { freePort } from '../../support/harness/free-port';
 
 const jointly = { accessKey: 'jointly', secretKey: 'a/secret+key' };
 const admin = { accessKey: 'admin', secretKey: 'a/secret+key' };
+const asAdmin = new AwsClient({ accessKeyId: admin.accessKey, secretAccessKey: admin.secretKey, service: 's3' });
+const versioningOn = '<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>';
 
 /** Jointly's key may only use its own bucket. */
 const identities = [
@@ -42,6 +44,12 @@ export async function startSeaweed() {
   if (hasEnded(child)) throw new Error(`SeaweedFS did not start. The end of its log:\n${(await log).slice(-4_000)}`);
   return {
     setting: `http://${jointly.accessKey}:${encodeURIComponent(jointly.secretKey)}@${host}/papers`,
+    keepVersions: () => asAdmin.fetch(`http://${host}/papers?versioning`, { method: 'PUT', body: versioningOn }),
+    /** A name for each version and each delete marker. */
+    async listVersions(prefix: string): Promise<string[]> {
+      const answer = await asAdmin.fetch(`http://${host}/papers?versions&prefix=${prefix}`);
+      return (await answer.text()).match(/(?<=<Key>)[^<]+/g) ?? [];
+    },
     async stop(): Promise<void> {
       child.kill('SIGKILL'); // it would wait half a minute for its clients
       await once(child, 'exit');
@@ -64,12 +72,11 @@ const hasEnded = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode !
  * has made room. All later ones are stored at once.
  */
 async function createBucket(url: string, store: ChildProcess): Promise<void> {
-  const client = new AwsClient({ accessKeyId: admin.accessKey, secretAccessKey: admin.secretKey, service: 's3' });
   let stored = 0;
   while (stored < 2 && !hasEnded(store)) {
     const upload = { method: 'PUT', body: Buffer.alloc(1_048_576) };
     // The request fails while the store is still starting.
-    const response = await client.fetch(`${url}/${stored}`, upload).catch(() => undefined);
+    const response = await asAdmin.fetch(`${url}/${stored}`, upload).catch(() => undefined);
     if (response?.ok) stored++;
     await sleep(100);
   }

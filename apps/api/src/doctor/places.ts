@@ -12,7 +12,10 @@ import { failure, ok, warning, type Finding } from './finding';
 export async function checkPapers(settings: Settings): Promise<Finding> {
   const { papersDir } = settings;
   if (!papersDir) return ok('They are in the data directory.');
-  if (isBucket(papersDir)) return openSharedFiles(settings).then(() => ok('The bucket can be written and read.'));
+  if (isBucket(papersDir)) {
+    const { bucket } = await openSharedFiles(settings);
+    return bucket?.warning ? warning(bucket.warning) : ok('The bucket can be written and read.');
+  }
   requireWritable(papersDir, 'JOINTLY_PAPERS_DIR');
   if (!existsSync(papersDir)) return warning(`${resolve(papersDir)} does not exist yet. If it is a mount, mount it.`);
   const room = checkRoom(measureFreeBytes(papersDir));
@@ -46,6 +49,8 @@ export async function checkBackupPlace(backupTo: string, settings: Settings): Pr
   const text = `${place.shown} has ${count} ${count === 1 ? 'backup' : 'backups'}.`;
   if (count === 0 && backupState(settings).status === 'fine')
     return warning(`${text} If it is a mount, mount it. Then run: jointly backup create`);
+  const problem = await place.checkDeleting?.();
+  if (problem) return warning(`${text} ${problem}`);
   if (isBucket(backupTo)) return ok(text);
   if (readDeviceId(backupTo) === readDeviceId(settings.dataDir))
     return warning(

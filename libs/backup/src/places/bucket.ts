@@ -1,8 +1,16 @@
 import { hash } from 'node:crypto';
-import { BucketClient } from '@jointly/papers';
+import {
+  BucketClient,
+  encodeBucketQuery,
+  explainKeptVersions,
+  OldVersions,
+  readXml,
+  splitAddress,
+  type Ask,
+} from '@jointly/papers';
 import type { Bytes } from '../archive';
 import { BackupFailed } from '../failure';
-import { listBucketObjects, encodeBucketQuery, readXml, splitAddress, type Ask } from './listing';
+import { listBucketObjects } from './listing';
 import type { Place, StoredFile } from './place';
 
 /** A file is sent and fetched in parts of this size. Stores take 10,000 parts, which are 160 GB. */
@@ -40,9 +48,11 @@ export class BackupBucket implements Place {
   /** The address without the key, as messages show it. */
   readonly shown: string;
   private readonly client: BucketClient;
+  private readonly oldVersions: OldVersions;
 
   constructor(address: string) {
     this.client = new BucketClient(address, patienceMs);
+    this.oldVersions = new OldVersions(address, patienceMs);
     this.shown = this.client.address.href;
   }
 
@@ -80,6 +90,32 @@ export class BackupBucket implements Place {
 
   async remove(name: string): Promise<void> {
     await this.ask('DELETE', name, { expected: [404] });
+  }
+
+  async removeVersions(isExpired: (name: string) => boolean): Promise<void> {
+    await this.oldVersions.remove('jointly-', isExpired).catch((error: unknown) => {
+      // A key for a bucket without versioning needs no rights to versions.
+      if (this.client.keepsVersions) throw new BackupFailed(explainKeptVersions(error));
+    });
+  }
+
+  async checkDeleting(): Promise<string | undefined> {
+    const name = 'jointly-check';
+    const body = Buffer.from('Jointly can write here.');
+    try {
+      await this.ask('PUT', name, { body, headers: { 'content-md5': hash('md5', body, 'base64') } });
+      await this.remove(name);
+      if (!this.client.keepsVersions) return undefined;
+      await this.oldVersions.remove(name);
+      const [hidden] = await this.oldVersions.list('jointly-');
+      const problem = 'The bucket keeps versions of deleted backups, with the keys of people who were erased since';
+      return (
+        hidden &&
+        `${problem}, such as ${hidden.name}. They go when a later backup expires. To be rid of them sooner, add a lifecycle rule.`
+      );
+    } catch (error) {
+      return error instanceof BackupFailed ? error.message : explainKeptVersions(error);
+    }
   }
 
   /** Ends unfinished uploads. Refusals are ignored, since not every key may do this, and backups work without it. */

@@ -17,6 +17,10 @@ export interface Place {
   remove(name: string): Promise<void>;
   /** Removes what interrupted writes of these files have left. */
   removeDrafts(isOwn: (name: string) => boolean): Promise<void>;
+  /** Removes what a bucket with versioning has kept of these backups after they were deleted. */
+  removeVersions?(isExpired: (name: string) => boolean): Promise<void>;
+  /** Tries whether a bucket really deletes. @returns a warning if it does not */
+  checkDeleting?(): Promise<string | undefined>;
 }
 
 interface StoredBackup extends StoredFile {
