@@ -23,9 +23,8 @@ it('inGsm replaces no accents in a text that also has Ethiopic letters', () => {
   expect(inGsm('ሰላም, Inés Núñez’s')).toBe('ሰላም, Inés Núñez’s');
 });
 
-it('A text that is too long for an SMS is shortened without cutting its link', () => {
+it('textMessage takes a wording that fits, or else the cheapest, and cuts nothing', () => {
   const link = '\nhttps://jointly.example.org/-/reop/0c7a11ff22aa';
   expect(textMessage(['a'.repeat(300), 'Short', 'Shorter'], link)).toBe(`Short${link}`);
-  const cut = textMessage(['ሀ'.repeat(500)], link);
-  expect([countSmsSegments(cut), cut.endsWith(`ሀ...${link}`)]).toEqual([2, true]);
+  expect(textMessage(['ሀ'.repeat(300), 'a'.repeat(400), 'a'.repeat(300)], link)).toBe('a'.repeat(400) + link);
 });

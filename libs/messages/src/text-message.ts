@@ -1,6 +1,6 @@
 // The length of a text message in paid segments, and the characters that keep it short (3GPP TS 23.038).
-import { orThrow } from '@jointly/kernel';
-import { sum } from 'es-toolkit';
+import { oneLine, orThrow } from '@jointly/kernel';
+import { minBy, sum } from 'es-toolkit';
 
 /** The characters of GSM-7, the alphabet with which a segment holds the most text. */
 const basicCharacters = new Set(
@@ -65,20 +65,20 @@ export function countSmsSegments(text: string): number {
   return segments;
 }
 
-const maxSegments = 2;
+/** Cuts a name or a title, so that it leaves room for the rest of a text message. */
+export function shorten(name: string, maxLength = 30): string {
+  const letters = Array.from(oneLine(name));
+  return letters.length > maxLength ? `${letters.slice(0, maxLength).join('')}...` : letters.join('');
+}
+
+const usualSegments = 2;
 
 /**
- * The first of the wordings that fits into two segments. If none does, the last one is cut.
- * @param end what follows each wording and is never cut, such as a link
+ * The first of the wordings that fits into two segments, or else the first of the cheapest. No wording is cut.
+ * @param end what follows each wording, such as a link
  */
 export function textMessage(wordings: readonly string[], end = ''): string {
-  const withEnd = (words: string): string => inGsm(words + end);
-  const fits = (text: string): boolean => countSmsSegments(text) <= maxSegments;
-  const lastWording = orThrow(wordings.at(-1), 'a wording of the text message');
-  const letters = Array.from(lastWording).slice(0, maxSegments * gsmLimits.perPart);
-  const shortenLastWording = (): string => {
-    while (letters.length > 1 && !fits(withEnd(`${letters.join('')}...`))) letters.pop();
-    return withEnd(`${letters.join('')}...`);
-  };
-  return wordings.map(withEnd).find(fits) ?? shortenLastWording();
+  const countSegments = (words: string): number => countSmsSegments(inGsm(words + end));
+  const wording = wordings.find((words) => countSegments(words) <= usualSegments) ?? minBy(wordings, countSegments);
+  return inGsm(orThrow(wording, 'a wording of the text message') + end);
 }

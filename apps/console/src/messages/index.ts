@@ -4,14 +4,14 @@ import { mapValues } from 'es-toolkit';
 import { oneLine } from '@jointly/kernel';
 import { translatorFor, type Key, type Translate, type Values } from '@jointly/languages';
 import type { Asker, MessageInput, BidReminderParts, CodeParts } from '@jointly/console-contract';
-import { textMessage, type Letter } from '@jointly/messages';
+import { shorten, textMessage, type Letter } from '@jointly/messages';
 import { graphql } from '../api/graphql';
 import { loadMember } from '../member';
 import { lostPhoneFields, lostPhoneToDos } from '../parts/tasks/lost-phones';
 import { printedLinkFields, printedLinkInWords } from '../parts/tasks/printed-links';
 import { toDoFields } from '../parts/tasks/to-do.query';
 import { Formatter } from '../texts/formatter';
-import { writeLetter } from './letter';
+import { withFullStop, writeLetter } from './letter';
 import { newsAndTasks } from './news';
 import { tasksInWords } from './tasks';
 
@@ -66,6 +66,9 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
   const lostPhoneWarnings = lostPhoneToDos(member, lostPhoneReports).map(({ title, href }) => ({
     headline: t('message.lostPhone'),
     sentences: [title],
+    brief: [title],
+    hasFigures: true,
+    isBinding: true,
     href,
   }));
   // A printed link is a link to sign in that was made on the server's command line.
@@ -74,6 +77,8 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
     .map((link) => ({
       headline: t('printedLink.headline'),
       sentences: [printedLinkInWords(member, link)],
+      brief: [withFullStop(t('printedLink.headline'))],
+      hasFigures: false,
       details: [t('printedLink.ifUnexpected')],
       href: member.linkTo('people', 'lost-phone'),
     }));
@@ -101,7 +106,7 @@ export function codeMessage(requestedLanguage: string, rawParts: CodeParts): Let
     subject: t('message.signInSubject', { association }),
     text: [t('message.greeting', { person }), `${codeText}\n${link}`, t('message.code.help'), association].join('\n\n'),
     short: textMessage(
-      [`${hello} ${codeText} ${t('message.code.secret')}`, `${hello} ${codeText}`, `${code} ${person}`],
+      [`${hello} ${codeText} ${t('message.code.secret')}`, `${hello} ${codeText}`, `${code} ${shorten(person)}`],
       `\n${shortLink}`,
     ),
     parts,
@@ -132,12 +137,13 @@ export function bidReminder(requestedLanguage: string, rawParts: BidReminderPart
   const cause = findReminderCause(parts);
   const subject = t(bidTexts[cause].subject, { association, title, time });
   const text = t(bidTexts[cause].text, { association, title, time });
+  const brief = t(bidTexts[cause].subject, { association: shorten(association), title: shorten(title), time });
   return {
     type: `bids.${cause}`,
     language: t.language,
     subject,
     text: [t('message.bid.greeting'), text, association].join('\n\n'),
-    short: textMessage([text, subject]),
+    short: textMessage([text, subject, brief]),
     parts,
   };
 }

@@ -1,20 +1,27 @@
 // Joins the paragraphs for one person into a mail and into a text message. A text message has little room. So it is
 // written in several wordings of falling length, and `textMessage` takes the first one that fits.
+import { uniq } from 'es-toolkit';
 import type { MessageInput } from '@jointly/console-contract';
 import { oneLine, orThrow } from '@jointly/kernel';
-import { textMessage, type Letter } from '@jointly/messages';
+import { countSmsSegments, shorten, textMessage, type Letter } from '@jointly/messages';
 import type { MemberVisit } from '../visit';
 
 type Sentences = readonly (string | false | null | undefined)[];
 
 /** What a message says about one thing. */
 export interface Paragraph {
-  /** For the subject of a mail, and for a text message that has no room for the sentences. */
+  /** For the subject of a mail. */
   readonly headline: string;
   /** What happened, and what to do. */
   readonly sentences: Sentences;
   /** What a text message leaves out first. */
   readonly details?: Sentences;
+  /** What a text message says if it has no room for the sentences. It has short names, the amount and the deadline. */
+  readonly brief: Sentences;
+  /** Set if it has an amount or a deadline. A text message then takes more segments, and does not leave it out. */
+  readonly hasFigures: boolean;
+  /** Set if the reader's silence counts as consent. Even the longest text message does not leave it out. */
+  readonly isBinding?: boolean;
   readonly href: string;
   readonly isApproval?: boolean;
   /** The member that it concerns. */
@@ -30,10 +37,11 @@ const joinSentences = (sentences: Sentences): string => oneLine(sentences.filter
 
 export const withFullStop = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);
 
-export const withPrefix = (prefix: string, paragraph: Paragraph): Paragraph => ({
+export const withPrefix = (prefix: string, paragraph: Paragraph, briefPrefix = prefix): Paragraph => ({
   ...paragraph,
   headline: `${prefix} ${paragraph.headline}`,
   sentences: [prefix, ...paragraph.sentences],
+  brief: [briefPrefix, ...paragraph.brief],
 });
 
 /** The most paragraphs in a mail. Further ones are only counted. */
@@ -42,7 +50,7 @@ const mostInMail = 20;
 /** Writes the same paragraphs as a mail (`subject` and `text`) and as a text message (`short`). */
 export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragraph[], input: MessageInput): Letter {
   const { t, who } = visit;
-  const { origin, to: endOfPersonId, stop: unsubscribeLink, shortLink } = input;
+  const { origin, to: endOfPersonId, stop: unsubscribeLink } = input;
   const person = oneLine(who.me?.person?.name ?? '');
   const association = oneLine(who.association?.name ?? '');
   const linkTo = (href: string): string => {
@@ -73,7 +81,7 @@ export function writeLetter(visit: MemberVisit, givenParagraphs: readonly Paragr
     language: t.language,
     subject: oneLine(t('message.subject', { association, headline, more: givenParagraphs.length - 1 })),
     text: body.filter(Boolean).join('\n\n'),
-    short: textMessage(listWordings(visit, paragraphs, association, person), `\n${shortLink}`),
+    short: writeTextMessage(visit, paragraphs, listOpenings(visit, association, person, input), input),
     parts: { person, association, tasks: texts.join('\n'), link, stop: unsubscribeLink },
   };
 }
@@ -96,33 +104,57 @@ function withMember({ t, who }: MemberVisit, paragraph: Paragraph): Paragraph {
   const actsForSeveral = firms.length > 1;
   if (!actsForSeveral) return paragraph;
   const name = firms.find(({ id }) => id === paragraph.enterpriseId)?.name;
-  return name ? withPrefix(t('message.forMember', { name }), paragraph) : paragraph;
+  if (!name) return paragraph;
+  return withPrefix(t('message.forMember', { name }), paragraph, t('message.forMember', { name: shorten(name) }));
 }
 
-/** The wordings of a text message, from the fullest to the shortest. */
-function listWordings(
-  { t }: MemberVisit,
+/**
+ * The beginnings of a text message, the best first. One letter outside GSM-7 in a name takes more than half of the
+ * room, so each name can be left out. The person's stays if several people share the phone.
+ */
+function listOpenings({ t }: MemberVisit, association: string, person: string, input: MessageInput): string[] {
+  const withPerson = [`${association}: ${t('message.hello', { person })}`, `${shorten(person)}:`];
+  const isPhoneShared = !input.withAmounts;
+  return isPhoneShared ? withPerson : [...withPerson, `${shorten(association)}:`];
+}
+
+/** Longer messages are costly, and not every network delivers them. */
+const maxSegments = 10;
+
+/** Writes a text message with as many of the paragraphs that have figures as the longest message can hold. */
+function writeTextMessage(
+  visit: MemberVisit,
   paragraphs: readonly Paragraph[],
-  association: string,
-  person: string,
-): string[] {
-  const hello = t('message.hello', { person });
-  const writeHeadline = ({ headline }: Paragraph): string => withFullStop(headline);
-  // To shorten the text, paragraphs shrink to their headlines, the last ones first. Then the last headlines are
-  // replaced by their number.
+  openings: readonly string[],
+  { shortLink }: MessageInput,
+): string {
+  const requiredParagraphs = paragraphs.filter(({ hasFigures }) => hasFigures).slice(0, mostInMail);
+  for (;;) {
+    const bodies = listBodies(visit, paragraphs, requiredParagraphs);
+    const wordings = openings.flatMap((opening) => bodies.map((body) => `${opening} ${body}`));
+    const text = textMessage(wordings, `\n${shortLink}`);
+    if (countSmsSegments(text) <= maxSegments || requiredParagraphs.length === 0) return text;
+    requiredParagraphs.pop();
+  }
+}
+
+/**
+ * What a text message can say, from the fullest to the shortest. Paragraphs shrink to their brief form, the last ones
+ * first. Then the last ones are replaced by their number, unless they are required or binding.
+ */
+function listBodies({ t }: MemberVisit, paragraphs: readonly Paragraph[], required: readonly Paragraph[]): string[] {
   const counts = [5, 4, 3, 2, 1].filter((count) => count <= paragraphs.length);
-  const mentionRest = (count: number) =>
-    count < paragraphs.length && t('message.more', { count: paragraphs.length - count });
-  const writeFirstInFull = (count: number) => [
-    ...paragraphs.slice(0, count).flatMap(({ sentences }) => sentences),
-    ...paragraphs.slice(count).map(writeHeadline),
-  ];
-  const writeFirstHeadlines = (count: number) => [...paragraphs.slice(0, count).map(writeHeadline), mentionRest(count)];
+  const writeFirstInFull = (count: number) =>
+    paragraphs.flatMap(({ sentences, brief }, index) => (index < count ? sentences : brief));
+  const writeFirstInBrief = (count: number) => {
+    const kept = paragraphs.filter(
+      (paragraph, index) => index < count || paragraph.isBinding || required.includes(paragraph),
+    );
+    const omittedCount = paragraphs.length - kept.length;
+    return [...kept.flatMap(({ brief }) => brief), omittedCount > 0 && t('message.more', { count: omittedCount })];
+  };
   const withAllDetails = paragraphs.flatMap(({ sentences, details = [] }) => [...sentences, ...details]);
-  const bodies = [withAllDetails, ...counts.map(writeFirstInFull), ...counts.map(writeFirstHeadlines)];
-  // The person's name is the last thing to go, since several people may share a phone.
-  return [
-    ...bodies.map((body) => joinSentences([`${association}:`, hello, ...body])),
-    joinSentences([`${person}:`, ...writeFirstHeadlines(1)]),
-  ];
+  const hasRoomForAll = paragraphs.length <= mostInMail;
+  const fullBodies = hasRoomForAll ? [withAllDetails, ...counts.map(writeFirstInFull)] : [];
+  return uniq([...fullBodies, ...counts.map(writeFirstInBrief)].map(joinSentences));
 }

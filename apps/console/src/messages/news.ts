@@ -1,6 +1,7 @@
 // Writes the paragraphs of a message that tell a member what has happened. The field `became` of a piece of news says
 // what happened, such as `ARRIVED` or `INVOICE`, and selects its texts.
 import type { MessageInput, News } from '@jointly/console-contract';
+import { shorten } from '@jointly/messages';
 import { findPathOfAction, getIdPrefix } from '../parts/joint-actions/folders';
 import { padToCurrencyDigits } from '../parts/money/amounts';
 import type { MemberVisit } from '../visit';
@@ -26,6 +27,9 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
   const unjoinedTasks = new Set(tasks);
   const newsParagraphs = input.news.map((news): Paragraph => {
     const paragraph = writeNews(visit, news);
+    const shortNews = withShortNames(news);
+    const shortParagraph = writeNews(visit, shortNews);
+    const briefHeadline = withFullStop(shortParagraph.headline);
     const isItsBill = ({ bill, enterpriseId }: Paragraph): boolean =>
       news.became === 'INVOICE' && bill?.title === news.title && enterpriseId === news.enterpriseId;
     const billTasks = [...unjoinedTasks].filter(isItsBill);
@@ -33,15 +37,53 @@ export function newsAndTasks(visit: MemberVisit, input: MessageInput, tasks: rea
     const task = billTasks.length === 1 ? billTasks[0] : undefined;
     if (task?.bill) {
       unjoinedTasks.delete(task);
-      return { ...task, headline: paragraph.headline, sentences: [...paragraph.sentences, ...task.bill.afterInvoice] };
+      const { afterInvoice } = task.bill;
+      const sentences = [...paragraph.sentences, ...afterInvoice];
+      return { ...task, headline: paragraph.headline, sentences, brief: [briefHeadline, ...afterInvoice] };
     }
     const { sentences = [], details = [] } = writeParticulars(visit, news, input.withAmounts);
-    return { ...paragraph, sentences: [...paragraph.sentences, ...sentences], details };
+    const { sentences: figures = [] } = writeParticulars(visit, shortNews, input.withAmounts);
+    return {
+      ...paragraph,
+      sentences: [...paragraph.sentences, ...sentences],
+      details,
+      brief: hasFigures(news) ? [...shortParagraph.sentences, ...figures] : [briefHeadline],
+      hasFigures: hasFigures(news),
+      isBinding: news.became === 'PHONE_ORDER',
+    };
   });
   return [...newsParagraphs, ...unjoinedTasks];
 }
 
-function writeNews({ t, format, linkAs }: MemberVisit, news: News): Paragraph {
+/** These have a time to keep, or a deadline in their words, although they have no `dueAt`. */
+const newsWithTime: readonly News['became'][] = ['MEETING_MOVED', 'COLLECTION_CHANGED', 'TARGET_CORRECTED'];
+
+const hasFigures = ({ became, amount, dueAt, repriced, recordedParts, goods }: News): boolean =>
+  [amount, dueAt, repriced, recordedParts, goods].some(Boolean) || newsWithTime.includes(became);
+
+const withShortName = <Named extends { readonly name: string }>(named: Named): Named => ({
+  ...named,
+  name: shorten(named.name),
+});
+
+const longestPlaceOrReason = 60;
+
+function withShortNames({ title, place, wording, repriced = [], goods = [], ...news }: News): News {
+  return {
+    ...news,
+    title: shorten(title),
+    place: shorten(place ?? '', longestPlaceOrReason),
+    wording: shorten(wording ?? '', longestPlaceOrReason),
+    goods: goods.map(withShortName),
+    repriced: repriced.map((line) => ({
+      ...line,
+      before: withShortName(line.before),
+      after: withShortName(line.after),
+    })),
+  };
+}
+
+function writeNews({ t, format, linkAs }: MemberVisit, news: News) {
   const { subjectId, enterpriseId, title, at, dueAt, number = '', count = 1 } = news;
   const isPurchaseOrRound = /^(purchase|round)_/.test(subjectId);
   const became = news.became === 'GOES_AHEAD' && isPurchaseOrRound ? 'ORDERED' : news.became;
@@ -141,7 +183,10 @@ function writeParticulars(visit: MemberVisit, news: News, withAmounts: boolean):
     case 'PHONE_ANSWER':
     case 'PHONE_ORDER_CONFIRMED': {
       const row = describePhoneOrder(visit, { lines: news.goods ?? [], amount, start: news.at, end: dueAt });
-      return { details: [(withAmounts || news.at) && withFullStop(row)] };
+      const answer = [(withAmounts || news.at) && withFullStop(row)];
+      // Only a basket can have many lines.
+      const isBasket = getIdPrefix(news.subjectId) === 'round' && !amount;
+      return isBasket ? { details: answer } : { sentences: answer };
     }
     case 'RECORD_ENTERED':
     case 'RECORDS_ENTERED':

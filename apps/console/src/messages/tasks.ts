@@ -2,6 +2,7 @@
 // Their details come from the API's list of tasks that still wait for the person (`Waiting`).
 import type { MessageInput } from '@jointly/console-contract';
 import { orThrow } from '@jointly/kernel';
+import { shorten } from '@jointly/messages';
 import { isPastDueDay } from '../parts/money/days-overdue';
 import { nameSubject } from '../parts/tasks/describe-task';
 import { listToDos, toToDo, type ToDo } from '../parts/tasks/to-do';
@@ -68,9 +69,12 @@ function writeBill(visit: MemberVisit, waitingTask: Waiting, { withAmounts }: Me
   const billStatus = classifyBill(dueAt, visit);
   const { paymentReference: reference } = subject;
   const amount = withAmounts && t('message.bill.amount', { amount: format.money(subject.open) });
+  const briefHeadline = t(`message.bill.${billStatus}.subject`, { ...values, title: shorten(title) });
   return {
     headline: t(`message.bill.${billStatus}.subject`, values),
     sentences: [t(`message.bill.${billStatus}.text`, values), amount],
+    brief: [withFullStop(billStatus === 'overdue' ? `${briefHeadline} (${values.day})` : briefHeadline), amount],
+    hasFigures: true,
     details: [reference && t('message.bill.reference', { reference }), t('message.bill.howToPay')],
     href: linkAs(enterprise?.id, 'money'),
     bill: billStatus === 'due' ? { title, afterInvoice: [t('message.bill.afterInvoice', values), amount] } : undefined,
@@ -88,8 +92,12 @@ function writeRequest(visit: MemberVisit, waitingTask: Waiting): Paragraph | und
   const isInvitation = command === 'giveProxy';
   const deadline = isInvitation ? null : dueAt;
   const day = deadline && format.deadline(deadline);
+  const withDeadline = (words: string) => (day ? t('message.withDeadline', { headline: words, day }) : words);
+  const briefHeadline = t.optional(`request.${command}.subject`, { ...values, title: shorten(values.title) });
   return {
-    headline: day ? t('message.withDeadline', { headline, day }) : headline,
+    headline: withDeadline(headline),
+    brief: [withFullStop(withDeadline(briefHeadline ?? headline))],
+    hasFigures: Boolean(dueAt),
     sentences: [t.optional(`request.${command}.text`, values), day && withFullStop(t('message.answerBy', { day }))],
     href: requireToDo(visit, waitingTask).href,
   };
@@ -115,22 +123,32 @@ function writeStep(visit: MemberVisit, waitingTask: Waiting): Paragraph | undefi
   const text = t.optional(`step.${command}.message`, { title: nameSubject(waitingTask) ?? '' });
   if (!text) return undefined;
   const day = writeStepDeadline(visit, waitingTask);
-  const paragraph = writeAsOnPage(visit, requireToDo(visit, waitingTask), { standsIn: false });
-  return { ...paragraph, sentences: [text, day && dueBy(visit, day)] };
+  const paragraph = writeAsOnPage(visit, { ...requireToDo(visit, waitingTask), due: null }, { standsIn: false });
+  const deadline = day && dueBy(visit, day);
+  return { ...paragraph, sentences: [text, deadline], brief: [...paragraph.brief, deadline], hasFigures: Boolean(day) };
 }
+
+const longestTask = 80;
 
 /** A task in the words of the home page. */
 function writeAsOnPage(visit: MemberVisit, toDo: ToDo, { standsIn }: Pick<NamedTask, 'standsIn'>): Paragraph {
   const { as: about, title, go: request, due, href, approvalHref } = toDo;
   const { t, format } = visit;
   const task = [title, request].filter(Boolean).join('. ');
+  const deadline = due && dueBy(visit, format.lastDay(due));
+  // The title of a task about money can have an amount, so it stays whole.
+  const isAboutMoney = toDo.icon === 'money';
+  const briefTask = isAboutMoney ? task : [shorten(title, longestTask), request].filter(Boolean).join('. ');
+  const briefHeadline = about ? t('message.task.subject', { about: shorten(about), task: briefTask }) : briefTask;
   return {
     headline: about ? t('message.task.subject', { about, task }) : task,
     sentences: [
       withFullStop(about ? t('message.task.about', { about, task }) : t('message.task.text', { task })),
-      due && dueBy(visit, format.lastDay(due)),
+      deadline,
       standsIn && t('message.task.standsIn'),
     ],
+    brief: [withFullStop(briefHeadline), deadline],
+    hasFigures: isAboutMoney || Boolean(due),
     href: approvalHref ?? href,
     isApproval: approvalHref !== undefined,
   };

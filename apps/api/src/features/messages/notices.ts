@@ -2,8 +2,8 @@
 // is never shortened to make room for tasks.
 import { bookOf, isNoticeToDeliver, noticesStream, type NoticesState } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { oneLine, sealedAt, type PersonId } from '@jointly/kernel';
-import { inGsm } from '@jointly/messages';
+import { sealedAt, type PersonId } from '@jointly/kernel';
+import { inGsm, shorten } from '@jointly/messages';
 import { flatMapAsync } from 'es-toolkit';
 import { requireAssociation } from '../../core/queries/states';
 import { Viewer } from '../../core/rights/viewer';
@@ -19,18 +19,16 @@ export const chooseNoticeContact = ({ contacts, state }: Recipient) =>
 
 const longestName = 40;
 
-function shorten(name: string): string {
-  const letters = Array.from(oneLine(name));
-  return letters.length > longestName ? `${letters.slice(0, longestName).join('')}...` : letters.join('');
-}
-
 /** Finds who speaks about what. The text message, `short`, is the same for everybody, so its cost is known before. */
 export async function wordNotice(text: string, actionId: string | undefined, author: PersonId, models: ReadModels) {
   const [consortium] = await models.consortia.consortiaById([bookOf(actionId ?? '')]);
   const association = consortium?.title ?? (await requireAssociation(models)).name;
   const hasOwnTitle = actionId !== undefined && actionId !== consortium?.id;
   const title = hasOwnTitle ? await loadActionTitle(actionId, await Viewer.of(author, models), models) : '';
-  const heading = [association, title].filter(Boolean).map(shorten).join(', ');
+  const heading = [association, title]
+    .filter(Boolean)
+    .map((name) => shorten(name, longestName))
+    .join(', ');
   return { association, title, text, short: inGsm(`${heading}: ${text}`) };
 }
 
