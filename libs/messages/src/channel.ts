@@ -21,6 +21,10 @@ export class AddressRefused extends Error {}
 export interface Receipt {
   /** Set if it is unknown whether the provider accepted the letter, and says why. A retry could deliver it twice. */
   readonly doubt?: string;
+  /** Asks the provider whether the letter has arrived. */
+  readonly fetchReport?: () => Promise<'delivered' | 'lost' | 'unknown'>;
+  /** The id under which the provider posts its report, if it can't be asked. */
+  readonly reportId?: string | undefined;
 }
 
 /** The result of a successful check of a channel. */

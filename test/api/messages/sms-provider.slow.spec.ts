@@ -2,12 +2,13 @@ import { join } from 'node:path';
 import { openDatabase } from '@jointly/sqlite';
 import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
-import { afterTest } from '../../support/harness/story';
+import { signedIn } from '../../support/harness/sign-in';
+import { afterTest, step } from '../../support/harness/story';
 import { agreed } from '../../support/scenes/mill';
 import { demanded } from '../../support/scenes/tender';
 import { found } from '../../support/scenes/village';
 import { phoneOf } from './crowd';
-import { isReachedBy } from './receivers';
+import { isReachedBy, Receivers } from './receivers';
 import { startSmsProvider } from './sms-stand-in';
 
 test('An SMS is sent again only if it is certain that the provider did not accept it', async () => {
@@ -41,7 +42,7 @@ test('An SMS is sent again only if it is certain that the provider did not accep
     await by.coordinator.does('recordPhoneOrder', { roundId, enterpriseId, lines });
   await moveClock(server, '2026-01-06T05:30:00Z');
   const outcomes = async () => [eventsOf('MessageSent'), eventsOf('MessageRefused'), countOf(unpaid)].join();
-  await eventually(outcomes, (counts) => counts === '2,1,1', 30_000);
+  await eventually(outcomes, (counts) => counts === '2,2,1', 30_000);
   expect(sms.texts.find(({ to }) => to === reached)?.message).toContain('Your order by phone');
   expect(eventsOf('PhoneOrderTold')).toBe(1);
 
@@ -86,4 +87,86 @@ test('A supplier whose text message may have been lost gets no second one, and o
   const query = 'query ($id: ID!) { bulkPurchase(id: $id) { tender { invited { isUntold } } } }';
   const { invited } = (await coordinator.ask(query, { id: purchaseId })).bulkPurchase.tender;
   expect(invited).toEqual([{ isUntold: true }, { isUntold: false }]);
+});
+
+test('What a provider does not deliver goes by mail', async () => {
+  const [sms, receivers] = await Promise.all([startSmsProvider(), Receivers.start()]);
+  const { JOINTLY_MESSAGE_HOOK_URL: _url, JOINTLY_MESSAGE_HOOK_SECRET: _secret, ...mailSettings } = receivers.settings;
+  const origin = mailSettings['JOINTLY_PUBLIC_URL']!;
+  const server = await SpawnedServer.here(undefined, { ...sms.settings, ...mailSettings });
+  afterTest(() =>
+    server
+      .discard()
+      .finally(sms.stop)
+      .finally(() => receivers.stop()),
+  );
+  // The last three members have no mail that works.
+  const fates = [403, 407, 'no answer', 101, 407, 407, 101] as const;
+  const village = await found(server, 'village', fates.length);
+  const { by, members, clusterId } = village;
+  const mailOf = (index: number) => `member${index}@example.org`;
+  const mailedWith = (words: string) =>
+    receivers.mails
+      .filter(({ text }) => text.includes(words))
+      .map(({ to }) => to)
+      .sort();
+  const post = (path: string, form: Record<string, string>, headers = {}) =>
+    fetch(server.url + path, { method: 'POST', headers, body: new URLSearchParams(form) });
+  const { agreementId } = await agreed(village);
+  await moveClock(server, '2026-01-05T19:00:00Z');
+  receivers.unknown = mailOf(4);
+  for (const [index, { personId }] of members.entries()) {
+    sms.fates.set(phoneOf(index), fates[index]!);
+    await isReachedBy(village, personId, { phone: phoneOf(index) });
+    if (index <= 4) await isReachedBy(village, personId, { email: mailOf(index) });
+  }
+
+  await step('News goes by mail without a pause', async () => {
+    const round = { agreementId, number: 1, clusterId, closesAt: '2026-01-20T14:00:00Z', pickUp: 'The store' };
+    const { roundId } = await by.coordinator.does('openOrderRound', round, 'roundId');
+    for (const { enterpriseId } of members)
+      await by.coordinator.does('recordPhoneOrder', {
+        roundId,
+        enterpriseId,
+        lines: [{ article: 'F1', quantity: '4' }],
+      });
+    await moveClock(server, '2026-01-06T05:30:00Z');
+    for (const index of [0, 1, 2]) await receivers.told(mailOf(index), 'Your order by phone');
+  });
+
+  await step('So does news that is reported as undelivered later', async () => {
+    for (const index of [3, 3, 6])
+      expect((await post('/sms-reports', { id: `ATXid_${phoneOf(index)}`, status: 'Failed' })).status).toBe(200);
+    await receivers.told(mailOf(3), 'Your order by phone');
+  });
+
+  await step('The coordinator’s home page names those whom nothing reaches', async () => {
+    const open = await signedIn(server, by.coordinator, origin);
+    const readNames = async () =>
+      (await (await open('/village')).text())
+        .match(/(?<=Delegate of Presser )\d/g)
+        ?.sort()
+        .join();
+    await eventually(readNames, (names) => names === '4,5,6', 60_000);
+  });
+
+  await step('Notices, codes and messages to suppliers go by mail too, and nothing goes twice', async () => {
+    await moveClock(server, '2026-01-06T08:30:00Z');
+    await by.coordinator.does('sendNotice', { text: 'Bring bags.' });
+    await post('/enter', { to: phoneOf(1), then: '/village' }, { origin });
+    const supplier = { name: 'Gojam', phone: phoneOf(0), email: mailOf(9) };
+    const supplierIds = [
+      (await by.coordinator.does('registerSupplier', supplier, 'supplierId')).supplierId,
+      village.supplierId,
+    ];
+    const purchaseId = await demanded(village);
+    const invitation = { purchaseId, supplierIds, closesAt: '2026-01-14T15:00:00Z', delivery: 'Our store' };
+    await by.approver.does('decide', verdict(await by.coordinator.does('inviteSuppliers', invitation, proposals)));
+    await receivers.told(mailOf(1), 'Bring bags.');
+    await receivers.told(mailOf(1), 'Your code');
+    await moveClock(server, '2026-01-13T16:00:00Z');
+    await receivers.told(mailOf(9), 'bids for');
+    expect(mailedWith('It binds you')).toEqual([0, 1, 2, 3].map(mailOf));
+    expect(mailedWith('Your code')).toEqual([mailOf(1)]);
+  });
 });

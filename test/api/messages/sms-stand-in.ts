@@ -16,7 +16,9 @@ export async function startSmsProvider() {
       texts.push({ to, message });
       const statusCode = fates.get(to) ?? 101;
       if (statusCode === 'no answer') return request.socket.destroy();
-      return response.writeHead(201).end(JSON.stringify({ SMSMessageData: { Recipients: [{ statusCode }] } }));
+      return response
+        .writeHead(201)
+        .end(JSON.stringify({ SMSMessageData: { Recipients: [{ statusCode, messageId: `ATXid_${to}` }] } }));
     });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -24,8 +24,10 @@ function newsOf(became: string, title: string, amount = birr(481)): News {
   const offer = { name: title, price: amount };
   return {
     ...{ subjectId: 'round_1', enterpriseId, became: became as News['became'], title, place: title, wording: title },
-    ...{ amount, dueAt, recordedParts: [{ title, kind: 'SALE', at: dueAt, amount }] },
+    ...{ amount, recordedParts: [{ title, kind: 'SALE', at: dueAt, amount }] },
     ...(['MEETING_MOVED', 'COLLECTION_CHANGED'].includes(became) && { at: dueAt }),
+    // The end of a use is no deadline.
+    ...(became !== 'USE_ENTERED' && { dueAt }),
     repriced: [{ outcome: 'DEARER', before: { ...offer, price: birr(1) }, after: offer }],
   };
 }
@@ -48,7 +50,7 @@ function listTasks(title: string): object[] {
 
 /** The amounts, the days of deadlines, and the time to object to an order by phone. */
 const findFigures = (text: string): string[] =>
-  (text.match(/\d+[.,]75 ETB|23 (de )?(sep|jan|ene)|in one day|dans 24\sh|en un día/gi) ?? []).map(inGsm);
+  (text.match(/\d+[.,]75 ETB|23 (de )?(sep|jan|ene)|in one day|dans 24\sh|en un d[íi]a/gi) ?? []).map(inGsm);
 
 function expectFigures({ text, short }: Letter, maxSegments: number): void {
   const lost = findFigures(text).filter((figure) => !findFigures(short).includes(figure));

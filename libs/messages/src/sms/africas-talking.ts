@@ -5,7 +5,11 @@ import { ProviderApi, type Account, type Provider } from './provider-api';
 interface Sent {
   readonly SMSMessageData: {
     readonly Message?: string;
-    readonly Recipients?: readonly { readonly statusCode?: number; readonly status?: string }[];
+    readonly Recipients?: readonly {
+      readonly statusCode?: number;
+      readonly status?: string;
+      readonly messageId?: string;
+    }[];
   };
 }
 
@@ -28,6 +32,12 @@ const adviceByCode: Readonly<Record<number, string>> = {
   409: 'The number takes no promotional messages now. Ask for a transactional sender id.',
 };
 
+const lostStatuses = new Set(['Failed', 'Rejected', 'AbsentSubscriber', 'Expired']);
+
+/** Reads a posted delivery report. Returns the message's id if it has not arrived. */
+export const findLostMessageId = (report: URLSearchParams): string | null =>
+  lostStatuses.has(report.get('status') ?? '') ? report.get('id') : null;
+
 export class AfricasTalking implements Provider {
   private readonly api: ProviderApi;
 
@@ -44,7 +54,7 @@ export class AfricasTalking implements Provider {
     if (recipients?.length === 0) throw this.api.fault(`refused the message (${this.api.quote(summary)})`, wrongSender);
     const code = Number(recipients?.[0]?.statusCode);
     if (!code) throw this.api.unknown('gave an answer that can’t be read');
-    if (acceptedCodes.has(code)) return {};
+    if (acceptedCodes.has(code)) return { reportId: recipients?.[0]?.messageId };
     const problem = `refused the message with ${code} (${this.api.quote(recipients?.[0]?.status)})`;
     if (refusedNumberCodes.has(code)) throw new AddressRefused(`${provider} ${problem}.`);
     throw this.api.fault(problem, adviceByCode[code] ?? 'If this lasts, ask its support.');

@@ -71,6 +71,16 @@ test.each([
   ]);
 });
 
+test.each([
+  ['sent', 'unknown'],
+  ['delivered', 'delivered'],
+  ['undelivered', 'lost'],
+  ['failed', 'lost'],
+])('If Twilio later gives a message the status %s, its report is "%s"', async (status, report) => {
+  const { fetchReport } = await channel('twilio', [queued, [200, { status }]])(to, 'message_1', letter);
+  expect([await fetchReport!(), requests[1]!.line]).toEqual([report, 'GET /2010-04-01/Accounts/AC1/Messages/SM1.json']);
+});
+
 test('An SMS through Africa’s Talking is posted as a form, with the API key in a header', async () => {
   expect(await outcomeOf(channel('africastalking', [recipient(101)], { smsAccount: 'mill' }))).toBe('sent');
   expect(requests).toMatchObject([

@@ -27,6 +27,8 @@ const adviceByCode: Readonly<Record<number, string>> = {
   21612: 'This sender can’t reach that country. Choose another JOINTLY_SMS_FROM.',
 };
 
+const isLost = ({ body }: Answer<Message>): boolean => body?.status === 'failed' || body?.status === 'undelivered';
+
 export class Twilio implements Provider {
   private readonly api: ProviderApi;
   private readonly path: string;
@@ -46,9 +48,10 @@ export class Twilio implements Provider {
     const isMessagingService = /^MG[\da-f]{32}$/i.test(from);
     const sender = isMessagingService ? { MessagingServiceSid: from } : { From: from };
     const answer = await this.api.ask<Message>(`${this.path}/Messages.json`, { To: to, ...sender, Body: text });
-    if (answer.status >= 300 || answer.body?.status === 'failed') throw this.refusal(answer);
-    if (!answer.body?.sid) throw this.api.unknown('gave an answer that can’t be read');
-    return {};
+    if (answer.status >= 300 || isLost(answer)) throw this.refusal(answer);
+    const sid = answer.body?.sid;
+    if (!sid) throw this.api.unknown('gave an answer that can’t be read');
+    return { fetchReport: () => this.fetchReport(sid) };
   }
 
   async check(): Promise<Readiness> {
@@ -61,6 +64,12 @@ export class Twilio implements Provider {
       throw this.api.fault(`says that the account is ${this.api.quote(status)}`, 'Look at its balance.');
     const warning = 'This trial account sends only to verified numbers. Upgrade it.';
     return { found: 'Twilio accepts the sign-in.', ...(type === 'Trial' && { warning }) };
+  }
+
+  private async fetchReport(sid: string) {
+    const answer = await this.api.ask<Message>(`${this.path}/Messages/${encodeURIComponent(sid)}.json`);
+    if (isLost(answer)) return 'lost';
+    return answer.body?.status === 'delivered' ? 'delivered' : 'unknown';
   }
 
   private refusal({ status, body }: Answer<Message>): Error {

@@ -45,6 +45,7 @@ async function sentAt(now: string, isClaimed = true, newerPurchases = 0): Promis
     channels,
     channel: 'PHONE',
     letters: { bidReminder: () => ({}) },
+    reports: { watch: () => undefined },
     log: { warn: fail },
   };
   await remindSuppliers(place, parts as unknown as Parameters<typeof remindSuppliers>[1]);

@@ -18,15 +18,17 @@ import {
   type Purchase,
   type Tender,
 } from '@jointly/domain';
-import { ifSet, orThrow, type Instant } from '@jointly/kernel';
+import { ifSet, type Instant } from '@jointly/kernel';
 import { wholeList, type AssociationDocument, type SupplierDocument } from '@jointly/read-models';
 import type { BidReminderParts } from '@jointly/console-contract';
 import type { Logger } from 'pino';
 import type { Installation, ReadModels } from '@jointly/installation';
-import { AddressRefused, type Letter } from '@jointly/messages';
+import type { Letter } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { loadPurchase } from '../../core/queries/states';
 import { restoredWhileSealed } from '../../core/queries/restored';
+import type { DeliveryReports } from './delivery-reports.service';
+import { handOver, type Contacts } from './hand-over';
 import type { Letters } from './letters.service';
 import { loadMessages } from '../../core/queries/messages';
 import { contactsFor } from './people';
@@ -34,6 +36,7 @@ import { contactsFor } from './people';
 type Dependencies = Pick<Installation, 'channels' | 'models'> & {
   readonly log: Logger;
   readonly letters: Letters;
+  readonly reports: DeliveryReports;
   /** The channel that is sending. A supplier gets a message only if this is its preferred channel. */
   readonly channel: Contact;
 };
@@ -130,12 +133,12 @@ async function sendNotice(
   const models = dependencies.models.of(association);
   // A supplier can't stop messages.
   const noStoppedContacts: Contact[] = [];
-  const [preferredContact] = contactsFor(supplier, noStoppedContacts, models);
+  const contacts = contactsFor(supplier, noStoppedContacts, models);
   const now = models.clock.now();
   // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
   const { id: personId } = supplier;
   const messages = await loadMessages(personId, models);
-  if (preferredContact?.contact !== dependencies.channel) return;
+  if (contacts[0]?.contact !== dependencies.channel) return;
   const localHour = localTime(now, timeZone).hour;
   if (!isTimeForMessage(messages, now, localHour)) return;
 
@@ -153,29 +156,31 @@ async function sendNotice(
   const [claimEvent] = (await sendAsSystem(ClaimMessage, { personId, about }, models)).events;
   // A server claims a message in the log before it sends it. If no event comes back, another server was faster.
   if (!claimEvent) return;
-  const { contact: channel, address } = preferredContact;
   const messageId = claimEvent.data['messageId'] as string;
-  await deliver(notice, address, { personId, channel, messageId }, models, dependencies);
+  await deliver(notice, contacts, { personId, channel: dependencies.channel, messageId }, models, dependencies);
 }
 
-/** Hands a notice to the channel, and records that the message was sent or that the address was refused. */
+/** Hands a notice over, and records that the message was sent or that all addresses were refused. */
 async function deliver(
   notice: WrittenNotice,
-  address: string,
+  contacts: Contacts,
   sentMessage: SentMessage,
   models: ReadModels,
-  dependencies: Dependencies,
+  { channels, log, reports }: Dependencies,
 ) {
-  const { personId, channel, messageId } = sentMessage;
+  const { personId, messageId } = sentMessage;
   const idempotencyKey = messageId;
-  const send = orThrow(dependencies.channels[channel], 'the channel of a message');
-  const sending = send(address, messageId, notice.letter());
-  const { doubt } = await sending.catch(async (error: unknown) => {
-    if (error instanceof AddressRefused) await sendAsSystem(RecordMessageRefused, sentMessage, models, idempotencyKey);
-    throw error;
+  const sending = { personId, messageId, letter: notice.letter(), channels, log };
+  const receipt = await handOver(contacts, sending);
+  if (!receipt) {
+    await sendAsSystem(RecordMessageRefused, sentMessage, models, idempotencyKey);
+    return;
+  }
+  const { channel, doubt } = receipt;
+  if (!doubt) await notice.onSent?.(personId);
+  await sendAsSystem(RecordMessageSent, { ...sentMessage, channel }, models, idempotencyKey);
+  reports.watch(receipt, async () => {
+    const [supplier] = await models.directory.suppliersById([personId]);
+    if (supplier) await handOver(contactsFor(supplier, [channel], models), sending);
   });
-  // `doubt` is the channel's reason to think that the message may not have arrived.
-  if (doubt) dependencies.log.warn({ why: doubt }, 'a text message to a supplier may be lost; it is not sent again');
-  else await notice.onSent?.(personId);
-  await sendAsSystem(RecordMessageSent, sentMessage, models, idempotencyKey);
 }

@@ -8,7 +8,8 @@ import type { AssociationId, PersonId } from '@jointly/kernel';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
-import { describeFailure } from './outbox';
+import { DeliveryReports } from './delivery-reports.service';
+import { describeFailure } from './hand-over';
 
 /** The pause before each try to send a code, in seconds. The pauses are short, since a person waits for the code. */
 const secondsBeforeTries = [0, 2, 10, 60, 240];
@@ -24,6 +25,8 @@ interface Delivery {
    */
   readonly sheetId: string;
   readonly letter: Letter;
+  /** Sends a new code to the person's other contact, if they have one. */
+  readonly sendElsewhere: (() => Promise<void>) | undefined;
 }
 
 /** Delivers sign-in codes by e-mail or text message, and tries again if that fails. */
@@ -40,6 +43,7 @@ export class CodeDeliveries {
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
+    private readonly reports: DeliveryReports,
   ) {}
 
   /** The reasons why the codes that are still being tried have failed so far, as sentences for the health report. */
@@ -60,9 +64,11 @@ export class CodeDeliveries {
         if (isGivenUp) return;
         const isDone = await this.tryOnce(delivery);
         if (isDone) return;
-        if (this.brokenChannels.has(delivery.contact)) break;
+        const wasRepeated = seconds > 0;
+        if (this.brokenChannels.has(delivery.contact) || (wasRepeated && delivery.sendElsewhere)) break;
       }
       await this.giveUp(delivery);
+      await delivery.sendElsewhere?.();
     } finally {
       this.pendingDeliveries.delete(delivery);
     }
@@ -87,9 +93,11 @@ export class CodeDeliveries {
 
   /** Sends the code once. Returns true if no further try is needed: the code was sent, or the address was refused. */
   private async tryOnce(delivery: Delivery): Promise<boolean> {
-    const { association, personId, contact, address, sheetId, letter } = delivery;
+    const { association, personId, contact, address, sheetId, letter, sendElsewhere } = delivery;
     try {
-      await this.installation.channels[contact]?.(address, sheetId, letter);
+      const receipt = await this.installation.channels[contact]?.(address, sheetId, letter);
+      if (receipt && sendElsewhere) this.reports.watch(receipt, sendElsewhere);
+      if (!receipt?.doubt) return true;
     } catch (error) {
       if (!(error instanceof AddressRefused)) {
         const reason = describeFailure(error as Error);
@@ -100,6 +108,7 @@ export class CodeDeliveries {
       const refusedMessage = { personId, messageId: sheetId, channel: contact, isFinal: true };
       await sendAsSystem(RecordMessageRefused, refusedMessage, this.installation.models.of(association));
     }
+    await sendElsewhere?.();
     return true;
   }
 }

@@ -1,7 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { mapAsync } from 'es-toolkit';
-import { ChooseMessages, isContactConfirmed, SendSignInCode, type MessagesState, hasValidCodes } from '@jointly/domain';
+import {
+  ChooseMessages,
+  isContactConfirmed,
+  SendSignInCode,
+  type Contact,
+  type MessagesState,
+  hasValidCodes,
+} from '@jointly/domain';
 import type { AssociationId, PersonId } from '@jointly/kernel';
 import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
@@ -36,6 +43,8 @@ interface CodeOccasion {
   readonly typedContacts?: readonly unknown[];
   /** For the code of a sheet: the idempotency key, which keeps the code from being sent twice. */
   readonly sheetKey?: string;
+  /** The contacts that the code has not reached. */
+  readonly failedContacts?: readonly Contact[];
 }
 
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
@@ -184,8 +193,9 @@ export class MessagePages implements MessageServer {
   private async sendCode(
     associationDocument: AssociationDocument,
     person: PersonDocument,
-    { targetPath, typedContacts = [], sheetKey }: CodeOccasion,
+    occasion: CodeOccasion,
   ): Promise<void> {
+    const { targetPath, typedContacts = [], sheetKey, failedContacts = [] } = occasion;
     const { keys } = this.installation;
     const { id: association, name, locale } = associationDocument;
     const models = this.installation.models.of(association);
@@ -194,8 +204,7 @@ export class MessagePages implements MessageServer {
     const messages = await loadMessages(personId, models);
     const unusableContacts = await refusedContacts(personId, messages, models);
     // A person who asks for a code gets it, even if they stopped other messages.
-    const noExcludedContacts: never[] = [];
-    const confirmedContacts = contactsFor(person, noExcludedContacts, models).filter(({ contact }) =>
+    const confirmedContacts = contactsFor(person, failedContacts, models).filter(({ contact }) =>
       isContactConfirmed(state, contact),
     );
     // The contact that the person typed is preferred, since somebody who lost their telephone types their e-mail
@@ -207,7 +216,8 @@ export class MessagePages implements MessageServer {
     const { contact, address } = chosenContact;
     // If an address was refused, the idempotency key changes. So the code of a sheet is sent once more: to the other
     // contact, or to the corrected one.
-    const keySuffixAfterRefusal = messages.refusedAt ? ` ${contact} ${messages.refusedAt[contact] ?? ''}` : '';
+    const hasFailed = messages.refusedAt !== undefined || failedContacts.length > 0;
+    const keySuffixAfterRefusal = hasFailed ? ` ${contact} ${messages.refusedAt?.[contact] ?? ''}` : '';
     const idempotencyKey = sheetKey ? sheetKey + keySuffixAfterRefusal : undefined;
     const [codeEvent] = (await sendAsSystem(SendSignInCode, { personId, contact }, models, idempotencyKey)).events;
     if (!codeEvent) return;
@@ -217,7 +227,29 @@ export class MessagePages implements MessageServer {
     const { language = locale ?? 'en' } = messages.choice;
     const parts = { person: models.name(person.name) ?? '', association: name, code };
     const letter = this.letters.code(language, targetPath, parts);
+    const hasOtherContact = confirmedContacts.some(
+      (known) => known !== chosenContact && !unusableContacts.includes(known.contact),
+    );
+    // Whoever types an e-mail address may have lost their telephone, so no code goes there instead.
+    const sendElsewhere =
+      hasOtherContact && contact === 'PHONE'
+        ? () => this.sendByMail(associationDocument, personId, occasion)
+        : undefined;
     // The delivery is not awaited, so that the codes of other associations do not wait for its retries.
-    this.deliveries.send({ association, personId, contact, address, sheetId, letter }).catch(this.logFailure);
+    this.deliveries
+      .send({ association, personId, contact, address, sheetId, letter, sendElsewhere })
+      .catch(this.logFailure);
+  }
+
+  /** The person is read again, since their address may have changed while the text message was on its way. */
+  private async sendByMail(
+    association: AssociationDocument,
+    personId: PersonId,
+    occasion: CodeOccasion,
+  ): Promise<void> {
+    const models = this.installation.models.of(association.id);
+    await models.status.waitFor([directory.name], await models.head(), 60_000);
+    const [person] = await models.directory.personsById([personId]);
+    if (person) await this.sendCode(association, person, { ...occasion, failedContacts: ['PHONE'] });
   }
 }

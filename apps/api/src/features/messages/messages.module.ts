@@ -3,6 +3,7 @@ import { collectFields } from '../../core/fields/define-field';
 import { choiceMutations } from './choice.mutations';
 import * as choiceFields from './choice.fields';
 import { CodeDeliveries } from './code-deliveries.service';
+import { DeliveryReports } from './delivery-reports.service';
 import { Letters } from './letters.service';
 import { MessagePages } from './message-pages.service';
 import { Messenger } from './messenger.service';
@@ -13,6 +14,7 @@ import * as sentFields from './sent.fields';
   providers: [
     ...choiceMutations,
     CodeDeliveries,
+    DeliveryReports,
     Letters,
     Messenger,
     MessagePages,

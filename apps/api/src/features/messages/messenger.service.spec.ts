@@ -11,7 +11,9 @@ it('A server stops at once while its messages wait for read models that are bein
   const log = { error: jest.fn() };
   const installation = { models, channels: {}, health: { others: [] } };
   const codes = new CodeDeliveries(installation as never, log as never);
-  const messenger = new Messenger(installation as never, log as never, {} as never, {} as never, codes);
+  const messenger = new Messenger(installation as never, log as never, {} as never, {} as never, codes, {
+    readAll: () => Promise.resolve(),
+  } as never);
   messenger.start();
   await turn();
   const stopped = messenger.onModuleDestroy().then(() => 'stopped');

@@ -1,7 +1,6 @@
 // Looks for messages to send, in one loop for each channel, so that a silent mail server holds up no text message.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
-import { mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
 import { BeginMessages, messagesStream, type MessagesState } from '@jointly/domain';
 import { platform, systemActor } from '@jointly/kernel';
@@ -13,8 +12,10 @@ import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { readModelNames } from '../../core/queries/query';
 import { toDo } from '../joint-actions/to-do.queries';
 import { CodeDeliveries } from './code-deliveries.service';
+import { DeliveryReports } from './delivery-reports.service';
+import { describeFailure } from './hand-over';
 import { Letters } from './letters.service';
-import { describeFailure, noRetryTime, Outbox } from './outbox';
+import { noRetryTime, Outbox } from './outbox';
 import { MessagePages } from './message-pages.service';
 
 /**
@@ -47,6 +48,7 @@ export class Messenger implements OnModuleDestroy {
     private readonly letters: Letters,
     private readonly pages: MessagePages,
     private readonly codes: CodeDeliveries,
+    private readonly reports: DeliveryReports,
   ) {}
 
   get health(): NamedHealth {
@@ -62,13 +64,13 @@ export class Messenger implements OnModuleDestroy {
 
   /** Starts one loop for each channel. It does nothing if the installation has no channel, such as e-mail. */
   start(): void {
-    const { installation, log, letters, stopping } = this;
+    const { installation, log, letters, reports, stopping } = this;
     if (installation.models.contacts.length === 0) return;
     installation.health.others.push(this);
     for (const [name, channel] of Object.entries(installation.channels)) void this.tryChannel(name, channel);
-    const parts = { installation, log, letters, signal: stopping.signal };
+    const parts = { installation, log, letters, reports, signal: stopping.signal };
     this.outboxes = installation.models.contacts.map((channel) => new Outbox(channel, parts));
-    this.running = mapAsync(this.outboxes, (outbox) => this.run(outbox));
+    this.running = Promise.all([...this.outboxes.map((outbox) => this.run(outbox)), this.readReports()]);
   }
 
   async onModuleDestroy(): Promise<void> {
@@ -101,6 +103,14 @@ export class Messenger implements OnModuleDestroy {
         );
       }
       await sleep(pauseAfterFailedStart, undefined, { signal, ref: false }).catch(() => undefined);
+    }
+  }
+
+  private async readReports(): Promise<void> {
+    const { signal } = this.stopping;
+    while (!signal.aborted) {
+      await this.reports.readAll(signal);
+      await sleep(minPause, undefined, { signal }).catch(() => undefined);
     }
   }
 

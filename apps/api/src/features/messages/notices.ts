@@ -14,8 +14,10 @@ export const loadNotices = async ({ association, load }: ReadModels) =>
   (await load<NoticesState>(noticesStream(association))).state.notices;
 
 /** Only the warning about a lost phone overrides a person's wish to get no messages. */
-export const chooseNoticeContact = ({ contacts, state }: Recipient) =>
-  contacts.find(({ contact }) => !state.choice.stopped.includes(contact));
+export const listNoticeContacts = ({ contacts, state }: Recipient) =>
+  contacts.filter(({ contact }) => !state.choice.stopped.includes(contact));
+
+export const chooseNoticeContact = (recipient: Recipient) => listNoticeContacts(recipient)[0];
 
 const longestName = 40;
 

@@ -1,6 +1,6 @@
 // Sends the messages of one channel.
 import { setImmediate as turn } from 'node:timers/promises';
-import { compact, mapAsync } from 'es-toolkit';
+import { mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
 import {
   ClaimMessage,
@@ -20,13 +20,14 @@ import {
 import { ifSet, orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
 import type { Installation, ReadModels } from '@jointly/installation';
-import { AddressRefused } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
 import { loadMessages } from '../../core/queries/messages';
 import { remindSuppliers } from './bid-reminders';
+import type { DeliveryReports } from './delivery-reports.service';
+import { contactsAfter, describeFailure, handOver, type Sending } from './hand-over';
 import type { Letters } from './letters.service';
-import { chooseNoticeContact, isNoticeWithdrawn, loadDueNotices, type DueNotice } from './notices';
+import { isNoticeWithdrawn, listNoticeContacts, loadDueNotices, type DueNotice } from './notices';
 import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
 import { topicsFor } from './tasks';
 
@@ -39,6 +40,7 @@ interface Parts {
   readonly installation: Installation;
   readonly log: Logger;
   readonly letters: Letters;
+  readonly reports: DeliveryReports;
   readonly signal: AbortSignal;
 }
 
@@ -70,13 +72,13 @@ export class Outbox {
   ) {}
 
   async sendAll(): Promise<void> {
-    const { installation, log, letters } = this.parts;
+    const { installation, log, letters, reports } = this.parts;
     this.retryAt = noRetryTime;
     for (const association of await this.associations()) {
       await this.forEachNotice(association, (notice, context, recipient) =>
         this.sendNotice(notice, context, recipient),
       );
-      await remindSuppliers(association, { ...installation, log, letters, channel: this.channel });
+      await remindSuppliers(association, { ...installation, log, letters, reports, channel: this.channel });
       await this.forEveryone(association, (context, recipient) => this.writeTo(context, recipient));
     }
   }
@@ -204,10 +206,7 @@ export class Outbox {
     if (isInFuture && retryAt < this.retryAt) this.retryAt = retryAt;
   }
 
-  /**
-   * Sends a message and records the result. The person is read again first, since they may have changed their address
-   * or stopped messages in the meantime.
-   */
+  /** Sends a message and records the result. If the preferred contact does not take it, the other one gets it. */
   private async deliver(
     { letter, whenSent, noticeId }: WrittenMessage,
     context: AssociationContext,
@@ -215,43 +214,30 @@ export class Outbox {
     messageId: string,
   ): Promise<void> {
     const { models } = context;
-    const [person] = await models.directory.personsById([personId]);
-    const recipient = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
-    const [preferredContact, ...otherContacts] = noticeId
-      ? compact([chooseNoticeContact(recipient)])
-      : recipient.contacts;
-    if (!preferredContact) return;
+    const { installation, log, reports } = this.parts;
+    const onRefused = (channel: Contact) =>
+      sendAsSystem(RecordMessageRefused, { personId, messageId, channel, isFinal: true }, models);
+    const sending: Sending = { personId, messageId, letter, channels: installation.channels, log, onRefused };
+    const { contacts, isWarning } = await reloadContacts(context, personId, noticeId);
+    const receipt = await handOver(contacts, sending);
+    if (!receipt) return;
+    const { channel, doubt } = receipt;
+    const sendToOthers = async () => {
+      const current = await reloadContacts(context, personId, noticeId);
+      return handOver(contactsAfter(channel, current.contacts), sending).catch(() => undefined);
+    };
     // A warning about a lost phone also goes to the person's other contacts.
-    if (recipient.isWarned) {
-      for (const { contact, address } of otherContacts) {
-        const sendCopy = this.requireChannel(contact);
-        sendCopy(address, messageId, letter).catch(() => this.parts.log.warn('a copy of a warning was not sent'));
-      }
-    }
-    const sentMessage = { personId, messageId, channel: preferredContact.contact };
-    // `doubt` is the channel's reason to think that the message may not have arrived.
-    let doubt: string | undefined;
-    try {
-      const send = this.requireChannel(preferredContact.contact);
-      const receipt = await send(preferredContact.address, messageId, letter);
-      doubt = receipt.doubt;
-    } catch (error) {
-      if (!(error instanceof AddressRefused)) throw error;
-      // The message's id can't be the idempotency key here, since one message can be refused on both channels.
-      await sendAsSystem(RecordMessageRefused, { ...sentMessage, isFinal: true }, models);
-      return;
-    }
-    if (doubt) {
-      // The commands in `whenSent` are left out: an order by phone must not bind a member who may not have heard of it.
-      this.parts.log.warn({ personId, why: doubt }, 'a text message may be lost; it is not sent again');
-    } else {
-      for (const command of whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
-    }
-    await sendAsSystem(RecordMessageSent, { ...sentMessage, ...ifSet({ noticeId }) }, models, messageId);
-  }
-
-  private requireChannel(contact: Contact) {
-    return orThrow(this.parts.installation.channels[contact], 'the channel of a message');
+    const copy = isWarning ? sendToOthers().catch(() => undefined) : undefined;
+    // An order by phone must not bind a member who may not have heard of it.
+    if (!doubt) for (const command of whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
+    await sendAsSystem(RecordMessageSent, { personId, messageId, channel, ...ifSet({ noticeId }) }, models, messageId);
+    const recordLoss = () => sendAsSystem(RecordMessageRefused, { personId, messageId, channel }, models);
+    if (doubt) await recordLoss();
+    reports.watch(receipt, async () => {
+      if (noticeId && (await isNoticeWithdrawn(noticeId, models))) return;
+      const secondReceipt = await (copy ?? sendToOthers());
+      if (!secondReceipt) await recordLoss();
+    });
   }
 
   /** Finds the tasks and news of a person, and counts the search. */
@@ -271,13 +257,11 @@ export class Outbox {
   }
 }
 
-/**
- * Describes why sending failed. An error of `fetch` has its code in `cause`, so that code is added. E-mail addresses
- * are removed, since a mail server may repeat the recipient's address in its error.
- */
-export function describeFailure({ message, cause }: Error): string {
-  const { code } = (cause ?? {}) as { readonly code?: string };
-  const why = code ? `${message}: ${code}` : message;
-  const emailAddresses = /\S+@\S+/g;
-  return why.replace(emailAddresses, '…');
+/** Reads a person again, since they may have changed their address or stopped messages in the meantime. */
+async function reloadContacts(context: AssociationContext, personId: PersonId, noticeId: string | undefined) {
+  const { models } = context;
+  const [person] = await models.directory.personsById([personId]);
+  const recipient = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
+  if (noticeId) return { contacts: listNoticeContacts(recipient), isWarning: false };
+  return { contacts: recipient.contacts, isWarning: recipient.isWarned };
 }

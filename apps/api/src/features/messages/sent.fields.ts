@@ -1,7 +1,14 @@
 // The API’s query for the newest message to each person, and why messages do not reach somebody.
 import { Type, type Static } from '@sinclair/typebox';
 import { mapAsync, sortBy, uniq } from 'es-toolkit';
-import { idSchema, instantSchema, personIdSchema, type Contact, type Message } from '@jointly/domain';
+import {
+  idSchema,
+  instantSchema,
+  personIdSchema,
+  isNoticeToDeliver,
+  noticeDeliveryId,
+  type Contact,
+} from '@jointly/domain';
 import { nullable, described, enumSchema } from '@jointly/kernel';
 import { directory, defineDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -9,6 +16,7 @@ import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
 import { loadSignIn } from '../../core/queries/states';
+import { loadNotices } from './notices';
 import { contactsFor, listPeople } from './people';
 
 const obstacles = enumSchema('MessageObstacle', 'Why messages do not reach a person.', {
@@ -45,7 +53,7 @@ const sentShape = defineDocument('MessagesToPerson', 'How messages reach a perso
 function findObstacle(
   person: PersonDocument,
   { stopped, refused }: Readonly<Record<'stopped' | 'refused', readonly Contact[]>>,
-  lastMessage: Message | undefined,
+  isUndelivered: boolean,
   models: ReadModels,
 ) {
   // `hasNoAddress` means that the person has no confirmed contact for which this installation has a channel. `newPhone`
@@ -59,7 +67,7 @@ function findObstacle(
     NO_ADDRESS: hasNoAddress,
     STOPPED: contactsFor(person, stopped, models).length === 0,
     REFUSED: contactsFor(person, [...stopped, ...refused], models).length === 0,
-    NOT_DELIVERED: lastMessage?.isDone === false,
+    NOT_DELIVERED: isUndelivered,
   };
   return (Object.keys(applies) as Obstacle[]).find((obstacle) => applies[obstacle]) ?? null;
 }
@@ -92,13 +100,17 @@ export const messages = defineField('Query', 'messages', {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can see whom messages reach.');
     const people = (await listPeople(models)).filter(({ erasedAt }) => !erasedAt);
     const idsWithFailedCode = await loadPeopleWithFailedCode(models);
+    const notice = (await loadNotices(models)).find((candidate) => isNoticeToDeliver(candidate, models.clock.now()));
     const rows = await mapAsync(people, async (person) => {
       const state = await loadMessages(person.id, models);
       const { last: lastMessage, choice } = state;
       const refused = await refusedContacts(person.id, state, models);
       // A message that `isOld` was only noted and never sent.
       const writtenMessage = lastMessage?.isOld ? undefined : lastMessage;
-      const obstacle = findObstacle(person, { stopped: choice.stopped, refused }, writtenMessage, models);
+      const noticeDelivery = notice && (await loadMessages(noticeDeliveryId(notice.noticeId, person.id), models));
+      const isUndelivered =
+        state.hasLostMessage ?? [writtenMessage, noticeDelivery?.last].some((message) => message?.isDone === false);
+      const obstacle = findObstacle(person, { stopped: choice.stopped, refused }, isUndelivered, models);
       return {
         personId: person.id,
         isReached: obstacle === null,

@@ -16,12 +16,16 @@ import { loadAchievements } from './achievements';
 import { loadClusters } from './clusters';
 import { FirstSteps, loadFirstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
+import { loadUnreached } from './unreached';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 
 const document = graphql(
   `
     query Overview($keepsBooks: Boolean!) {
+      myMessages {
+        offered
+      }
       bookSummary @include(if: $keepsBooks) {
         ...BalanceFields
       }
@@ -55,6 +59,8 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     isCoordinator(visit) && loadNextRounds(visit),
     loadBackup(visit),
   ]);
+  const sendsMessages = Boolean(unlessWithheld(() => data.myMessages?.offered.length));
+  const unreached = isCoordinator(visit) && sendsMessages && (await loadUnreached(visit));
   // The button appears once the association is set up, and has begun to use bulk purchases.
   const canStartPurchase = isCoordinator(visit) && firstSteps.length === 0 && uses(visit, 'purchases');
   const startButton = canStartPurchase && (
@@ -66,6 +72,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     { title: who.association?.name ?? '', note: format.weekday(format.now), actions: startButton },
     <>
       <BackupWarning of={backup} />
+      {unreached}
       <FirstSteps steps={firstSteps} />
       <Stack>
         {achievements}

@@ -55,7 +55,7 @@ export const MessageRefused = defineEvent(
   {
     ...handedOver,
     /**
-     * Set if the address really does not exist. Earlier versions lack it, and used this event for server faults too.
+     * Set if the address really does not exist. Without it, only this message has failed.
      */
     isFinal: optionalFlag(),
   },

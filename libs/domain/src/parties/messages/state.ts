@@ -30,6 +30,8 @@ export interface MessagesState {
   readonly lastDone?: Message;
   /** When it became known that a contact does not exist. */
   readonly refusedAt?: { readonly [Which in Contact]?: Instant };
+  /** Set if a message was lost after it was handed over, until the next one is sent. */
+  readonly hasLostMessage?: true;
   /** The short links of the newest text messages. */
   readonly links?: readonly { readonly code: string; readonly path: string }[];
   readonly choice: FieldValues<typeof messageChoice>;
@@ -45,7 +47,7 @@ export const isStillToBeSent = ({ isDone, since }: Message, now: Instant): boole
   !isDone && now < later(since, deliveryPeriod);
 
 /** When a message that was not sent may be tried again: after 1, 4, 16 minutes and so on. */
-export const nextTry = ({ since, triedAt }: Message): Instant =>
+export const nextTry = ({ since, triedAt }: Pick<Message, 'since' | 'triedAt'>): Instant =>
   later(triedAt, Math.max(60_000, 3 * millisecondsBetween(since, triedAt)));
 
 /** The newest message that reached the person, or that did not have to be sent. */
@@ -68,7 +70,7 @@ export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
       ...(link && { links: [link, ...links].slice(0, linksKept) }),
     };
   },
-  MessageSent: ({ last, lastDone: _, ...state }) => ({
+  MessageSent: ({ last, lastDone: _, hasLostMessage: _lost, ...state }) => ({
     ...state,
     // The claim is missing if the log was restored while the message was being sent.
     ...(last && { last: { ...last, isDone: true } }),
@@ -77,7 +79,7 @@ export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
     ...state,
     // A code to sign in can be refused before the first message.
     ...(last && { last: { ...last, isRefused: true } }),
-    ...(isFinal && { refusedAt: { ...state.refusedAt, [channel]: occurredAt } }),
+    ...(isFinal ? { refusedAt: { ...state.refusedAt, [channel]: occurredAt } } : { hasLostMessage: true }),
   }),
   MessagesChosen: (state, { data: { personId: _, ...choice } }) => ({ ...state, choice }),
 });
