@@ -106,7 +106,10 @@ export class Report {
     proposed?: Option,
   ): Option {
     const answer = this.ask(code, options, values, proposed);
-    if (answer === undefined) throw new Unanswered({ code, values });
-    return answer;
+    if (answer !== undefined) return answer;
+    // The answer that an earlier row proposed does not hold for this one, so the question is open.
+    const index = this.questions.findIndex((question) => question.code === code && question.answer !== undefined);
+    if (index >= 0 && this.given(code) === undefined) this.questions[index] = { code, options, values, answer };
+    throw new Unanswered({ code, values });
   }
 }

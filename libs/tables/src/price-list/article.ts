@@ -7,6 +7,7 @@ import { isMeasured } from '../units';
 import { offerChecker } from './availability';
 import { findCodeColumns, codeFromName, cut, longestCode, longestName } from './codes';
 import { decimal, Figures, isBlank, estimateFigure, smallestFigure } from './figures';
+import { askOrGuess, requireAnswers } from './guesses';
 import { limitReader } from './limits';
 import {
   nameAt,
@@ -36,7 +37,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
   const figures = new Figures(table, known.currency, known.isPreview);
   const sales = new Sales(table, figures, mainColumn, notes, known.isPreview);
   const prices = new Prices(table, figures, known, mainColumn);
-  const askWhetherTaxed = inclusionAsker(table, mainColumn, notes);
+  const askWhetherTaxed = inclusionAsker(table, mainColumn, notes, known.isPreview);
   const readTaxRate = rateReader(table, figures, mainColumn, known);
   const { codeColumn } = findCodeColumns(table);
   const requireOffered = offerChecker(table, known, codeColumn);
@@ -47,25 +48,27 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const name = readName(line);
     const code = line.text(codeColumn);
     if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeColumn);
-    // An open question ends the reading of the row. So the questions about tax are first asked in a way that does not
-    // end it, and the person sees them together with the questions about the pack. If they are still open, they are
-    // asked again below.
-    const answeredHasTax = unlessUnanswered(() => askWhetherTaxed(line, column));
-    const answeredRate = unlessUnanswered(() => readTaxRate(line));
+    const section = cut(chooseSection(line.text('section'), sectionHeading), longestSection);
+    // An open rate does not end the reading yet, so that the person gets the questions about the pack with it.
+    const readRate = () => readTaxRate(line, section || table.sheet.slice(0, longestSection));
+    const rateInPreview = known.isPreview ? unlessUnanswered(readRate) : undefined;
+    const hasTax = askWhetherTaxed(line, column, rateInPreview);
+    const answeredRate = rateInPreview ?? unlessUnanswered(readRate);
     const sale = sales.read(line, column, price);
-    const taxRate = answeredRate ?? readTaxRate(line);
-    const section = chooseSection(line.text('section'), sectionHeading);
-    const weight = readWeight(line, sale, figures) ?? 0;
+    const weight = readWeight(line, sale, figures, known) ?? 0;
+    const sizes = readSizes(line, sale, figures, known);
+    const taxRate = answeredRate ?? readRate();
     const article = {
       code: isBlank(code) ? codeFromName(line, name) : code,
       ...fitNameAndUnit(line, name, sale),
-      ...(section && { section: cut(section, longestSection) }),
-      ...readSizes(line, sale, figures, known),
+      ...(section && { section }),
+      ...sizes,
       ...(weight >= smallestFigure && { weight: decimal(weight) }),
       taxRate: decimal(taxRate),
-      ...prices.read(line, price, sale, taxRate, answeredHasTax ?? askWhetherTaxed(line, column)),
+      ...prices.read(line, price, sale, taxRate, hasTax),
     };
     const limit = readLimit(line, article, sale);
+    requireAnswers(line);
     return { ...article, ...(limit && { limit }) };
   };
 }
@@ -150,15 +153,19 @@ function readSizes(line: PriceLine, sale: Sale, figures: Figures, { isPreview }:
 function chooseStep(line: PriceLine, { unit, caseSize = 1 }: Sale, unitDecimals: number, isPreview = false): number {
   const isLoose = [measureOf('kg'), measureOf('l')].includes(measureOf(unit)) && unitDecimals > 0;
   if (isLoose && isWhole(caseSize * 10)) {
-    const proposedAnswer = isPreview ? 'TENTH' : 'WHOLE';
-    const answer = line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', proposedAnswer);
+    const answer = askOrGuess(line, 'STEP', ['TENTH', 'WHOLE'], 'unit', { likely: 'WHOLE', isOpen: isPreview });
     if (answer === 'TENTH') return 0.1;
   }
   return isWhole(caseSize) ? 1 : caseSize;
 }
 
 /** Reads the weight in kilograms. Without a weight of its own, an article has that of its unit, such as "500 g". */
-function readWeight(line: PriceLine, { unit, piece }: Sale, figures: Figures): number | undefined {
+function readWeight(
+  line: PriceLine,
+  { unit, piece }: Sale,
+  figures: Figures,
+  known: PriceListKnown,
+): number | undefined {
   // A weighed piece is sold by its measure, so the weight of the piece is not that of one unit.
   const hasOwnWeight = !piece && !isBlank(line.text('weight'));
   const text = hasOwnWeight ? line.text('weight') : '';
@@ -172,8 +179,8 @@ function readWeight(line: PriceLine, { unit, piece }: Sale, figures: Figures): n
   // A bare figure has its measure in the heading, as in "Weight (g)". Otherwise the person is asked.
   const heading = line.table.headingOf(line.table.columns.weight?.[0] ?? -1);
   const measureInHeading = wordsOf(heading).split(' ').find(measureOf);
-  const proposedAnswer = 'KG';
-  const measure = measureInHeading ?? line.ask('WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', proposedAnswer);
+  const guess = { likely: 'KG', isOpen: known.isPreview };
+  const measure = measureInHeading ?? askOrGuess(line, 'WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', guess);
   const kilogramsPerMeasure = measureOf(measure)?.size ?? 1;
   return (figures.in(line, 'weight') ?? 0) * kilogramsPerMeasure;
 }

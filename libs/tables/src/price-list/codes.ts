@@ -7,10 +7,10 @@ import { isBlank } from './figures';
 import { isNumber, keepIdentities, type NumberedRow } from './identities';
 import {
   findUnusedColumns,
-  type KnownArticle,
   type ListedArticle,
   type Meaning,
   type PriceLine,
+  type PriceListKnown,
   type PriceTable,
 } from './meanings';
 import { shortHash } from './short-hash';
@@ -63,11 +63,7 @@ export function findCodeColumns(table: PriceTable) {
 }
 
 /** Changes the codes of the lines, and skips or refuses lines, until each code is unique and stable. */
-export function settleCodes(
-  lines: readonly ArticleLine[],
-  earlierArticles: readonly KnownArticle[],
-  report: Report,
-): void {
+export function settleCodes(lines: readonly ArticleLine[], known: PriceListKnown, report: Report): void {
   const tables = uniq(lines.map(({ table }) => table));
   const columnsByTable = new Map(tables.map((table) => [table, findCodeColumns(table)]));
   const hasCode = (line: ArticleLine) => !isBlank(line.text(columnsByTable.get(line.table)?.codeColumn));
@@ -81,7 +77,7 @@ export function settleCodes(
     const nameCode = hasCode(line) ? codeFromName(line, line.value.name) : line.value.code;
     numberedRows.push({ line, number, isCounted, nameCode });
   }
-  keepIdentities(numberedRows, earlierArticles, report);
+  keepIdentities(numberedRows, known, report);
 }
 
 /**

@@ -5,7 +5,7 @@ import { withUnitsInWords } from '../units';
 import { isBlank, estimateFigure, type Figures } from './figures';
 import type { PriceLine } from './meanings';
 import { parseMeasuredAmount, measureOf, parsePack, type Pack } from './packs';
-import { means } from './words';
+import { means, pricedPer } from './words';
 
 export interface Goods {
   /** Empty if the list names none. */
@@ -109,7 +109,8 @@ function withPack(line: PriceLine, unit: string, packText: string, makeCase: Mak
 
   // "roll of 75" beside "roll" says what one roll is.
   const wordsBeforeFigure = packText.replace(/\d.*/, '');
-  if (!measureOf(unit) && containsWords(wordsBeforeFigure, unit)) return { unit: packText };
+  if (!measureOf(unit) && containsWords(wordsBeforeFigure, unit) && !isCountBehindUnit(packText, unit))
+    return { unit: packText };
 
   // The pack is a count, such as "12" or "24 tins".
   if (pack && canCount(pack, unit)) {
@@ -118,6 +119,17 @@ function withPack(line: PriceLine, unit: string, packText: string, makeCase: Mak
   }
 
   return withUncountedPack(line, unit, packText, makeCase);
+}
+
+/** Whether a pack that begins with the unit counts it, as "roll 6/box" and "pc 25" do. */
+function isCountBehindUnit(packText: string, unit: string): boolean {
+  if (means(unit, 'piece') && /^\p{L}+\.? ?\d+(?: \p{L}+ .*|$)/u.test(packText)) return true;
+  const container = pricedPer.exec(packText)?.[1];
+  return (
+    container !== undefined &&
+    !containsWords(container, unit) &&
+    /^\p{L}+\.? ?\d+$/u.test(packText.replace(pricedPer, ''))
+  );
 }
 
 /** Whether the pack is a number of units. "12" beside "kg" is. "12 pcs" beside "kg" and "7.5" beside "ml" are not. */

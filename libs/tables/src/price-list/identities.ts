@@ -5,7 +5,7 @@ import { countBy } from 'es-toolkit';
 import type { TakenLine } from '../list/kind';
 import type { Report } from '../list/report';
 import { shortHash } from './short-hash';
-import type { KnownArticle, ListedArticle, Meaning } from './meanings';
+import type { KnownArticle, ListedArticle, Meaning, PriceListKnown } from './meanings';
 
 /** Matches "12" and "12.". */
 export const isNumber = (text: string): boolean => /^\d{1,9}\.?$/.test(text);
@@ -68,12 +68,15 @@ function compareWithEarlier(rows: readonly NumberedRow[], earlierArticles: reado
 /** Gives each article the code that it had in the last list. Its number and its name code become aliases. */
 export function keepIdentities(
   numberedRows: readonly NumberedRow[],
-  earlierArticles: readonly KnownArticle[],
+  { earlier: earlierArticles = [], isPreview = false }: PriceListKnown,
   report: Report,
 ): void {
   const rows = compareWithEarlier(numberedRows, earlierArticles);
-  const areRenamed = askAboutNumbers(rows, report) === 'SAME';
   const stillListed = new Set(rows.map(({ predecessor }) => predecessor));
+  const mayBeRenamed = rows.some(
+    ({ predecessor, displaced }) => !predecessor && displaced && !stillListed.has(displaced),
+  );
+  const areRenamed = askAboutNumbers(rows, report, { isOpen: isPreview && mayBeRenamed }) === 'SAME';
   const spellings = numberedRows.flatMap(({ number, nameCode }) => [number, nameCode]);
   // The underscore keeps a name such as "constructor" apart from the properties of objects.
   const countBySpelling = countBy(spellings, (spelling) => `_${spelling}`);
@@ -105,7 +108,11 @@ export function keepIdentities(
 const mostRowsDoubted = 20;
 
 /** Asks whether numbers with new names are other articles, or the same ones renamed. */
-function askAboutNumbers(rows: readonly ComparedRow[], report: Report): string | undefined {
+function askAboutNumbers(
+  rows: readonly ComparedRow[],
+  report: Report,
+  { isOpen }: { isOpen: boolean },
+): string | undefined {
   const changes = rows.flatMap(({ line, number, displaced }) => {
     if (!displaced) return [];
     // `displaced` is the other article that had this number in the last list.
@@ -120,6 +127,6 @@ function askAboutNumbers(rows: readonly ComparedRow[], report: Report): string |
   const changesAsText = JSON.stringify(changes.map(({ values }) => values));
   const code = `NUMBER_CHANGED:${shortHash(changesAsText)}`;
   const values = { ...example.values, row: example.line.place, count: changes.length };
-  const proposedAnswer = changes.some(({ wasCode }) => wasCode) ? undefined : 'OTHER';
+  const proposedAnswer = isOpen || changes.some(({ wasCode }) => wasCode) ? undefined : 'OTHER';
   return report.ask(code, ['OTHER', 'SAME'], values, proposedAnswer);
 }

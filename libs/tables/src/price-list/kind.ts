@@ -9,6 +9,7 @@ import { bnnFilter, isBnn, withBnnHeadings } from './bnn';
 import { settleCodes } from './codes';
 import { decideChosenPrices, decideColumns } from './columns';
 import { asPlainTable } from './layout';
+import { doubtLookAlikes } from './look-alikes';
 import {
   listPrices,
   meanings,
@@ -40,11 +41,12 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   decide: decideColumns,
   rowReader,
   shapeOf: describeShape,
-  check(lines, { earlier = [] }, report) {
+  check(lines, known, report) {
     // If a list has several sheets, an article without a section gets the name of its sheet as one.
     if (new Set(lines.map(({ table }) => table.sheet)).size > 1)
       for (const line of lines) line.value = { section: line.table.sheet.slice(0, 60), ...line.value };
-    settleCodes(lines, earlier, report);
+    settleCodes(lines, known, report);
+    doubtLookAlikes(lines);
   },
 };
 

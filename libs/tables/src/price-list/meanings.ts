@@ -64,10 +64,7 @@ export interface PriceListKnown {
   readonly currency: string;
   /** The rate of tax of rows that have none, such as "0.06". */
   readonly taxRate?: string | undefined;
-  /**
-   * Whether a person sees the result before the import. In a preview, fewer questions have a proposed answer, and the
-   * proposal for goods that are sold by the kilogram or litre is that members order them in tenths.
-   */
+  /** Whether a person sees the result before the import. A preview proposes only the answers that the list gives. */
   readonly isPreview?: boolean;
   /** The articles of the supplier's last list. */
   readonly earlier?: readonly KnownArticle[];

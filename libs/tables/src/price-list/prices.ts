@@ -3,13 +3,15 @@
 // is what a member would pay alone, and savings are measured against it.
 // `line.ask` returns the person's answer, or else the proposed answer in its fourth argument. If there is neither, it
 // throws, and the row waits.
+import { isBnn } from './bnn';
 import { findTierQuantity } from './columns';
 import { decimal, holdsMostly, estimateFigure, smallestFigure, type Figures } from './figures';
 import { estimateCaseSize } from './goods';
+import { askOrGuess } from './guesses';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { measureOf } from './packs';
 import type { Sale } from './sale-cost';
-import { includesTax, means, mentions } from './words';
+import { excludesTax, includesTax, means, mentions } from './words';
 
 type ArticlePrices = Pick<ListedArticle, 'tiers' | 'priceAlone' | 'deposit' | 'depositTaxRate'>;
 
@@ -33,14 +35,14 @@ const doPricesFall = (tiers: readonly Tier[]): boolean =>
  * Asks whether deposits are taxed like their goods, and returns the deposit's fields. If a taxed deposit stands in a
  * list whose prices include tax, the tax is taken off the deposit too.
  */
-function describeDeposit(line: PriceLine, deposit: number, taxRate: number, hasTax: boolean) {
+function describeDeposit(line: PriceLine, deposit: number, taxRate: number, hasTax: boolean, known: PriceListKnown) {
   const untaxedDeposit = { deposit: decimal(deposit) };
   const areGoodsTaxed = taxRate > 0;
   if (!areGoodsTaxed) return untaxedDeposit;
 
   const noExampleCell = undefined;
-  const proposedAnswer = 'NONE';
-  const answer = line.ask('DEPOSIT_TAX', ['NONE', 'AS_GOODS'], noExampleCell, proposedAnswer);
+  const guess = { likely: 'NONE', isOpen: known.isPreview };
+  const answer = askOrGuess(line, 'DEPOSIT_TAX', ['NONE', 'AS_GOODS'], noExampleCell, guess);
   if (answer !== 'AS_GOODS') return untaxedDeposit;
 
   const netDeposit = hasTax ? withoutTax(deposit, taxRate) : deposit;
@@ -52,17 +54,18 @@ interface ShopBasis {
   readonly basis: 'CASE' | 'SAME';
   /** Turns a price with this basis into that of one unit. */
   readonly toUnitPrice: number;
-  /** Whether this basis is proposed as the answer. Otherwise one unit is proposed. */
+  /** Whether this basis is likelier than one unit. */
   readonly isLikely: boolean;
 }
 
 /** Asks what the shop price is for, and returns the factor that turns it into the price of one unit. */
-function askForShopFactor(line: PriceLine, { basis, toUnitPrice, isLikely }: ShopBasis): number {
+function askForShopFactor(line: PriceLine, { basis, toUnitPrice, isLikely }: ShopBasis, isPreview = false): number {
   const doesAnswerMatter = toUnitPrice !== 1;
   if (!doesAnswerMatter) return 1;
   const code = isLikely ? `SHOP_PRICE_PER:${basis}` : `SHOP_PRICE_PER:UNIT_OR_${basis}`;
-  const proposedAnswer = isLikely ? basis : 'UNIT';
-  const answer = line.ask(code, ['UNIT', basis], 'priceAlone', proposedAnswer);
+  const isStated = isBnn(line.table) || mentions(line.table.headingFor('priceAlone'), isLikely ? 'case' : 'piece');
+  const guess = { likely: isLikely ? basis : 'UNIT', isOpen: isPreview && !isStated };
+  const answer = askOrGuess(line, code, ['UNIT', basis], 'priceAlone', guess);
   return answer === basis ? toUnitPrice : 1;
 }
 
@@ -128,7 +131,7 @@ export class Prices {
     return {
       tiers: tiers.map((tier) => ({ from: decimal(tier.from), price: decimal(tier.price) })),
       ...(netShopPrice >= smallestFigure && { priceAlone: decimal(netShopPrice) }),
-      ...(deposit >= smallestFigure && describeDeposit(line, deposit, taxRate, hasTax)),
+      ...(deposit >= smallestFigure && describeDeposit(line, deposit, taxRate, hasTax, this.known)),
     };
   }
 
@@ -175,7 +178,7 @@ export class Prices {
     const listedShopPrice = this.figures.moneyIn(line, 'priceAlone');
     if (!listedShopPrice) return 0;
     const basis = this.findShopBasis(line, sale, listedShopPrice, netUnitPrice);
-    return listedShopPrice * askForShopFactor(line, basis);
+    return listedShopPrice * askForShopFactor(line, basis, this.known.isPreview);
   }
 
   private findShopBasis(line: PriceLine, sale: Sale, listedShopPrice: number, netUnitPrice: number): ShopBasis {
@@ -194,16 +197,16 @@ export class Prices {
     return { basis: 'SAME', toUnitPrice: sale.factor, isLikely };
   }
 
-  /**
-   * Asks whether the shop prices include tax. The heading and the list's own prices propose the answer. Recommended
-   * prices mostly include tax, so "no" is not proposed for them if a person previews the import.
-   */
+  /** Asks whether the shop prices include tax. If their heading does not say, they are likely taxed as the list's own. */
   private askAboutShopTax(line: PriceLine, hasTax: boolean): boolean {
     const isTaxedLikeListedPrice = hasTax && !mentions(this.shopHeading, 'net');
     const likelyAnswer = includesTax(this.shopHeading) || isTaxedLikeListedPrice ? 'YES' : 'NO';
-    const needsAnswer = likelyAnswer === 'NO' && this.known.isPreview && mentions(this.shopHeading, 'recommended');
-    const proposedAnswer = needsAnswer ? undefined : likelyAnswer;
-    const answer = line.ask(`SHOP_TAX:${likelyAnswer}`, ['YES', 'NO'], 'priceAlone', proposedAnswer);
+    // The question's code changes once the person says that the list's own prices include tax. Its answer stays.
+    const answerSoFar =
+      this.known.isPreview && !includesTax(this.shopHeading) ? this.table.report.answerTo('SHOP_TAX:NO') : undefined;
+    const isStated = likelyAnswer === 'YES' ? includesTax(this.shopHeading) : excludesTax(this.shopHeading);
+    const guess = { likely: answerSoFar ?? likelyAnswer, isOpen: this.known.isPreview && !isStated && !answerSoFar };
+    const answer = askOrGuess(line, `SHOP_TAX:${likelyAnswer}`, ['YES', 'NO'], 'priceAlone', guess);
     return answer === 'YES';
   }
 
@@ -218,8 +221,8 @@ export class Prices {
     const hasCaseDeposit = caseDeposit > 0;
     if (!hasCaseDeposit) return unitDeposit;
 
-    const proposedAnswer = 'SHARE';
-    const answer = line.ask('CASE_DEPOSIT', ['SHARE', 'IGNORE'], 'caseDeposit', proposedAnswer);
+    const guess = { likely: 'SHARE', isOpen: this.known.isPreview };
+    const answer = askOrGuess(line, 'CASE_DEPOSIT', ['SHARE', 'IGNORE'], 'caseDeposit', guess);
     return answer === 'SHARE' ? unitDeposit + caseDeposit / caseSize : unitDeposit;
   }
 

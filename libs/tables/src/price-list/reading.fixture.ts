@@ -16,7 +16,7 @@ export function read(list: readonly string[] | Uint8Array, { answers = {}, ...op
 export async function remarks(...list: Parameters<typeof read>) {
   const { faults, questions, rows } = await read(...list);
   return [
-    ...[...faults, ...questions.filter(({ answer }) => !answer)].map(({ code }) => code),
+    ...[...faults, ...questions.filter(({ answer }) => answer === undefined)].map(({ code }) => code),
     ...rows.flatMap(({ place, status, remarks: all }) => all.map(({ code }) => `${place} ${status} ${code}`)),
   ];
 }

@@ -1,10 +1,10 @@
 // Works out how a listed price relates to one unit of an article, in two cases: the price is for a measure such as 100
 // g, or the list has a price for the whole case as well. The result is a `Sale`. For a jar of 500 g with a price for
 // 100 g, its `factor` is 5.
-import { decimal, estimateFigure, roundingTolerance, type Figures } from './figures';
+import { decimal, roundingTolerance, type Figures } from './figures';
 import type { Goods } from './goods';
 import { nameAt, type PriceLine } from './meanings';
-import { parseMeasuredAmount, measureOf, parsePack, type Amount } from './packs';
+import { parseMeasuredAmount, measureOf, type Amount } from './packs';
 import { mentions } from './words';
 
 /** The goods of a row, and how its listed price relates to one unit of them. */
@@ -28,7 +28,7 @@ export const describeExample = (line: PriceLine, { unit, caseSize = 1 }: Goods) 
   count: decimal(caseSize),
 });
 
-const calculateCaseCost = (price: number, { caseSize = 1, factor }: Sale): number => price * factor * caseSize;
+export const calculateCaseCost = (price: number, { caseSize = 1, factor }: Sale): number => price * factor * caseSize;
 
 /** Whether both prices agree, if each is rounded to the cent. 12 units at 0.83 agree with 10.00 for the case. */
 export function matchesCasePrice(price: number, sale: Sale | undefined, casePrice: number): boolean {
@@ -72,50 +72,4 @@ function findWeighedPiece(line: PriceLine, unit: string, pricedAmount: Amount, f
   if (source === unit) return { size, words: unit };
   // The name has the weight already, so it needs no further words.
   return { size, words: '' };
-}
-
-/** Reconciles the price of a unit with that of its case. If they differ by more than rounding, the person is asked. */
-export function withCasePrice(line: PriceLine, sale: Sale, price: number, casePrice: number): Sale {
-  const expectedCasePrice = calculateCaseCost(price, sale);
-  if (Math.abs(expectedCasePrice - casePrice) < 0.005) return sale;
-  // This changes the factor so that the units of a case add up to exactly the price of the case.
-  const pricedByCase = (goods: Sale) => ({ ...goods, factor: casePrice / price / (goods.caseSize ?? 1) });
-  if (matchesCasePrice(price, sale, casePrice)) return pricedByCase(sale);
-
-  // The prices may show a case that the list does not name: 2.00 beside 24.00 is a case of 12.
-  const inferredSale = inferCase(casePrice / price / sale.factor, sale, line);
-  const isNewCase = (!sale.caseSize || inferredSale.unit !== sale.unit) && inferredSale.caseSize > 1;
-  if (isNewCase && matchesCasePrice(price, inferredSale, casePrice)) {
-    const proposedAnswer = 'YES';
-    const example = describeExample(line, inferredSale);
-    const answer = line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', proposedAnswer, example);
-    return pricedByCase(answer === 'YES' ? inferredSale : sale);
-  }
-
-  const values = { ...describeExample(line, sale), expected: decimal(expectedCasePrice) };
-  line.doubt('CASE_PRICE_DIFFERS', 'casePrice', values);
-  // If the prices differ by a quarter at most, that of the case is proposed.
-  const isNear = Math.abs(casePrice / expectedCasePrice - 1) <= 0.25;
-  const code = isNear ? 'TWO_PRICES:NEAR' : 'TWO_PRICES';
-  const proposedAnswer = isNear ? 'CASE' : undefined;
-  const answer = line.ask(code, ['CASE', 'UNIT'], 'casePrice', proposedAnswer, values);
-  return answer === 'CASE' ? pricedByCase(sale) : sale;
-}
-
-/** Infers a case from the ratio of its price to that of a unit. Measured goods come in tenths, others in whole units. */
-function inferCase(priceRatio: number, sale: Sale, line: PriceLine) {
-  const namedCase = findNamedCase(sale, line);
-  const fitsPrices = namedCase !== undefined && Math.abs(namedCase.size / priceRatio - 1) < 0.02;
-  if (fitsPrices) return { ...sale, unit: namedCase.unit, caseSize: namedCase.size };
-  const partsOfUnit = measureOf(sale.unit) ? 10 : 1;
-  return { ...sale, caseSize: Math.round(priceRatio * partsOfUnit) / partsOfUnit };
-}
-
-/**
- * Finds a case in the row's words. The unit "10 pcs" can be ten pieces, and the name "Potatoes 10 kg" ten kilograms.
- */
-function findNamedCase({ unit, caseSize }: Sale, line: PriceLine): Amount | undefined {
-  const pack = parsePack(unit);
-  if (pack?.counted) return { unit: pack.counted, size: estimateFigure(pack.count) * (caseSize ?? 1) };
-  return unit || caseSize ? undefined : parseMeasuredAmount(line.text(nameAt(line)), estimateFigure);
 }

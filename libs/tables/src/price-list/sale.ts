@@ -7,11 +7,14 @@
 import { wordsOf } from '../headings';
 import { isCurrencyCode, withUnitsInWords } from '../units';
 import { isBnn } from './bnn';
+import { withCasePrice } from './case-price';
+import { withCountedPack } from './counted-pack';
 import { decimal, holdsMostly, estimateFigure, type Figures } from './figures';
 import { estimateCaseSize, readGoods, type Goods } from './goods';
+import { askOrGuess } from './guesses';
 import type { PriceLine, PriceTable } from './meanings';
 import { parseMeasuredAmount, measureOf } from './packs';
-import { describeExample, isApproximate, matchesCasePrice, saleByMeasure, withCasePrice, type Sale } from './sale-cost';
+import { describeExample, isApproximate, matchesCasePrice, saleByMeasure, type Sale } from './sale-cost';
 import { means, mentions, pricedPer } from './words';
 
 /** Similar rows form a group, which is asked about once. These are the answers that fit each, the likeliest first. */
@@ -32,13 +35,14 @@ const answersByGroup = {
   SACK: ['UNIT', 'KILOGRAM'],
   /** The row has a case of such large units. */
   SACKS: ['UNIT', 'CASE', 'KILOGRAM'],
+  /** The list's unit is "kg" or "l", and its pack is another amount, such as "500 g". */
+  MEASURE: ['UNIT', 'KILOGRAM'],
+  /** The row has a case of such packs. */
+  MEASURES: ['UNIT', 'CASE', 'KILOGRAM'],
 } as const;
 
 /** Two groups have questions of their own: `MULTIPACK` is "6 x 1 l", and `WEIGHED` is a piece of "about 2 kg". */
 type Group = keyof typeof answersByGroup | 'MULTIPACK' | 'WEIGHED';
-
-/** For these groups, nothing in the file shows what the price is for. So a preview proposes no answer. */
-const groupsWithoutProposal: readonly Group[] = ['COUNT', 'SACK', 'SACKS'];
 
 /** Returns the size of a unit in kilograms or litres, and 0 for any other unit. */
 function sizeInKilogramsOrLitres(unit: string): number {
@@ -46,13 +50,18 @@ function sizeInKilogramsOrLitres(unit: string): number {
   return amount?.unit === 'kg' || amount?.unit === 'l' ? amount.size : 0;
 }
 
+/** Captures the measure in "kg price", "100g price" and "kilopreis". That in "below 10 kg" is no basis. */
+const measureInHeading =
+  /(?<!\d )\b(?:1 ?)?(100 ?(?:gr?|ml|kg)|kgs?|kilo(?:gram(?:me?|o)?)?|lit(?:re|er|ro)|ltr?|lb|met(?:re|er)|tonne)(?:preis|prijs|pris)?\b/;
+
 /** Returns "100 g" for "Price per 100 g" and "Price (100 g)", and nothing for "Price/EUR". */
 function findBasisInHeading(heading: string): string {
   const inBrackets = /\(([^()]+)\)/.exec(heading)?.[1] ?? '';
   const amountInBrackets = parseMeasuredAmount(inBrackets, estimateFigure) ? inBrackets : '';
   const basis = pricedPer.exec(heading)?.[1] ?? amountInBrackets;
   const saysNothing = isCurrencyCode(basis.toUpperCase()) || means(basis, 'noUnit') || means(basis, 'net');
-  return saysNothing ? '' : basis;
+  if (basis && !saysNothing) return basis;
+  return measureInHeading.exec(wordsOf(heading))?.[1] ?? '';
 }
 
 /** Returns "kg" for "All prices per kg", and "100 g" for "Prices per 100 g". "Prices 2026/27" names no basis. */
@@ -63,6 +72,12 @@ function findBasisInNotes(notes: readonly string[]): string | undefined {
     if (basis && /^(?:\d+|kg|kilo)\b/i.test(basis)) return basis;
   }
   return undefined;
+}
+
+/** Whether a pack such as "500 g" has taken the place of the list's unit "kg" or "l". */
+function isMeasureReplaced(line: PriceLine, { unit }: Goods): boolean {
+  const hasOwnMeasure = /\d ?\p{L}/u.test(`${line.text('content')};${line.text('pack')}`);
+  return hasOwnMeasure && measureOf(line.text('unit'))?.size === 1 && ![0, 1].includes(sizeInKilogramsOrLitres(unit));
 }
 
 const namesCase = (line: PriceLine, text: string): boolean =>
@@ -96,7 +111,7 @@ export class Sales {
 
   /** Reads the goods of a row, and what its price is for. `column` is the index of the column that has this price. */
   read(line: PriceLine, column: number, price: number): Sale {
-    const goods = readGoods(line, this.figures);
+    const goods = withCountedPack(line, readGoods(line, this.figures), this.isPreview);
     const isCaseColumn = this.isCaseColumn(column);
     const casePrice = isCaseColumn ? undefined : this.figures.moneyIn(line, 'casePrice');
     let basis = this.findBasisInRow(line, column, goods) ?? this.askAboutStatedBasis(line, column, goods);
@@ -107,7 +122,7 @@ export class Sales {
     const sale = this.toSale(basis, goods, line);
     if (!sale)
       throw line.refuse('PRICE_UNIT_UNFIT', column, { per: basis.replace('KILOGRAM', 'kg'), unit: goods.unit });
-    return casePrice ? withCasePrice(line, sale, price, casePrice) : sale;
+    return casePrice ? withCasePrice(line, sale, price, casePrice, this.isPreview) : sale;
   }
 
   private isCaseColumn(column: number): boolean {
@@ -140,7 +155,10 @@ export class Sales {
     // "Prices per 100 g" is for all rows. "Prices per kg" is only for those without an exact unit.
     const noteApplies = /\d/.test(this.basisInNotes ?? '') || !goods.unit || isApproximate(goods.unit);
     const applicableBasisInNotes = noteApplies ? this.basisInNotes : undefined;
-    const basis = findBasisInHeading(this.table.headingOf(column)) || applicableBasisInNotes;
+    const heading = this.table.headingOf(column);
+    // "Case price kg" is still the price of a case.
+    const namesOnlyCase = this.isCaseColumn(column) && !pricedPer.test(heading) && !heading.includes('(');
+    const basis = (!namesOnlyCase && findBasisInHeading(heading)) || applicableBasisInNotes;
     if (!basis || !this.isClearBasis(basis, line, column, goods)) return undefined;
     const values = { ...describeExample(line, goods), per: basis };
     const proposedAnswer = 'STATED';
@@ -162,6 +180,9 @@ export class Sales {
       return hasCase ? 'UNIT' : 'SINGLE';
     }
     if (hasCase && means(listedUnit, 'wholeCase')) return 'CASE';
+    const measureGroup = hasCase ? 'MEASURES' : 'MEASURE';
+    const asksAboutMeasure = this.isPreview || this.table.report.given(`PRICE_PER:${measureGroup}`);
+    if (asksAboutMeasure && isMeasureReplaced(line, goods)) return measureGroup;
 
     // BNN is the format of German organic wholesalers. Its prices are for one unit, unless a row says otherwise.
     const isBnnList = isBnn(this.table);
@@ -192,13 +213,24 @@ export class Sales {
     if (group === 'MULTIPACK') return ask('PRICE_PER', ['UNIT', 'CASE', 'KILOGRAM', 'WRITTEN']);
     const options = answersByGroup[group];
     const hasCase = (goods.caseSize ?? 1) !== 1;
-    const proposedAnswer = this.isPreview && groupsWithoutProposal.includes(group) ? undefined : options[0];
+    const guess = { likely: options[0], isOpen: this.isPreview && !this.isStated(line, column, group) };
     // A price for "kg" or "1 l" is that of a kilogram or a litre already.
     const isUnitKilogram = sizeInKilogramsOrLitres(goods.unit) === 1 && group !== 'KILOGRAM';
     const isUnitTheOnlyAnswer = !hasCase && (isUnitKilogram || group === 'CASE');
     if (isUnitTheOnlyAnswer) return 'UNIT';
-    if (isUnitKilogram) return ask(`PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], proposedAnswer);
-    return ask(`PRICE_PER:${group}`, options, proposedAnswer);
+    const example = describeExample(line, goods);
+    if (isUnitKilogram) return askOrGuess(line, `PRICE_PER:${group}_OF_KG`, ['UNIT', 'CASE'], column, guess, example);
+    return askOrGuess(line, `PRICE_PER:${group}`, options, column, guess, example);
+  }
+
+  /** Whether the list gives the group's likeliest answer: by a heading, by the row's unit, or by a second price. */
+  private isStated(line: PriceLine, column: number, group: Group): boolean {
+    if (isBnn(this.table) || group === 'KILOGRAM' || estimateFigure(line.cell('casePrice')) > 0) return true;
+    if (this.basisInNotes) return false;
+    if (group === 'CASE') return means(line.text('unit'), 'wholeCase');
+    if (group === 'UNIT') return this.table.columns.unitPrice?.includes(column) ?? false;
+    if (group === 'NO_UNIT') return mentions(this.table.headingOf(column), 'each');
+    return group === 'SINGLE';
   }
 
   /** Makes the sale for a basis. Undefined if the basis does not fit the unit, as "kg" does not fit "1 l". */

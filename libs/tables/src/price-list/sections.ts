@@ -6,6 +6,7 @@ import { textIn, type Cell } from '../cell';
 import { cut } from './codes';
 import { estimateFigure } from './figures';
 import { listPrices, findUnusedColumns, type PriceLine, type PriceTable } from './meanings';
+import { means, mentions } from './words';
 
 export const longestSection = 60;
 const mostLevels = 3;
@@ -32,18 +33,45 @@ export function findLoneText(line: PriceLine): string | undefined {
   if (text) return text;
   // A heading may also stand in any other column.
   const hasWordsAndNoLink = (cellText: string) => /\p{L}/u.test(cellText) && !cellText.includes('://');
-  return listDistinctTexts(line.cells).find(hasWordsAndNoLink) ?? '';
+  const texts = listDistinctTexts(line.cells).filter(hasWordsAndNoLink);
+  // A single letter beside it is a mark.
+  return texts.find((cellText) => !/^[a-z]$/i.test(cellText)) ?? texts[0] ?? '';
+}
+
+/** Finds the unused cells that set a row without a price apart from all articles, such as "h" where they have "a". */
+function findMarks(table: PriceTable) {
+  const articles = table.lines.filter((line) => !line.isTotal && findLoneText(line) === undefined);
+  const columns = findUnusedColumns(table).map((index) => ({
+    index,
+    ofArticles: new Set(articles.map((line) => line.text(index))),
+  }));
+  const isMark = (text: string) => text !== '' && !means(text, 'no') && !mentions(text, 'soldOut');
+  const columnsMarking = (line: PriceLine) =>
+    columns.filter(({ index, ofArticles }) => isMark(line.text(index)) && !ofArticles.has(line.text(index)));
+  // If the first column has one mark for all articles, and the list begins with another, that is the mark of headings.
+  const [first] = table.lines;
+  const marksHeadings =
+    first &&
+    columnsMarking(first).some(({ index, ofArticles }) => index === 0 && ofArticles.size === 1 && !ofArticles.has(''));
+  return {
+    of: (line: PriceLine) => columnsMarking(line).map(({ index }) => line.text(index)),
+    isOfHeading: (line: PriceLine) => marksHeadings && line.text(0) === first.text(0),
+  };
 }
 
 /**
- * Whether a row with one text and no price is a heading. A name with a price of 0, a number or a subtotal beside it may
- * be an article too, so the person is asked.
+ * Whether a row with one text and no price is a heading. A name with a price of 0, a number, a mark or a subtotal
+ * beside it may be an article too, so the person is asked.
  */
-function isHeading(line: PriceLine, text: string, isPreview: boolean): boolean {
+function isHeading(line: PriceLine, text: string, marks: ReturnType<typeof findMarks>, isPreview: boolean): boolean {
   if (line.table.report.given('CATEGORIES') === 'NONE') return false;
+  if (marks.isOfHeading(line) && !line.isTotal) return true;
+  const ownMarks = isPreview || line.table.report.given('NAME_ONLY') ? marks.of(line) : [];
   const isName = text === (line.text('name') || line.text('article'));
   const textsBesideName = isName ? listDistinctTexts(line.cells).filter((cellText) => cellText !== text) : [];
-  const hasWordsBesideName = textsBesideName.some((cellText) => /\p{L}/u.test(cellText));
+  const hasWordsBesideName = textsBesideName.some(
+    (cellText) => /\p{L}/u.test(cellText) && !ownMarks.includes(cellText),
+  );
   const containsPrice = /\d[.,]\d\d\b/.test(text);
   if (hasWordsBesideName || containsPrice) return false;
   const standsAlone = !hasPriceOrZero(line) && textsBesideName.every((cellText) => cellText === line.text('section'));
@@ -92,7 +120,9 @@ const withoutNotes = (headings: readonly Heading[]): Heading[] =>
   headings.filter((heading) => heading.text.length <= longestSection || heading === headings.at(-1));
 
 /** The headings above each article, by its row. */
-function findLevels({ lines, report }: PriceTable, isPreview: boolean): Map<number, Heading[]> {
+function findLevels(table: PriceTable, isPreview: boolean): Map<number, Heading[]> {
+  const { lines, report } = table;
+  const marks = findMarks(table);
   const levelsByRow = new Map<number, Heading[]>();
   let newHeadings: Heading[] = [];
   let levels: Heading[] = [];
@@ -101,7 +131,7 @@ function findLevels({ lines, report }: PriceTable, isPreview: boolean): Map<numb
     const isEmptyRow = text === '';
     const isArticleRow = text === undefined;
     if (isEmptyRow) continue;
-    if (text && isHeading(line, text, isPreview)) {
+    if (text && isHeading(line, text, marks, isPreview)) {
       const column = line.cells.findIndex((cell) => textIn(cell) === text);
       const isInCapitals = text === text.toUpperCase();
       newHeadings.push({ row: line.row, text, column, style: `${column} ${isInCapitals}` });
@@ -152,7 +182,8 @@ function showLevels({ report }: PriceTable, sections: readonly Heading[][], unus
     .join('; ');
   const shortenNote = (whole: string) => shortened(whole, longestNote);
   const noValues = {};
-  const proposedUse = 'HEADINGS';
+  // If the first articles have no heading, a later text may just be an article without a price.
+  const proposedUse = sections[0]?.length ? 'HEADINGS' : undefined;
   if (text || report.given('CATEGORIES')) report.ask('CATEGORIES', ['HEADINGS', 'NONE'], noValues, proposedUse);
   if (!text) return;
   report.note('SECTIONS', { text: shortenNote(text) });

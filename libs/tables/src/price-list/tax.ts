@@ -5,9 +5,10 @@
 import { sortBy, uniq } from 'es-toolkit';
 import { textIn } from '../cell';
 import { bnnTaxRates, isBnn } from './bnn';
-import { decimal, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
+import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
+import { askOrGuess } from './guesses';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
-import { includesTax, means, mentions } from './words';
+import { excludesTax, includesTax, means, mentions } from './words';
 
 const noProposedAnswer = undefined;
 
@@ -17,15 +18,17 @@ const impossibleRate = 0.5;
 const highestUsualRate = 0.27;
 /** A list has at most this many different rates, or keys for them. */
 const mostRates = 6;
+const mostOfferedSections = 180;
 /** A price with tax and one without can each be rounded by half a cent. */
 const toleranceOfTwoPrices = 0.011;
 
 /**
  * Returns the function that asks whether the prices of a column include tax. The heading proposes the answer. If only a
- * note such as "All prices include VAT" says so, the person has to answer.
+ * note such as "All prices include VAT" says so, the person has to answer. So it is in a preview of a list that says
+ * nothing, unless the rate is 0.
  */
-export function inclusionAsker(table: PriceTable, priceColumn: number, notes: readonly string[]) {
-  const { columns, chosen } = table;
+export function inclusionAsker(table: PriceTable, priceColumn: number, notes: readonly string[], isPreview = false) {
+  const { columns, chosen, report } = table;
   const heading = table.headingOf(priceColumn);
   const isChosenAsPlainPrice = chosen.get(priceColumn) === 'price';
   const isGross = columns.grossPrice?.includes(priceColumn) || (includesTax(heading) && !isChosenAsPlainPrice);
@@ -33,13 +36,40 @@ export function inclusionAsker(table: PriceTable, priceColumn: number, notes: re
   const answerByHeading = isGross ? 'YES' : 'NO';
   // If a note in the last list said that its prices include tax, this list may only lack the note. So "no" is not
   // proposed.
-  const mayLackNote = !isGross && table.report.earlier('WITH_TAX') === 'YES';
-  const proposedAnswer = mayLackNote ? noProposedAnswer : answerByHeading;
-  return (line: PriceLine, column: number): boolean => {
+  const mayLackNote = !isGross && report.earlier('WITH_TAX') === 'YES';
+  const hasNetNote = notes.some((text) => mentions(text, 'price') && !mentions(text, 'shop') && excludesTax(text));
+  if (hasNetNote) report.forget('TAX_INCLUDED:NO');
+  const isNet =
+    !includesTax(heading) &&
+    (hasNetNote || excludesTax(heading) || isBnn(table) || isBelowGrossPrice(table, priceColumn));
+  const isUnstated = isPreview && !isGross && !isNet;
+  const guess = { likely: answerByHeading, isOpen: mayLackNote || isUnstated };
+  return (line: PriceLine, column: number, rate?: number): boolean => {
     if (note && !isGross)
-      return line.ask('WITH_TAX', ['YES', 'NO'], column, noProposedAnswer, { text: note.slice(0, 120) }) === 'YES';
-    return line.ask(`TAX_INCLUDED:${answerByHeading}`, ['YES', 'NO'], column, proposedAnswer) === 'YES';
+      return (
+        askOrGuess(
+          line,
+          'WITH_TAX',
+          ['YES', 'NO'],
+          column,
+          { likely: 'YES', isOpen: true },
+          { text: note.slice(0, 120) },
+        ) === 'YES'
+      );
+    if (isUnstated && rate === 0) return false;
+    return askOrGuess(line, `TAX_INCLUDED:${answerByHeading}`, ['YES', 'NO'], column, guess) === 'YES';
   };
+}
+
+/** Whether another column has the same prices with tax. */
+function isBelowGrossPrice(table: PriceTable, priceColumn: number): boolean {
+  return [...table.heading.cells.keys()].some((index) => {
+    if (!includesTax(table.headingOf(index)) || mentions(table.headingOf(index), 'shop')) return false;
+    return holdsMostly(table, (line) => {
+      const rate = estimateFigure(line.cell(index)) / estimateFigure(line.cell(priceColumn)) - 1;
+      return rate ? rate > 0 && rate < impossibleRate : undefined;
+    });
+  });
 }
 
 /** Finds a heading or a note that says that the supplier's prices include tax. */
@@ -104,8 +134,11 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
     return askRate(line, `TAX_FOUND:${percent}`, column, percent);
   }
 
-  function readRate(line: PriceLine): number | undefined {
+  function readRate(line: PriceLine, section: string): number | undefined {
     const text = line.text('tax');
+    const hasOwnRate = table.columns.tax ? !isBlank(text) : text && table.report.answerTo(`ROW:tax:${line.place}`);
+    const rateOfSection = hasOwnRate ? undefined : readRateOfSection(line, section, known);
+    if (rateOfSection !== undefined) return rateOfSection;
     if (means(text, 'exempt')) return 0;
     if (keys.includes(text)) {
       // BNN is the format of German organic wholesalers, whose keys have known rates.
@@ -123,13 +156,30 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
     return impliedRate ?? defaultRate ?? askRate(line, rateQuestion, 'tax');
   }
 
-  return (line: PriceLine): number => {
-    const rate = readRate(line);
+  return (line: PriceLine, section: string): number => {
+    const rate = readRate(line, section);
     if (rate === undefined || rate >= impossibleRate) throw line.refuse('NOT_A_RATE', 'tax');
     if (grossColumn !== undefined && amounts.deviation(line, rate) > toleranceOfTwoPrices)
       line.doubt('TAX_DIFFERS', grossColumn);
     return rate;
   };
+}
+
+/**
+ * Returns the rate that the person gave for a section such as "Drinks · Wine", or else for "Drinks". A preview offers
+ * these questions with an empty answer, since nobody has to answer them.
+ */
+function readRateOfSection(line: PriceLine, section: string, { isPreview }: PriceListKnown): number | undefined {
+  const { report } = line.table;
+  const levels = section ? section.split(' · ') : [];
+  let rate: number | undefined;
+  for (const index of levels.keys()) {
+    const name = levels.slice(0, index + 1).join(' · ');
+    const code = `TAX_OF:${name}`;
+    const isOffered = report.given(code) || (isPreview && report.questions.length < mostOfferedSections);
+    if (isOffered && report.ask<string>(code, [], { name }, '')) rate = askRate(line, code, 'tax');
+  }
+  return rate;
 }
 
 /** Lists the different texts in the column for tax, except "-" and "exempt". */

@@ -1,5 +1,5 @@
 // The words in the headings and cells of price lists, in all languages.
-import { memoize } from 'es-toolkit';
+import { memoize, once } from 'es-toolkit';
 import { readListHeadings } from '@jointly/languages';
 import { wordsOf } from '../headings';
 
@@ -18,6 +18,9 @@ type Word =
   | 'including'
   | 'gross'
   | 'net'
+  | 'untaxed'
+  | 'each'
+  | 'vessel'
   | 'exempt'
   | 'yes'
   | 'no'
@@ -44,6 +47,25 @@ export function includesTax(text: string): boolean {
   const saysIncludingTax = mentions(text, 'including') && mentions(text, 'tax');
   return saysIncludingTax || mentions(text, 'gross');
 }
+
+const getExclusionPattern = once(() => {
+  const [net, including, tax, untaxed] = (['net', 'including', 'tax', 'untaxed'] as const).map(
+    (word) => getPatterns(word).part.source,
+  );
+  const forms = [
+    // "excl. 7 % VAT", "do not include VAT"
+    String.raw`${net} (?:${including} )?(?:(?:\d+|of|der?|el|la|ges\w*) )*${tax}`,
+    // "VAT not included", "IVA esclusa"
+    `(?<!${including} )${tax} ${net}(?: ${including}|$)`,
+    // "Net price", but neither "net 30 days" nor "net weight"
+    String.raw`(?<!${including} .*|poids |peso )${untaxed}(?! \d\d?\b| weight| gewicht|.* ${including})`,
+  ];
+  return new RegExp(forms.join('|'));
+});
+
+/** Whether a heading or a sentence says that tax comes on top. "Price ex works" does not. */
+export const excludesTax = (text: string): boolean =>
+  !mentions(text, 'gross') && getExclusionPattern().test(wordsOf(text.slice(0, 500).replaceAll('+', ' plus ')));
 
 /** Matches "/" or "per" with what a price is for. It captures "kg" in "4.00 €/kg", and "100 g" in "Price per 100 g". */
 export const pricedPer =

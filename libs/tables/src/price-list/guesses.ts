@@ -1,0 +1,31 @@
+// Where a list does not answer a question, a program's import takes the likeliest answer. A preview leaves the question
+// open. It still reads on with the guess, so that the person gets all questions of a row at once.
+import type { Remark } from '../list/reading';
+import { Unanswered, unlessUnanswered } from '../list/report';
+import type { At } from '../list/table';
+import type { Meaning, PriceLine } from './meanings';
+
+interface Guess {
+  readonly likely: string;
+  /** Whether the person has to answer. Otherwise the likely answer is proposed. */
+  readonly isOpen: boolean | undefined;
+}
+
+/** Returns the answer, or else the likely one. `requireAnswers` then keeps a guessed row from being taken. */
+export function askOrGuess(
+  line: PriceLine,
+  code: string,
+  options: readonly string[],
+  at: At<Meaning>,
+  { likely, isOpen }: Guess,
+  values?: Remark['values'],
+): string {
+  const ask = () => line.ask(code, options, at, isOpen ? undefined : likely, values);
+  return isOpen ? (unlessUnanswered(ask) ?? likely) : ask();
+}
+
+/** Makes the row wait if one of its questions is open. */
+export function requireAnswers({ table, asked }: PriceLine): void {
+  const open = table.report.questions.find(({ code, answer }) => answer === undefined && asked.has(code));
+  if (open) throw new Unanswered(open);
+}
