@@ -38,7 +38,7 @@ export const rememberedFields = {
   list: described(textSchema(200), 'The kind of list and whose it is, such as "prices" and the supplier’s id.'),
   layout: shortText('Identifies the headings of the list.'),
   columns: described(listSchema(columnChoiceSchema, mostListColumns), 'The columns that were chosen.'),
-  answers: described(listSchema(listAnswerSchema, 20), 'The answers that were given.'),
+  answers: described(listSchema(listAnswerSchema, 200), 'The answers that were given.'),
 };
 const fields = { ...rememberedFields, ...bookField };
 const input = objectSchema(fields);

@@ -32,16 +32,17 @@ export function withCasePrice(
     ({ caseSize }) => caseSize > 1 && ratio / caseSize >= 1 - highestDiscount && ratio / caseSize < 1.02,
   );
   const exactCase = namedCases.find(fits);
-  if (exactCase) return pricedByCase(confirmCase(line, exactCase, { isOpen: false }) ?? listedSale);
+  if (exactCase) return pricedByCase(confirmCase(line, exactCase, { isPreview, isNamed: true }) ?? listedSale);
 
   const [namedCase] = namedCases;
   // Measured goods come in tenths, others in whole units.
   const partsOfUnit = measureOf(listedSale.unit) ? 10 : 1;
   const derived = { ...listedSale, caseSize: Math.round(ratio * partsOfUnit) / partsOfUnit };
   if (!listedSale.caseSize && derived.caseSize > 1 && fits(derived)) {
-    if (!namedCase) return pricedByCase(askAboutUnnamedCase(line, derived, isPreview) ?? listedSale);
+    if (!namedCase) return pricedByCase(confirmCase(line, derived, { isPreview, isNamed: false }) ?? listedSale);
     // "Tea 25 x 2 g" may well come in cases of 20.
-    if (usualSizes.includes(derived.caseSize)) return pricedByCase(askForSize(line, derived));
+    if (usualSizes.includes(derived.caseSize))
+      return pricedByCase(askForSize(line, derived, `${derived.caseSize} or ${namedCase.caseSize}`));
   }
   // A program that answers only `TWO_PRICES` means the row without the case in its name.
   const { report } = line.table;
@@ -66,38 +67,23 @@ function askWhichPrice(line: PriceLine, sale: Sale, price: number, casePrice: nu
   );
 }
 
-function confirmCase(line: PriceLine, found: Case, { isOpen }: { isOpen: boolean }): Case | undefined {
-  const answer = askOrGuess(
-    line,
-    'CASE_FROM_PRICES',
-    ['YES', 'NO'],
-    'casePrice',
-    { likely: 'YES', isOpen },
-    describeExample(line, found),
-  );
-  return answer === 'YES' ? found : undefined;
+/** One answer confirms all named and usual sizes. A preview asks for each other size, and for each size after a "no". */
+function confirmCase(line: PriceLine, found: Case, { isPreview, isNamed }: { isPreview: boolean; isNamed: boolean }) {
+  const subject = isNamed ? `${found.caseSize} named` : `${found.caseSize}`;
+  const isLikely = isNamed || usualSizes.includes(found.caseSize);
+  if (line.table.report.given(`CASE_SIZE:${subject}`) || (isPreview && !isLikely))
+    return askForSize(line, found, subject);
+  const guess = { likely: 'YES', isOpen: isPreview && !isNamed };
+  const answer = askOrGuess(line, 'CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', guess, describeExample(line, found));
+  if (answer === 'NO') return isPreview ? askForSize(line, found, subject) : undefined;
+  if (!isLikely) line.doubt('CASE_GUESSED', 'casePrice');
+  return found;
 }
 
-/** One answer confirms all usual sizes. A preview asks for each other size, and for each size after a "no". */
-function askAboutUnnamedCase(line: PriceLine, derived: Case, isPreview: boolean): Case | undefined {
-  if (line.table.report.given(`CASE_SIZE:${derived.caseSize}`)) return askForSize(line, derived);
-  const isUsual = usualSizes.includes(derived.caseSize);
-  const confirmed = isUsual || !isPreview ? confirmCase(line, derived, { isOpen: isPreview }) : undefined;
-  if (isPreview) return confirmed ?? askForSize(line, derived);
-  if (confirmed && !isUsual) line.doubt('CASE_GUESSED', 'casePrice');
-  return confirmed;
-}
-
-function askForSize(line: PriceLine, derived: Case): Case {
+/** @param subject is the same for the rows that share the answer */
+function askForSize(line: PriceLine, derived: Case, subject: string): Case {
   const guess = { likely: `${derived.caseSize}`, isOpen: true };
-  const text = askOrGuess(
-    line,
-    `CASE_SIZE:${derived.caseSize}`,
-    [],
-    'casePrice',
-    guess,
-    describeExample(line, derived),
-  );
+  const text = askOrGuess(line, `CASE_SIZE:${subject}`, [], 'casePrice', guess, describeExample(line, derived));
   const caseSize = estimateFigure(text);
   if (caseSize > 0) return { ...derived, caseSize };
   throw line.refuse('NOT_A_PACK', 'casePrice', { text });

@@ -21,9 +21,7 @@ const withHeading = (heading: string) => `Name;${heading}|Figs;4`;
 /** For each question, lists that don't answer it. */
 const silentLists: Record<string, string[]> = {
   TAX_INCLUDED: [
-    ...['Price', 'Prix', 'Precio', 'Price ex works', 'Preis ohne Pfand', 'Price incl. VAT excl. deposit'].map(
-      withHeading,
-    ),
+    ...['Price', 'Prix', 'Precio', 'Price ex works', 'Preis ohne Pfand'].map(withHeading),
     ...['Shipping excl. VAT', 'Prices include VAT, not delivery', 'Prices payable net 30', 'Prices by net weight'].map(
       withNote,
     ),
@@ -65,7 +63,7 @@ const silentLists: Record<string, string[]> = {
   LIMIT_IN: ['Name;Case;Price;Stock|Figs;6;4;12'],
   NAME_ONLY: ['Name;Price|Fruit;0|Figs;4'],
   CATEGORIES: ['Name;Price|Leek;2|Kale;|Figs;4'],
-  NUMBER_CHANGED: ['No;Name;Price|1;Dried figs;4|2;Tea;3'],
+  NUMBER_CHANGED: ['No;Name;Net price each|1;Dried figs;4|2;Tea;3'],
 };
 
 const netHeadings = [
@@ -100,7 +98,7 @@ const tellingLists: [string, string, string[]][] = [
   ['ONE_AVAILABLE', 'YES', ['Name;Price;Available|Figs;4;1']],
   ['CATEGORIES', 'HEADINGS', ['Name;Price|Fruit;|Figs;4']],
   ['LEVELS', 'ALL', ['Name;Price|FOOD;|Fruit;|Figs;4']],
-  ['NUMBER_CHANGED', 'OTHER', ['No;Name;Price|1;Tea;4|2;Figs;3']],
+  ['NUMBER_CHANGED', 'OTHER', ['No;Name;Net price each|1;Tea;4|2;Figs;3']],
 ];
 
 describe('The preview of a price list', () => {
@@ -141,7 +139,7 @@ describe('The preview of a price list', () => {
     const list = ['Name;Unit;Case;Price;Shop price;Deposit', 'Oil;l;5;4;6;1'];
     expect(await remarks(list, known)).toEqual([
       'TAX_INCLUDED:NO',
-      'PRICE_PER:COUNT_OF_KG',
+      'PRICE_PER:UNIT_OF_KG',
       'STEP',
       'SHOP_TAX:NO',
       'DEPOSIT_TAX',

@@ -1,5 +1,5 @@
 import { workbook } from '../workbook.fixture';
-import { articles, read, remarks, taken, untaxed, type Options } from './reading.fixture';
+import { articles, netPerPiece, read, remarks, taken, untaxed, type Options } from './reading.fixture';
 
 const listPrice = (price: string) => ({ tiers: [{ from: '0', price }] });
 
@@ -148,16 +148,18 @@ describe('Reading a price list', () => {
   ])(
     'raises a question about the unclear list %j, and applies the answer to the article',
     async (list, question, answer, article) => {
-      expect((await remarks(list, { isPreview: true }))[0]).toBe(question);
-      expect(await taken(list, { isPreview: true, answers: { [question]: answer } })).toMatchObject([article]);
+      expect((await remarks(list, { isPreview: true, answers: netPerPiece }))[0]).toBe(question);
+      expect(await taken(list, { isPreview: true, answers: { ...netPerPiece, [question]: answer } })).toMatchObject([
+        article,
+      ]);
     },
   );
 
-  it('proposes in the preview that goods sold by the kg or litre can be ordered in steps of 0.1', async () => {
+  it('lets the person say that goods sold by the kg or litre can be ordered in steps of 0.1', async () => {
     const list = ['Name;Unit;Case;Unit price;VAT', 'Rice;kg;25;2;0', 'Oil;l;;4;0', 'Tea;500 g;6;3;0'];
     const sizes = async (options: Options) =>
       (await articles(list, options)).map((article) => `${article.step} of ${article.caseSize}`);
-    expect(await sizes({ isPreview: true })).toEqual(['0.1 of 25', '0.1 of 0.1', '1 of 6']);
+    expect(await sizes({ isPreview: true, answers: { STEP: 'TENTH' } })).toEqual(['0.1 of 25', '0.1 of 0.1', '1 of 6']);
     expect(await sizes({})).toEqual(['1 of 25', '1 of 1', '1 of 6']);
   });
 

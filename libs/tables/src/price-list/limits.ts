@@ -51,7 +51,8 @@ export function limitReader(table: PriceTable, figures: Figures, isPreview = fal
     const hasLimit = limitColumn !== undefined && !saysNoLimit(line.text(limitColumn));
     const columns = hasLimit && isForAllMembers(line) ? [limitColumn] : [];
     if (stockColumn === undefined || !isQuantity(line.text(stockColumn))) return columns;
-    const isFlag = mayBeFlags && line.ask('ONE_AVAILABLE', ['YES', 'LIMIT'], stockColumn, 'YES') === 'YES';
+    const proposedAnswer = isPreview && namesLimit(table.headingOf(stockColumn)) ? undefined : 'YES';
+    const isFlag = mayBeFlags && line.ask('ONE_AVAILABLE', ['YES', 'LIMIT'], stockColumn, proposedAnswer) === 'YES';
     return isFlag ? columns : [...columns, stockColumn];
   }
 

@@ -24,7 +24,7 @@ describe('Reading a price list with misleading rows and columns', () => {
 
   it('flags only the row that says "sold out", although every row has values in unused columns', async () => {
     const rows = ['A', 'B', 'C', 'D'].map(
-      (letter) => `${letter}7,Tea,902,2,reduced-rate,5,${letter === 'B' ? 'sold out' : ''}`,
+      (letter) => `${letter}7,Tea ${letter},902,2,reduced-rate,5,${letter === 'B' ? 'sold out' : ''}`,
     );
     const list = ['Item,Name,Tariff code,Price,Tax,Stock,Status', ...rows];
     expect(await remarks(list, { answers: { 'TAX_KEY:reduced-rate': '12' } })).toEqual(['3 TAKEN UNUSED_NOTE']);

@@ -26,7 +26,7 @@ describe('A case price with a discount', () => {
   });
 
   it('raises a question if the name and the prices both give a usual case', async () => {
-    expect(await remarks(list('Tea 12 x 2 g', '30.00'), untaxed)).toContain('CASE_SIZE:10');
+    expect(await remarks(list('Tea 12 x 2 g', '30.00'), untaxed)).toContain('CASE_SIZE:10 or 12');
   });
 
   it('is reported if the row names no case, and takes the size that the person gives', async () => {

@@ -1,4 +1,4 @@
-import { read, remarks, taken, untaxed, type Options } from './reading.fixture';
+import { netPerPiece, read, remarks, taken, untaxed, type Options } from './reading.fixture';
 
 const inPreview = { ...untaxed, isPreview: true };
 
@@ -12,8 +12,8 @@ const sales = async (list: string[], options: Options) =>
 describe('The question which quantity a listed price is for (PRICE_PER)', () => {
   it.each([
     ['Unit;Price', 'jar;4', 'PRICE_PER:SINGLE=UNIT'],
-    ['Price', '4', 'PRICE_PER:NO_UNIT=UNIT'],
-    ['Unit;Case;Price', 'jar;6;4', 'PRICE_PER:UNIT=UNIT'],
+    ['Price', '4', 'PRICE_PER:NO_UNIT=?'],
+    ['Unit;Case;Price', 'jar;6;4', 'PRICE_PER:UNIT=?'],
     ['Size;Case;Price', '400 g;6;4', 'PRICE_PER:COUNT=?'],
     ['Unit;Case;Price', 'kg;25;4', 'PRICE_PER:COUNT_OF_KG=?'],
     ['Unit;Price', '10 kg;4', 'PRICE_PER:SACK=?'],
@@ -23,13 +23,10 @@ describe('The question which quantity a listed price is for (PRICE_PER)', () => 
     ['Unit;Case;Price per tray', 'plant;24;12', 'PRICE_PER:COUNT=?'],
     ['Price (litre)', '4', 'PRICE_PER:STATED=STATED'],
     ['Size;Case;Unit price;Case price', '5kg;5 KG;3;15', 'PRICE_PER:KILOGRAM=KILOGRAM'],
-  ])(
-    'is asked in a preview, after the question about tax, for the columns "%s" with the cells "%s"',
-    async (headings, cells, question) => {
-      const questions = await asked([`Name;${headings}`, `Figs;${cells}`]);
-      expect(questions.slice(0, 2)).toEqual(['TAX_INCLUDED:NO=NO', question]);
-    },
-  );
+  ])('is asked in a preview for the columns "%s" with the cells "%s"', async (headings, cells, question) => {
+    const questions = await asked([`Name;${headings}`, `Figs;${cells}`]);
+    expect(questions[0]).toBe(question);
+  });
 
   it.each([
     ['kg;', []],
@@ -158,7 +155,7 @@ describe('A figure after a slash in a price cell', () => {
     async (headings, cells) => {
       const list = [`Name;${headings}`, `Tile;${cells}`];
       expect(await asked(list)).toContain('SLASH_IN_PRICE=?');
-      const answers = { SLASH_IN_PRICE: 'PRICES' };
+      const answers = { ...netPerPiece, SLASH_IN_PRICE: 'PRICES' };
       expect(await remarks(list, { ...inPreview, answers })).toEqual(['2 WRONG NOT_A_FIGURE']);
     },
   );

@@ -29,4 +29,7 @@ export async function articles(...list: Parameters<typeof read>) {
   return taken(...list);
 }
 
+/** What a preview asks about a bare price. */
+export const netPerPiece = { 'TAX_INCLUDED:NO': 'NO', 'PRICE_PER:NO_UNIT': 'UNIT' };
+
 export const untaxed = { taxRate: '0' };

@@ -1,6 +1,6 @@
-import { articles, read, remarks, untaxed } from './reading.fixture';
+import { articles, netPerPiece, read, remarks, untaxed } from './reading.fixture';
 
-const preview = { ...untaxed, isPreview: true };
+const preview = { ...untaxed, isPreview: true, answers: netPerPiece };
 
 describe.each(['0', '0.00', '-1'])('A row of a price list with only a text and the price %s', (price) => {
   const list = ['Name,Price', 'Greens,', 'Leek,2', `Fruit,${price}`, 'Pear,3'];
@@ -10,7 +10,7 @@ describe.each(['0', '0.00', '-1'])('A row of a price list with only a text and t
   });
 
   it('becomes the heading of the articles below it if the person says so', async () => {
-    const found = await articles(list, { ...preview, answers: { NAME_ONLY: 'HEADING' } });
+    const found = await articles(list, { ...preview, answers: { ...netPerPiece, NAME_ONLY: 'HEADING' } });
     expect(found.map(({ section }) => section)).toEqual(['Greens', 'Fruit']);
   });
 
@@ -22,7 +22,7 @@ describe.each(['0', '0.00', '-1'])('A row of a price list with only a text and t
 it('A row of a price list with a text and subtotals becomes a section heading if the person says so', async () => {
   const list = ['Name,In store,Price,Worth', 'Greens,5,,10', 'Leek,5,2,10', 'Fruit,1,,3', 'Pear,1,3,3'];
   expect(await remarks(list, preview)).toContain('NAME_ONLY');
-  const found = await articles(list, { ...preview, answers: { NAME_ONLY: 'HEADING' } });
+  const found = await articles(list, { ...preview, answers: { ...netPerPiece, NAME_ONLY: 'HEADING' } });
   expect(found.map(({ section }) => section)).toEqual(['Greens', 'Fruit']);
 });
 
@@ -32,11 +32,11 @@ describe('A row of a price list with a name and an empty price', () => {
   it('is shown in the preview as a category, with a question', async () => {
     const { notes, questions } = await read(list, preview);
     expect(notes).toEqual([{ code: 'SECTIONS', values: { text: 'Kale' } }]);
-    expect(questions).toContainEqual(expect.objectContaining({ code: 'CATEGORIES', answer: 'HEADINGS' }));
+    expect(questions).toContainEqual(expect.objectContaining({ code: 'CATEGORIES', answer: undefined }));
   });
 
   it('is an article without a price if the person says so', async () => {
-    const { rows, questions } = await read(list, { ...preview, answers: { CATEGORIES: 'NONE' } });
+    const { rows, questions } = await read(list, { ...preview, answers: { ...netPerPiece, CATEGORIES: 'NONE' } });
     expect(rows.map(({ status, value }) => value?.section ?? status)).toEqual(['TAKEN', 'SKIPPED', 'TAKEN']);
     expect(questions).toContainEqual(expect.objectContaining({ code: 'CATEGORIES', answer: 'NONE' }));
   });

@@ -6,7 +6,7 @@ import type { ListChoices } from '@jointly/tables';
 type Answer = NonNullable<ListChoices['answers']>[number];
 
 /** The API remembers at most this many answers for one layout of columns. */
-const mostRemembered = 20;
+const mostRemembered = 200;
 
 /** Removes the subject from the code of a question: "TAX_KEY:2" becomes "TAX_KEY". */
 export function withoutSubject(code: string): string {
@@ -19,6 +19,9 @@ export function withoutSubject(code: string): string {
  * a single row another value.
  */
 export const isAboutOneRow = (question: string): boolean => question.startsWith('ROW:');
+
+/** Whether a question asks for the tax rate of a category. It needs no answer. */
+export const isAboutCategory = (question: string): boolean => question.startsWith('TAX_OF:');
 
 /** Whether a question asks where the table is in the file, or which encoding the file has. */
 export const isAboutSource = (question: string): boolean => ['ENCODING', 'SHEET', 'HEADING_ROW'].includes(question);
@@ -53,6 +56,7 @@ const questionsForOneList = [
   'PART_OF',
   'MEMBER_TWICE',
   'TICKED',
+  'CASE_SIZE',
 ];
 
 /** Whether an answer also holds for the next list. */

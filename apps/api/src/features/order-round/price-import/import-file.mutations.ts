@@ -1,11 +1,13 @@
 // Imports a price list from a file or from pasted cells: all of it, or nothing.
 import { Type, type Static } from '@sinclair/typebox';
+import { Decimal } from 'decimal.js';
 import { range } from 'es-toolkit';
 import {
   articleLimits,
   associationStream,
   bookField,
   ImportPriceList,
+  listSchema,
   newPriceListId,
   objectSchema,
   priceListStream,
@@ -17,7 +19,7 @@ import {
   type Evidence,
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { enumSchema, ifSet, inputRefusals, optional } from '@jointly/kernel';
+import { described, enumSchema, ifSet, inputRefusal, inputRefusals, named, optional } from '@jointly/kernel';
 import { orderRounds, priceListShape } from '@jointly/read-models';
 import { editedRows, prices, readListInThread, UnreadableTable, type PriceListKnown } from '@jointly/tables';
 import { defineMutation } from '../../../core/commands/define-mutation';
@@ -33,9 +35,21 @@ import { EvidenceFiles } from '../../papers/evidence-files.service';
 import { findKnownArticles } from './known-articles.fields';
 import { readingFields } from './payload';
 import { mostCharacters } from './price-list-columns.fields';
-import { listImportRefusals, toArticle, tooLong } from './refusals';
+import { listImportRefusals, toArticle, tooLong, type PriceReading } from './refusals';
 
 const maxProblems = 50;
+
+const sectionTaxRate = named(
+  'SectionTaxRate',
+  'The rate of tax of one category of a price list.',
+  objectSchema({
+    section: described(
+      Type.String({ minLength: 1, maxLength: 60 }),
+      'As the list writes it. "Drinks" includes "Drinks · Wine".',
+    ),
+    taxRate: described(shareSchema, '"0.06" is 6 %.'),
+  }),
+);
 
 const input = objectSchema({
   supplierId: supplierIdSchema,
@@ -50,6 +64,7 @@ const input = objectSchema({
   ),
   choices: optional(listChoicesSchema, 'What the person says about columns and cells. See `priceListColumns`.'),
   taxRate: optional(shareSchema, 'The rate of tax of rows that have none: "0.06" is 6 %.'),
+  sectionTaxRates: optional(listSchema(sectionTaxRate, 200), 'Rates that replace `taxRate` in some categories.'),
   decimalMark: optional(
     enumSchema('PriceListMark', 'The decimal mark of a price list.', { DOT: '1.25', COMMA: '1,25' }),
     'Required only if the list does not show it.',
@@ -88,12 +103,15 @@ const earlierArticles = defineQuery({
  * @throws MalformedCommand with the first 50 problems of the list
  */
 async function readArticles(data: Input, known: PriceListKnown) {
-  const { file, taxRate, decimalMark, pricePer, choices = {} } = data;
+  const { file, taxRate, decimalMark, pricePer, sectionTaxRates = [], choices = {} } = data;
+  const percentages = Object.fromEntries(
+    sectionTaxRates.map((rate) => [`TAX_OF:${rate.section}`, new Decimal(rate.taxRate).times(100).toFixed()]),
+  );
   const field = file === undefined ? 'text' : 'file';
   const list = {
     content: decodeContent(data),
     known: { ...known, taxRate },
-    choices: withAnswers(choices, { DECIMAL_MARK: decimalMark, PRICE_PER: pricePer }),
+    choices: withAnswers(choices, { DECIMAL_MARK: decimalMark, PRICE_PER: pricePer, ...percentages }),
   };
   const reading = await readListInThread(prices, list).catch((error: unknown) => {
     if (!(error instanceof UnreadableTable)) throw error;
@@ -102,7 +120,17 @@ async function readArticles(data: Input, known: PriceListKnown) {
   });
   const refusals = listImportRefusals(reading, known.currency, field);
   if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, maxProblems));
+  requireSections(data, reading);
   return reading;
+}
+
+/** Refuses the rate of a misspelt category, whose articles would otherwise get the general rate. */
+function requireSections({ sectionTaxRates = [] }: Input, { rows }: PriceReading): void {
+  const isListed = (section: string) => rows.some(({ value }) => `${value?.section} · `.startsWith(`${section} · `));
+  const refusals = sectionTaxRates.flatMap(({ section }, index) =>
+    isListed(section) ? [] : inputRefusal(`sectionTaxRates.${index}.section`, 'must be a category of the list'),
+  );
+  if (refusals.length > 0) throw new MalformedCommand(refusals);
 }
 
 /** Splits a list into `partCount` parts of about equal length, and returns the part at `index`. */

@@ -69,7 +69,7 @@ export function listImportRefusals(
 /**
  * Turns one of the reader's faults, questions or remarks into a refusal.
  * @param place the row to name, unless the remark names a row itself
- * @param options the possible answers, if the remark is a question. The list is empty if it asks for a percentage.
+ * @param options the possible answers, if the remark is a question. The list is empty if it asks for a figure.
  */
 function toRefusal(
   { code: reason, values }: Remark,
@@ -97,7 +97,7 @@ function toRefusal(
   };
   if (refusals[reason]) return refusals[reason]();
   if (!options) return refusal('CELL_UNREADABLE', { row, column, text, field });
-  const allowedPercentages = '0 … 49';
-  const possibleAnswers = options.join(', ') || allowedPercentages;
+  const allowedFigures = reason.startsWith('CASE_SIZE') ? '1, 2, 3 …' : '0 … 49';
+  const possibleAnswers = options.join(', ') || allowedFigures;
   return refusal('LIST_QUESTION_OPEN', { row, text, question: reason, options: possibleAnswers });
 }
