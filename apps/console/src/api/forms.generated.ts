@@ -370,6 +370,10 @@ const AuditScopeInput: Fields = [
 ];
 const PriceListMark = ['COMMA', 'DOT'];
 const PricePer = ['CASE', 'UNIT'];
+const SectionTaxRateInput: Fields = [
+  { name: 'section', type: 'String', isRequired: true },
+  { name: 'taxRate', type: 'Decimal', isRequired: true, isShare: true },
+];
 const InvoiceLineInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'description', type: 'String' },
@@ -1402,6 +1406,7 @@ export const forms = {
     { name: 'decimalMark', type: 'PriceListMark', codes: PriceListMark },
     { name: 'file', type: 'String' },
     { name: 'pricePer', type: 'PricePer', codes: PricePer },
+    { name: 'sectionTaxRates', type: 'SectionTaxRateInput', isList: true, fields: SectionTaxRateInput },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'taxRate', type: 'Decimal', isShare: true },
     { name: 'text', type: 'String' },
