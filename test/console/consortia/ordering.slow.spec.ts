@@ -1,7 +1,7 @@
 import { caughtUp } from '../../support/harness/caught-up';
 import { step } from '../../support/harness/story';
 import { millPrices } from '../../support/scenes/mill';
-import { confirmColumns, openTask, send } from '../driver';
+import { answerAsUsual, confirmColumns, openTask, send } from '../driver';
 import { button, link, quantity } from '../kinds/order-round.steps';
 import { actForFirm, findBrokenLinks, openOffice, textOf } from './office';
 
@@ -17,6 +17,7 @@ test('A consortium’s chair and treasurer run an order round in its name', asyn
     await chair.getByLabel('Supplier', { exact: true }).selectOption({ label: 'Adama Mill' });
     await chair.getByLabel('paste them here').fill(millPrices);
     await button(chair, 'Preview').click();
+    await answerAsUsual(chair);
     await confirmColumns(chair);
     await send(chair, 'Import price list');
     await link(chair, 'Propose these prices').click();

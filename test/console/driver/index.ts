@@ -92,3 +92,11 @@ export async function confirmColumns(page: Page): Promise<void> {
   if (isAsked) await cameIn.check();
   if (isAsked || (await button.count()) > 0) await page.locator('.pinned button').click();
 }
+
+/** Answers the open questions of a price list: prices are for one unit and without tax, and loose goods come in tenths. */
+export async function answerAsUsual(page: Page): Promise<void> {
+  const usualAnswers = { TAX_INCLUDED: 'NO', SHOP_TAX: 'NO', PRICE_PER: 'UNIT', STEP: 'TENTH' };
+  for (const [question, answer] of Object.entries(usualAnswers))
+    for (const option of await page.locator(`#questions [name^="answer.${question}"][value=${answer}]`).all())
+      await option.check();
+}

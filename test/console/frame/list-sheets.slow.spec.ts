@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
-import { confirmColumns, send, signIn, updatePreview } from '../driver';
+import { answerAsUsual, confirmColumns, send, signIn, updatePreview } from '../driver';
 
 /** A workbook with old prices in its first sheet, and a hidden last row in its second. */
 function offer(...lines: string[]) {
@@ -56,6 +56,8 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await page.locator('[name="answer.ALL:tax"]').fill('7');
     await page.getByLabel('Yes, read hidden rows too').check();
     await confirmColumns(page);
+    await answerAsUsual(page);
+    await updatePreview(page);
     expect(await saved()).toMatch(/Millet[^]*Sorghum/);
     await send(page, 'Import price list');
     expect(await text()).toMatch(/Millet[^]*Sorghum/);
@@ -80,6 +82,8 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     await update();
     await page.getByLabel('Sheet', { exact: true }).selectOption('Pulses');
     await update();
+    await answerAsUsual(page);
+    await updatePreview(page);
     expect(await saved()).toMatch(/Lentils[^]*5\.00[^]*19%/);
     expect(await text()).toContain('Check the columns');
   });
@@ -108,7 +112,7 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
   });
 
   await step('keeps the tax rate of one row when the heading row changes', async () => {
-    await bringSheets({ Drinks: ['Item;Unit;Price', 'Juice;bottle;2.00', 'Wine;bottle;9.00'] });
+    await bringSheets({ Drinks: ['Item;Unit;Net price', 'Juice;bottle;2.00', 'Wine;bottle;9.00'] });
     await page.locator('[name="answer.ALL:tax"]').fill('5');
     await update();
     await page.getByText('Edit row 3').click();
@@ -122,12 +126,12 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
   });
 
   await step('is reminded of that rate in the next list, and has to confirm it', async () => {
-    await bringSheets({ Drinks: ['Item;Unit;Price', 'Wine;bottle;9.50', 'Juice;bottle;2.10'] });
+    await bringSheets({ Drinks: ['Item;Unit;Net price', 'Wine;bottle;9.50', 'Juice;bottle;2.10'] });
     expect(await text()).toContain('In the last list, you gave 1 row a value of its own');
     expect(await page.getByRole('button', { name: 'Import price list' }).count()).toBe(0);
     await confirmColumns(page);
     await send(page, 'Import price list');
-    await bringSheets({ Drinks: ['Item;Unit;Price', 'Wine;bottle;9.60'] });
+    await bringSheets({ Drinks: ['Item;Unit;Net price', 'Wine;bottle;9.60'] });
     expect(await text()).not.toContain('In the last list');
     await send(page, 'Import price list');
   });

@@ -39,14 +39,14 @@ test('A price list import reuses earlier answers about tax and prices only if th
   });
 
   await step('asks again which of two prices counts if they are far apart', async () => {
-    const headings = 'Name;Unit;Case;Unit price;Case price;VAT';
+    const headings = 'Name;Unit;Case;Net unit price;Case price;VAT';
     await importWith('The case price', headings, 'Figs;jar;6;20.00;12.00;10%');
     await bring(headings, 'Figs;jar;6;2.00;120.00;10%');
     expect(await canImport()).toBe(false);
   });
 
   await step('asks again before it takes a case out of other words', async () => {
-    const headings = 'Name;Unit;Case;Unit price;VAT';
+    const headings = 'Name;Unit;Case;Net unit price;VAT';
     await importWith('Its first number is', headings, 'Figs;jar;6 in 2 layers;2.00;10%');
     await bring(headings, 'Figs;jar;3-4 kg in 2 layers;2.00;10%');
     expect(await canImport()).toBe(false);

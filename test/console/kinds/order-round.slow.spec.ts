@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { download } from '../browser/browser';
-import { choose, confirmColumns, openTask, send, signIn, updatePreview, type Page } from '../driver';
+import { answerAsUsual, choose, confirmColumns, openTask, send, signIn, updatePreview, type Page } from '../driver';
 import {
   alert,
   button,
@@ -55,6 +55,7 @@ test('Officers and members run order rounds in the pages, from the price list to
     await button(coordinator, 'Preview').click();
     await coordinator.getByLabel('Name', { exact: true }).selectOption('B');
     await confirmColumns(coordinator);
+    await answerAsUsual(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
     await updatePreview(coordinator);
     expect(await row(coordinator, 'White flor')).toMatch(/bag\s+100.00.*\s+4 × bag\s+400.00.*\s+10%\s+120.00/);
@@ -251,6 +252,7 @@ test('Officers and members run order rounds in the pages, from the price list to
     await coordinator.getByLabel('paste them here').fill(prices.replace('100.00', '110.00'));
     await button(coordinator, 'Preview').click();
     await confirmColumns(coordinator);
+    await answerAsUsual(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
     await updatePreview(coordinator);
     await coordinator.getByLabel('Also send it for approval').uncheck();

@@ -5,7 +5,7 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock } from '../../support/harness/client';
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { hasBrowser, withScript } from '../browser/browser';
-import { choose, confirmColumns, openTask, paper, send, type Locator, type Page } from '../driver';
+import { answerAsUsual, choose, confirmColumns, openTask, paper, send, type Locator, type Page } from '../driver';
 
 export const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true }).first();
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
@@ -101,6 +101,7 @@ export async function countClicks(
   await coordinator.locator('[name=file]').setInputFiles(priceList);
   await click(button(coordinator, 'Preview'));
   // Only the first list with its headings needs this, so it is no click of a round.
+  await answerAsUsual(coordinator);
   await confirmColumns(coordinator);
   await click(button(coordinator, 'Import price list'));
   expect(await text(coordinator)).toContain('A second person now has to approve it');

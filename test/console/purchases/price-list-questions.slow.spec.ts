@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
-import { confirmColumns, send, signIn, updatePreview } from '../driver';
+import { answerAsUsual, confirmColumns, send, signIn, updatePreview } from '../driver';
 
 test('A coordinator answers the import’s questions about unusual rows of a price list', async () => {
   const server = await SpawnedServer.here();
@@ -17,15 +17,15 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     await page.getByRole('button', { name: 'Preview' }).click();
   }
 
-  async function storedUnits(): Promise<string[]> {
+  async function stored(field: string): Promise<string[]> {
     const { priceLists } = await village.by.coordinator.ask(
-      '{ priceLists(first: 1) { edges { node { articles(first: 9) { edges { node { unit } } } } } } }',
+      `{ priceLists(first: 1) { edges { node { articles(first: 30) { edges { node { ${field} } } } } } } }`,
     );
-    return priceLists.edges[0].node.articles.edges.map(({ node }: { node: { unit: string } }) => node.unit);
+    return priceLists.edges[0].node.articles.edges.map(({ node }: { node: Record<string, string> }) => node[field]);
   }
 
   await step('gives one row another unit than all rows, for this list only', async () => {
-    const list = ['Name;Price;VAT', 'Batten;1.10;7%', 'Board;9.00;7%'];
+    const list = ['Name;Net price;VAT', 'Batten;1.10;7%', 'Board;9.00;7%'];
     await bring(...list);
     await page.getByLabel('Unit for all rows').fill('m');
     await confirmColumns(page);
@@ -33,7 +33,7 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     await page.getByLabel('Unit in row 3').fill('sheet');
     await update();
     await send(page, 'Import price list');
-    expect(await storedUnits()).toEqual(['m', 'sheet']);
+    expect(await stored('unit')).toEqual(['m', 'sheet']);
     await bring(...list);
     expect(await page.getByRole('table', { name: 'Rows as they will be saved' }).innerText()).not.toContain('sheet');
   });
@@ -43,16 +43,60 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     const rate = page.getByLabel(/Tax rate (?:in % )?for/);
     expect(await rate.count()).toBe(1);
     await rate.fill('7');
+    await answerAsUsual(page);
     await confirmColumns(page);
     expect(await rate.count()).toBe(1);
     expect(await text()).toMatch(/No fixed case\s+7%/);
     await send(page, 'Import price list');
   });
 
+  await step('is asked about tax after choosing a column whose heading does not mention it', async () => {
+    await bring('Name;Unit;Net price;Members;VAT', 'Jam;jar;2.00;2.10;7%');
+    const withoutTax = page.getByLabel('No, they are without tax');
+    expect(await withoutTax.isChecked()).toBe(true);
+    await page.getByLabel('Price', { exact: true }).selectOption('D');
+    await confirmColumns(page);
+    expect(await withoutTax.isChecked()).toBe(false);
+  });
+
+  const categories = Array.from({ length: 24 }, (_, index) => `Wine u. Co. ${index}`);
+  const byCategory = [
+    'Name;Category;Unit;Price',
+    'Jam;Food;jar;2.00',
+    ...categories.map((name) => `Red;${name};bottle;9.00`),
+  ];
+
+  await step('gives categories their own tax rates, which the next list gets too', async () => {
+    await bring(...byCategory);
+    await page.getByLabel('Tax rate in % for rows').fill('7');
+    await page.getByText('Other tax rates for some categories').click();
+    for (const name of categories) await page.getByLabel(`${name}: tax rate`).fill('19');
+    await answerAsUsual(page);
+    await confirmColumns(page);
+    await send(page, 'Import price list');
+    await bring(...byCategory, 'Tea;Food;box;3.00');
+    await send(page, 'Import price list');
+    expect((await stored('taxRate')).toSorted()).toEqual(['0.07', '0.07', ...categories.map(() => '0.19')]);
+  });
+
+  await step('gives such rates by API, which refuses a misspelt category', async () => {
+    const importWith = (section: string) =>
+      village.by.coordinator.does('importPriceListFile', {
+        supplierId: village.supplierId,
+        text: byCategory.slice(0, 3).join('\n'),
+        taxRate: '0.2',
+        sectionTaxRates: [{ section, taxRate: '0.055' }],
+      });
+    await importWith('Food');
+    expect(await stored('taxRate')).toEqual(['0.055', '0.2']);
+    await expect(importWith('Fod')).rejects.toThrow('INVALID_INPUT');
+  });
+
   await step('imports a list of 200 columns after choosing another price', async () => {
     const more = Array.from({ length: 200 }, (_, at) => at);
     await bring(`Name;VAT;${more.map((at) => `Mill ${at}`).join(';')};Price`, `Batten;7%;${more.join(';')};2.00`);
     await page.getByLabel('Price', { exact: true }).selectOption('E');
+    await answerAsUsual(page);
     await confirmColumns(page);
     if (await page.getByRole('button', { name: 'Confirm the columns' }).count()) await confirmColumns(page);
     await send(page, 'Import price list');
@@ -75,7 +119,7 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
   });
 
   await step('is told that a name is missing, or stands twice', async () => {
-    await bring('Name;Unit;Price;VAT', ';bag;3.00;7%', 'Oats;bag;3.00;7%', 'Oats;bag;4.00;7%');
+    await bring('Name;Unit;Net price;VAT', ';bag;3.00;7%', 'Oats;bag;3.00;7%', 'Oats;bag;4.00;7%');
     expect(await text()).toMatch(/This row has no name in column A[^]*Row 3 has the same name and unit/);
   });
 });

@@ -28,6 +28,8 @@ test('A price list import asks whether prices are per case or per unit, and appl
     await page.getByLabel('One kilogram').first().check();
     await page.getByLabel('Yes, take the tax off').check();
     await updatePreview(page);
+    await page.getByLabel('0.1 kg or').check();
+    await updatePreview(page);
     expect(await text()).toMatch(/jar\s+5.00\s+6 × jar\s+30.00\s+10%/);
     expect(await text()).toMatch(/2.00\s+25 × kg\s+50.00/);
     await send(page, 'Import price list');

@@ -1,8 +1,9 @@
+import type { ComponentChildren } from 'preact';
 import { partition, sortBy } from 'es-toolkit';
 import type { ListRow, Question } from '@jointly/tables';
 import { Card } from '../../components';
 import { useVisit } from '../../visit';
-import { isAboutSource, withoutSubject } from './answers';
+import { isAboutCategory, isAboutSource, withoutSubject } from './answers';
 import { ListField } from './fields';
 import type { LoadedList } from './load-list';
 import { withHeadings } from './rows';
@@ -18,7 +19,8 @@ const mostRadioButtons = 6;
  */
 export function listQuestionFields({ questions, said, rows, kind }: LoadedList<unknown>) {
   const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
-  const [answered, open] = partition(sortBy(generalQuestions, ['code']), (question) => isAnswered(question, said));
+  const [categories, requiredQuestions] = partition(generalQuestions, ({ code }) => isAboutCategory(code));
+  const [answered, open] = partition(sortBy(requiredQuestions, ['code']), (question) => isAnswered(question, said));
   const toField = (question: Question) => (
     <QuestionField
       {...question}
@@ -27,7 +29,35 @@ export function listQuestionFields({ questions, said, rows, kind }: LoadedList<u
       row={rows.find(({ place }) => place === question.values['row'])}
     />
   );
-  return { answered: answered.map(toField), open: open.map(toField) };
+  const hasRates = categories.some(({ code }) => said[`answer.${code}`]);
+  const rates = (hasRates || categories.length > 1) && (
+    <CategoryRates isOpen={hasRates}>{categories.map(toField)}</CategoryRates>
+  );
+  // The rates of categories stand below the question for the general rate, while that is open.
+  const generalRate = open.find(({ code }) => code === 'ALL:tax' || code === 'TAX_RATE');
+  return {
+    answered: [...(rates && !generalRate ? [rates] : []), ...answered.map(toField)],
+    open: open.map((question) =>
+      question === generalRate ? (
+        <div class="stack">
+          {toField(question)}
+          {rates}
+        </div>
+      ) : (
+        toField(question)
+      ),
+    ),
+  };
+}
+
+function CategoryRates({ isOpen, children }: { readonly isOpen: boolean; readonly children: ComponentChildren }) {
+  const { t } = useVisit();
+  return (
+    <details open={isOpen}>
+      <summary>{t('list.categoryRates')}</summary>
+      <div class="mapping">{children}</div>
+    </details>
+  );
 }
 
 export function AnsweredQuestions({ of: list }: { readonly of: LoadedList<unknown> }) {

@@ -6,7 +6,7 @@ import { columnName, rowText, textIn, type ListRow } from '@jointly/tables';
 import { Card, Row, Table, type CardProps, type TableColumns } from '../../components';
 import { useVisit } from '../../visit';
 import { ListField, remarkTexts, UpdateButton } from './fields';
-import type { Said } from './said';
+import { findValueOfAllRows, type Said } from './said';
 
 interface Props<PreviewRow> extends Pick<CardProps, 'action' | 'note' | 'count'> {
   readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'ACTIONS' | 'TAKEN' | 'READ' | 'OTHER';
@@ -156,7 +156,7 @@ function CellInputs({ row, said, constants = {} }: CorrectionProps) {
         <ListField
           name={`answer.ROW:${meaning}:${place}`}
           label={t('list.inRow', { field, row: place })}
-          value={said[`answer.ROW:${meaning}:${place}`] || said[`answer.ALL:${meaning}`]}
+          value={said[`answer.ROW:${meaning}:${place}`] || findValueOfAllRows(said, meaning)}
           size={14}
         />
       ))}

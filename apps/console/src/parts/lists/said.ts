@@ -13,10 +13,10 @@
  * column for the meaning "price". Each visible field has a hidden twin with the value that the preview showed, such as
  * `was.cell.C6`. A field that differs from its twin is a change.
  */
-import { partition } from 'es-toolkit';
+import { omitBy, partition } from 'es-toolkit';
 import { cellPattern, type ListChoices, type ListColumn, type Question } from '@jointly/tables';
 import { parsedField, readText } from '../../forms/form-text';
-import { isAboutOneRow } from './answers';
+import { isAboutCategory, isAboutOneRow } from './answers';
 
 /** The settings of a preview, by their names. */
 export type Said = Readonly<Record<string, string>>;
@@ -36,6 +36,12 @@ const isColumn = (text: string): boolean => /^[A-Z]{1,2}$/.test(text);
 export function listSettingsWithPrefix(said: Said, prefix: string) {
   const matching = Object.entries(said).filter(([name]) => name.startsWith(prefix));
   return matching.map(([name, value]) => [name.slice(prefix.length), String(value)] as const);
+}
+
+/** Returns the value that the person gave for all rows. There is none for tax if categories have their own rates. */
+export function findValueOfAllRows(said: Said, meaning: string): string | undefined {
+  const differs = meaning === 'tax' && listSettingsWithPrefix(said, 'answer.TAX_OF:').some(([, rate]) => rate);
+  return differs ? undefined : said[`answer.ALL:${meaning}`];
 }
 
 /** Reads the fields that differ from what the preview showed. */
@@ -137,12 +143,19 @@ export function adoptProposedAnswers(questions: readonly Question[], said: Said)
 /** Whether a question has an answer. One that is not among its options was given for other cells and does not count. */
 export function isAnswered({ code, options }: Question, said: Said): boolean {
   const answer = said[`answer.${code}`] ?? '';
-  return options.length > 0 ? options.includes(answer) : answer !== '';
+  return options.length > 0 ? options.includes(answer) : answer !== '' || isAboutCategory(code);
 }
 
 /** Whether one of the questions with these codes is open. */
 export const isAsked = (list: { questions: readonly Question[]; said: Said }, ...codes: string[]): boolean =>
   list.questions.some((question) => codes.includes(question.code) && !isAnswered(question, list.said));
+
+/** What the heading "Net price" has answered does not hold for another column. The person's own answers stay. */
+function withoutPriceProposals(said: Said): Said {
+  const isProposal = (name: string) =>
+    /^answer\.(TAX_INCLUDED|PRICE_PER|SHOP_)/.test(name) && !said[name.replace('answer', 'own')];
+  return omitBy(said, (_, name) => isProposal(name)) as Said;
+}
 
 /**
  * Reads all settings of a form: the earlier ones, then the changed fields, and then those of the pressed button, `ask`.
@@ -164,7 +177,7 @@ export function readSaid(form: FormData, meaningsWithSeveralColumns: readonly st
     unconfirmed: 'true',
   };
   return {
-    ...earlier,
+    ...(changedColumnFields.length > 0 ? withoutPriceProposals(earlier) : earlier),
     ...columnSettings,
     ...Object.fromEntries(otherChanges),
     ...copyAsOwnAnswers(changes),
