@@ -1,5 +1,5 @@
 // Stands in for a page that the server can't show yet.
-import type { Unavailable } from './api/unavailable';
+import { Incomplete, type Unavailable } from './api/unavailable';
 import { Button, Card, Field, Meter, Notice, PageHeader, Row, Stack } from './components';
 import { renewDoneCookie } from './forms/done';
 import { renderPage } from './frame';
@@ -24,16 +24,16 @@ function findReason({ isLate, percent, retryAfter }: Unavailable): 'busy' | 'una
 export function waitingPage(visit: Visit & Sent, unavailable: Unavailable): Response {
   const { t, format, form, secret } = visit;
   const { percent, retryAfter, status } = unavailable;
-  const reason = findReason(unavailable);
+  const reason = unavailable instanceof Incomplete ? 'incomplete' : findReason(unavailable);
   const title = t(`waiting.${reason}.title`);
-  const reloads = reason !== 'unavailable' && !form;
+  const reloads = reason !== 'unavailable' && reason !== 'incomplete' && !form;
   const isUnfinished = form !== undefined && !secret;
   const body = (
     <>
       <PageHeader title={title} />
       <Card>
         <Stack>
-          {!isUnfinished && <p>{t(`waiting.${reason}.text`)}</p>}
+          {(!isUnfinished || reason === 'incomplete') && <p>{t(`waiting.${reason}.text`)}</p>}
           {percent !== undefined && (
             <Stack isTight>
               <Meter value={percent} of={100} />

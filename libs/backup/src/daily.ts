@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import { LogRows } from '@jointly/event-store';
 import type { BackupRequest } from './create';
+import { findLostLog } from './lost-log';
 import { backupState, changeRecord, readRecord, hashBackupTarget, type BackupRecord, type BackupState } from './state';
 
 /** The result of one attempt. `busy` means that another process is making a backup. */
@@ -55,6 +56,11 @@ export class DailyBackup {
   }
 
   start(): void {
+    const { dataDir } = this.settings;
+    const { logId, hasAssociation } = describeLog(dataDir);
+    const startedEmptyAt = hasAssociation ? undefined : new Date().toISOString();
+    if (readRecord(dataDir).logId !== logId) changeRecord(dataDir, { logId, startedEmptyAt });
+    void findLostLog(this.settings).then((lostLog) => lostLog && this.log.error(lostLog.advice));
     if (this.settings.backupTo) this.running = this.run();
   }
 
@@ -68,7 +74,8 @@ export class DailyBackup {
     const { backupTo: to } = this.settings;
     if (!to || this.isPausing(now)) return;
     if (!isDue(this.readCurrentRecord(), hashBackupTarget(this.settings), now)) return;
-    if (!hasAssociation(this.settings.dataDir)) return;
+    // A server that has lost its data must not add an empty backup to the good ones.
+    if (!describeLog(this.settings.dataDir).hasAssociation) return;
     if (!this.readCurrentRecord().firstDueAt) this.updateRecord({ firstDueAt: now.toISOString() });
     const { signal } = this.stopping;
     const outcome = await backUpInOwnProcess({ ...this.settings, to }, signal);
@@ -125,15 +132,11 @@ export class DailyBackup {
   }
 }
 
-/**
- * Whether the log has an association. A server without one makes no backups. Otherwise a server that has lost its data
- * would make an empty backup, and the newest backup would be the wrong one to restore.
- */
-function hasAssociation(dataDir: string): boolean {
+function describeLog(dataDir: string) {
   const log = new LogRows(join(dataDir, 'log'));
   try {
     // The log has one tree for each association, and one for the installation itself.
-    return log.trees().length > 1;
+    return { logId: log.identity.logId, hasAssociation: log.trees().length > 1 };
   } finally {
     log.close();
   }

@@ -2,6 +2,7 @@
 export { createBackup } from './create';
 export { DailyBackup } from './daily';
 export { BackupFailed, BackupRuns } from './failure';
+export { findLostLog } from './lost-log';
 export { findLostPapers, stateOfPaper, type LostPaper } from './lost-papers';
 export type { Manifest } from './manifest';
 export { findBackup, openPlace } from './places/find';

@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { holdLock, restoreLog } from '@jointly/event-store';
 import { isBucket, openSharedFiles, type FilesOf } from '@jointly/papers';
-import { rotateMasterKey } from '@jointly/privacy';
 import { readArchive } from './archive';
 import { BackupFailed, writingTo } from './failure';
 import { isPaper, stateOfPaper } from './lost-papers';
@@ -11,19 +10,21 @@ import { giveToOwner, holdsData, putInPlace } from './put-in-place';
 import type { InstallationPlaces } from './settings';
 import { changeRecord } from './state';
 import { sharedKinds } from './stored-files';
-import { ownFolders, skip, unpack, type BackupToOpen, type OpenedBackup } from './unpack';
+import { adoptMasterKey, ownFolders, skip, unpack, type BackupToOpen, type OpenedBackup } from './unpack';
 import { inWorkFolder } from './work-folder';
 
 interface RestoreOptions extends InstallationPlaces {
   /** If true, an existing installation is moved into a folder. If false, it makes the restore fail. */
   readonly replace: boolean;
-  /** Makes the read models of the restored installation, which is in another directory until then. */
-  readonly prepare: (directory: string) => Promise<void>;
+  /** Makes the read models of the restored installation, which is in another directory until then. Returns their faults. */
+  readonly prepare: (directory: string) => Promise<readonly Error[]>;
 }
 
 interface RestoredBackup extends OpenedBackup {
   /** The folder with the data that was there before. */
   readonly setAside: string | undefined;
+  /** Why read models could not be made. */
+  readonly faults: readonly Error[];
 }
 
 /**
@@ -76,16 +77,17 @@ async function restoreThrough(work: string, backup: BackupToOpen, options: Resto
   // This records the last backup that had all papers. The server never deletes that backup, since it may have the only
   // copy of a lost paper.
   const hasAllPapers = openedBackup.lostPapers.length === 0;
-  changeRecord(work, { lastComplete: hasAllPapers ? backup.name : openedBackup.manifest.lastComplete });
+  const { logId, lastComplete } = openedBackup.manifest;
+  changeRecord(work, { logId, lastComplete: hasAllPapers ? backup.name : lastComplete });
   if (masterKey) adoptMasterKey(join(work, 'keys'), Buffer.from(masterKey, 'base64'));
-  await options.prepare(work);
+  const faults = await options.prepare(work);
   if (paperStore && papersDir) {
     await writingTo(papersDir, () => addSharedFiles(backup, paperStore.filesOf));
     const isLocalFolder = !isBucket(papersDir) && existsSync(papersDir);
     if (isLocalFolder) for (const kind of sharedKinds) giveToOwner(papersDir, kind);
   }
   const folderWithOldData = putInPlace(work, dataDir);
-  return { ...openedBackup, setAside: folderWithOldData };
+  return { ...openedBackup, setAside: folderWithOldData, faults };
 }
 
 /**
@@ -97,17 +99,6 @@ async function beginEpoch(work: string): Promise<void> {
   renameSync(join(work, 'log'), backup);
   await restoreLog({ backup, directory: join(work, 'log') });
   rmSync(backup, { recursive: true });
-}
-
-/**
- * Encrypts the restored keys with the master key from the server's settings, which may have been changed since the
- * backup. The file with the backup's master key is removed.
- */
-function adoptMasterKey(directory: string, masterKey: Buffer): void {
-  const file = join(directory, 'master.key');
-  const fromBackup = Buffer.from(readFileSync(file, 'utf8').trim(), 'base64url');
-  if (!fromBackup.equals(masterKey)) rotateMasterKey(directory, { from: fromBackup, to: masterKey });
-  rmSync(file);
 }
 
 /**

@@ -19,6 +19,10 @@ export interface BackupState {
 
 /** The content of the file last.json, from which the state is computed. */
 export interface BackupRecord {
+  /** The log of the data directory. */
+  readonly logId?: string;
+  /** When the server first started with this log, if the log had no association then. */
+  readonly startedEmptyAt?: string | undefined;
   /** A hash of the place and the public key. If either is changed, a backup is due at once. */
   readonly target?: string;
   /** When the first backup was due. */

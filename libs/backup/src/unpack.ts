@@ -1,12 +1,13 @@
-import { createReadStream, mkdirSync } from 'node:fs';
+import { createReadStream, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { randomUUID } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { verifyLog } from '@jointly/event-store';
-import { openKeys } from '@jointly/privacy';
+import { isTransient, verifyLog } from '@jointly/event-store';
+import { openKeys, rotateMasterKey, UnusableMasterKey } from '@jointly/privacy';
 import { readArchive, type Bytes } from './archive';
+import { BackupFailed } from './failure';
 import { findLostPapers, isPaper, stateOfPaper, type LostPaper, type PaperState } from './lost-papers';
 import { manifestName, readManifest, type Manifest } from './manifest';
 import type { FoundBackup } from './places/find';
@@ -69,5 +70,28 @@ export function verifyBackup(backup: BackupToOpen): Promise<OpenedBackup> {
   // On Debian, /tmp is in memory.
   const temporary = process.platform === 'linux' && !process.env['TMPDIR'] ? '/var/tmp' : tmpdir();
   const work = join(temporary, `jointly-verify-${randomUUID()}`);
-  return inWorkFolder(work, () => unpack(backup, work, ownFolders));
+  return inWorkFolder(work, async () => {
+    const openedBackup = await unpack(backup, work, ownFolders);
+    // This opens every key, as a restore under another master key does.
+    adoptMasterKey(join(work, 'keys'), randomBytes(32));
+    return openedBackup;
+  });
+}
+
+/**
+ * Encrypts the unpacked keys with the master key from the server's settings, which may have been changed since the
+ * backup. The file with the backup's master key is removed.
+ */
+export function adoptMasterKey(directory: string, masterKey: Buffer): void {
+  const file = join(directory, 'master.key');
+  const fromBackup = Buffer.from(readFileSync(file, 'utf8').trim(), 'base64url');
+  try {
+    if (!fromBackup.equals(masterKey)) rotateMasterKey(directory, { from: fromBackup, to: masterKey });
+  } catch (error) {
+    if (isTransient(error) || error instanceof UnusableMasterKey) throw error;
+    throw new BackupFailed(
+      'The backup has a damaged key. Use an earlier backup, or restore this one without JOINTLY_MASTER_KEY. What that key encrypted is then unreadable.',
+    );
+  }
+  rmSync(file);
 }

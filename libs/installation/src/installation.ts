@@ -28,6 +28,7 @@ import { openLog } from './log/open-log';
 import { requireOwnKeys } from './log/own-keys';
 import { reportOtherPlaceOfPapers } from './health/place-of-papers';
 import { startProjectionsWorker } from './projections';
+import { reportFaults } from './report-faults';
 import { reportPreparation } from './report-preparation';
 import { runProcesses } from './run-processes';
 import { shareFirstData } from './log/share-first-data';
@@ -93,6 +94,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     countEvents,
   );
   const preparationReporter = reportPreparation(projections.status, log);
+  const faultReporter = reportFaults(projections.status, log);
   const anyRevision = undefined;
   const load: Load = (stream, asOf) => executor.load(stream, anyRevision, asOf);
   const channels = openChannels(settings);
@@ -130,7 +132,8 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   const firstDataSharing = shareFirstData({
     data: openFirstData(keys),
     isComplete: () =>
-      store.status().state === 'running' && projections.status.all().every(({ lagEvents }) => lagEvents === 0),
+      store.status().state === 'running' &&
+      projections.status.all().every(({ lagEvents, error }) => lagEvents === 0 && !error),
     log,
   });
 
@@ -175,6 +178,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     /** Closes all parts. Each part is closed before the parts that it needs. */
     async close(): Promise<void> {
       preparationReporter.stop();
+      faultReporter.stop();
       await firstDataSharing.stop();
       await runningProcesses.stop();
       await models.close();

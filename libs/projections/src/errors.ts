@@ -59,15 +59,12 @@ export class MissingDocument extends NamedError {
   }
 }
 
-/** The fold threw an error at the event with this index in the batch. All events before it are folded. */
-export class FoldFailed extends NamedError {
-  constructor(
-    readonly index: number,
-    override readonly cause: unknown,
-  ) {
-    super(cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause));
-  }
-}
+/** Says in one line what a fold has thrown. */
+export const describeThrown = (error: unknown): string => String(error).replaceAll(/\s+/g, ' ').slice(0, 300);
+
+/** What an operator does about a read model that has stopped. */
+export const adviceOnStops =
+  'Nothing is lost, but pages that would be incomplete are refused. Install a version that corrects this fault, and restart the server.';
 
 /** The file of a read model is damaged. It can be made again from the log. */
 export class ReadModelDamaged extends NamedError {

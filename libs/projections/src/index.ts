@@ -3,7 +3,6 @@ export * from './running/count-events';
 export * from './errors';
 export * from './projection';
 export { projectionPath } from './folding/projection-file';
-export type { Repairs } from './reading/read-model-file';
 export * from './reading/open-read-model';
 export { ProjectionInMemory } from './reading/in-memory';
 export type { PreparedEvent } from './folding/incoming';

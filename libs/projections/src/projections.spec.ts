@@ -138,7 +138,7 @@ describe('The guarantee that a projection folds each event exactly once', () => 
       ...totals,
       fold(...args: Parameters<typeof totals.fold>) {
         totals.fold(...args);
-        if (++folded === 2 * transaction) throw new Error('broken off');
+        if (++folded >= 2 * transaction) throw new Error('broken off');
       },
     };
     await foldAll(log, broken, [breaking], 2);

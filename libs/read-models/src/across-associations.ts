@@ -1,25 +1,34 @@
 // The only queries that are not bound to one association. Each finds out which association to read next.
-import type { AssociationId } from '@jointly/kernel';
-import type { SchemaOf } from '@jointly/projections';
+import { platform, type AssociationId } from '@jointly/kernel';
+import type { ProjectionStatus, SchemaOf } from '@jointly/projections';
+import { union } from 'es-toolkit';
 import type { Kysely } from 'kysely';
 import { parseDocument } from './documents';
-import type { directory } from './parties';
-import type { MarkHolderDocument, qualityMarks } from './quality-mark';
+import { directory } from './parties';
+import { qualityMarks, type MarkHolderDocument } from './quality-mark';
 
 export class AcrossAssociations {
   constructor(
     private readonly parties: Kysely<SchemaOf<typeof directory>>,
     private readonly marks: Kysely<SchemaOf<typeof qualityMarks>>,
+    private readonly status?: ProjectionStatus,
   ) {}
 
   async associationIds(): Promise<AssociationId[]> {
     const rows = await this.parties.selectFrom('associations').select('key').orderBy('key').execute();
-    return rows.map(({ key }) => key as AssociationId);
+    const listedIds = rows.map(({ key }) => key as AssociationId);
+    // The directory may have stopped at the very event that founded an association.
+    const stoppedIds = this.status?.stoppedAssociations(directory.name).filter((id) => id !== platform) ?? [];
+    return union(listedIds, stoppedIds);
   }
 
   /** A person who checks a licence knows only its code. */
   async markHolderByCode(code: string): Promise<MarkHolderDocument | undefined> {
     const row = await this.marks.selectFrom('holders').select('document').where('code', '=', code).executeTakeFirst();
-    return row && parseDocument<MarkHolderDocument>(row);
+    if (row) return parseDocument<MarkHolderDocument>(row);
+    // The code may be among those that a stopped read model lacks, and must not be called false then.
+    const [association = platform] = this.status?.stoppedAssociations(qualityMarks.name) ?? [];
+    this.status?.requireWhole(qualityMarks.name, association);
+    return undefined;
   }
 }

@@ -6,7 +6,6 @@ import {
   type AnyProjection,
   type PreparedEvent,
   type ProjectionStatus,
-  type Repairs,
 } from '@jointly/projections';
 import { getOrAdd, type AssociationId } from '@jointly/kernel';
 import { accounts, AccountQueries, PromptnessQueries } from './accounts';
@@ -142,7 +141,7 @@ export interface ReadModelFiles {
 export function openReadModels(
   path: string,
   status: Pick<ProjectionStatus, 'position'>,
-  repairs?: Repairs,
+  repairs?: ProjectionStatus,
 ): ReadModelFiles {
   const cache = new AnswerCache(status);
   const files = new Map(readModels.map((model) => [model, openReadModel(path, model, repairs)]));
@@ -151,12 +150,13 @@ export function openReadModels(
   return {
     of(association) {
       const queryGroups = Object.entries(queries).map(([name, [model, Queries]]) => {
-        const reader = new Reader(model, fileFor(model), association, cache);
+        const requireWhole = () => repairs?.requireWhole(model.name, association);
+        const reader = new Reader(model, fileFor(model), association, cache, requireWhole);
         return [name, new Queries(reader as never)];
       });
       return Object.fromEntries(queryGroups) as ReadModels;
     },
-    acrossAssociations: new AcrossAssociations(fileFor(directory), fileFor(qualityMarks)),
+    acrossAssociations: new AcrossAssociations(fileFor(directory), fileFor(qualityMarks), repairs),
     async close() {
       for (const file of files.values()) await file.destroy();
     },

@@ -3,7 +3,7 @@ import type { Period } from '@jointly/indicators';
 import { indexBy, orThrow, type AssociationId } from '@jointly/kernel';
 import { documentKey, wholeAssociation, type AnswerCache, type SchemaOf, type DocumentId } from '@jointly/projections';
 import { CompiledQuery, sql, type AliasedExpression, type Kysely } from 'kysely';
-import type { RawBuilder, SelectQueryBuilder } from 'kysely';
+import type { KyselyPlugin, RawBuilder, SelectQueryBuilder } from 'kysely';
 import { parseShared } from './documents';
 import { firstPage, reversed, type Page, type PageRequest } from './paging';
 
@@ -32,24 +32,35 @@ export type Select<Model, Name extends Table<Model>> = SelectQueryBuilder<Schema
  * than SQLite takes to answer it.
  */
 export class Reader<Model extends ReadModel> {
-  /** The readers of all associations share the database, with its prepared statements, and the cache. */
+  /** Checks the result of each query that Kysely builds. */
+  private readonly checking: KyselyPlugin = {
+    transformQuery: ({ node }) => node,
+    transformResult: async ({ result }) => this.checked(result),
+  };
+
+  /**
+   * The readers of all associations share the database, with its prepared statements, and the cache.
+   * @param requireWhole throws if the read model has stopped for the association
+   */
   constructor(
     private readonly model: Model,
     private readonly database: Kysely<SchemaOf<Model>>,
     readonly association: AssociationId,
     private readonly cache?: AnswerCache,
+    private readonly requireWhole?: () => void,
   ) {}
 
   /**
    * Keeps an answer until the read model changes. `question` is the name of the query, followed by its arguments.
    * @param version if it is given, the answer is kept until this version changes, even if the read model does
    */
-  cached<Answer extends object>(
+  async cached<Answer extends object>(
     question: readonly unknown[],
     read: () => Promise<Answer>,
     version?: string,
   ): Promise<Answer> {
-    return this.cache?.answer(this.model.name, JSON.stringify([this.association, question]), read, version) ?? read();
+    const key = JSON.stringify([this.association, question]);
+    return this.checked(await (this.cache?.answer(this.model.name, key, read, version) ?? read()));
   }
 
   key(id: DocumentId): string {
@@ -141,7 +152,13 @@ export class Reader<Model extends ReadModel> {
 
   /** Begins a query on the result of another one. */
   fromResult<Row, Alias extends string>(query: AliasedExpression<Row, Alias>) {
-    return this.database.selectFrom(query);
+    return this.database.selectFrom(query).withPlugin(this.checking);
+  }
+
+  /** Every answer passes here after it was read, since the read model may stop while a query waits for it. */
+  private checked<Answer>(answer: Answer): Answer {
+    this.requireWhole?.();
+    return answer;
   }
 
   private keys(ids: readonly DocumentId[]): string {
@@ -149,7 +166,7 @@ export class Reader<Model extends ReadModel> {
   }
 
   private wholeTable<Name extends Table<Model>>(table: Name): Select<Model, Name> {
-    return this.database.selectFrom(table) as unknown as Select<Model, Name>;
+    return (this.database.selectFrom(table) as unknown as Select<Model, Name>).withPlugin(this.checking);
   }
 
   private conditions(columns: Columns) {
@@ -157,13 +174,15 @@ export class Reader<Model extends ReadModel> {
   }
 
   private async documents<Name extends Table<Model>>(table: Name, condition: string, parameters: unknown[]) {
-    const query = CompiledQuery.raw(`SELECT document FROM "${table}" WHERE ${condition}`, parameters);
-    const { rows } = await this.database.executeQuery<{ document: string }>(query);
+    const rows = await this.rows<{ document: string }>(
+      `SELECT document FROM "${table}" WHERE ${condition}`,
+      parameters,
+    );
     return rows.map(parseShared<Document<Model, Name>>);
   }
 
   private async rows<Row>(text: string, parameters: unknown[]): Promise<Row[]> {
-    return (await this.database.executeQuery<Row>(CompiledQuery.raw(text, parameters))).rows;
+    return this.checked(await this.database.executeQuery<Row>(CompiledQuery.raw(text, parameters))).rows;
   }
 }
 

@@ -14,7 +14,7 @@ const stop = new globalThis.AbortController();
 
 function onProgress({ projections }) {
   process.send('folding');
-  if (projections.some(({ state }) => state === 'stopped')) throw new Error(inspect(projections));
+  if (projections.some(({ state, stops }) => stops || state === 'stopped')) throw new Error(inspect(projections));
   if (projections.every(({ state }) => state === 'running')) stop.abort();
 }
 

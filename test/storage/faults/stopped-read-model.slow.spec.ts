@@ -53,7 +53,8 @@ test('A read model that throws at an event is reported, stops for that associati
   await step('the log and the API say so, and another association goes on', async () => {
     for (const association of [...names.map(associationWithout), 'village']) {
       const village = await found(server, association, 0, ['coordinator', 'treasurer']);
-      if (/purchases|village/.test(association)) await village.by.coordinator.does('openBulkPurchase', purchase(village));
+      if (/purchases|village/.test(association))
+        await village.by.coordinator.does('openBulkPurchase', purchase(village));
     }
     await expectImpaired();
     expect(await waitForLog(logFile, /SupplierRegistered/)).not.toMatch(/Seed Union|Almaz/);
@@ -64,6 +65,7 @@ test('A read model that throws at an event is reported, stops for that associati
     for (const [association, path] of [
       ['no_bulkpurchases', 'purchases'],
       ['no_accounts', 'money'],
+      ['no_accounts', 'money/cashbook?download=csv'],
       ['no_facts', 'results'],
     ] as const) {
       const open = await signedIn(server, await coordinatorOf(association));

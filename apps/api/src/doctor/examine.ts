@@ -6,8 +6,9 @@ import { checkClock } from './clock';
 import { checkDataDirectory, checkRoom, measureFreeBytes } from './disk';
 import { runWithTimeLimit, failure, warning, type Finding } from './finding';
 import { checkMail, checkTexts, sendTest } from './messages';
-import { checkBackupPlace, checkLastBackup, checkPapers } from './places';
+import { checkBackupPlace, checkForLostLog, checkLastBackup, checkPapers } from './places';
 import { checkMetrics, checkPublicAddress } from './public-address';
+import { checkReadModels } from './read-models';
 import { askServer, checkServer } from './server';
 import { checkNames } from './settings';
 import { checkSqlite } from './sqlite';
@@ -45,12 +46,13 @@ function startChecks(settings: Settings): [string, Promise<Finding>][] {
     Disk: () => checkRoom(measureFreeBytes(dataDir)),
     Clock: async () => checkClock(settings, (await server)?.report),
     Server: async () => checkServer(await server, settings),
+    'Read models': () => checkReadModels(dataDir),
     'Public address': async () => checkPublicAddress(settings, await server),
     Metrics: () => checkMetrics(settings),
     Mail: () => checkMail(channels),
     'Text messages': () => checkTexts(channels),
     Papers: () => checkPapers(settings),
-    'Last backup': () => checkLastBackup(settings),
+    'Last backup': async () => (await checkForLostLog(settings)) ?? checkLastBackup(settings),
     ...(backupTo && { 'Backup place': () => checkBackupPlace(backupTo, settings) }),
   };
   return Object.entries(checks).map(([subject, check]) => [subject, runWithTimeLimit(check)]);

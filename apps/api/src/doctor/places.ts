@@ -1,7 +1,7 @@
 // Checks where papers and backups are kept.
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { listStoredBackups, backupState, openPlace, type BackupState } from '@jointly/backup';
+import { listStoredBackups, backupState, findLostLog, openPlace, type BackupState } from '@jointly/backup';
 import { embeddedLog } from '@jointly/installation';
 import { isBucket, openSharedFiles } from '@jointly/papers';
 import type { Settings } from '../core/settings/settings';
@@ -20,6 +20,14 @@ export async function checkPapers(settings: Settings): Promise<Finding> {
   if (!existsSync(papersDir)) return warning(`${resolve(papersDir)} does not exist yet. If it is a mount, mount it.`);
   const room = checkRoom(measureFreeBytes(papersDir));
   return { ...room, text: `They are in ${resolve(papersDir)}. ${room.text}` };
+}
+
+export async function checkForLostLog(settings: Settings): Promise<Finding | undefined> {
+  const lostLog = await findLostLog(settings);
+  if (!lostLog) return undefined;
+  if (!lostLog.isNewLogInUse) return failure(lostLog.advice);
+  const { level, text } = checkLastBackup(settings);
+  return { level: level === 'ok' ? 'warning' : level, text: `${text} ${lostLog.advice}` };
 }
 
 export function checkLastBackup(settings: Settings): Finding {

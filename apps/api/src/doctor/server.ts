@@ -42,7 +42,8 @@ export function checkServer(server: FoundServer | undefined, settings: Settings)
   const impairedParts = partsOf(report).filter(({ error }) => error);
   if (impairedParts.length > 0) {
     const text = uniq(impairedParts.map(({ name, error }) => `${name}: ${error}`)).join(' ');
-    return report.ready ? warning(text) : failure(text);
+    const hasStopped = report.projections.some(({ state }) => state === 'stopped');
+    return report.ready && !hasStopped ? warning(text) : failure(text);
   }
   if (!report.ready) return warning('It is still preparing its data. Try again in a minute.');
   if (publicUrl !== settings.publicUrl)

@@ -22,9 +22,11 @@ export async function serverFigures(
   permitted: VisibleScope = {},
 ): Promise<{ readonly scope: VisibleScope; readonly shownFigures: ShownFigure[] }> {
   const folder = join(dataDir, 'read');
-  const hasNoFigures =
-    source.association === platform ||
-    [facts, accounts, directory].some((model) => readFileStatus(folder, model).position === 0n);
+  const statuses = [facts, accounts, directory].map((model) => readFileStatus(folder, model));
+  const hasFault = statuses.some(({ error }) => error !== undefined);
+  if (hasFault)
+    console.error('A read model has stopped, so the export has the events but no figures. Run: jointly doctor');
+  const hasNoFigures = hasFault || source.association === platform || statuses.some(({ position }) => position === 0n);
   if (hasNoFigures) return { scope: await withLateEvents(permitted, source), shownFigures: [] };
   const { files, queries } = openQueries(folder, source.association);
   try {

@@ -1,7 +1,15 @@
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { BackupRuns, listStoredBackups, backupState, createBackup, newSecret, openPlace } from '@jointly/backup';
+import {
+  BackupRuns,
+  listStoredBackups,
+  backupState,
+  createBackup,
+  findLostLog,
+  newSecret,
+  openPlace,
+} from '@jointly/backup';
 import { Failure } from '@jointly/terminal';
 import { version } from '@jointly/version';
 import { isInstallation } from '../audit/owner';
@@ -32,6 +40,8 @@ export async function create(place: string | undefined, { dataDir, eventStoreUrl
   console.log(`${path} (${inMegabytes(size)}) has ${describeBackupContents(manifest)}.`);
   if (removed.length > 0) console.log(`Deleted ${counted(removed.length, 'older backup')}.`);
   if (whyNotRemoved) console.error(`Older backups could not be deleted. ${whyNotRemoved}`);
+  const lostLog = await findLostLog(backupOptions);
+  if (lostLog) console.error(lostLog.advice);
   if (path.startsWith(join(resolve(dataDir), '/')))
     console.error('This backup is in the data directory, and would be lost with it. Copy it to another machine.');
   if (lostPapers.length === 0) return;

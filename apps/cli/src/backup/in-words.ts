@@ -1,4 +1,5 @@
 import type { LostPaper, Manifest } from '@jointly/backup';
+import { adviceOnStops } from '@jointly/projections';
 
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -24,3 +25,7 @@ export function lostPapersInWords(papers: readonly LostPaper[], where: string): 
     lines.push('Without the keys, papers that were never uploaded are counted too.');
   return lines.join('\n');
 }
+
+/** Returns a line for each read model that could not be made, and then what to do. */
+export const faultsInWords = (faults: readonly Error[]): string =>
+  [...faults.map(({ message }) => `The read model ${message}`), adviceOnStops].join('\n');

@@ -6,16 +6,19 @@ import { makeReadModels } from '../commands/projections';
 import type { LogOptions } from '../options';
 import { embedded } from '../store/places';
 import { askSecret, type SecretOptions } from './ask-secret';
-import { describeBackupContents, inUtc, lostPapersInWords } from './in-words';
+import { describeBackupContents, faultsInWords, inUtc, lostPapersInWords } from './in-words';
 import { backupSettings } from './settings';
 
+type OpeningOptions = SecretOptions & Pick<LogOptions, 'dataDir'>;
+
 /** Finds the backup and asks for its secret. Returns all that is needed to open the backup. */
-async function findBackupWithSecret(backupName: string, options: SecretOptions) {
-  const found = await findBackup(backupName, process.env['JOINTLY_BACKUP_TO']);
+async function findBackupWithSecret(backupName: string, options: OpeningOptions) {
+  const found = await findBackup(backupName, process.env['JOINTLY_BACKUP_TO'], options.dataDir);
+  if (found.whyChosen) console.error(found.whyChosen);
   return { ...found, version, secret: await askSecret(options) };
 }
 
-export async function verify(backupName: string, options: SecretOptions): Promise<void> {
+export async function verify(backupName: string, options: OpeningOptions): Promise<void> {
   const backup = await findBackupWithSecret(backupName, options);
   const { manifest, lostPapers } = await verifyBackup(backup);
   console.log(
@@ -38,7 +41,7 @@ export async function restore(backupName: string, options: RestoreOptions): Prom
   const restoreOptions = { ...backupSettings(dataDir), replace, prepare: makeReadModels };
   requireEmptyPlace(restoreOptions);
   const backup = await findBackupWithSecret(backupName, options);
-  const { manifest, lostPapers, setAside } = await restoreBackup(backup, restoreOptions);
+  const { manifest, lostPapers, setAside, faults } = await restoreBackup(backup, restoreOptions);
   console.log(
     `${resolve(dataDir)} has the backup of ${inUtc(manifest.createdAt)}: ${describeBackupContents(manifest)}.`,
   );
@@ -47,6 +50,7 @@ export async function restore(backupName: string, options: RestoreOptions): Prom
   console.log(
     'You can start the server now. What was entered after the backup has to be entered again, also erasures.',
   );
+  if (faults.length > 0) console.error(`The installation is restored, but impaired.\n${faultsInWords(faults)}`);
   if (lostPapers.length === 0) return;
   console.error(lostPapersInWords(lostPapers, 'in the backup'));
   console.error('An earlier backup may have these papers. docs/operations/backup.md says how to put them back.');

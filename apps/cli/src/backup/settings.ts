@@ -4,7 +4,7 @@ import { Failure } from '@jointly/terminal';
 
 export const backupSettings = (dataDir: string): BackupSettings & InstallationPlaces => ({
   dataDir,
-  papersDir: process.env['JOINTLY_PAPERS_DIR'],
+  papersDir: process.env['JOINTLY_PAPERS_DIR'] || undefined,
   masterKey: process.env['JOINTLY_MASTER_KEY'],
   backupTo: process.env['JOINTLY_BACKUP_TO'],
   backupPublicKey: process.env['JOINTLY_BACKUP_PUBLIC_KEY'],

@@ -39,6 +39,7 @@ export const backupCommand = (): Command =>
         .description('open a backup with the secret, and check every event and paper in it')
         .argument('<backup>', backupHelp)
         .addOption(secretFile())
+        .addOption(dataDirectory())
         .action(withAdvice(verify)),
     )
     .addCommand(

@@ -15,7 +15,7 @@ import { allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
 import {
   LogShortened,
-  ProjectionFaulted,
+  type ProjectionFaulted,
   rebuildProjections,
   requireWholeLog,
   readFileStatus,
@@ -24,6 +24,7 @@ import {
 } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
+import { faultsInWords } from '../backup/in-words';
 import { dataDirectory, eventStoreUrl, logDirectory, type LogOptions } from '../options';
 import { embedded } from '../store/places';
 import { withProgress } from '../with-progress';
@@ -61,23 +62,23 @@ interface OpenLog {
   readonly dataDir: string;
 }
 
-async function withFeed(
+async function withFeed<Result>(
   { dataDir, eventStoreUrl: url }: LogOptions,
-  work: (log: OpenLog) => Promise<void>,
-): Promise<void> {
+  work: (log: OpenLog) => Promise<Result>,
+): Promise<Result> {
   const logPath = logDirectory(dataDir, url);
   if (!existsSync(logPath))
     throw new Failure(`There is no log in ${dataDir}. Set --data-dir to the server's data directory.`);
   const feed = openSqliteFeed(logPath);
   try {
-    await work({ feed, logPath, dataDir });
+    return await work({ feed, logPath, dataDir });
   } finally {
     await feed.close();
   }
 }
 
-/** Makes all read models of an embedded log that no server uses. */
-export const makeReadModels = (dataDir: string): Promise<void> =>
+/** Makes all read models of an embedded log that no server uses. @returns the faults of those that failed */
+export const makeReadModels = (dataDir: string): Promise<ProjectionFaulted[]> =>
   withFeed({ dataDir, eventStoreUrl: embedded }, ({ feed }) =>
     buildFromLog(feed, join(dataDir, 'read'), readModels, { isInUse: false }),
   );
@@ -106,6 +107,7 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
   // running, it holds that lock already, and `store` is undefined.
   const store = await unlessLocked(() => openSqliteEventStore({ directory: logPath, clock: feed.identity.clock }));
   const isServerRunning = store === undefined;
+  let faults: ProjectionFaulted[];
   try {
     // If the log has lost events, the present read models are ahead of it, and rebuilding them would hide the loss. So
     // this is checked first. A running server has made this check itself. The local copy of a log on EventStoreDB is
@@ -113,18 +115,18 @@ async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Project
     const isEmbeddedLog = logPath === logDirectory(dataDir, embedded);
     if (!isServerRunning && isEmbeddedLog) await requireWholeLog(feed, directory, readModels);
     verifyLog(logPath);
-    await buildFromLog(feed, directory, projections, { isInUse: isServerRunning });
+    faults = await buildFromLog(feed, directory, projections, { isInUse: isServerRunning });
   } catch (error) {
-    if (error instanceof ProjectionFaulted || error instanceof LogShortened)
-      throw new Failure(`${error.message} The read models stay as they were.`);
+    if (error instanceof LogShortened) throw new Failure(`${error.message} The read models stay as they were.`);
     throw error;
   } finally {
     await store?.close();
     lock.close();
   }
-  const { length } = projections;
+  const length = projections.length - faults.length;
   console.log(length === 1 ? '1 read model was rebuilt.' : `${length} read models were rebuilt.`);
-  if (isServerRunning) console.log(await awaitHandOver(directory, projections));
+  if (isServerRunning && length > 0) console.log(await awaitHandOver(directory, projections));
+  if (faults.length > 0) throw new Failure(faultsInWords(faults));
 }
 
 /** Returns what `open` opens, or undefined if another process holds its lock. */
@@ -139,14 +141,15 @@ async function buildFromLog(
   directory: string,
   projections: Projections,
   { isInUse }: { readonly isInUse: boolean },
-): Promise<void> {
-  await withProgress('Reading the log', await feed.head(), (onProgress) =>
+): Promise<ProjectionFaulted[]> {
+  return withProgress('Reading the log', await feed.head(), (onProgress) =>
     rebuildProjections({
       feed,
       registry: new EventRegistry(allEvents),
       directory,
       projections,
       isInUse,
+      returnsFaults: true,
       onProgress: ({ position }) => onProgress(position),
     }),
   );

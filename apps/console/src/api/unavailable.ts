@@ -27,6 +27,13 @@ export class Unavailable extends Error {
   }
 }
 
+/** A read model has stopped, so that the answer would be incomplete. Only the operator can help. */
+export class Incomplete extends Unavailable {
+  constructor() {
+    super(false);
+  }
+}
+
 /**
  * Turns the temporary faults among the API's errors into `Unavailable`, or returns undefined if there are none. If
  * several read models are late, it reports the progress of the one with the most left to do.
@@ -36,6 +43,7 @@ export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | u
     .map(({ extensions = {} }) => extensions)
     .filter(({ code }) => temporaryFaultCodes.includes(code));
   if (faults.length === 0) return undefined;
+  if (faults.some(({ code }) => code === 'PROJECTION_FAULTED')) return new Incomplete();
   const percents = faults.map(({ percent }) => percent).filter((percent) => typeof percent === 'number');
   const isLate = faults.every(({ code }) => code === 'PROJECTION_BEHIND');
   const lowestPercent = isLate && percents.length > 0 ? Math.min(...percents) : undefined;
@@ -57,6 +65,7 @@ export function asUnavailable(error: unknown): Unavailable {
     return new Unavailable(isLate, noPercent, Number(retryAfter), status);
   }
   const isReadModelLate = name === 'ProjectionBehind';
-  if (isReadModelLate || name === 'ProjectionFaulted') return new Unavailable(isReadModelLate, percent);
+  if (name === 'ProjectionFaulted') return new Incomplete();
+  if (isReadModelLate) return new Unavailable(isReadModelLate, percent);
   throw error;
 }

@@ -4,13 +4,17 @@ import { basename, dirname } from 'node:path';
 import { attempt } from 'es-toolkit';
 import { days, withEncodedLogin } from '@jointly/kernel';
 import { BackupFailed } from '../failure';
+import { readRecord, type BackupRecord } from '../state';
 import { BackupBucket } from './bucket';
 import { BackupFolder } from './folder';
+import { chooseLatest, newestOfEach } from './installations';
 import { listStoredBackups, type Place } from './place';
 
 export interface FoundBackup {
   readonly place: Place;
   readonly name: string;
+  /** Set if it was chosen among the backups of several installations. */
+  readonly whyChosen?: string;
 }
 
 /**
@@ -41,7 +45,7 @@ export const openPlace = (place: string, dataDir?: string): Place =>
  * - the name of a backup in `backupTo`, or `latest` for the newest one there.
  * @throws BackupFailed
  */
-export async function findBackup(text: string, backupTo: string | undefined): Promise<FoundBackup> {
+export async function findBackup(text: string, backupTo: string | undefined, dataDir: string): Promise<FoundBackup> {
   const looksLikeSecret = /secret.key/i.test(text) && !isAddress(text);
   if (looksLikeSecret) throw new BackupFailed('Name the backup here. The command asks for the secret.');
   // `jointly backup list` prints addresses without the key (`shown`). Such an address is looked up in `backupTo` below.
@@ -53,6 +57,7 @@ export async function findBackup(text: string, backupTo: string | undefined): Pr
   if (file?.isDirectory()) return findNewest(openPlace(text));
   if (file) return { place: openPlace(dirname(text)), name: basename(text) };
   const place = backupTo ? openPlace(backupTo) : undefined;
+  if (place && text === 'latest') return findNewest(place, readRecord(dataDir));
   const namedBackup = place && (await findByName(place, text));
   if (namedBackup) return namedBackup;
   if (statError instanceof Error && text !== 'latest') throw statError;
@@ -64,7 +69,6 @@ export async function findBackup(text: string, backupTo: string | undefined): Pr
 }
 
 async function findByName(place: Place, text: string): Promise<FoundBackup | undefined> {
-  if (text === 'latest') return findNewest(place);
   const storedFile = (await place.list()).find(({ name }) => text === name || text === place.shown + name);
   return storedFile && { place, name: storedFile.name };
 }
@@ -76,7 +80,7 @@ async function findInBucket(address: URL): Promise<FoundBackup> {
   return { place: openPlace(address.href), name };
 }
 
-async function findNewest(place: Place): Promise<FoundBackup> {
+async function findNewest(place: Place, record: BackupRecord = {}): Promise<FoundBackup> {
   const backups = await listStoredBackups(place);
   const newest = backups.at(-1);
   if (!newest)
@@ -89,7 +93,10 @@ async function findNewest(place: Place): Promise<FoundBackup> {
       `${newest.name} is dated in the future. Check the clock, or name one of the backups that \`jointly backup list\` shows.`,
     );
   if (backups.every(({ installation }) => installation === newest.installation)) return { place, name: newest.name };
+  const chosen = chooseLatest(backups, record);
+  if (chosen) return { place, ...chosen };
+  const choices = newestOfEach(backups).map(({ name, size }) => `${name} (${Math.ceil(size / 1_000)} kB)`);
   throw new BackupFailed(
-    `${place.shown} has backups of several installations. Name one of those that \`jointly backup list\` shows.`,
+    `${place.shown} has backups of several installations. Name one of them. The newest of each are: ${choices.join(', ')}.`,
   );
 }

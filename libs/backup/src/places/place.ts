@@ -23,7 +23,7 @@ export interface Place {
   checkDeleting?(): Promise<string | undefined>;
 }
 
-interface StoredBackup extends StoredFile {
+export interface StoredBackup extends StoredFile {
   readonly createdAt: string;
   /** The beginning of its log's id. Several installations can share a place. */
   readonly installation: string;

@@ -1,8 +1,6 @@
 import type { Database } from '@jointly/sqlite';
 import { mapValues, sumBy } from 'es-toolkit';
-import { isDamage, isTransient } from '@jointly/event-store';
 import { orThrow, type AssociationId } from '@jointly/kernel';
-import { FoldFailed } from '../errors';
 import type { PreparedEvent } from './incoming';
 import type { AnyProjection, StreamStates } from '../projection';
 import { createTableWriter, type Place, type TableWriter } from './table-writers';
@@ -31,25 +29,19 @@ export class Folding {
 
   /**
    * Passes the events to the projection's fold. Events of categories that it does not fold are skipped.
-   * @throws FoldFailed at the first event that can't be folded. Errors that may pass by themselves, and
-   * damage of the file, are thrown unchanged.
+   * @throws the error of the first event that can't be folded
    */
   fold(events: readonly PreparedEvent[]): void {
     const writers = this.tables as unknown as Writers<AnyProjection['tables']>;
-    for (let index = 0; index < events.length; index++) {
-      const { event, category, error, states = noStates, stateError } = orThrow(events[index], 'an event of the batch');
+    for (const { event, category, error, states = noStates, stateError } of events) {
       if (!this.foldedCategories.has(category)) continue;
       // `error` says that the event can't be read, and `stateError` that the states of its stream are unknown.
       const needsStates = this.categoriesWithStates.has(category);
       const preparationError = needsStates ? (error ?? stateError) : error;
-      if (preparationError) throw new FoldFailed(index, preparationError);
-      try {
-        this.place.association = event.association;
-        this.place.sequence = event.sequence;
-        this.projection.fold(event, writers, states as StreamStates<never>);
-      } catch (cause) {
-        throw isTransient(cause) || isDamage(cause) ? cause : new FoldFailed(index, cause);
-      }
+      if (preparationError) throw preparationError as Error;
+      this.place.association = event.association;
+      this.place.sequence = event.sequence;
+      this.projection.fold(event, writers, states as StreamStates<never>);
     }
   }
 

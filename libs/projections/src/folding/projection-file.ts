@@ -1,5 +1,5 @@
 import type { Database } from '@jointly/sqlite';
-import { mkdirSync, renameSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { openDisposable, removeDatabase, type LogIdentity, type Position } from '@jointly/event-store';
 import { OwnershipLost } from '../errors';
@@ -30,6 +30,7 @@ interface CheckpointRow {
   event_id: string | null;
   log_id: string;
   restore_epoch: number;
+  error: string | null;
 }
 
 // The column `only` ensures that the table has a single row. Positions are stored as text, since JavaScript's numbers
@@ -42,14 +43,10 @@ const checkpointTable = `
     error TEXT
   ) STRICT;`;
 
-/** SQLite's `user_version` has this value until the file has reached the end of the log for the first time. */
-const incompleteMarker = 1;
-
 /** The SQLite file of a projection. A projector keeps it up to date, and its content can always be folded again. */
 export class ProjectionFile {
   private readonly folding: Folding;
   private readonly moveCheckpoint;
-  private readonly noteError;
 
   private constructor(
     private readonly database: Database,
@@ -58,11 +55,22 @@ export class ProjectionFile {
   ) {
     this.folding = new Folding(database, projection);
     this.moveCheckpoint = prepareCheckpointMove(database);
-    this.noteError = database.prepare<[string, string]>('UPDATE checkpoint SET error = ? WHERE position = ?');
   }
 
-  /** Opens the file so that others can read it while it is written. It is created if it is missing or damaged. */
+  /**
+   * Opens the file so that others can read it while it is written. It is created if it is missing or damaged. A file
+   * with a fault lacks events, so it is created again too: this version may be able to fold them.
+   */
   static open(path: string, projection: AnyProjection, identity: LogIdentity): ProjectionFile {
+    rmSync(faultNotePath(path), { force: true });
+    const file = ProjectionFile.openAsItIs(path, projection, identity);
+    if (file.row().error === null) return file;
+    file.close();
+    removeDatabase(path);
+    return ProjectionFile.openAsItIs(path, projection, identity);
+  }
+
+  private static openAsItIs(path: string, projection: AnyProjection, identity: LogIdentity): ProjectionFile {
     mkdirSync(dirname(path), { recursive: true });
     return openDisposable(path, (database) => {
       database.pragma('journal_mode = WAL');
@@ -77,7 +85,6 @@ export class ProjectionFile {
           if (findCheckpointTable.get()) return;
           createTables(database, projection, identity);
           createIndexes(database, projection);
-          database.pragma(`user_version = ${incompleteMarker}`);
         })
         .immediate();
       const file = new ProjectionFile(database, path, projection);
@@ -98,20 +105,11 @@ export class ProjectionFile {
     return { logId: log_id, restoreEpoch: restore_epoch };
   }
 
-  /** Whether the file has ever reached the end of the log. */
-  get isComplete(): boolean {
-    return this.database.pragma('user_version', { simple: true }) !== incompleteMarker;
-  }
-
-  markComplete(): void {
-    this.database.pragma('user_version = 0');
-  }
-
   /**
    * Writes the changes of `events` and the new checkpoint in one transaction. The transaction first moves the
    * checkpoint, which fails unless it is still at `from`. So of two projectors only one can continue, and no event is
    * ever folded twice.
-   * @throws OwnershipLost, FoldFailed, SqliteError; nothing is written then
+   * @throws OwnershipLost, SqliteError, and the errors of the fold; nothing is written then
    */
   commit(from: Position, to: Checkpoint, events: readonly PreparedEvent[]): void {
     try {
@@ -141,9 +139,10 @@ export class ProjectionFile {
     return missingIndex !== undefined;
   }
 
-  /** Stores a fault for people who look at the file while no projector runs. */
-  fault(position: Position, reason: string): void {
-    this.noteError.run(reason, `${position}`);
+  /** Marks the file as incomplete for good. */
+  fault(reason: string): void {
+    this.database.prepare('UPDATE checkpoint SET error = ?').run(reason);
+    writeFileSync(faultNotePath(this.path), reason);
   }
 
   close(): void {
@@ -159,7 +158,7 @@ export class ProjectionFile {
 export function prepareCheckpointMove(database: Database): (from: Position, to: Checkpoint) => boolean {
   const move = database.prepare<[string, string | null, string | null, string]>(
     `UPDATE checkpoint SET position = ?, event_position = coalesce(?, event_position),
-     event_id = coalesce(?, event_id), error = NULL WHERE position = ?`,
+     event_id = coalesce(?, event_id) WHERE position = ?`,
   );
   return (from, { position, lastEvent }) => {
     const eventPosition = lastEvent ? `${lastEvent.position}` : null;
@@ -187,11 +186,15 @@ export function createIndexes(database: Database, projection: AnyProjection): vo
 export const projectionPath = (directory: string, { name, foldVersion }: AnyProjection): string =>
   join(directory, `${name}.v${foldVersion}.db`);
 
+/** This file repeats a fault for `jointly doctor`, which opens no database. */
+export const faultNotePath = (path: string): string => `${path}.stopped`;
+
 /**
  * Replaces a closed database by another. The old write-ahead log is deleted first, or SQLite would replay it into the
  * new file. An interruption leaves no database, and the next start folds it again.
  */
 export function replaceDatabase(path: string, replacementPath: string): void {
   removeDatabase(path);
+  rmSync(faultNotePath(path), { force: true });
   renameSync(replacementPath, path);
 }

@@ -12,7 +12,7 @@ describe('Reading the status of a projection’s file', () => {
     expect(readFileStatus(directory, totals)).toMatchObject({ projection: 'totals', position: 4n });
     expect(readFileStatus(directory, superstitious)).toMatchObject({
       projection: 'superstitious',
-      position: 2n,
+      position: 4n,
       error: 'Error: 13 brings bad luck.',
     });
   });

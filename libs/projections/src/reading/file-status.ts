@@ -1,11 +1,11 @@
 // Reads from the files how far projections have come, while no server runs.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { openDatabase } from '@jointly/sqlite';
 import { isDamage, type EventFeed, type Position } from '@jointly/event-store';
 import { ifSet } from '@jointly/kernel';
-import { LogShortened } from '../errors';
+import { LogShortened, ProjectionFaulted } from '../errors';
 import type { AnyProjection } from '../projection';
-import { projectionPath } from '../folding/projection-file';
+import { faultNotePath, projectionPath } from '../folding/projection-file';
 
 /** The state of a projection's file, for people who look while no projector runs. */
 export interface FileStatus {
@@ -36,6 +36,13 @@ export function readFileStatus(directory: string, projection: AnyProjection): Fi
     database.close();
   }
 }
+
+/** Lists the projections that have stopped. It opens no database, and so leaves no file behind. */
+export const readFaults = (directory: string, projections: readonly AnyProjection[]): ProjectionFaulted[] =>
+  projections.flatMap((projection) => {
+    const path = faultNotePath(projectionPath(directory, projection));
+    return existsSync(path) ? [new ProjectionFaulted(projection.name, readFileSync(path, 'utf8'))] : [];
+  });
 
 /**
  * Checks that the log has all events that read models were folded from. Only a restore may shorten the log, and it

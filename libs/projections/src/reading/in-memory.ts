@@ -18,7 +18,6 @@ export class ProjectionInMemory<P extends AnyProjection> {
     this.folding = new Folding(this.database, projection);
   }
 
-  /** @throws FoldFailed */
   fold(events: readonly PreparedEvent[]): void {
     this.database.transaction(() => {
       this.folding.fold(events);

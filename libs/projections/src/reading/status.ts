@@ -2,7 +2,7 @@
 // progress here. A projection is "being prepared" while it first catches up with the log, or while its file is made
 // again after damage. It can't be read during that time.
 import type { Position } from '@jointly/event-store';
-import { orThrow } from '@jointly/kernel';
+import { orThrow, type AssociationId } from '@jointly/kernel';
 import { withoutGaps, type CountEvents } from '../running/count-events';
 import { beingMadeAgain, ProjectionBehind, ProjectionFaulted } from '../errors';
 import type { ProjectionProgress } from '../running/projector';
@@ -54,6 +54,8 @@ export class ProjectionStatus {
   private head: Position = 0n;
   /** The bytes in use on the heap of the folding thread, by its last report. */
   heapBytes = 0;
+  /** Called with the state of all projections, whenever it may have changed. */
+  onChange: ((projections: readonly ProjectionProgress[]) => void) | undefined;
 
   /**
    * @param onDamage called for a projection whose file must be made again
@@ -94,6 +96,18 @@ export class ProjectionStatus {
     return this.position(projection) >= this.firstReadablePosition(projection);
   }
 
+  /** The associations for which the projection has stopped, while it goes on for the others. */
+  stoppedAssociations(projection: string): AssociationId[] {
+    return this.progress(projection).stops?.map(({ association }) => association) ?? [];
+  }
+
+  /** @throws ProjectionFaulted if the projection has stopped for this association, or for all */
+  requireWhole(projection: string, association: AssociationId): void {
+    const { state, error, stops } = this.progress(projection);
+    const reason = state === 'stopped' ? error : stops?.find((stop) => stop.association === association)?.error;
+    if (reason !== undefined) throw new ProjectionFaulted(projection, reason);
+  }
+
   /** A reader found damage in the file of this projection. The file is made again. */
   reportDamage(projection: string): void {
     if (this.damagedProjections.has(projection)) return;
@@ -108,7 +122,7 @@ export class ProjectionStatus {
     return this.remakeCounts.get(projection) ?? 0;
   }
 
-  /** The projector has ended, and all projections keep their last state. */
+  /** The projector has ended, so that all projections have stopped. */
   stopped(reason: string): void {
     for (const [name, progress] of this.progressByName)
       this.progressByName.set(name, { ...progress, state: 'stopped', error: progress.error ?? reason });
@@ -127,6 +141,8 @@ export class ProjectionStatus {
       const { projection, position, state } = progress;
       const lagEvents = this.log.count(position, this.neededPosition(projection, head));
       const percent = this.percentPrepared(projection);
+      const [stop] = progress.stops ?? [];
+      if (stop && percent === undefined) return { error: stop.error, ...progress, state: 'stopped', lagEvents };
       if (percent === undefined || state === 'stopped') return { ...progress, lagEvents };
       // The projector says `running` at the end of its local copy of the log, even if that copy is still being filled.
       return { ...progress, state: state === 'running' ? 'catching-up' : state, lagEvents, percent };
@@ -166,7 +182,7 @@ export class ProjectionStatus {
   }
 
   private noteProgress(progress: ProjectionProgress, wasReplaced: boolean): void {
-    const { projection, position, state, hasLastGoodState } = progress;
+    const { projection, position, state } = progress;
     // A file that is made again begins at 0. So another position was reported before the projector knew of the damage.
     const isOutdatedReport = this.damagedProjections.has(projection) && position > 0n;
     if (isOutdatedReport) return;
@@ -175,7 +191,7 @@ export class ProjectionStatus {
     const wasRemade = wasDamaged || wasReplaced || position < this.position(projection);
     if (wasRemade) this.remakeCounts.set(projection, this.timesRemade(projection) + 1);
     this.progressByName.set(projection, progress);
-    if (this.isReadable(projection) || hasLastGoodState) this.readableFrom.set(projection, position);
+    if (this.isReadable(projection)) this.readableFrom.set(projection, position);
     if (this.isReadable(projection) || state === 'stopped') this.startingProjections.delete(projection);
   }
 
@@ -195,6 +211,7 @@ export class ProjectionStatus {
   }
 
   private notify(): void {
+    this.onChange?.([...this.progressByName.values()]);
     for (const waiter of this.waiters) this.settleIfPossible(waiter);
     if (this.waiters.size > 0) this.onWait();
   }

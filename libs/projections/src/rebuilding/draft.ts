@@ -1,8 +1,8 @@
 import { openDatabase, type Database } from '@jointly/sqlite';
 import { closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { removeDatabase, type LogIdentity } from '@jointly/event-store';
-import { FoldFailed, ProjectionFaulted } from '../errors';
+import { isTransient, removeDatabase, type LogIdentity } from '@jointly/event-store';
+import { describeThrown, ProjectionFaulted } from '../errors';
 import { Folding } from '../folding/folding';
 import type { PreparedEvent } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
@@ -14,6 +14,8 @@ import { createIndexes, createTables, prepareCheckpointMove, type Checkpoint } f
  * can wait in memory, and are not written with each batch.
  */
 export class Draft {
+  /** Set if an event could not be folded. The file is then deleted. */
+  fault: ProjectionFaulted | undefined;
   private readonly database: Database;
   private readonly folding: Folding;
 
@@ -23,7 +25,7 @@ export class Draft {
    */
   constructor(
     private readonly path: string,
-    private readonly projection: AnyProjection,
+    readonly projection: AnyProjection,
     identity: LogIdentity,
     private readonly heldDocuments: number,
   ) {
@@ -37,22 +39,22 @@ export class Draft {
     this.folding = new Folding(this.database, projection);
   }
 
-  /** @throws ProjectionFaulted */
   fold(events: readonly PreparedEvent[]): void {
-    try {
+    this.attempt(() => {
       this.folding.fold(events);
-    } catch (error) {
-      throw error instanceof FoldFailed ? new ProjectionFaulted(this.projection.name, error.message) : error;
-    }
-    if (this.folding.waitingCount > this.heldDocuments) this.write();
+      if (this.folding.waitingCount > this.heldDocuments) this.write();
+    });
   }
 
   /** Completes the file: creates the indexes, which is cheaper at the end, and writes everything to disk. */
   finish(checkpoint: Checkpoint): void {
-    this.write();
+    this.attempt(() => {
+      this.write();
+      createIndexes(this.database, this.projection);
+    });
+    if (this.fault) return;
     // A new file has its checkpoint at 0.
     prepareCheckpointMove(this.database)(0n, checkpoint);
-    createIndexes(this.database, this.projection);
     this.database.exec('COMMIT');
     this.database.close();
     const file = openSync(this.path, 'r+');
@@ -63,6 +65,18 @@ export class Draft {
   abandon(): void {
     this.database.close();
     removeDatabase(this.path);
+  }
+
+  /** Does the work unless the draft has failed. Only errors of the disk are thrown, since they concern all drafts. */
+  private attempt(work: () => void): void {
+    if (this.fault) return;
+    try {
+      work();
+    } catch (error) {
+      if (isTransient(error)) throw error;
+      this.fault = new ProjectionFaulted(this.projection.name, describeThrown(error));
+      this.abandon();
+    }
   }
 
   private write(): void {

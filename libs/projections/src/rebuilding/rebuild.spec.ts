@@ -112,15 +112,16 @@ describe('A rebuild', () => {
     expect(steps).toEqual([4n, 8n, 10n]);
   });
 
-  it('leaves the present files as they are when a fold fails', async () => {
+  it('leaves the file of a projection whose fold fails, and rebuilds the others', async () => {
     const directory = temporaryDirectory();
     const log = logOf([1, 2]);
     await foldAll(log, directory, [totals, superstitious]);
-    const before = contents(directory, totals);
+    const before = contents(directory, superstitious);
     log.count(counter('c0'), 13);
     const rebuilding = rebuildProjections({ feed: log, registry, directory, projections: [totals, superstitious] });
     await expect(rebuilding).rejects.toThrow('superstitious has stopped');
-    expect(contents(directory, totals)).toEqual(before);
+    expect(contents(directory, superstitious)).toEqual(before);
+    expect(contents(directory, totals)['checkpoint']).toMatchObject([{ position: '3' }]);
     expect(readdirSync(directory).filter((name) => name.includes('rebuild'))).toEqual([]);
   });
 });

@@ -1,8 +1,16 @@
-import type { Position } from '@jointly/event-store';
+import { removeDatabase, type Position } from '@jointly/event-store';
+import type { ProjectionFaulted } from '../errors';
+import { readFileStatus } from '../reading/file-status';
 import { Draft } from './draft';
 import { Preparation } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
-import { checkpointAt, projectionPath, replaceDatabase, type Checkpoint } from '../folding/projection-file';
+import {
+  checkpointAt,
+  ProjectionFile,
+  projectionPath,
+  replaceDatabase,
+  type Checkpoint,
+} from '../folding/projection-file';
 import { rebuiltPath, takeRebuiltFile } from './rebuilt-files';
 import type { ProjectionOptions } from '../running/run-options';
 
@@ -25,15 +33,16 @@ export type RebuildOptions = Omit<ProjectionOptions, 'onProgress'> & {
   readonly heldDocuments?: number;
   /** Set if a projector runs on the directory. The new files are then left for it to take over. */
   readonly isInUse?: boolean;
+  /** If set, the faults of folds are returned. Otherwise the first one is thrown. */
+  readonly returnsFaults?: boolean;
   readonly onProgress?: (progress: RebuildProgress) => void;
 };
 
 /**
- * Folds the whole log into new files, which then replace the present ones. The old files stay unchanged until then, and
- * also if a fold fails.
- * @throws ProjectionFaulted with the projection and the fault
+ * Folds the whole log into new files, which then replace the present ones. The old files stay unchanged until then.
+ * @returns the faults of the projections that could not be rebuilt. The others are rebuilt all the same.
  */
-export async function rebuildProjections(options: RebuildOptions): Promise<void> {
+export async function rebuildProjections(options: RebuildOptions): Promise<ProjectionFaulted[]> {
   const { feed, directory, projections, heldDocuments = rebuildHeldDocuments } = options;
   const drafts = projections.map(
     (projection) => new Draft(draftPath(directory, projection), projection, feed.identity, heldDocuments),
@@ -45,10 +54,32 @@ export async function rebuildProjections(options: RebuildOptions): Promise<void>
     for (const draft of drafts) draft.abandon();
     throw error;
   }
-  for (const projection of projections) {
+  for (const { projection, fault } of drafts) {
+    if (fault) {
+      leaveUsableFile(projection, fault, options);
+      continue;
+    }
     replaceDatabase(rebuiltPath(directory, projection), draftPath(directory, projection));
     if (!options.isInUse) takeRebuiltFile(directory, projection);
   }
+  const faults = drafts.flatMap(({ fault }) => fault ?? []);
+  if (faults[0] && !options.returnsFaults) throw faults[0];
+  return faults;
+}
+
+/**
+ * A projection that could not be rebuilt keeps its file. But no server starts with a file from before a restore. That
+ * one, or a missing one, is replaced by an empty file, which the server fills as far as it can.
+ */
+function leaveUsableFile(projection: AnyProjection, { reason }: ProjectionFaulted, options: RebuildOptions): void {
+  const { feed, directory, isInUse } = options;
+  const { logId, restoreEpoch } = feed.identity;
+  if (isInUse || readFileStatus(directory, projection).foldedFrom === `${logId} ${restoreEpoch}`) return;
+  const path = projectionPath(directory, projection);
+  removeDatabase(path);
+  const file = ProjectionFile.open(path, projection, feed.identity);
+  file.fault(reason);
+  file.close();
 }
 
 const draftPath = (directory: string, projection: AnyProjection): string =>

@@ -9,15 +9,20 @@ afterAll(removeTemporaryDirectories);
 describe('An event that makes a fold throw', () => {
   const unlucky = (): FixtureLog => logOf([1, 2, 3, 13, 5, 6], 1);
 
-  it('stops that projection just before it, with its last good state, while the others go on', async () => {
+  it('stops that projection for its association, while other associations and projections go on', async () => {
     const directory = temporaryDirectory();
     const { projections: status } = await foldAll(unlucky(), directory, [superstitious, totals]);
-    expect(status).toEqual([
-      { projection: 'superstitious', version: 1, position: 3n, state: 'stopped', error: 'Error: 13 brings bad luck.' },
+    expect(status).toMatchObject([
+      {
+        position: 6n,
+        stops: [{ association: 'reop', sequence: 2, type: 'Counted', error: 'Error: 13 brings bad luck.' }],
+      },
       { projection: 'totals', version: 1, position: 6n, state: 'running' },
     ]);
     const good = temporaryDirectory();
-    await foldAll(logOf([1, 2, 3], 1), good, [superstitious]);
+    const foldable = logOf([1, 2, 3], 1);
+    foldable.count(counter('c0', 'samara'), 5);
+    await foldAll(foldable, good, [superstitious]);
     expect(contents(directory, superstitious)['documents']).toEqual(contents(good, superstitious)['documents']);
   });
 
@@ -25,7 +30,7 @@ describe('An event that makes a fold throw', () => {
     const directory = temporaryDirectory();
     await foldAll(unlucky(), directory, [superstitious]);
     expect(contents(directory, superstitious)['checkpoint']).toMatchObject([
-      { position: '3', error: 'Error: 13 brings bad luck.' },
+      { position: '6', error: 'Error: 13 brings bad luck.' },
     ]);
   });
 
@@ -45,9 +50,9 @@ describe('An event that makes a fold throw', () => {
     log.count(counter('c0'), 3, 'CountedInAnotherWay');
     log.count(counter('c0'), 4);
     const { projections: status } = await foldAll(log, temporaryDirectory(), projections);
-    for (const { state, position, error } of status) {
-      expect({ state, position }).toEqual({ state: 'stopped', position: 2n });
-      expect(error).toMatch(/CountedInAnotherWay version 1, which this build does not know/);
+    for (const { stops } of status) {
+      expect(stops).toMatchObject([{ association: 'reop', sequence: 2 }]);
+      expect(stops![0]!.error).toMatch(/CountedInAnotherWay version 1, which this build does not know/);
     }
   });
 
@@ -55,8 +60,17 @@ describe('An event that makes a fold throw', () => {
     const { projections: status } = await foldAll(logOf([1, uncountable, 3], 1), temporaryDirectory(), projections);
     expect(status).toMatchObject([
       { projection: 'totals', state: 'running', position: 3n },
-      { projection: 'ledger', state: 'stopped', position: 1n, error: 'Error: Nobody can count this.' },
+      { projection: 'ledger', stops: [{ error: 'Error: Nobody can count this.' }] },
     ]);
+  });
+
+  it('is found even if the error comes only when documents are written', async () => {
+    const refuseLargeSum = (changed: object): void => {
+      if (/"sum":\d\d/.test(JSON.stringify(changed))) throw new Error('Too much.');
+    };
+    const failingLate = { ...totals, totals: { documents: refuseLargeSum } };
+    const { projections: status } = await foldAll(unlucky(), temporaryDirectory(), [failingLate]);
+    expect(status).toMatchObject([{ stops: [{ association: 'reop', sequence: 2, error: 'Error: Too much.' }] }]);
   });
 
   it('does not stop a projection that ignores its category', async () => {

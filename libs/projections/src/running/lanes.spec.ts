@@ -41,8 +41,8 @@ describe('While one read model is rebuilt', () => {
     expect(seen.find(([, , first]) => first! >= 200)![1]).toBe(0);
   });
 
-  it('the others go on if the rebuild stops at a faulty event', async () => {
+  it('the others go on if the rebuild meets a faulty event', async () => {
     const { seen } = await afterUpdate(logOf(numbers(200)), { projections: [totals, superstitious] });
-    expect(seen.at(-1)).toEqual([260, 12]);
+    expect(seen.at(-1)).toEqual([260, 260]);
   });
 });

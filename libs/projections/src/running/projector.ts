@@ -7,28 +7,41 @@ import {
   type Position,
   type Status,
 } from '@jointly/event-store';
-import { orThrow } from '@jointly/kernel';
-import { beingMadeAgain, FoldFailed, LogBehindReadModel, OwnershipLost, ReadModelDamaged } from '../errors';
+import { orThrow, type AssociationId } from '@jointly/kernel';
+import { beingMadeAgain, describeThrown, LogBehindReadModel, OwnershipLost, ReadModelDamaged } from '../errors';
 import type { PreparedEvent } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
 import { checkpointAt, type Checkpoint, type ProjectionFile } from '../folding/projection-file';
+
+/** The event at which a projection has stopped for one association. It has none of the event's data. */
+interface Stop {
+  readonly association: AssociationId;
+  readonly sequence: number;
+  readonly type: string;
+  readonly error: string;
+  /** The places in the code from which the error came. */
+  readonly trace: readonly string[];
+}
 
 export interface ProjectionProgress extends Status {
   readonly projection: string;
   readonly version: number;
   readonly position: Position;
-  /** Set if the projection has stopped, but had reached the end of the log before. Its file can then still be read. */
-  readonly hasLastGoodState?: true;
+  /** Set if it has stopped for some associations. `state` and `position` are then those of the others. */
+  readonly stops?: readonly Stop[];
 }
 
-/** Keeps one projection up to date, batch by batch. If its fold fails, only this projection stops. */
+/**
+ * Keeps one projection up to date, batch by batch. If an event can't be folded, the projection stops for that event's
+ * association, and goes on for the others.
+ */
 export class Projector {
   private checkpoint: Checkpoint;
   /** The checkpoint in the file. It may be behind if the projection had nothing to fold since. */
   private savedCheckpoint: Checkpoint;
   private caughtUp = false;
   private hasIndexes = false;
-  private isComplete: boolean;
+  private readonly stops = new Map<AssociationId, Stop>();
   /** The position at which a new file is complete. */
   private end: Position = 0n;
   private defersIndexes = false;
@@ -46,7 +59,6 @@ export class Projector {
   ) {
     this.savedCheckpoint = file.checkpoint;
     this.checkpoint = this.savedCheckpoint;
-    this.isComplete = file.isComplete;
   }
 
   get position(): Position {
@@ -60,7 +72,7 @@ export class Projector {
   get progress(): ProjectionProgress {
     const { name, foldVersion } = this.projection;
     const progress = { projection: name, version: foldVersion, position: this.position, ...this.status };
-    return !this.running && this.isComplete ? { ...progress, hasLastGoodState: true } : progress;
+    return this.stops.size > 0 ? { ...progress, stops: [...this.stops.values()] } : progress;
   }
 
   private get status(): Status {
@@ -88,7 +100,7 @@ export class Projector {
   }
 
   /**
-   * Folds the events of the batch that it has not folded yet, up to the first that fails.
+   * Folds the events of the batch that it has not folded yet.
    * @throws ReadModelDamaged
    */
   async apply(
@@ -101,17 +113,10 @@ export class Projector {
     try {
       if (!this.hasIndexes) await this.prepareIndexes(batch.through, signal);
       if (batch.through > this.position) await this.advance(newEvents, batch.through, signal);
-      if (!this.isComplete && this.position >= this.end) await this.complete(signal);
       this.caughtUp ||= batch.caughtUp;
     } catch (error) {
       if (signal.aborted) throw error;
       if (isDamage(error)) throw new ReadModelDamaged(this.projection.name, error);
-      // The failed transaction was rolled back, so the events before the one that failed are folded again.
-      if (error instanceof FoldFailed && error.index > 0) {
-        const foldableEvents = newEvents.slice(0, error.index);
-        const lastFoldable = orThrow(foldableEvents.at(-1), 'the event before the one that failed');
-        await this.apply({ through: lastFoldable.event.position, caughtUp: false }, foldableEvents, signal);
-      }
       this.fault(error);
     }
   }
@@ -129,9 +134,36 @@ export class Projector {
   /** Moves the checkpoint past a batch. The file is only written if the projection folds one of the batch's events. */
   private async advance(events: readonly PreparedEvent[], through: Position, signal: AbortSignal): Promise<void> {
     const nextCheckpoint = { ...this.checkpoint, ...checkpointAt(through, events) };
-    if (events.some(({ category }) => this.projection.categories.includes(category)))
-      await this.commit(events, nextCheckpoint, signal);
+    const ownEvents = events.filter(
+      ({ category, event }) => this.projection.categories.includes(category) && !this.stops.has(event.association),
+    );
+    try {
+      if (ownEvents.length > 0) await this.commit(ownEvents, nextCheckpoint, signal);
+    } catch (error) {
+      if (signal.aborted || isDamage(error) || error instanceof OwnershipLost) throw error;
+      await this.narrowDown(ownEvents, error, signal);
+    }
     this.checkpoint = nextCheckpoint;
+  }
+
+  /**
+   * Folds the halves of a failed batch one after the other, until the faulty event is left. The error does not say
+   * which one it is, since documents are only made at the end of a batch.
+   */
+  private async narrowDown(events: readonly PreparedEvent[], error: unknown, signal: AbortSignal): Promise<void> {
+    if (events.length === 1) return this.stopAt(orThrow(events[0], 'the faulty event'), error, signal);
+    const middle = Math.floor(events.length / 2);
+    for (const half of [events.slice(0, middle), events.slice(middle)])
+      await this.advance(half, orThrow(half.at(-1), 'the last event of a half').event.position, signal);
+  }
+
+  private async stopAt({ event }: PreparedEvent, thrown: unknown, signal: AbortSignal): Promise<void> {
+    const { association, sequence, type } = event;
+    const error = describeThrown(thrown);
+    const trace = (thrown as Error | undefined)?.stack?.match(/(?<=^ +at ).+/gm) ?? [];
+    // The file is marked before its checkpoint passes the event, so that no crash hides the gap.
+    await this.write(() => this.file.fault(error), signal);
+    this.stops.set(association, { association, sequence, type, error, trace });
   }
 
   /**
@@ -147,11 +179,6 @@ export class Projector {
     // Each call adds one index, and returns false when none is missing. Other work gets a turn between two.
     while (await this.write(() => this.file.addMissingIndex(), signal)) await nextTurn();
     this.hasIndexes = true;
-  }
-
-  private async complete(signal: AbortSignal): Promise<void> {
-    await this.write(() => this.file.markComplete(), signal);
-    this.isComplete = true;
   }
 
   private async commit(
@@ -174,6 +201,7 @@ export class Projector {
     return result;
   }
 
+  /** Stops the projection for all associations, after an error that no event has caused. */
   private fault(error: unknown): void {
     if (!this.running) return;
     const reason = error instanceof Error ? error.message : String(error);
@@ -181,7 +209,7 @@ export class Projector {
     // The file then belongs to another process, and this one must not write to it.
     if (error instanceof OwnershipLost) return;
     try {
-      this.file.fault(this.savedCheckpoint.position, reason);
+      this.file.fault(reason);
     } catch {
       // The fault could not be stored in the file. The status reports it anyway.
     }

@@ -148,6 +148,15 @@ export const readKnown: FaultReader = (error) => {
 export const isBehind = (error: unknown): boolean =>
   error instanceof Error && readKnown(error)?.code === 'PROJECTION_BEHIND';
 
+/**
+ * Lets work on all associations go on if a read model has stopped for one of them. The stop is logged when it happens.
+ * @throws any other error again
+ */
+export function skipIfStopped(error: unknown): undefined {
+  if (error instanceof Error && readKnown(error)?.code === 'PROJECTION_FAULTED') return undefined;
+  throw error;
+}
+
 const fastifyFaults: Readonly<Record<string, [FaultCode, string]>> = {
   FST_ERR_CTP_INVALID_MEDIA_TYPE: [
     'UNSUPPORTED_MEDIA_TYPE',

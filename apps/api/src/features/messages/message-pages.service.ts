@@ -17,6 +17,7 @@ import type { MessageChoice, MessageServer } from '@jointly/console-contract';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
+import { skipIfStopped } from '../../core/http/fault';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
 import { loadPerson, loadSignIn } from '../../core/queries/states';
 import { withContacts } from '../parties/contacts';
@@ -111,7 +112,7 @@ export class MessagePages implements MessageServer {
       const { sheets } = await loadSignIn(models);
       const validSheets = sheets.filter((sheet) => !sheet.isOwn && hasValidCodes(sheet, models.clock.now()));
       if (validSheets.length === 0) continue;
-      const association = await models.directory.association();
+      const association = await models.directory.association().catch(skipIfStopped);
       if (!association) continue;
       for (const sheet of validSheets)
         for (const person of await models.directory.personsById(sheet.personIds)) yield { association, person, sheet };
@@ -145,7 +146,7 @@ export class MessagePages implements MessageServer {
     const associationIds = await this.installation.models.acrossAssociations.associationIds();
     for (const [index, association] of associationIds.entries()) {
       if (index > 0) this.budget.spend(anonymousHolder, costOfCode);
-      await this.sendTo(association, recipient, `/${association}`);
+      await this.sendTo(association, recipient, `/${association}`).catch(skipIfStopped);
     }
   }
 

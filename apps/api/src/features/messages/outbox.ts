@@ -22,6 +22,7 @@ import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
 import type { Installation, ReadModels } from '@jointly/installation';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
+import { skipIfStopped } from '../../core/http/fault';
 import { loadMessages } from '../../core/queries/messages';
 import { remindSuppliers } from './bid-reminders';
 import type { DeliveryReports } from './delivery-reports.service';
@@ -74,18 +75,18 @@ export class Outbox {
   async sendAll(): Promise<void> {
     const { installation, log, letters, reports } = this.parts;
     this.retryAt = noRetryTime;
-    for (const association of await this.associations()) {
+    await this.forEachAssociation(async (association) => {
       await this.forEachNotice(association, (notice, context, recipient) =>
         this.sendNotice(notice, context, recipient),
       );
       await remindSuppliers(association, { ...installation, log, letters, reports, channel: this.channel });
       await this.forEveryone(association, (context, recipient) => this.writeTo(context, recipient));
-    }
+    });
   }
 
   /** Records all open tasks, news and notices as known to their people, without sending a message. */
   async noteAll(): Promise<void> {
-    for (const association of await this.associations()) {
+    await this.forEachAssociation(async (association) => {
       await this.forEachNotice(association, ({ noticeId }, { models }, { personId }) =>
         sendAsSystem(ClaimMessage, { personId, noticeId, about: [], isOld: true }, models),
       );
@@ -93,13 +94,15 @@ export class Outbox {
         const about = (await this.search(personId, models)).map(({ key }) => key);
         if (about.length > 0) await sendAsSystem(ClaimMessage, { personId, about, isOld: true }, models);
       });
-    }
+    });
   }
 
-  private async associations(): Promise<AssociationDocument[]> {
+  private async forEachAssociation(visit: (association: AssociationDocument) => Promise<void>): Promise<void> {
     const { models } = this.parts.installation;
-    const ids = await models.acrossAssociations.associationIds();
-    return mapAsync(ids, async (id) => orThrow(await models.of(id).directory.association(), 'a listed association'));
+    for (const id of await models.acrossAssociations.associationIds()) {
+      const association = await models.of(id).directory.association().catch(skipIfStopped);
+      if (association) await visit(association).catch(skipIfStopped);
+    }
   }
 
   /** Calls `visit` for each person who prefers this channel. A failure is kept in `fault`, and stops no other visit. */

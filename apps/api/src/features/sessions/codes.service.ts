@@ -7,6 +7,7 @@ import type { SessionGrant } from '@jointly/privacy';
 import { codeIssuer, type Installation, type ReadModels } from '@jointly/installation';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
+import { skipIfStopped } from '../../core/http/fault';
 import { INSTALLATION } from '../../core/installation/tokens';
 import { loadPerson, loadSignIn } from '../../core/queries/states';
 import { WrongCodes } from './wrong-codes.service';
@@ -93,7 +94,7 @@ export class Codes {
 /** Loads the sheets whose codes are valid now. The new code of a person who lost their phone is a sheet of its own. */
 async function loadValidSheets(models: ReadModels, time: Clock): Promise<SignInSheet[]> {
   const { sheets } = await loadSignIn(models);
-  const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
+  const { lostPhoneIds = [] } = (await models.directory.association().catch(skipIfStopped)) ?? {};
   const afterLoss = await flatMapAsync(lostPhoneIds, async (id) =>
     sheetAfterLoss(id, await loadPerson(id, models), time.now()),
   );
