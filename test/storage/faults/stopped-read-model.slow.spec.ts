@@ -5,7 +5,7 @@ import { Client, eventually } from '../../support/harness/client';
 import { signedIn } from '../../support/harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
-import { found, opening as purchase } from '../../support/scenes/village';
+import { birr, found, opening as purchase } from '../../support/scenes/village';
 import { backupKeys } from '../backup/scene';
 import { loggingTo, runShipped, waitForLog } from './operator';
 
@@ -44,7 +44,7 @@ test('A read model that throws at an event is reported, stops for that associati
   async function expectImpaired(): Promise<void> {
     for (const name of names) await waitForLog(logFile, new RegExp(`"${associationWithout(name)}".*has stopped`));
     await waitUntilFolded();
-    expect((await purchasesOf('no_bulkpurchases')).errors).toMatchObject([
+    expect((await purchasesOf('no_actionboard')).errors).toMatchObject([
       { extensions: { code: 'PROJECTION_FAULTED' } },
     ]);
     expect(await purchasesOf('village')).toMatchObject(onePurchase);
@@ -53,7 +53,7 @@ test('A read model that throws at an event is reported, stops for that associati
   await step('the log and the API say so, and another association goes on', async () => {
     for (const association of [...names.map(associationWithout), 'village']) {
       const village = await found(server, association, 0, ['coordinator', 'treasurer']);
-      if (/purchases|village/.test(association))
+      if (/actionboard|village/.test(association))
         await village.by.coordinator.does('openBulkPurchase', purchase(village));
     }
     await expectImpaired();
@@ -63,7 +63,7 @@ test('A read model that throws at an event is reported, stops for that associati
   await step('only the pages and downloads that need it say so', async () => {
     const openOther = await signedIn(server, await coordinatorOf('village'));
     for (const [association, path] of [
-      ['no_bulkpurchases', 'purchases'],
+      ['no_actionboard', 'purchases'],
       ['no_accounts', 'money'],
       ['no_accounts', 'money/cashbook?download=csv'],
       ['no_facts', 'results'],
@@ -74,6 +74,12 @@ test('A read model that throws at an event is reported, stops for that associati
       expect((await open(`/${association}/campaigns`)).status).toBe(200);
       expect((await openOther(`/village/${path}`)).status).toBe(200);
     }
+  });
+
+  await step('no year is closed with incomplete books', async () => {
+    const treasurer = await Client.of(server, 'treasurer@no_accounts', 'no_accounts');
+    const closing = treasurer.does('closeYear', { yearEndsAt: '2025-12-31T21:00:00Z', cashCounted: birr(0) });
+    await expect(closing).rejects.toThrow('PROJECTION_FAULTED');
   });
 
   await step('doctor says so, whether the server runs or not', async () => {
@@ -94,7 +100,7 @@ test('A read model that throws at an event is reported, stops for that associati
   await step('a corrected version shows all that was entered meanwhile', async () => {
     await server.stop();
     server = await SpawnedServer.here(dataDir);
-    expect(await purchasesOf('no_bulkpurchases')).toMatchObject(onePurchase);
+    expect(await purchasesOf('no_actionboard')).toMatchObject(onePurchase);
     expect((await run('doctor')).text).toMatch(/^ok +Read models/m);
   });
 });
