@@ -7,6 +7,7 @@ import { readOwnFormat } from './formats/any-format';
 import { pickClosingBalance, type BankRow, type BankSummary, type Booking, type Books } from './list';
 import { decideColumns } from './table/columns';
 import { bankMeanings, type Meaning } from './table/meanings';
+import { pickColumns } from './table/pick-columns';
 import { joinSplitTexts } from './table/split-texts';
 import { bookingReader } from './table/table';
 
@@ -27,6 +28,8 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   ownFormat: readOwnFormat,
   reshape: joinSplitTexts,
   decide: decideColumns,
+  isUnattended: ({ isUnattended = false }) => isUnattended,
+  pickColumns,
   rowReader: bookingReader,
   // The list has a closing balance only if each of its tables has one.
   check(lines) {

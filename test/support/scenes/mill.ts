@@ -14,7 +14,8 @@ export const millPrices = [
 
 /** Imports a price list and proposes it with these terms. */
 export async function proposed({ by: { coordinator }, supplierId }: Village, text = millPrices, terms: object = {}) {
-  const { priceListId } = await coordinator.does('importPriceListFile', { supplierId, text }, 'priceListId');
+  const limits = text.includes('Available') && { choices: { answers: [{ question: 'LIMIT_FOR', answer: 'ALL' }] } };
+  const { priceListId } = await coordinator.does('importPriceListFile', { supplierId, text, ...limits }, 'priceListId');
   const usual = { freight: birr(30), ceiling: birr(100_000_000), expiresAt: '2026-12-31T00:00:00Z' };
   const version = { supplierId, code: 'MILL', priceListId, terms: { ...usual, ...terms }, evidence };
   const proposal = await coordinator.does('proposeSupplyTerms', version, `agreementId ${proposals}`);

@@ -78,8 +78,8 @@ export function withoutEqualCandidates<Meaning extends string>(kind: Kind<Meanin
 /** Returns the meanings that only one column may have, but that several columns of the table have. */
 export const findUnclearMeanings = <Meaning extends string>(
   kind: Kind<Meaning>,
-  { columns }: ListTable<Meaning>,
-): Meaning[] => singleMeanings(kind).filter((meaning) => (columns[meaning] ?? []).length > 1);
+  { columns, picked }: ListTable<Meaning>,
+): Meaning[] => singleMeanings(kind).filter((meaning) => (columns[meaning] ?? []).length > 1 && !picked.has(meaning));
 
 /** Asks which of several columns has a meaning. False if there is nothing to ask. */
 export function askAboutUnclearColumns<Meaning extends string>(

@@ -51,6 +51,13 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
    * chose keep their meaning.
    */
   decide?(table: ListTable<Meaning>, known: Known): Columns<Meaning>;
+  /** Whether a program imports the list, so that nobody is there to choose columns. */
+  isUnattended?(known: Known): boolean;
+  /**
+   * Picks among several columns for one meaning where nobody can choose. In each row, the first filled cell of the
+   * picked columns counts. Undefined if that could misread money, so that the question stays.
+   */
+  pickColumns?(table: ListTable<Meaning>, meaning: Meaning, known: Known): readonly number[] | undefined;
   /**
    * Examines a whole table, and returns the function that reads its lines in order. That function returns undefined for
    * a line that is no entry and need not be reported, such as the heading of a section.

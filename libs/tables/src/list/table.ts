@@ -42,6 +42,8 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   readonly proposed;
   /** The values that the person gave for all rows, by their meanings. They count only for meanings without a column. */
   constants: Readonly<Partial<Record<string, string>>> = {};
+  /** The meanings whose columns were picked without a question. See `ListKind.pickColumns`. */
+  readonly picked = new Set<Meaning>();
   readonly lines: ListLine<Meaning>[];
   /** The lines that the person left out. They are not read, but a running balance still counts them. */
   readonly leftOut: ListLine<Meaning>[];
@@ -95,6 +97,14 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   hasMostly(at: At<Meaning>, test: (text: string) => boolean): boolean {
     const texts = this.cells(at).slice(0, 1_000).map(textIn);
     return texts.filter(test).length * 2 > texts.length;
+  }
+
+  /** Whether `read` gives the same for all filled cells that have this meaning, in each row. */
+  agreesOn(meaning: Meaning, read: (text: string) => unknown): boolean {
+    return this.lines.every((line) => {
+      const texts = (this.columns[meaning] ?? []).flatMap((index) => line.text(index) || []);
+      return line.isTotal || new Set(texts.map((text) => read(text))).size <= 1;
+    });
   }
 
   /**

@@ -4,7 +4,7 @@
 import { once } from 'es-toolkit';
 import { applyCellCorrections } from '../choices';
 import type { Sheets } from '../sheets';
-import { withAnsweredColumns, withoutEqualCandidates, withProposed } from './columns';
+import { findUnclearMeanings, withAnsweredColumns, withoutEqualCandidates, withProposed } from './columns';
 import { tableFinder, type TableFinder } from './find-tables';
 import type { ListKind } from './kind';
 import { haveSameHeadings, hashLayout, layoutOfCells } from './layout';
@@ -109,6 +109,8 @@ export function prepareTables<Meaning extends string, Known>(
     const columns = haveSameHeadings(table, main) ? chosen : [];
     return settleColumns(kind, known, new ListTable(table, choosePrefix(table.sheet), report, columns, leftOut));
   });
+  for (const table of tables)
+    if (kind.isUnattended?.(known) || !haveSameHeadings(table, main)) pickUnclearColumns(kind, known, table);
   const mainTable = tables[foundTables.indexOf(main)];
   if (!mainTable) throw new Error('The main table is not among the tables of the list.');
   return { tables, main: mainTable, corrections, layout, remembered, source: describe(main.heading.row) };
@@ -148,4 +150,17 @@ function settleColumns<Meaning extends string, Known>(
   if (kind.decide) table.use(kind.decide(table, known), kind.several);
   table.columns = withoutEqualCandidates(kind, table);
   return table;
+}
+
+function pickUnclearColumns<Meaning extends string, Known>(
+  kind: Kind<Meaning, Known>,
+  known: Known,
+  table: ListTable<Meaning>,
+): void {
+  for (const meaning of findUnclearMeanings(kind, table)) {
+    const indexes = kind.pickColumns?.(table, meaning, known);
+    if (!indexes) continue;
+    table.columns = { ...table.columns, [meaning]: indexes };
+    table.picked.add(meaning);
+  }
 }

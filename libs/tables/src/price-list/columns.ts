@@ -2,52 +2,23 @@
 // meanings already. The steps in this file check them against the cells, and add, change or drop meanings.
 // `table.proposed` has the columns whose headings have a known word among unknown ones. `table.chosen` has the columns
 // to which a person gave a meaning. A "tier" is a lower price that applies from a quantity on.
-import { uniq } from 'es-toolkit';
 import { wordsOf, type Columns } from '../headings';
 import { isContainer } from '../units';
-import { countsRows } from './codes';
+import { Meanings } from './column-meanings';
 import { holdsMostly, estimateFigure } from './figures';
 import { estimateCaseSize } from './goods';
 import { namesLimit } from './limits';
 import { listPrices, type Meaning, type PriceListKnown, type PriceTable } from './meanings';
+import { decideCode, decideNames } from './name-columns';
 import { parseMeasuredAmount, parsePack } from './packs';
 import { includesTax, means, mentions, pricedPer } from './words';
 
-/** The meaning of each column, by its index. */
-class Meanings extends Map<number, Meaning> {
-  constructor(private readonly table: PriceTable) {
-    super();
-    for (const [meaning, indexes = []] of Object.entries(table.columns)) this.setAll(indexes, meaning as Meaning);
-  }
-
-  /** Returns the indexes of the columns that have one of these meanings. */
-  of(...wanted: readonly Meaning[]): number[] {
-    return [...this].flatMap(([index, meaning]) => (wanted.includes(meaning) ? index : []));
-  }
-
-  setAll(indexes: readonly number[], meaning: Meaning): void {
-    for (const index of indexes) this.set(index, meaning);
-  }
-
-  /** Leaves out the unfit columns with these meanings, unless a person chose them. */
-  drop(wanted: readonly Meaning[], isUnfit: (index: number, heading: string) => boolean): void {
-    for (const index of this.of(...wanted))
-      if (!this.table.chosen.has(index) && isUnfit(index, this.table.headingOf(index))) this.delete(index);
-  }
-
-  /** Drops the worse columns with these meanings, but only if a better column or a chosen one remains. */
-  dropWorse(wanted: readonly Meaning[], isWorse: (index: number, heading: string) => boolean): void {
-    const isBetter = (index: number) => this.table.chosen.has(index) || !isWorse(index, this.table.headingOf(index));
-    if (this.of(...wanted).some(isBetter)) this.drop(wanted, isWorse);
-  }
-}
-
-export function decideColumns(table: PriceTable, { isPreview }: PriceListKnown): Columns<Meaning> {
+export function decideColumns(table: PriceTable, known: PriceListKnown): Columns<Meaning> {
   const meanings = new Meanings(table);
   for (const decide of [takeProposed, decideNames, decideCode, decideUnit, decidePrices, decideTiers, keepOnePrice])
-    decide(table, meanings);
+    decide(table, meanings, known);
   // A program's import gets a column of limits only if it asks for one. The import after a preview has this answer.
-  if (isPreview || table.report.given('LIMIT_FOR')) decideLimit(table, meanings);
+  if (known.isPreview || table.report.given('LIMIT_FOR')) decideLimit(table, meanings);
   return toColumns(meanings);
 }
 
@@ -121,41 +92,11 @@ function countsUnits(table: PriceTable, heading: string): boolean {
   return mentions(heading, 'piece') || mentions(heading, 'count') || isUnit || isInCase;
 }
 
-/** Drops the columns with additional texts, such as "Name 2" and "Description", if another column has the names. */
-function decideNames(table: PriceTable, meanings: Meanings): void {
-  // A single word with a digit, such as "OAT500", is a code.
-  const hasWords = (index: number, word: RegExp) =>
-    table.hasMostly(index, (text) => word.test(text) && !/^\S*\d\S*$/.test(text));
-  // "Name 2" and "Description" give way to a column that has names.
-  const isSideText = (_: number, heading: string) => mentions(heading, 'description') || /\D[2-9]$/.test(heading);
-  const hasNames = (index: number) => !isSideText(index, table.headingOf(index)) && hasWords(index, /\p{L}{3}/u);
-  const hasLowerCaseWords = (index: number) => hasWords(index, /\p{Ll}{3}/u);
-  const hasColumnOfNames = meanings.of('name').some(hasNames) || meanings.of('article').some(hasLowerCaseWords);
-  if (hasColumnOfNames) meanings.drop(['name'], isSideText);
-}
-
 /** Finds an unused column with limits, such as "Max", or "Stock" beside "Available" with yes and no. */
 function decideLimit(table: PriceTable, meanings: Meanings): void {
   const isFree = (index: number) => !meanings.has(index) && !table.chosen.has(index) && table.isFilled(index);
   const column = [...table.heading.cells.keys()].find((index) => isFree(index) && namesLimit(table.headingOf(index)));
   if (column !== undefined) meanings.set(column, 'limit');
-}
-
-/** Chooses the column with the articles' codes. */
-function decideCode(table: PriceTable, meanings: Meanings): void {
-  // A code that many rows share is that of a group or a tariff.
-  const isShared = (index: number) => uniq(table.cells(index)).length * 3 < table.cells(index).length;
-  meanings.drop(['code', 'number'], (index, heading) => isShared(index) || mentions(heading, 'tax'));
-  // A column that only counts the rows 1, 2, 3 has numbers, and no codes.
-  const countingColumns = meanings
-    .of('code', 'article')
-    .filter((index) => !table.chosen.has(index) && countsRows(table, index));
-  if (countingColumns.length > 0) meanings.drop(['code', 'article', 'number'], (index) => countsRows(table, index));
-  if (meanings.of('number').length === 0) meanings.setAll(countingColumns.slice(0, 1), 'number');
-  // One column has the code: "Code", or else "Article" beside a name, or else "No."
-  const has = (meaning: Meaning) => meanings.of(meaning).length > 0;
-  meanings.drop(['number'], () => has('code') || (has('name') && has('article')));
-  meanings.drop(['article'], () => has('code') && has('name'));
 }
 
 /** Drops a column of units that contains money. If no column gives the unit, it looks for cells that are units. */
@@ -237,16 +178,20 @@ function decideTiers(table: PriceTable, meanings: Meanings): void {
  * example is 24.00 beside a unit price of 2.00 and a pack of 12.
  */
 function decideCasePrice(table: PriceTable, meanings: Meanings): void {
-  const [priceColumn] = meanings.of('price');
-  const [unitPriceColumn] = meanings.of('unitPrice');
-  const isOfCase = holdsMostly(table, (line) => {
-    const ratio = estimateFigure(line.cell(priceColumn)) / estimateFigure(line.cell(unitPriceColumn));
-    const isComparable = ratio > 0 && estimateCaseSize(line) > 1;
-    if (!isComparable) return undefined;
-    const deviationFromCaseSize = Math.abs(ratio / estimateCaseSize(line) - 1);
-    return deviationFromCaseSize < 0.1;
-  });
-  if (isOfCase && meanings.of('casePrice').length === 0) meanings.set(priceColumn ?? -1, 'casePrice');
+  const columns = meanings.of('price', 'unitPrice');
+  if (meanings.of('casePrice').length > 0) return;
+  for (const priceColumn of meanings.of('price')) {
+    // Of two plain headings, such as "Price" and "Cost", either can be the price of a unit.
+    const [unitPriceColumn] =
+      columns.length === 2 ? columns.filter((index) => index !== priceColumn) : meanings.of('unitPrice');
+    const isOfCase = holdsMostly(table, (line) => {
+      const ratio = estimateFigure(line.cell(priceColumn)) / estimateFigure(line.cell(unitPriceColumn));
+      const isComparable = ratio > 0 && estimateCaseSize(line) > 1;
+      return isComparable ? Math.abs(ratio / estimateCaseSize(line) - 1) < 0.1 : undefined;
+    });
+    if (isOfCase && unitPriceColumn !== undefined)
+      meanings.set(priceColumn, 'casePrice').set(unitPriceColumn, 'unitPrice');
+  }
 }
 
 /**

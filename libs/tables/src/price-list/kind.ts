@@ -22,6 +22,7 @@ import {
 } from './meanings';
 import { newHeadingAsker } from './new-headings';
 import { measureOf, parsePack } from './packs';
+import { pickColumns } from './pick-columns';
 import { findLoneText, sectionReader } from './sections';
 import { mentions } from './words';
 
@@ -39,6 +40,8 @@ export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   readsAllSheets: true,
   reshape: (rows) => asPlainTable(withBnnHeadings(rows)),
   decide: decideColumns,
+  isUnattended: ({ isPreview }) => !isPreview,
+  pickColumns,
   rowReader,
   shapeOf: describeShape,
   check(lines, known, report) {

@@ -12,7 +12,7 @@ const forAll = { answers: { LIMIT_FOR: 'ALL' } };
 describe('The limits in a price list', () => {
   it.each(['Available', 'Stock', 'Qty available', 'Disponible'])('are read below "%s"', async (heading) => {
     const list = farmList(heading, '10', '1', 'yes', '', 'unlimited', '12 trays', 'max. 5', '1,200', '0', 'sold out');
-    expect(await readLimits(list)).toEqual(['10', '1', undefined, undefined, undefined, '12', '5', '1200']);
+    expect(await readLimits(list, forAll)).toEqual(['10', '1', undefined, undefined, undefined, '12', '5', '1200']);
     expect(await remarks(list, untaxed)).toEqual(['10 SKIPPED NOT_AVAILABLE', '11 SKIPPED NOT_AVAILABLE']);
   });
 
@@ -32,6 +32,8 @@ describe('The limits in a price list', () => {
   });
 
   it.each([
+    ['Available', '5', '2 trays'],
+    ['Stock', '5', '2'],
     ['Max', '0', '2'],
     ['Bestand', '0', '2'],
     ['Limit;Max', '0;1', '2;3'],
@@ -42,8 +44,8 @@ describe('The limits in a price list', () => {
 
   it('never hold up a list whose decimal mark is unknown', async () => {
     const list = ['Name;Unit;Price;Stock', 'Rice;kg;3;1,200'];
-    expect(await remarks(list, untaxed)).toEqual(['2 TAKEN LIMIT_UNCLEAR']);
-    expect(await readLimits(list, { answers: { DECIMAL_MARK: 'DOT' } })).toEqual(['1200']);
+    expect(await remarks(list, { ...untaxed, ...forAll })).toEqual(['2 TAKEN LIMIT_UNCLEAR']);
+    expect(await readLimits(list, { answers: { LIMIT_FOR: 'ALL', DECIMAL_MARK: 'DOT' } })).toEqual(['1200']);
   });
 
   it('may be for each member below "Max", so a preview asks', async () => {
@@ -61,7 +63,9 @@ describe('The limits in a price list', () => {
   );
 
   it('take a lone 1 as a limit if the person says so', async () => {
-    expect(await readLimits(farmList('Available', '1'), { answers: { ONE_AVAILABLE: 'LIMIT' } })).toEqual(['1']);
+    expect(
+      await readLimits(farmList('Available', '1'), { answers: { LIMIT_FOR: 'ALL', ONE_AVAILABLE: 'LIMIT' } }),
+    ).toEqual(['1']);
   });
 
   it.each(['10+', '-3', '12.03', '3 weeks', '5 kg', 'few'])('are left out with a warning for "%s"', async (cell) => {
@@ -79,8 +83,8 @@ describe('The limits in a price list', () => {
       'Oats;500 g;6;2.50;12 kg',
       'Honey;jar;6;2.50;4',
     ];
-    expect(await readLimits(list, { answers: { LIMIT_IN: 'CASE' } })).toEqual(['18', '24', '24']);
-    expect(await remarks(list, untaxed)).toEqual(['4 TAKEN LIMIT_BELOW_CASE']);
+    expect(await readLimits(list, { answers: { LIMIT_FOR: 'ALL', LIMIT_IN: 'CASE' } })).toEqual(['18', '24', '24']);
+    expect(await remarks(list, { ...untaxed, ...forAll })).toEqual(['4 TAKEN LIMIT_BELOW_CASE']);
     expect(await remarks(list, { ...untaxed, isPreview: true })).toContain('LIMIT_IN');
   });
 });

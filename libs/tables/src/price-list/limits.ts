@@ -39,7 +39,9 @@ const saysNoLimit = (text: string): boolean =>
 /** Returns the function that reads a row's limit, in the article's unit. A cell that is unclear gets a warning. */
 export function limitReader(table: PriceTable, figures: Figures, isPreview = false) {
   const [limitColumn] = table.columns.limit ?? [];
-  const stockColumn = table.columns.available?.find((column) => !hasStatuses(table, column));
+  // A program's import gets limits only if it asks for them.
+  const wantsLimits = isPreview || limitColumn !== undefined || table.report.given('LIMIT_FOR');
+  const stockColumn = table.columns.available?.find((column) => wantsLimits && !hasStatuses(table, column));
   const mayBeFlags = stockColumn !== undefined && !hasStocks(table, stockColumn);
 
   function isForAllMembers(line: PriceLine): boolean {

@@ -14,7 +14,9 @@ it.each([
 );
 
 it('The person is asked which column has the articles’ names if the column "Name" contains codes', async () => {
-  expect(await remarks(['Name;Description;Price', 'OAT-500;Oats;2.10'], untaxed)).toEqual(['COLUMN:name']);
+  expect(await remarks(['Name;Description;Price', 'OAT-500;Oats;2.10'], { ...untaxed, isPreview: true })).toEqual([
+    'COLUMN:name',
+  ]);
 });
 
 it.each([

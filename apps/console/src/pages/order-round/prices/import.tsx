@@ -86,6 +86,12 @@ async function loadPrices(visit: MemberVisit, supplierId: string, currency: stri
   );
 }
 
+/** Asks the API for the limits that the preview shows. An answer that the person gave comes first, and counts. */
+function withLimits<Value>(list: LoadedList<Value>): LoadedList<Value> {
+  const answers = [...(list.choices.answers ?? []), { question: 'LIMIT_FOR', answer: 'ALL' }];
+  return { ...list, choices: { ...list.choices, answers } };
+}
+
 /** Whether an article is sold loose. Its case is then just one step, such as 0.1 kg. */
 const isLoose = ({ caseSize, step }: ListedArticle): boolean => caseSize === step && Number(step) < 1;
 
@@ -206,7 +212,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
     <ListPreview
       of={withUsualFields(list)}
       mutation="importPriceListFile"
-      values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(list) }}
+      values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(withLimits(list)) }}
       then={linkTo('rounds', '{id}')}
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
