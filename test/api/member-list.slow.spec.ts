@@ -48,6 +48,39 @@ describe('Importing a list of members', () => {
     expect(numbers.sort()).toEqual(['M-1', 'M-2', 'M-3', 'M-4']);
   });
 
+  it('keeps the association’s own member numbers, and gives none of them twice', async () => {
+    const { coordinator } = (await found(server, 'numbers', 0)).by;
+    const enter = async (...members: object[]) =>
+      (await coordinator.say('registerEnterprises', { members, evidence })).userErrors;
+    const list = async (search = '') => {
+      const { enterprises } = await coordinator.ask(
+        `{ enterprises(first: 20, byName: true, search: "${search}") { nodes { id name memberNumber } } }`,
+      );
+      return enterprises.nodes as Record<'id' | 'name' | 'memberNumber', string>[];
+    };
+    const taken = [{ code: 'NUMBER_OF_ANOTHER' }];
+    const ivy = { name: 'Ivy', memberNumber: 'M-1' };
+    const elms = ['007', '8'].map((memberNumber) => ({ name: 'Elm', memberNumber }));
+    await enter({ name: 'Alder' }, { name: 'Oak', registrationNumber: '215' });
+    expect(await enter(ivy)).toMatchObject(taken);
+    expect(
+      await enter({ name: 'Larch' }, { ...ivy, isNew: true }, { name: 'Juniper', memberNumber: 'M002' }, ...elms),
+    ).toEqual([]);
+    expect(await enter(ivy, ...elms, { name: 'Oak', memberNumber: '215' }, { name: 'Pine' })).toEqual([]);
+    expect(await enter({ name: 'Yew', memberNumber: '7', isNew: true })).toMatchObject(taken);
+    expect(await enter({ name: 'Yew', memberNumber: '9' }, { name: 'Fir', memberNumber: '09' })).toMatchObject(taken);
+    expect(await enter({ name: 'Elm', memberNumber: '9' })).toMatchObject([{ code: 'SAME_NAME' }]);
+    const id = (await list('0215'))[0]?.id;
+    expect((await coordinator.say('correctEntry', { id, memberNumber: '08' })).userErrors).toMatchObject(taken);
+    await coordinator.does('correctEntry', { id, memberNumber: '216' });
+    expect(
+      (await list())
+        .map(({ name, memberNumber }) => `${name} ${memberNumber}`)
+        .sort()
+        .join(', '),
+    ).toBe('Alder M-4, Elm 007, Elm 8, Ivy M-1, Juniper M002, Larch M-3, Oak 216, Pine M-5');
+  });
+
   it('hides the signed list from a member if other members are on it too', async () => {
     const { by, members } = await found(server, 'ambo', 2);
     const appoints = async (enterpriseId: string, name: string) => {

@@ -56,6 +56,7 @@ test('The search finds entries by name, number, reference and amount, and only t
 
   await step('finds each kind by name, number, reference and amount, in all years', async () => {
     expect(await finds(treasurer, 'societe ndia')).toEqual(['MEMBERS Société N’Diaye']);
+    expect(await finds(treasurer, 'M001', 'MEMBERS')).toEqual(['MEMBERS Société N’Diaye']);
     expect(await finds(treasurer, 'M-1', 'MEMBERS')).toEqual(['MEMBERS Société N’Diaye']);
     expect(await finds(treasurer, 'UNION')).toEqual(['SUPPLIERS Seed Union', 'SUPPLIER_INVOICES 530.00']);
     expect(await finds(treasurer, 'harvest')).toEqual([fair, secondPayment, firstPayment]);

@@ -1,5 +1,5 @@
 // Finds members by their numbers, however a list or a person writes them.
-import { groupBy } from 'es-toolkit';
+import { groupBy, intersection, union } from 'es-toolkit';
 import { withPlainDigits } from './cell';
 import { wordsOf } from './headings';
 
@@ -36,5 +36,42 @@ export function memberNumberFinder<Member extends { readonly memberNumber?: stri
     const bareKey = key.replace(label, '');
     if (!bareKey) return [];
     return byKey.get(key) ?? byKey.get(bareKey) ?? byDigits.get(bareKey) ?? [];
+  };
+}
+
+/**
+ * Returns the function that lists the parties with a name, a member number or both, as in "107 Ivy Pottery" and
+ * "Ivy Pottery (107)". Case, accents and marks are ignored.
+ */
+export function nameFinder<Party extends { readonly name: string | null; readonly memberNumber?: string | null }>(
+  parties: readonly Party[],
+) {
+  const byName = indexBy(parties, ({ name }) => wordsOf(name ?? ''));
+  byName.delete('');
+  const findByName = (text: string) => byName.get(wordsOf(text)) ?? [];
+  const findByNumber = memberNumberFinder(parties);
+  return (text: string): readonly Party[] => {
+    const found = union(findByName(text), findByNumber(text));
+    if (found.length > 0 || text.length > 250) return found;
+    const splits = [/^(?<name>.+)\((?<number>.+)\)$/, /^(?<number>\S+) (?<name>.+)$/, /^(?<name>.+) (?<number>\S+)$/];
+    const matches = splits.map((split) => {
+      const { name = '', number = '' } = split.exec(text)?.groups ?? {};
+      return intersection(findByName(name), findByNumber(number));
+    });
+    return matches.find(({ length }) => length > 0) ?? [];
+  };
+}
+
+/**
+ * Returns the function that joins a row's name and member number for `nameFinder`, which finds nobody if they disagree.
+ * Beside a name, an unknown number counts only if the member of that name has another one from the association.
+ */
+export function nameJoiner(parties: Parameters<typeof nameFinder>[0]) {
+  const find = nameFinder(parties);
+  const hasOwnNumber = (name: string) =>
+    find(name).some(({ memberNumber }) => memberNumber && !looksGenerated(memberNumber));
+  return (name: string, number: string): string => {
+    if (!name || name === number) return number;
+    return find(number).length > 0 || (/\d/.test(number) && hasOwnNumber(name)) ? `${name} (${number})` : name;
   };
 }

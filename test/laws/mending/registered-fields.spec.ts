@@ -12,7 +12,8 @@ const mendingByField: Readonly<Record<string, Readonly<Record<string, Mending>>>
     size: by('ReclassifyEnterprise.size'),
     clusterId: by('ReclassifyEnterprise.clusterId'),
     enterpriseId: final('Jointly makes the id, and nobody types it.'),
-    memberNumber: final('Jointly gives the next free number, and issued papers name the member by it.'),
+    memberNumber: by('CorrectEntry.memberNumber'),
+    ownNumber: by('CorrectEntry.memberNumber'),
   },
   RegisterSupplier: {
     ...edited('name', 'phone', 'email', 'isBuyer', 'institution'),

@@ -1,4 +1,5 @@
 // Picks among columns of a bank's list that have the same meaning, such as "Date" and "Transaction date".
+import { sortBy } from 'es-toolkit';
 import { namesMeasure, namesOtherCurrency } from '@jointly/tables';
 import type { Books } from '../list';
 import { isCompleted } from './beside-bookings';
@@ -6,8 +7,12 @@ import type { BankTable, Meaning } from './meanings';
 
 export function pickColumns(table: BankTable, meaning: Meaning, books: Books): readonly number[] | undefined {
   const columns = table.columns[meaning] ?? [];
-  const first = columns.slice(0, 1);
-  if (['day', 'balance', 'reference'].includes(meaning)) return first;
+  if (meaning === 'day') {
+    // The day on which a payment was started counts last.
+    const startDays = [...(table.headed.startDay ?? []), ...(table.proposed.startDay ?? [])];
+    return sortBy(columns, [(index) => Number(startDays.includes(index))]).slice(0, 1);
+  }
+  if (meaning === 'balance' || meaning === 'reference') return columns.slice(0, 1);
   if (meaning === 'status') return table.agreesOn(meaning, isCompleted) ? columns : undefined;
   if (meaning === 'currency') return table.agreesOn(meaning, (text) => namesMeasure(text, books)) ? columns : undefined;
   const inOwnCurrency = columns.filter((index) => !namesOtherCurrency(table.headingOf(index), books.currency));

@@ -98,6 +98,7 @@ const otherChanges: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | 
       'sex',
       'yearOfBirth',
       'village',
+      'memberNumber',
       'sector',
       'institution',
       'isBuyer',

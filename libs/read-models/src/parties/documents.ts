@@ -118,7 +118,10 @@ export const enterpriseShape = defineDocument('Enterprise', 'A firm, an artisan 
   clusterId: described(idSchema, 'The cluster that it belongs to.'),
   sector: described(nameSchema, 'What it does.'),
   village: nullable(sealedText, 'Its village or town. Null if it is unknown.'),
-  memberNumber: nullable(nameSchema, 'The number that the association gave it. Null if it has a registration number.'),
+  memberNumber: nullable(
+    nameSchema,
+    'The number that the association gave it. Null if it has only a registration number.',
+  ),
   membership: described(membershipSchema, 'Whether it is a member.'),
   ...duplicateFields,
 });
@@ -131,6 +134,8 @@ export const plotShape = defineDocument('Plot', 'A plot where an enterprise’s 
 export type PlotDocument = DocumentOf<typeof plotShape>;
 
 export interface EnterpriseDocument extends ListedDocumentOf<typeof enterpriseShape> {
+  /** Set if a person chose the member number, and not Jointly. */
+  readonly hasOwnNumber?: boolean;
   /** Absent if no plot was ever located. */
   readonly plots?: readonly PlotDocument[];
   readonly association: AssociationId;

@@ -123,9 +123,10 @@ const enterpriseFolds: FoldsInto<
 > = {
   EnterpriseRegistered: (event, { enterprises }) => {
     const { association, occurredAt: registeredAt, sequence: since } = event;
-    const { enterpriseId: id, village = null, memberNumber = null, ...entered } = dataWithSealPlaces(event);
+    const { enterpriseId: id, village = null, memberNumber = null, ownNumber, ...entered } = dataWithSealPlaces(event);
     const initialFields = { village, memberNumber, membership: 'NONE', memberships: [] } as const;
-    enterprises.put(id, { association, id, ...entered, ...initialFields, registeredAt, since });
+    const numbered = ownNumber && { memberNumber: ownNumber, hasOwnNumber: true };
+    enterprises.put(id, { association, id, ...entered, ...initialFields, ...numbered, registeredAt, since });
   },
   EnterpriseReclassified: ({ data: { enterpriseId, ...changed } }, { enterprises }) =>
     enterprises.update(enterpriseId, changed),

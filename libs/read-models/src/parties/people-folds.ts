@@ -100,7 +100,7 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   ...correctionFolds,
   EntryCorrected: (event, tables) => {
     const entry = omit(dataWithSealPlaces(event), ['subjectId', 'identity']);
-    updateEntry(event, tables, () => entry);
+    updateEntry(event, tables, () => ({ ...entry, ...(entry.memberNumber && { hasOwnNumber: true }) }));
   },
   EntryErased: (event, tables) => {
     const isPerson = parseStreamId(event.stream).category === 'person';

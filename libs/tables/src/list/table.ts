@@ -39,6 +39,8 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   readonly language;
   readonly heading;
   columns;
+  /** The columns by their whole headings alone. */
+  readonly headed;
   readonly proposed;
   /** The values that the person gave for all rows, by their meanings. They count only for meanings without a column. */
   constants: Readonly<Partial<Record<string, string>>> = {};
@@ -64,6 +66,7 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
     this.language = found.language;
     this.heading = found.heading;
     this.columns = found.columns;
+    this.headed = found.columns;
     this.proposed = found.proposed;
     this.chosen = new Map(choices.map(({ column, meaning }) => [columnIndex(column), meaning]));
     const lines = found.lines.map(({ row, cells }) => new ListLine(this, row, cells));

@@ -4,10 +4,10 @@ import { textIn } from '../cell';
 import { writtenDay } from '../day';
 import { writtenFigure } from '../figure';
 import type { Columns } from '../headings';
-import { pricedPer } from '../price-list/words';
+import { nameFinder } from '../member-numbers';
+import { mentions, pricedPer } from '../price-list/words';
 import { findUnit, isMeasure, isUnit } from './figures';
 import { meanings, type Meaning, type PastActionsKnown, type Table } from './meanings';
-import { nameFinder } from './names';
 import { isTick } from './ticks';
 
 /** Returns the function that splits a heading such as "Alder (kg)" into a name, and a unit or a currency. */
@@ -73,7 +73,7 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     return words === '' || (words !== undefined && isMeasure(words, known.currency));
   };
   const hasFigures = (index: number) => table.cells(index).some((cell) => isFigure(textIn(cell)));
-  const hasMemberColumns = namedColumns.size > 0 || !table.has('member');
+  const hasMemberColumns = namedColumns.size > 0 || !(table.has('member') || table.has('memberNumber'));
   const hasTicks = (index: number) => hasMemberColumns && table.cells(index).some((cell) => isTick(textIn(cell)));
   const hasPercentages = (index: number) => [table.headingOf(index), ...table.cells(index)].join('').includes('%');
   const findMeaning = (index: number): Meaning | undefined => {
@@ -100,6 +100,15 @@ export function decide(table: Table, known: PastActionsKnown): Columns<Meaning> 
     const meaning = findMeaning(index);
     if (meaning) columns[meaning] = [...(columns[meaning] ?? []), index];
   }
+  if (!columns.member && columns.memberNumber && namedColumns.size === 0) {
+    columns.member = columns.memberNumber;
+    delete columns.memberNumber;
+  }
+  // Beside "Product", "Description" is no title.
+  const titles = columns.title?.filter(
+    (index) => table.isFilled(index) && !mentions(table.headingOf(index), 'description'),
+  );
+  if (titles?.length) columns.title = titles;
   if (!columns.title && !(columns.date && columns.member)) noteTurnedTable(table, known);
   return withoutSpares(withoutUnitPrices(table, columns));
 }

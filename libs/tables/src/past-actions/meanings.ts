@@ -8,7 +8,16 @@ export const moneyMeanings = ['amount', 'alone', 'saved', 'costs', 'tax', 'grant
 export const figureMeanings = ['quantity', 'price', 'priceAlone', ...moneyMeanings, 'taxRate'] as const;
 
 /** `share` is any further column with figures. In a list without the column `member`, it is one member's column. */
-export const meanings = [...headMeanings, 'member', 'unit', ...figureMeanings, 'currency', 'year', 'share'] as const;
+export const meanings = [
+  ...headMeanings,
+  'member',
+  'memberNumber',
+  'unit',
+  ...figureMeanings,
+  'currency',
+  'year',
+  'share',
+] as const;
 
 /** `other` is a known heading whose column is not needed, such as "Notes". `month` stands in for a missing date. */
 export type Meaning = (typeof meanings)[number] | 'month' | 'other';

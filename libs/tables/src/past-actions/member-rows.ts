@@ -1,9 +1,10 @@
 // Reads a list that has a row for each member and action. The cells about the action may stand only in its first row.
 import { memoize, omit } from 'es-toolkit';
+import { nameFinder, nameJoiner } from '../member-numbers';
 import { askEarlyAboutTotal } from './amounts';
 import { FigureCells, isBlank, isDitto } from './figures';
 import { headMeanings, type ActionLine, type Line, type PastActionsKnown, type Table } from './meanings';
-import { memberReader, nameFinder } from './names';
+import { memberReader } from './names';
 
 const continues = (line: Line, first: Line): boolean =>
   ([...headMeanings, 'year'] as const).every(
@@ -26,6 +27,7 @@ export function memberRowReader(table: Table, known: PastActionsKnown, firstLine
   const findMember = memberReader(known, table.report);
   const readMember = memoize((name: string) => findMember(name));
   const findByName = nameFinder(known.members);
+  const joinName = nameJoiner(known.members);
   const isMember = (name: string) => findByName(name).length > 0;
   const namesSeveral = memoize(
     (text: string) => !isMember(text) && text.split(/[,;/&+]| (?:and|et|y) /).filter(isMember).length > 1,
@@ -33,7 +35,7 @@ export function memberRowReader(table: Table, known: PastActionsKnown, firstLine
   return (line: Line): Omit<ActionLine, 'head'> => {
     const { figures, units } = figureCells.readAll(line);
     askEarlyAboutTotal(line, figures);
-    const name = line.text('member');
+    const name = joinName(line.text('member'), line.text('memberNumber'));
     if (isBlank(name)) {
       // A row of its own can stand above the members' rows, with the figures of the whole action.
       if (firstLines.get(line) !== line) throw line.refuse('NO_NAME', 'member');

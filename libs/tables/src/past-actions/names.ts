@@ -1,7 +1,8 @@
 // Finds the members, suppliers and kinds that a list names. Only an equal name counts. Any other is asked about.
-import { compact, memoize, orderBy, uniq } from 'es-toolkit';
+import { compact, memoize, orderBy } from 'es-toolkit';
 import { wordsOf } from '../headings';
 import { Unanswered, type Report } from '../list/report';
+import { nameFinder } from '../member-numbers';
 import type { Head, KnownParty, PastActionsKnown } from './meanings';
 import { toSubject } from './subjects';
 
@@ -14,16 +15,6 @@ const toLetters = (text: string): string => ` ${wordsOf(text).replaceAll(' ', ''
 
 /** An answer has room for 30 characters, so the end of the id stands for a party. */
 const toAnswer = ({ id }: KnownParty): string => id.slice(-16);
-
-/** Returns the function that lists the parties with a name or member number. Case, accents and marks are ignored. */
-export function nameFinder(parties: readonly KnownParty[]) {
-  const byName = new Map<string, KnownParty[]>();
-  for (const party of parties) {
-    const names = compact([party.name, party.memberNumber]).map(wordsOf);
-    for (const name of uniq(compact(names))) byName.set(name, [...(byName.get(name) ?? []), party]);
-  }
-  return (text: string): readonly KnownParty[] => byName.get(wordsOf(text)) ?? [];
-}
 
 /** Returns the function that gives the share of a text's pairs of letters that other letters have too. */
 function likenessTo(text: string) {

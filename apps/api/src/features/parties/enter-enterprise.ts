@@ -38,7 +38,7 @@ export const enterEnterprise: MutationHandler = async (
   const legalIdentity = hashLegalIdentity(work, numberToReserve, data['name'] as string);
   const reservation = await send(ReserveLegalIdentity, { legalIdentity, enterpriseId: newEnterpriseId });
   const enterpriseId = (reservation.state as LegalIdentityState).enterpriseId ?? newEnterpriseId;
-  const needsMemberNumber = registrationNumber === undefined;
+  const needsMemberNumber = registrationNumber === undefined && data['ownNumber'] === undefined;
   const proposedMemberNumber = data['memberNumber'] as string | undefined;
   const memberNumber = needsMemberNumber
     ? await reserveMemberNumber(work, enterpriseId, proposedMemberNumber)

@@ -9,6 +9,7 @@ import {
   wholeList,
   type EnterpriseDocument,
 } from '@jointly/read-models';
+import { memberNumberFinder } from '@jointly/tables';
 import type { ReadModels } from '@jointly/installation';
 import { addUpResults, type ResultRow } from '@jointly/indicators';
 import { groupBy, ifSet } from '@jointly/kernel';
@@ -81,9 +82,14 @@ export const enterprises = defineField('Query', 'enterprises', {
     const filter = { ...(clusterId && { clusterId }), ...ifSet({ membership }) };
     const list = async (page: PageArgs) =>
       pageToConnection(await models.directory.enterprises(pageRequest(page), filter));
-    return search ? matchingPage(list, args, ({ name }) => matchesSearch(search, models.name(name))) : list(args);
+    return search
+      ? matchingPage(list, args, (entry) => matchesSearch(search, models.name(entry.name)) || hasNumber(entry, search))
+      : list(args);
   },
 });
+
+const hasNumber = (enterprise: EnterpriseDocument, search: string): boolean =>
+  memberNumberFinder([enterprise])(search).length > 0;
 
 /** Filters and sorts all enterprises in memory, since names are encrypted and figures come from other read models. */
 async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
@@ -99,7 +105,7 @@ async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, mode
     return only === 'OWING' || only === 'OVERDUE' ? hasFigure : !hasFigure;
   };
   const matchesName = (enterprise: EnterpriseDocument): boolean => {
-    if (!search) return true;
+    if (!search || hasNumber(enterprise, search)) return true;
     const names = [models.name(enterprise.name), ...(delegates?.get(enterprise.id) ?? [])];
     return names.some((name) => matchesSearch(search, name));
   };

@@ -15,12 +15,14 @@ import {
   newPersonId,
   nonEmptyListSchema,
   personIdSchema,
+  refusal,
   RegisterEnterprise,
   RegisterPerson,
   ReserveLegalIdentity,
   roleSchema,
   textSchema,
 } from '@jointly/domain';
+import { MalformedCommand } from '@jointly/event-store';
 import { wholeList, consortia, enterpriseShape, personShape } from '@jointly/read-models';
 import { allOrNothing, type MutationHandler } from '../../core/commands/handler';
 import { idOfStream, mutation } from '../../core/commands/mutation';
@@ -29,6 +31,7 @@ import { changedEntity } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
 import { withContacts } from './contacts';
 import { enterEnterprise } from './enter-enterprise';
+import { isNumberOfAnother } from './member-numbers.queries';
 import { enterPerson, hashLogin, login, person, type Login, type PersonData } from './people';
 import { formerTexts } from './texts.fields';
 import { withCodeCorrected } from './correct-code';
@@ -110,7 +113,10 @@ const correctWithNumber = allOrNothing(async (work, data) => {
   return outcome;
 });
 
-const correct: MutationHandler = (work, data) => {
+const correct: MutationHandler = async (work, data) => {
+  const number = data['memberNumber'];
+  if (typeof number === 'string' && (await work.ask(isNumberOfAnother, { id: data['id'] as string, number })))
+    throw new MalformedCommand([{ ...refusal('NUMBER_OF_ANOTHER'), field: 'memberNumber' }]);
   if (data['registrationNumber'] !== undefined) return correctWithNumber(work, data);
   return data['code'] === undefined ? correctDetails(work, data) : withCodeCorrected(correctDetails)(work, data);
 };
@@ -181,7 +187,7 @@ export const registrationMutations = [
         'A coordinator enters an enterprise, optionally with its membership and its delegate. The delegate’s mandate takes effect once another person has confirmed it.',
     },
     {
-      omit: ['enterpriseId', 'legalIdentity', 'memberNumber', 'clusterId', 'sector'],
+      omit: ['enterpriseId', 'legalIdentity', 'memberNumber', 'ownNumber', 'clusterId', 'sector'],
       add: {
         clusterId: optional(clusterIdSchema, 'The cluster that it belongs to. Absent for the association’s first one.'),
         sector: optional(nameSchema, 'What the enterprise does. Absent for the sector of its cluster.'),

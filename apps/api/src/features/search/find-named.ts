@@ -54,7 +54,8 @@ async function listMembers(viewer: Viewer, models: ReadModels): Promise<Candidat
   const delegates = viewer.seesMembers ? await loadDelegateNames(models) : undefined;
   return nodes.map((document) => {
     const names = [models.name(document.name), ...(delegates?.get(document.id) ?? [])];
-    return { group: 'MEMBERS', document, found: toFindable({ names, numbers: [document.memberNumber] }) };
+    const { memberNumber } = document;
+    return { group: 'MEMBERS', document, found: toFindable({ names, numbers: [memberNumber], memberNumber }) };
   });
 }
 

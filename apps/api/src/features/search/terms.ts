@@ -1,7 +1,7 @@
 // Reads what a person typed into the search box, and compares it with what can be found.
 import { compact } from 'es-toolkit';
 import { currencyDigits, type Currency, type Money } from '@jointly/kernel';
-import { namesMeasure, writtenFigure } from '@jointly/tables';
+import { memberNumberKey, namesMeasure, writtenFigure } from '@jointly/tables';
 import { plain } from '../../core/lists/search';
 
 /**
@@ -32,12 +32,16 @@ interface Values {
   readonly names?: Optional<string>;
   /** "M-12" and "2026-000012" are also found by "12". */
   readonly numbers?: Optional<string>;
+  /** It is found with and without leading zeros. */
+  readonly memberNumber?: string | null;
   /** Codes, such as payment references, match only as a whole. */
   readonly codes?: Optional<string>;
   readonly amounts?: Optional<Money>;
 }
 
 const betweenBreaks = (values: readonly string[]): string => ['', ...values, ''].join('\n');
+
+const toMemberKey = (number: string): string => `#${memberNumberKey(plain(number))}`;
 
 const toDecimalText = ({ minor, currency }: Money): string => `${Math.abs(minor) / 10 ** currencyDigits(currency)}`;
 
@@ -48,11 +52,12 @@ function extractLastDigits(number: string): string[] {
 }
 
 /** Prepares values for searching. `plain` removes case, accents, apostrophes, hyphens and blanks. */
-export function toFindable({ names = [], numbers = [], codes = [], amounts = [] }: Values): Findable {
+export function toFindable({ names = [], numbers = [], codes = [], amounts = [], memberNumber }: Values): Findable {
   return {
     texts: betweenBreaks(compact([...names, ...numbers]).map(plain)),
     keys: betweenBreaks([
       ...compact(numbers).flatMap(extractLastDigits),
+      ...compact([memberNumber]).map(toMemberKey),
       ...compact(codes).map(plain),
       ...compact(amounts).map(toDecimalText),
     ]),
@@ -87,7 +92,9 @@ export function readTerms(search: string, currency: Currency): Term[] {
     .slice(0, mostTerms)
     .map(({ text, amounts }) => ({
       text,
-      keys: (amounts.length > 0 ? amounts : [text]).map((key) => betweenBreaks([key])),
+      keys: [...(amounts.length > 0 ? amounts : [text]), ...(/\d/.test(text) ? [toMemberKey(text)] : [])].map((key) =>
+        betweenBreaks([key]),
+      ),
     }));
 }
 

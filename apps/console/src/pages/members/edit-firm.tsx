@@ -70,7 +70,7 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
 
 function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
   const { t } = useMemberVisit();
-  const { id, name, village, sector } = enterprise;
+  const { id, name, village, sector, memberNumber } = enterprise;
   return (
     <MenuForm
       title={t('common.editDetails')}
@@ -81,6 +81,13 @@ function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
       <Input name="name" value={name} hint={t('people.members.newNameHelp')} size={32} required />
       <Input name="village" value={village} size={20} required={village !== null} />
       <Input name="sector" label={t('people.clusters.sector')} value={sector} size={32} required />
+      <Input
+        name="memberNumber"
+        label={t('list.meanings.members.memberNumber')}
+        value={memberNumber}
+        size={10}
+        required={memberNumber !== null}
+      />
       <Input
         name="registrationNumber"
         label={t('people.members.registrationNumber')}

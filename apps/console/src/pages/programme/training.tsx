@@ -7,7 +7,7 @@ import type { Named } from '../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { GuestFields, loadTrainedPeople } from './guests';
 import type { Attendance, Training } from './query';
-import { membersByName } from '../../parts/pickers/members-by-name';
+import { membersByName, withOwnNumber } from '../../parts/pickers/members-by-name';
 import { joinWithDots } from '../../texts/join';
 
 /** Describes who came, such as "Members: 12, Women: 7". Groups of which nobody came are left out. */
@@ -87,7 +87,7 @@ export async function trainingPage(
   const { cluster } = await visit.query(trainingDocument, { id: clusterId });
   const training = cluster?.trainings.find((candidate) => candidate.id === id);
   if (!cluster || (id && !training)) return undefined;
-  const members = await membersByName(visit, clusterId);
+  const members = (await membersByName(visit, clusterId)).map(withOwnNumber);
   const trainedPeople = await loadTrainedPeople(visit);
   const clusterLink = linkTo('clusters', clusterId);
   return {

@@ -26,7 +26,12 @@ export async function loadMemberNames({ query, format }: MemberVisit) {
   const enterprises = await loadAll(async (after) => (await query(membersDocument, { after })).enterprises);
   const entries = enterprises
     .filter(({ membership }) => membership !== 'NONE')
-    .map(({ id, name, memberNumber, village }) => ({ id, name: format.name(name), detail: memberNumber ?? village }));
+    .map(({ id, name, memberNumber, village }) => ({
+      id,
+      name: format.name(name),
+      memberNumber,
+      detail: memberNumber ?? village,
+    }));
   const presentIds = enterprises.filter(({ membership, name }) => membership === 'MEMBER' && name).map(({ id }) => id);
   return { members: new Names(entries), presentIds };
 }

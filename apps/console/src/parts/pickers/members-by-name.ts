@@ -1,4 +1,5 @@
 import type { VariablesOf } from 'gql.tada';
+import { looksGenerated } from '@jointly/tables';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
@@ -14,6 +15,7 @@ const document = graphql(`
       nodes {
         id
         name
+        memberNumber
       }
     }
   }
@@ -31,3 +33,9 @@ export const membersByName = (visit: MemberVisit, clusterId?: string) =>
   enterprisesByName(visit, clusterId ? { clusterId } : {});
 
 export const formerMembersByName = (visit: MemberVisit) => enterprisesByName(visit, { membership: 'FORMER' });
+
+/** Names a member as the association's own lists do: "Ivy Pottery (107)". */
+export const withOwnNumber = ({ id, name, memberNumber }: Awaited<ReturnType<typeof membersByName>>[number]) => ({
+  id,
+  name: name && memberNumber && !looksGenerated(memberNumber) ? `${name} (${memberNumber})` : name,
+});

@@ -1,6 +1,6 @@
 // Members and suppliers are typed by name. A name counts only if it fits exactly one of them.
 import { groupBy } from '@jointly/kernel';
-import { wordsOf } from '@jointly/tables';
+import { memberNumberFinder, wordsOf } from '@jointly/tables';
 
 export interface Choice {
   readonly id: string;
@@ -8,7 +8,7 @@ export interface Choice {
 }
 
 /** `detail` tells namesakes apart, such as a member's number or village. */
-type Entry = Choice & { readonly detail?: string | null };
+type Entry = Choice & { readonly detail?: string | null; readonly memberNumber?: string | null };
 
 const mostSuggestions = 8;
 
@@ -27,16 +27,18 @@ export class Names {
   readonly choices: readonly Choice[];
   private readonly choicesByName;
   private readonly entriesByName;
+  private readonly findByNumber;
 
   constructor(entries: readonly Entry[]) {
     this.entriesByName = groupBy(entries, ({ name }) => withoutSpelling(name));
+    this.findByNumber = memberNumberFinder(entries);
     this.choices = [...this.entriesByName.values()].flatMap(tellApart);
     this.choicesByName = groupBy(this.choices, ({ name }) => withoutSpelling(name));
   }
 
-  /** Ignores case, accents, blanks and punctuation. */
+  /** Ignores case, accents, blanks and punctuation. A member's number counts as its name. */
   findId(typed: string): string | undefined {
-    const [choice, namesake] = this.choicesByName.get(withoutSpelling(typed)) ?? [];
+    const [choice, namesake] = this.choicesByName.get(withoutSpelling(typed)) ?? this.findByNumber(typed);
     return namesake ? undefined : choice?.id;
   }
 

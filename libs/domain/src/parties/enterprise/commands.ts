@@ -29,6 +29,7 @@ import {
 import { enterpriseCommand } from './define';
 import { withCluster } from '../../framework/lookups';
 import { withAnyInput } from '../../framework/replacing';
+import { ownNumberSchema } from '../../party-states/entry/events';
 
 const registerEnterpriseFields = {
   enterpriseId: described(enterpriseIdSchema, 'The enterprise record that owns the reserved registration number.'),
@@ -43,6 +44,7 @@ const registerEnterpriseFields = {
     memberNumberSchema,
     'The number that the association gives it if it has no registration number.',
   ),
+  ownNumber: optional(ownNumberSchema, 'Its number in the association’s own list, in place of `memberNumber`.'),
 };
 type RegisterEnterpriseLookups = AssociationLookups &
   ClusterLookups & { readonly legalIdentity: StreamState<LegalIdentityState> };

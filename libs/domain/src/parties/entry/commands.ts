@@ -51,7 +51,12 @@ import type { SupplierState } from '../../party-states/supplier/state';
 import { contactSchema, type ContactEvent } from '../../party-states/contact/events';
 import { editsBindingText, withFundingOfCampaign } from './binding-texts';
 import { proposedCorrections, type CorrectionEvent } from '../../party-states/entry/corrections';
-import { erasureReasonSchema, type EntryEvent, type TitleEvent } from '../../party-states/entry/events';
+import {
+  erasureReasonSchema,
+  type EntryEvent,
+  type TitleEvent,
+  ownNumberSchema,
+} from '../../party-states/entry/events';
 import { editsCalledQuestion, mayApproveEdit, questionIsOpen, withPresentQuestion } from './questions';
 import { numberFields, numberIsFree, proposedNumber, withReservation, type NumberLookups } from './registration-number';
 import { proposedContacts, removedContacts } from '../contact/own';
@@ -68,6 +73,7 @@ import {
   withFollowingTitle,
   type EntryCommand,
 } from './texts';
+import { hasTheseDetails } from './details';
 
 type Entry = PersonState | EnterpriseState | SupplierState;
 interface NamesEntry {
@@ -99,6 +105,7 @@ const correction = objectSchema({
   removes: optional(listSchema(contactSchema, 2), 'What the person can’t be reached by any more.'),
   ...personDetails,
   village: optional(nameSchema, 'The enterprise’s correct village or town.'),
+  memberNumber: optional(ownNumberSchema, 'The enterprise’s correct member number. No other member may have it.'),
   institution: optional(stakeholderSchema, 'The correct kind of a support institution.'),
   isBuyer: optional(Type.Boolean(), 'True if the supplier is a buyer of members’ goods, and false if it is none.'),
   ...numberFields,
@@ -119,16 +126,6 @@ const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
   if (data.id.startsWith('person_')) return undefined;
   const hasPersonalField = personalFields.some((field) => field in checkedData);
   return hasPersonalField ? refusal('NO_CONTACT') : undefined;
-};
-
-/** The fields that only one kind of entry has, with the beginning of its ids. */
-const prefixByField = { institution: 'supplier_', isBuyer: 'supplier_', registrationNumber: 'enterprise_' };
-
-const hasTheseDetails: CorrectionRule = ({ data }) => {
-  for (const [field, prefix] of Object.entries(prefixByField)) {
-    if (field in data && !data.id.startsWith(prefix)) return refusal('NO_SUCH_TEXT', { field });
-  }
-  return undefined;
 };
 
 type IdentityLookups = { readonly identity: StreamState<IdentityState> };

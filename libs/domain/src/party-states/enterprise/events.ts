@@ -15,7 +15,7 @@ import {
 } from '../../framework/schemas';
 import { listedAsAbout } from '../../parts/edited-rows';
 import type { JoinEvent } from '../duplicates/events';
-import type { EntryEvent } from '../entry/events';
+import { ownNumberSchema, type EntryEvent } from '../entry/events';
 import { type CorrectionEvent } from '../entry/corrections';
 
 export const enterpriseKindSchema = enumSchema('EnterpriseKind', 'The form in which an enterprise does business.', {
@@ -61,6 +61,7 @@ export const EnterpriseRegistered = defineEvent(
     sector: nameSchema,
     village: optional(personal(nameSchema, 'enterpriseId')),
     memberNumber: optional(memberNumberSchema),
+    ownNumber: optional(ownNumberSchema),
   },
 );
 

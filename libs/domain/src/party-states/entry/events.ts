@@ -21,6 +21,9 @@ export const erasureReasonSchema = enumSchema('ErasureReason', 'Why personal dat
   LEGAL_OBLIGATION: 'The law requires it.',
 });
 
+/** A member number that the association chose, such as "107" or "KC-007". */
+export const ownNumberSchema = textSchema(40);
+
 export const EntryCorrected = defineEvent(
   'EntryCorrected',
   'A wrong name or contact was corrected. The old value stays on record.',
@@ -32,6 +35,7 @@ export const EntryCorrected = defineEvent(
     ...sealedPersonDetails('subjectId'),
     village: optional(personal(nameSchema, 'subjectId')),
     sector: optional(nameSchema),
+    memberNumber: optional(ownNumberSchema),
     institution: optional(stakeholderSchema),
     isBuyer: optional(Type.Boolean()),
     /** The corrected login as a keyed hash. It applies once another person has confirmed it. */

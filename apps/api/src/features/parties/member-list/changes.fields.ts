@@ -11,12 +11,13 @@ import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
 import type { Ask } from '../../../core/queries/query';
 import { listedSchema, tidyMemberList, type Listed } from './listed-member';
-import { changesSomething, memberListPlans, type Plan } from './plan.queries';
+import type { Plan } from './plan';
+import { changesSomething, memberListPlans } from './plan.queries';
 
 const difference = defineDocument('ListedDifference', 'A value that a list of members changes.', {
   field: described(
     Type.String(),
-    'One of name, village, registrationNumber, membership, newPerson, person, phone, otherPhones, email, sex and yearOfBirth.',
+    'One of name, village, registrationNumber, memberNumber, membership, newPerson, person, phone, otherPhones, email, sex and yearOfBirth.',
   ),
   before: nullable(Type.String(), 'The value in the register. Null if there is none.'),
   after: described(Type.String(), 'The value in the list.'),

@@ -1,6 +1,7 @@
 // Finds where a row of an imported member list differs from the register. A row describes an enterprise and,
 // optionally, the person who acts for it as its delegate. A cell that the row leaves empty changes nothing.
 import { ifSet } from '@jointly/kernel';
+import { memberNumberKey } from '@jointly/tables';
 import { isAlike, sameName } from '../../../core/lists/search';
 import { listContacts, type Listed } from './listed-member';
 import { findOfficer, hasExactName, hasSameParts, listSimilarOfficers, missingDetails } from './officers';
@@ -50,7 +51,9 @@ export function newDelegate(row: Listed, officers: readonly KnownDelegate[]): Om
 
 /** Compares a row with a known member. The row's person may be one of its delegates, an officer, or somebody new. */
 export function findDifferences(row: Listed, known: KnownMember, officers: readonly KnownDelegate[] = []): Differences {
-  const entry = pickChangedValues(known, ifSet({ name: row.name, village: row.village }));
+  const isSameNumber = memberNumberKey(row.memberNumber ?? '') === memberNumberKey(known.memberNumber ?? '');
+  const memberNumber = isSameNumber ? undefined : row.memberNumber;
+  const entry = pickChangedValues(known, ifSet({ name: row.name, village: row.village, memberNumber }));
   const withoutChangeToPeople = { entry, person: {} };
   if (namesSeveralDelegates(row, known)) return withoutChangeToPeople;
 

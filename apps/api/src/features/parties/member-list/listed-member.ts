@@ -9,6 +9,7 @@ import {
   listSchema,
   nameSchema,
   nonEmptyListSchema,
+  ownNumberSchema,
   personDetails,
   personIdSchema,
   phoneSchema,
@@ -29,6 +30,7 @@ export const listedSchema = named(
     isNew: optional(Type.Boolean(), 'True if it is another one than those in the register that it is like.'),
     name: nameSchema,
     registrationNumber: optional(textSchema(100), 'Its registration or tax number. Absent if it has none.'),
+    memberNumber: optional(ownNumberSchema, 'Its number in the association’s own list, such as "107".'),
     village: optional(nameSchema, 'Its village or town.'),
     person: optional(nameSchema, 'The person who acts for it. Absent if the member’s name is the name of a person.'),
     isNewPerson: optional(

@@ -4,9 +4,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { orThrow } from '@jointly/kernel';
 import { mapAsync, pickBy } from 'es-toolkit';
 import { directory } from '@jointly/read-models';
+import { looksGenerated, memberNumberKey } from '@jointly/tables';
 import { defineQuery } from '../../../core/queries/query';
 import { plain, sameName } from '../../../core/lists/search';
-import { findDifferences, newDelegate, type Differences } from './differences';
+import { nextMemberNumber } from '../member-numbers.queries';
+import { findDifferences, newDelegate } from './differences';
 import {
   contradicts,
   findSimilarMembers,
@@ -16,32 +18,9 @@ import {
   sharesContactOrDelegate,
 } from './likeness';
 import type { Listed } from './listed-member';
+import { findNumberedMember, withDistinctNumbers } from './own-numbers';
+import type { Doubt, Plan } from './plan';
 import { loadRegister, type KnownMember, type Register } from './register';
-
-/** Why a row is unclear: it has the name of another member, or a number that belongs to another member. */
-type Doubt = 'SAME_NAME' | 'NUMBER_OF_ANOTHER';
-
-export type Plan =
-  /** The row is a new member. `identity` is the text under which it is registered: its number, or else its name. */
-  | {
-      readonly is: 'NEW';
-      readonly identity: string;
-      readonly number: string | undefined;
-      readonly differences: Omit<Differences, 'entry'>;
-    }
-  /** The row is a member in the register. `number` is set if the member gets its registration number from this row. */
-  | {
-      readonly is: 'KNOWN';
-      readonly known: KnownMember;
-      readonly differences: Differences;
-      readonly number?: string | undefined;
-      /** Set if an import that was cut off has entered the new person already. */
-      readonly personId?: string | undefined;
-    }
-  /** The row is a former or erased member, which is not entered again. */
-  | { readonly is: 'LEFT'; readonly known: KnownMember }
-  /** The coordinator has to say whether the row is one of the members in `like`. */
-  | { readonly is: 'UNCLEAR'; readonly why: Doubt; readonly like: readonly KnownMember[] };
 
 interface PlanArgs {
   readonly members: readonly Listed[];
@@ -58,10 +37,20 @@ export const memberListPlans = defineQuery({
   latest: true,
   async answer(_viewer, { members, request }: PlanArgs, models) {
     const register = await loadRegister(models);
-    const plans = await mapAsync(members, (row, index) => planRow(row, register, `namesake ${index} of ${request}`));
-    const distinctPlans = withOfficersOnce(withoutRepeats(members, plans));
+    const numberedMembers = await mapAsync(members, (row) => findNumberedMember(row, register));
+    const plans = await mapAsync(members, (row, index) => {
+      const numbering = { holder: numberedMembers[index], listed: numberedMembers };
+      return planRow(row, register, `namesake ${index} of ${request}`, numbering);
+    });
+    const { numberedPlans, displacedIds } = withDistinctNumbers(members, withoutRepeats(members, plans), register);
+    const distinctPlans = withOfficersOnce(numberedPlans);
     const completedPlans = distinctPlans.map((plan) => withLeftoverPerson(plan, register));
-    return { plans: completedPlans, nextNumber: register.nextNumber };
+    const listedNumbers = members.map(
+      ({ memberNumber, registrationNumber = '' }) =>
+        memberNumber ?? (looksGenerated(registrationNumber) ? registrationNumber : null),
+    );
+    const nextNumber = await nextMemberNumber([...register.numbers, ...listedNumbers], models);
+    return { plans: completedPlans, displacedIds, nextNumber };
   },
 });
 
@@ -97,13 +86,29 @@ function withLeftoverPerson(plan: Plan, { takeLeftPerson }: Register): Plan {
   return entersNewPerson ? { ...plan, personId: takeLeftPerson(plan.known, person) } : plan;
 }
 
+/** The members that were found by their member numbers: for one row, and for all rows of the list. */
+interface Numbering {
+  readonly holder: KnownMember | undefined;
+  readonly listed: readonly (KnownMember | undefined)[];
+}
+
+/** A new member is registered under its registration number. Without one, a member number tells namesakes apart. */
+function identify({ registrationNumber, memberNumber, name }: Listed): string {
+  return registrationNumber ?? `without number ${name}${memberNumber ? ` no ${memberNumberKey(memberNumber)}` : ''}`;
+}
+
 /**
  * Decides what one row is. It goes by the coordinator's choice first, then by the number, and then by similar names.
  * @param namesakeIdentity what the row is registered under if it is marked `isNew` and has no free number
  */
-async function planRow(row: Listed, register: Register, namesakeIdentity: string): Promise<Plan> {
+async function planRow(
+  row: Listed,
+  register: Register,
+  namesakeIdentity: string,
+  { holder, listed }: Numbering,
+): Promise<Plan> {
   const { registrationNumber: number, name } = row;
-  const identity = number ?? `without number ${name}`;
+  const identity = identify(row);
   const numberHolder = await register.withNumber(identity);
 
   // The coordinator may have said what the row is: a member by its `id`, or a new one by `isNew`. A row with `isNew` is
@@ -114,19 +119,25 @@ async function planRow(row: Listed, register: Register, namesakeIdentity: string
   if (row.isNew && freeNumber) return planForNew(row, register, { identity, number: freeNumber });
   if (row.isNew) return planForNew(row, register, { identity: namesakeIdentity, number: undefined });
 
+  const isNoOtherRow = (member: KnownMember) => !row.memberNumber || member === holder || !listed.includes(member);
   // A row that still has the name of a joined duplicate is about the original, and does not rename it.
-  const possibleOriginals = number ? [numberHolder] : register.withName(name);
+  const possibleOriginals = number ? [numberHolder] : register.withName(name).filter(isNoOtherRow);
   const original = findOriginal(row, possibleOriginals);
-  if (original) return planForKnown({ ...row, name: original.name ?? name }, original, register);
+  if (original) return planForKnown(asOriginal(row, original), original, register);
 
   if (numberHolder && number) {
     if (fitsNumber(row, numberHolder)) return planForKnown(row, numberHolder, register);
     return planForUnclear('NUMBER_OF_ANOTHER', [numberHolder]);
   }
 
-  const similarMembers = findSimilarMembers(row, register, numberHolder);
+  if (holder) return planForKnown(row, holder, register, freeNumber);
+
+  const similarMembers = findSimilarMembers(row, register, numberHolder).filter(isNoOtherRow);
   if (similarMembers.length === 0) return planForNew(row, register, { identity, number });
   if (number) return planWithUnknownNumber(row, number, similarMembers, register);
+  // The same name with another member number may be a namesake.
+  if (row.memberNumber && similarMembers.some(({ hasOwnNumber }) => hasOwnNumber))
+    return planForUnclear('SAME_NAME', similarMembers);
   return planWithoutNumber(row, similarMembers, register);
 }
 
@@ -138,6 +149,12 @@ function findOriginal({ name }: Listed, candidates: readonly (KnownMember | unde
   if (secondCandidate) return undefined;
   const duplicateNames = candidate?.otherNames ?? [];
   return duplicateNames.some((duplicateName) => sameName(duplicateName, name)) ? candidate : undefined;
+}
+
+/** The original keeps its name. It takes the row's member number only in place of one that Jointly gave. */
+function asOriginal({ memberNumber, ...row }: Listed, { name, hasOwnNumber }: KnownMember): Listed {
+  const takesNumber = memberNumber && !hasOwnNumber && !looksGenerated(memberNumber);
+  return { ...row, name: name ?? row.name, ...(takesNumber && { memberNumber }) };
 }
 
 const maxSuggestions = 5;
@@ -203,7 +220,7 @@ async function planWithUnknownNumber(
   const owners = await mapAsync(listSpellings(number), (spelling) => register.withNumber(spelling));
   const numberHolder = similarMembers.find((member) => owners.includes(member));
   if (numberHolder) return planForKnown(row, numberHolder, register);
-  // Only a member that was entered without a registration number has a `memberNumber`.
+  // A member without a `memberNumber` was entered with a registration number.
   const lacksRegistrationNumber = (member: KnownMember) => Boolean(member.memberNumber);
   const mayGetNumber = (member: KnownMember) => lacksRegistrationNumber(member) && !contradicts(row, member);
   const candidates = similarMembers.filter((member) => sharesContactOrDelegate(row, member) || mayGetNumber(member));

@@ -2,26 +2,19 @@
 // each of its rows here.
 import { getOrAdd } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
-import {
-  associationStream,
-  enterpriseStream,
-  grantsIn,
-  keepsReservedNumber,
-  legalIdentityStream,
-  type AssociationState,
-  type EnterpriseState,
-  type LegalIdentityState,
-} from '@jointly/domain';
+import { associationStream, grantsIn, type AssociationState } from '@jointly/domain';
 import { wholeList, type EnterpriseDocument, type MandateDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { memberNumberKey } from '@jointly/tables';
 import { plain } from '../../../core/lists/search';
 import { hasEnded } from '../has-ended';
-import { nextMemberNumber } from '../member-numbers.queries';
+import { findOwnerId } from '../member-numbers.queries';
 import { loadLeftoverPersonFinder, type TakeLeftPerson } from './left-people';
 
 /** A registered enterprise, with the details that a list may correct. */
 export interface KnownMember extends Pick<EnterpriseDocument, 'membership' | 'memberNumber' | 'since'> {
   readonly id: string;
+  readonly hasOwnNumber?: boolean;
   readonly name: string | null;
   readonly village: string | null;
   /** The names of the duplicates that were joined to it. */
@@ -49,17 +42,18 @@ export interface KnownDelegate {
 }
 
 export interface Register {
-  /** The next free member number, such as 13 after "M-12". */
-  readonly nextNumber: number;
+  /** The member numbers of all entries, joined duplicates included. */
+  readonly numbers: readonly (string | null)[];
   /** Finds a person whom an interrupted import entered without giving them their mandate. */
   readonly takeLeftPerson: TakeLeftPerson;
   /** The people with a role, also one that waits for confirmation. */
   readonly officers: readonly KnownDelegate[];
   withId(id: string): KnownMember | undefined;
   /**
-   * Finds a member by its member number, its registration number, or the text that was reserved in place of a number.
+   * Finds a member by a member number such as "M-12", its registration number, or the text that was reserved in place of a number.
    */
   withNumber(number: string): Promise<KnownMember | undefined>;
+  withMemberNumber(number: string): KnownMember | undefined;
   withName(name: string): readonly KnownMember[];
   withContact(contact: string): readonly KnownMember[];
 }
@@ -83,17 +77,18 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
       return [member, ...aliases].flatMap((entry) => keyOf(entry) ?? []);
     });
   const byId = lookupBy(({ id }) => id);
-  const byNumber = lookupBy(({ memberNumber }) => memberNumber && plain(memberNumber));
+  const byNumber = lookupBy(({ memberNumber }) => memberNumber && memberNumberKey(memberNumber));
   const byName = lookupBy(({ name }) => name && plain(name));
   return {
-    nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => duplicatesOf(id))]),
+    numbers: [...entries, ...duplicates].map(({ memberNumber }) => memberNumber),
+    withMemberNumber: (number) => byNumber(memberNumberKey(number))[0],
     takeLeftPerson: await loadLeftoverPersonFinder(people, models),
     officers: await loadOfficers(people, models),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
     withContact: buildLookup(members, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
     async withNumber(number) {
-      const [byMemberNumber] = byNumber(plain(number));
+      const [byMemberNumber] = /^m[1-9]\d*$/.test(plain(number)) ? byNumber(memberNumberKey(number)) : [];
       if (byMemberNumber) return byMemberNumber;
       const ownerId = await findOwnerId(number, models);
       return ownerId === undefined ? undefined : byId(ownerId)[0];
@@ -102,7 +97,7 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
 }
 
 function toKnownMember(
-  { id, since, membership, memberNumber, name, village }: EnterpriseDocument,
+  { id, since, membership, memberNumber, hasOwnNumber = false, name, village }: EnterpriseDocument,
   duplicates: readonly EnterpriseDocument[],
   mandates: readonly MandateDocument[],
   people: ReadonlyMap<string, KnownDelegate>,
@@ -114,6 +109,7 @@ function toKnownMember(
     since,
     membership,
     memberNumber,
+    hasOwnNumber,
     name: models.name(name),
     village: models.name(village),
     otherNames: duplicates.flatMap((duplicate) => models.name(duplicate.name) ?? []),
@@ -130,17 +126,6 @@ async function loadOfficers(people: ReadonlyMap<string, KnownDelegate>, { associ
     const person = people.get(id);
     return person ? { ...person, isAgent: agents.has(id) } : [];
   });
-}
-
-/** Finds the id of the enterprise for which a number is reserved. Undefined if a correction has freed the number. */
-async function findOwnerId(number: string, models: ReadModels): Promise<string | undefined> {
-  const { association } = models;
-  const legalIdentity = models.legalIdentityKey(association, number);
-  const reservation = await models.load<LegalIdentityState>(legalIdentityStream(association, legalIdentity));
-  const { enterpriseId } = reservation.state;
-  if (enterpriseId === undefined) return undefined;
-  const owner = await models.load<EnterpriseState>(enterpriseStream(association, enterpriseId));
-  return keepsReservedNumber(owner.state, legalIdentity) ? enterpriseId : undefined;
 }
 
 /** Returns a function that finds the entries with a key. An entry can have several keys. */

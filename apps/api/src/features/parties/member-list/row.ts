@@ -15,7 +15,8 @@ import { enterEnterprise, hashLegalIdentity } from '../enter-enterprise';
 import { enterPerson, hashLogin } from '../people';
 import type { Differences } from './differences';
 import type { Listed } from './listed-member';
-import { memberListPlans, type Plan } from './plan.queries';
+import type { Plan } from './plan';
+import { memberListPlans } from './plan.queries';
 
 export interface Row {
   /** The row's position in the list. */
@@ -24,22 +25,35 @@ export interface Row {
   readonly plan: Plan;
   /** Identifies the row in the idempotency keys of its commands. It is the same when the list is sent again. */
   readonly part: string;
-  /** The member number to try first. Only a new member without a registration number has one. */
+  /** The member number to try first. It is for a new member without any number, or for the displaced one. */
   readonly memberNumber: string | undefined;
+  /** The member that gives up its number to this row. */
+  readonly displacedId: string | undefined;
 }
 
 /** Plans each row, and gives consecutive member numbers to the new members that have no registration number. */
 export async function planRows(work: MutationContext, members: readonly Listed[]): Promise<Row[]> {
-  const { plans, nextNumber } = await work.ask(memberListPlans, { members, request: work.idempotencyKey });
+  const { plans, displacedIds, nextNumber } = await work.ask(memberListPlans, {
+    members,
+    request: work.idempotencyKey,
+  });
   const rows: Row[] = [];
   let freeNumber = nextNumber;
   for (const [index, member] of members.entries()) {
     const plan = orThrow(plans[index], 'the plan of a row');
     const identity = hashLegalIdentity(work, member.registrationNumber, member.name);
-    // Rows that are marked `isNew` or have an `id` can share their identity, so their position tells them apart.
-    const part = member.isNew || member.id ? `${identity}-${index}` : identity;
-    const needsMemberNumber = plan.is === 'NEW' && !plan.number;
-    rows.push({ index, member, plan, part, memberNumber: needsMemberNumber ? `M-${freeNumber}` : undefined });
+    // Rows that are marked `isNew` or have an `id` or a member number can share their identity, so their position tells them apart.
+    const part = member.isNew || member.id || member.memberNumber ? `${identity}-${index}` : identity;
+    const displacedId = displacedIds[index];
+    const needsMemberNumber = displacedId ?? (plan.is === 'NEW' && !plan.number && !member.memberNumber);
+    rows.push({
+      index,
+      member,
+      plan,
+      part,
+      displacedId,
+      memberNumber: needsMemberNumber ? `M-${freeNumber}` : undefined,
+    });
     if (needsMemberNumber) freeNumber++;
   }
   return rows;
@@ -64,22 +78,23 @@ const scopes = Object.keys(mandateScopeSchema.words);
 
 export async function enterRow(
   listWork: MutationContext,
-  { member, plan, part, memberNumber }: Row,
+  { member, plan, part, memberNumber, displacedId }: Row,
   { evidence, ...cluster }: CommonRowDetails,
 ): Promise<void> {
   const work = contextOfRow(listWork, part);
+  if (displacedId && memberNumber) await work.send(CorrectEntry, { id: displacedId, memberNumber }, 'displaced');
   if (plan.is === 'KNOWN') return correctKnownMember(work, member, plan, evidence);
   if (plan.is !== 'NEW') return;
-  const { name, village } = member;
+  const { name, village, memberNumber: ownNumber } = member;
   const { identity, number: registrationNumber } = plan;
-  const kind = registrationNumber ? 'FIRM' : 'ARTISAN';
+  const kind = registrationNumber || ownNumber ? 'FIRM' : 'ARTISAN';
   // The list does not say how large a member is, so the smallest size is entered.
   const enterpriseData = {
     name,
     village,
     identity,
     registrationNumber,
-    memberNumber,
+    ...(ownNumber ? { ownNumber } : { memberNumber }),
     kind,
     size: 'MICRO',
     isMember: true,

@@ -2,7 +2,7 @@
 // name an officer. The preview then asks "Is this the same?". The answers are in `list.said`, under keys that end in
 // the row's number (`place`). Each answer changes the row's input, so the API is asked again.
 import { orThrow } from '@jointly/kernel';
-import { rowText, type Remark } from '@jointly/tables';
+import { memberNumberFinder, rowText, type Remark } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { takenRows, type TakenRow } from '../../../parts/lists/list-preview';
 import type { LoadedList } from '../../../parts/lists/load-list';
@@ -119,9 +119,11 @@ function applyOfficerAnswer(input: ListedMember, { similarOfficers }: Change, se
 }
 
 /** Lists the remarks that the preview shows beside a row. */
-function listRemarks({ like, likeOfficers, officer, keptEmail }: Compared): Remark[] {
+function listRemarks({ input, like, likeOfficers, officer, keptEmail }: Compared): Remark[] {
   const remarks: Remark[] = [];
-  if (like) remarks.push({ code: 'LIKE_ANOTHER', values: {} });
+  const [holder] = memberNumberFinder(like ?? [])(input.memberNumber ?? '');
+  if (holder) remarks.push({ code: 'NUMBER_TAKEN', values: { name: holder.name ?? '–' } });
+  else if (like) remarks.push({ code: 'LIKE_ANOTHER', values: {} });
   if (officer) remarks.push({ code: 'IS_OFFICER', values: { name: officer } });
   else if (likeOfficers.length > 0) remarks.push({ code: 'LIKE_OFFICER', values: {} });
   if (keptEmail) remarks.push({ code: 'EMAIL_KEPT', values: { text: keptEmail } });

@@ -52,7 +52,7 @@ const translateValue = (t: Translate, field: string, value: string | undefined) 
 function describeDetails(t: Translate, { input }: Compared): string {
   const person = joinWithCommas(input.person, ...input.phones, input.email);
   const details = person && joinWithCommas(translateValue(t, 'sex', input.sex), input.yearOfBirth);
-  return joinWithCommas(input.registrationNumber, input.village, person, details);
+  return joinWithCommas(input.memberNumber, input.registrationNumber, input.village, person, details);
 }
 
 /** Asks which member the row is, if it resembles existing members (`like`). `place` is the row's number in the file. */

@@ -42,7 +42,7 @@ describe('The columns of a list of members', () => {
     ],
     ['Name;Web address', (number: number) => `Elm ${number};www.elm${number}.example`, 'Elm 1; unused: Web address'],
     ['Business;Owner;Ring', (number: number) => `Elm ${number};Ada;091122334${number}`, 'Elm 1,Ada; unused: Ring'],
-    ['Name;TIN;Member no', (number: number) => `Elm ${number};77${number};${number}`, 'Elm 1,771; unused: Member no'],
+    ['Name;TIN;Member no', (number: number) => `Elm ${number};77${number};${number}`, 'Elm 1,771,1; unused: '],
   ])('are listed as unread if nothing is stored from them: %s', async (headings, row, result) => {
     expect(await read(withRows(headings, row))).toBe(result);
   });
@@ -50,4 +50,17 @@ describe('The columns of a list of members', () => {
   it('must be assigned by the user if two of them could hold the contact person', async () => {
     expect(await read(['Business;Name;Manager', 'Elm;Ada;Bea'])).toBe('COLUMN:person Name, Manager');
   });
+});
+
+it.each(['N/A', 'n.a.', 'NA', 'none', 'Néant', 'no aplica', 'k. A.', 'n.v.t.', '?'])(
+  'A member has no person, village or number "%s"',
+  async (text) => {
+    const list = ['Business;Contact person;Village;TIN;Member no', `Elm${`;${text}`.repeat(4)}`];
+    expect(await read(list)).toBe('Elm; unused: ');
+  },
+);
+
+it('A member number is refused for a second name, and tells namesakes apart', async () => {
+  const { rows } = await readList(members, { content: 'Member no;Name\n7;Elm\n8;Elm\n007;Oak\n07;Elm', known: 'ET' });
+  expect(rows.map(({ status }) => status)).toEqual(['TAKEN', 'TAKEN', 'WRONG', 'SKIPPED']);
 });

@@ -170,15 +170,14 @@ function findUnassignedNameColumns(table: Table): number[] {
 }
 
 /**
- * Leaves out the columns from which nothing is stored, so that the preview lists them as unread. Member numbers are not
- * needed beside registration numbers. If every row has a `person`, other columns with people's names are not needed.
+ * Leaves out the columns from which nothing is stored, so that the preview lists them as unread. If every row has a
+ * `person`, other columns with people's names are not needed.
  */
 function dropUnusedColumns(table: Table, columnsByMeaning: ColumnsByMeaning): ColumnsByMeaning {
-  const { enterprise, name, person, registrationNumber } = columnsByMeaning;
+  const { enterprise, name, person } = columnsByMeaning;
   const hasPersonInEveryRow = person && table.lines.every((line) => line.isTotal || line.text(person[0]) !== '');
   const hasEnterpriseNames = Boolean(enterprise ?? name);
   const unreadMeanings: Meaning[] = [];
-  if (registrationNumber) unreadMeanings.push('memberNumber');
   if (hasPersonInEveryRow && hasEnterpriseNames) unreadMeanings.push('givenName', 'surname');
   if (hasPersonInEveryRow && enterprise) unreadMeanings.push('name');
   return omit(columnsByMeaning, unreadMeanings);

@@ -5,14 +5,16 @@ import { join } from 'node:path';
 import { uniq } from 'es-toolkit';
 import { ifSet, orThrow } from '@jointly/kernel';
 import { readPhoneNumbers, type CountryCode } from '@jointly/contacts';
-import { withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
+import { memberNumberKey, withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
 import { decideMemberColumns, emailRegex, meanings, type Meaning } from './member-columns';
+import { isPlaceholder } from './placeholders';
 import { sexReader, type Sex } from './sex-in-list';
 
 /** One member as the list describes it. A field is absent if the list does not contain it. */
 export interface ListedMember {
   readonly name: string;
   readonly registrationNumber?: string;
+  readonly memberNumber?: string;
   readonly person?: string;
   /** In international format. */
   readonly phones: readonly string[];
@@ -51,19 +53,27 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   // Skips the rows that repeat an earlier one.
   check(lines) {
     // A line's `place` is its row number in the spreadsheet.
+    const linesByNumber = new Map<string, (typeof lines)[number]>();
     const placesByKey = new Map<string, string>();
     for (const line of lines) {
-      const { name, registrationNumber, village, phones, yearOfBirth, sex } = line.value;
+      const { name, registrationNumber, memberNumber = '', village, phones, yearOfBirth, sex } = line.value;
+      const numberKey = memberNumber && `#${memberNumberKey(memberNumber)}`;
+      const holder = linesByNumber.get(numberKey);
+      if (holder && normalize(holder.value.name) !== normalize(name)) {
+        line.refuse('NUMBER_TAKEN_ABOVE', 'memberNumber', { other: holder.place });
+        continue;
+      }
       // Two members can have the same name. Without numbers, their details have to tell them apart.
       const details = [name, village, phones[0], yearOfBirth, sex];
       const detailsKey = details.map(normalize).join();
-      const key = normalize(registrationNumber) || detailsKey;
+      const key = normalize(registrationNumber) || numberKey || detailsKey;
       const earlierPlace = placesByKey.get(key);
       if (earlierPlace) {
-        const reason = registrationNumber ? 'SAME_NUMBER' : 'SAME_MEMBER';
-        line.skip(reason, chooseNumberColumn(line), { other: earlierPlace });
+        const reason = registrationNumber || memberNumber ? 'SAME_NUMBER' : 'SAME_MEMBER';
+        line.skip(reason, registrationNumber ? 'registrationNumber' : 'memberNumber', { other: earlierPlace });
         continue;
       }
+      if (numberKey) linesByNumber.set(numberKey, line);
       placesByKey.set(key, line.place);
       // A later row with this name and no number may be about the same firm.
       if (!placesByKey.has(detailsKey)) placesByKey.set(detailsKey, line.place);
@@ -81,7 +91,7 @@ function readMember(line: Line, country: Country, readSex: (text: string) => Sex
     yearOfBirth: readOrDoubt(line, 'yearOfBirth', findYear),
     village: readShortText(line, 'village') || undefined,
   };
-  const member = { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };
+  const member = { ...readNames(line), ...readNumbers(line), phones, ...ifSet(details) };
   // Sex and year of birth belong to a person, and a person is entered only with a name or a contact.
   const hasPerson = Boolean(member.person ?? member.email ?? phones[0]);
   const hasPersonalDetails = Boolean(member.sex ?? member.yearOfBirth);
@@ -111,10 +121,10 @@ const normalize = (text = ''): string =>
 
 const hasLettersOrDigits = (text: string): boolean => normalize(text) !== '';
 
-/** Reads a cell, and refuses the row if the text is longer than the register allows. */
+/** Reads a cell, with "N/A" as empty. It refuses the row if the text is longer than the register allows. */
 function readShortText(line: Line, meaning: Meaning, most = 200): string {
   if (line.text(meaning).length > most) throw line.refuse('TEXT_TOO_LONG', meaning, { most });
-  return line.text(meaning);
+  return isPlaceholder(line.text(meaning)) ? '' : line.text(meaning);
 }
 
 /**
@@ -143,20 +153,18 @@ function readPersonName(line: Line, wholeName: string): string {
   return line.table.columns.enterprise ? readShortText(line, 'name') : '';
 }
 
-/** Chooses the column whose numbers tell firms apart: the registration numbers, or else the member numbers. */
-const chooseNumberColumn = ({ table }: Line): Meaning =>
-  table.columns.registrationNumber ? 'registrationNumber' : 'memberNumber';
+function readNumber(line: Line, meaning: Meaning, most: number): string | undefined {
+  const number = readShortText(line, meaning, most);
+  if (lostDigits.test(number)) throw line.refuse('NUMBER_LOST_DIGITS', meaning);
+  return hasLettersOrDigits(number) ? number : undefined;
+}
 
-const maxNumberLength = 100;
-
-/** Reads the number that identifies the firm. A member number is stored as `registrationNumber` too. */
-function readNumber(line: Line) {
-  const numberColumn = chooseNumberColumn(line);
-  const registrationNumber = readShortText(line, numberColumn, maxNumberLength);
-  if (lostDigits.test(registrationNumber)) throw line.refuse('NUMBER_LOST_DIGITS', numberColumn);
-  if (hasLettersOrDigits(registrationNumber)) return { registrationNumber };
-  if (line.table.columns.registrationNumber) line.doubt('NO_NUMBER', 'registrationNumber');
-  return {};
+function readNumbers(line: Line) {
+  const registrationNumber = readNumber(line, 'registrationNumber', 100);
+  const memberNumber = readNumber(line, 'memberNumber', 40);
+  if (line.table.columns.registrationNumber && !registrationNumber && !memberNumber)
+    line.doubt('NO_NUMBER', 'registrationNumber');
+  return ifSet({ registrationNumber, memberNumber });
 }
 
 /** The register keeps this many numbers for a person. */

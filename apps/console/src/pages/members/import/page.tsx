@@ -1,5 +1,6 @@
 // Imports members from the association's own list: upload or paste it, check what it changes, and enter it.
 import { orThrow } from '@jointly/kernel';
+import { wordsOf } from '@jointly/tables';
 import { sortBy } from 'es-toolkit';
 import { countryOf } from '@jointly/contacts';
 import { graphql } from '../../../api/graphql';
@@ -71,6 +72,12 @@ async function loadPreview(visit: MemberVisit) {
     comparedRows.filter(({ value }) => wanted.includes(value.outcome));
   const count = (outcome: Compared['outcome']) => rowsWithOutcome(outcome).length;
   const membersToEnter = rowsWithOutcome('NEW', 'CHANGED').map(({ value }) => value.input);
+  // An unchanged namesake is sent too, since its number shows that the other row is somebody else.
+  const names = new Set(membersToEnter.map(({ name }) => wordsOf(name)));
+  const namesakes = rowsWithOutcome('UNCHANGED', 'LEFT')
+    .map(({ value }) => value.input)
+    .filter(({ name, memberNumber }) => memberNumber && names.has(wordsOf(name)));
+  const sentMembers = [...membersToEnter, ...namesakes];
   const sortedRows = sortBy(comparedRows, [({ value }) => outcomes.indexOf(value.outcome)]);
   const isLong = membersToEnter.length > maxRowsWithoutProgress;
   return (
@@ -80,10 +87,10 @@ async function loadPreview(visit: MemberVisit) {
       columns={memberColumns(t)}
       title={t('people.import.foundCount', { count: comparedRows.length })}
       mutation="registerEnterprises"
-      then={isLong ? linkToProgress(visit, membersToEnter.length) : linkToCodesForAll(visit)}
+      then={isLong ? linkToProgress(visit, sentMembers.length) : linkToCodesForAll(visit)}
       done={isLong ? t('people.import.progress.started') : undefined}
       // The rows travel as JSON in one field, which is unpacked into the list `members` when the form is sent.
-      values={{ 'packed.members': JSON.stringify(membersToEnter), ...(isLong && { showsProgress: 'true' }) }}
+      values={{ 'packed.members': JSON.stringify(sentMembers), ...(isLong && { showsProgress: 'true' }) }}
       submit={membersToEnter.length > 0 && t('people.import.submit', { count: membersToEnter.length })}
     >
       <p>

@@ -8,6 +8,7 @@ const parties = [
   { kind: 'MEMBER', id: 'twin1', name: 'Abebe', memberNumber: 'M-7' },
   { kind: 'MEMBER', id: 'twin2', name: 'Abebe', memberNumber: 'M-8' },
   { kind: 'SUPPLIER', id: 'total', name: 'Total Energy' },
+  { kind: 'MEMBER', id: 'ivy', name: 'Ivy Pottery', memberNumber: '0107' },
 ] as const;
 
 const known = { parties, currency: 'ETB', language: 'en' };
@@ -57,6 +58,46 @@ describe('An imported list of opening debts', () => {
     ],
   ])('yields the right open amount if it has %s', async (_what, list, item) => {
     expect(await read(list)).toEqual([item]);
+  });
+
+  it.each([
+    'Annual fee;Paid amount;Remaining',
+    'Levy;Total received;Amount not paid',
+    'Cotisation;Montant versé;Reste à payer',
+    'Cuota;Importe abonado;Pendiente de pago',
+    'Beitrag;Bezahlter Betrag;Rest',
+    'Bedrag;Bedrag ontvangen;Verschil',
+    'Importo;Importo versato;Differenza',
+    'Amount;Paid so far;Gap',
+  ])('does not take what is paid for what is owed below %s', async (amounts) => {
+    expect(await read(`Name;${amounts}\nAlmaz Oil;120;90;30`)).toEqual(['almaz RECEIVABLE 30.00']);
+  });
+
+  it.each(['Levy;Paid amount;Gap', 'Levy;Amount handed in;Gap', 'Amount;Handed in;Gap'])(
+    'takes no row until the columns %s are explained',
+    async (amounts) => {
+      expect(await read(`Name;${amounts}\nAlmaz Oil;120;90;30`)).toEqual([]);
+    },
+  );
+
+  it('asks whether a payment is taken off the amount due already', async () => {
+    const list = 'Name;Amount due;Paid\nAlmaz Oil;120;90';
+    expect(await read(list)).toEqual(['B2 PAID_TAKEN_OFF']);
+    expect(await read(list, { answers: [{ question: 'PAID_TAKEN_OFF', answer: 'NO' }] })).toEqual([
+      'almaz RECEIVABLE 30.00',
+    ]);
+  });
+
+  it.each([
+    ['Member', '107', 'ivy RECEIVABLE 5.00'],
+    ['Member', '107 - Ivy Pottery', 'ivy RECEIVABLE 5.00'],
+    ['Mitgliedsnummer', '00107', 'ivy RECEIVABLE 5.00'],
+    ['Member no;Name', 'M-8;Abebe', 'twin2 RECEIVABLE 5.00'],
+    ['Member no;Name', '107;Almaz Oil', 'A2 NUMBER_UNFIT'],
+    ['Member no;Name', '108;Ivy Pottery', 'A2 NUMBER_UNFIT'],
+    ['Member', '1', 'A2 UNKNOWN_NAME'],
+  ])('finds only the right member below %s by %s', async (columns, cells, result) => {
+    expect(await read(`${columns};Balance\n${cells};5`)).toEqual([result]);
   });
 
   it('reports each unusable cell, and each row without an open amount', async () => {

@@ -6,10 +6,12 @@
 // Each row is reduced to one "debit": 100 if the party owes 100, and -100 if the party is owed 100.
 import { join } from 'node:path';
 import { Decimal } from 'decimal.js';
-import { currencyDigits, groupBy, orThrow } from '@jointly/kernel';
+import { currencyDigits, orThrow } from '@jointly/kernel';
 import {
   dayReader,
   figureReader,
+  nameFinder,
+  nameJoiner,
   namesOtherCurrency,
   wordsOf,
   type Language,
@@ -63,20 +65,26 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   file: join(__dirname, 'opening-rows.js'),
   meanings,
   countsOnce: amountColumns,
-  needs: [['name'], ['amount', 'balance', 'receivable', 'payable']],
+  needs: [
+    ['name', 'memberNumber'],
+    ['amount', 'balance', 'receivable', 'payable'],
+  ],
   takesProposed: ['side', 'currency', 'due', 'document'],
   decide,
   rowReader(table, known) {
-    const partiesByName = groupBy(listNames(known.parties), ({ name }) => wordsOf(name));
+    const findParties = nameFinder(known.parties);
+    const joinName = nameJoiner(known.parties);
     const readDebit = createDebitReader(table, known);
     const readDay = dayReader(table.cells('due'), table.title, table.report);
     return (line) => {
-      const matches = partiesByName.get(wordsOf(line.text('name'))) ?? [];
-      const party = matches[0]?.party;
+      const name = joinName(line.text('name'), line.text('memberNumber'));
+      const matches = findParties(name);
+      const [party] = matches;
       // A row that looks like a total is kept if it names a party, such as a supplier called "Total Energy".
       if (line.isTotal && !party) throw line.skip('TOTAL');
       const debit = readDebit(line, party?.kind === 'SUPPLIER');
       if (debit.isZero()) throw line.skip('NOTHING_OPEN');
+      if (!party && name !== line.text('name')) throw line.refuse('NUMBER_UNFIT', 'memberNumber');
       if (!party) throw line.refuse('UNKNOWN_NAME', 'name');
       if (matches.length > 1) throw line.refuse('SAME_NAME', 'name');
       const due = readDay(line.cell('due'));
@@ -89,16 +97,6 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
     };
   },
 };
-
-/** Lists the names by which a row can refer to a party. A member number counts too, to tell namesakes apart. */
-function listNames(parties: readonly Party[]) {
-  const names: { name: string; party: Party }[] = [];
-  for (const party of parties) {
-    if (party.name) names.push({ name: party.name, party });
-    if (party.memberNumber) names.push({ name: party.memberNumber, party });
-  }
-  return names;
-}
 
 /** Returns 1 for "DR" or "debit" and -1 for "CR" or "credit". It also knows the German and Spanish words. */
 function readSide(text: string): 1 | -1 | undefined {
@@ -159,6 +157,10 @@ function createDebitReader(table: ListTable<Meaning>, known: Known) {
       if (otherColumnsAgree || otherColumnsHaveNoAmount) return debitLessCredit;
       if (!hasBalanceColumn) throw line.refuse('TWO_AMOUNTS', 'amount');
     }
+    const paid = readAmount(line, 'paid', -sign);
+    const mayBeBeforePayment = hasBalanceColumn && !table.columns.amount && !paid.isZero();
+    if (mayBeBeforePayment && line.ask('PAID_TAKEN_OFF', ['YES', 'NO'], 'balance') === 'NO')
+      return debitOfOtherColumns.plus(paid);
     // A balance that does not follow from its row may be a running total, which would count the earlier rows again.
     // `line.doubt` warns the person about the row.
     const differsFromBilled = has('paid') && has('amount') && !debitOfOtherColumns.eq(billedLessPaid);
