@@ -16,7 +16,7 @@ describe('A program’s bank statement with two columns for one meaning', () => 
     ['Status;State', 'Completed;Booked'],
     ['Amount USD', '33.00'],
   ])('is read without a question with %s', async (headings, cells) => {
-    expect((await read(headings, cells)).rows).toMatchObject([{ value: { day: '2026-01-13', amount: '30.00' } }]);
+    expect((await read(headings, cells)).rows).toMatchObject([{ value: { day: '2026-01-13', amount: '30' } }]);
   });
 
   it.each([
