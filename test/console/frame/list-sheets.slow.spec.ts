@@ -69,6 +69,8 @@ test('A person chooses the sheet and the heading row of an imported workbook, an
     expect(await text()).toMatch(/Row 5 of the sheet “Offer” is hidden[^]*Sheet “Offer”/);
     expect(await saved()).toContain('Millet');
     expect(await saved()).not.toMatch(/Sorghum|Stale/);
+    await page.getByLabel('No, leave out hidden rows').check();
+    await update();
     await send(page, 'Import price list');
   });
 

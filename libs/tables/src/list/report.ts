@@ -5,6 +5,13 @@ type Answers = NonNullable<ListChoices['answers']>;
 
 /** Ends the reading of a row, or of a list, that needs an answer. */
 export class Unanswered extends Error {
+  override readonly name = 'Unanswered';
+
+  /** The pages and the server are bundled apart, and each has its own copy of this class. */
+  static override [Symbol.hasInstance](error: unknown): boolean {
+    return error instanceof Error && error.name === 'Unanswered';
+  }
+
   constructor(readonly remark: Remark) {
     super(remark.code);
   }

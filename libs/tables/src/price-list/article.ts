@@ -23,7 +23,7 @@ import { Sales } from './sale';
 import type { Sale } from './sale-cost';
 import { longestSection } from './sections';
 import { inclusionAsker, rateReader } from './tax';
-import { means } from './words';
+import { means, pricedPer } from './words';
 
 const longestUnit = 20;
 const mostUnitDecimals = 6;
@@ -55,6 +55,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const hasTax = askWhetherTaxed(line, column, rateInPreview);
     const answeredRate = rateInPreview ?? unlessUnanswered(readRate);
     const sale = sales.read(line, column, price);
+    doubtOtherBasis(line, sale, [name, section]);
     const weight = readWeight(line, sale, figures, known) ?? 0;
     const sizes = readSizes(line, sale, figures, known);
     const taxRate = answeredRate ?? readRate();
@@ -81,6 +82,17 @@ function readListedPrice(line: PriceLine, mainColumn: number, figures: Figures) 
   const price = figures.moneyIn(line, column);
   if (column === undefined || !price) throw line.skip('NO_PRICE', mainColumn);
   return { column, price };
+}
+
+/** Warns if a name or a section says "per kg", but the article is not sold by a measure. */
+function doubtOtherBasis(line: PriceLine, { unit }: Sale, texts: readonly string[]): void {
+  const namesMeasure = (words: string) => {
+    const basis = pricedPer.exec(words.replaceAll('(', ' '))?.[1] ?? '';
+    return /^(?:100 ?\D|\D{2})/.test(basis) && parseMeasuredAmount(basis, estimateFigure);
+  };
+  const text = texts.find(namesMeasure);
+  if (text && !parseMeasuredAmount(unit, estimateFigure))
+    line.doubt('OTHER_BASIS', nameAt(line), { text: cut(text, 60) });
 }
 
 /** A cell with words, such as "Dairy", names the section. The heading above says more than a number such as "12". */

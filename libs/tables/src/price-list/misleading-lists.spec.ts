@@ -81,6 +81,11 @@ it.each([
   expect(await sales([`Name;${heading};VAT`, 'Nuts;4;0'], { columns })).toEqual([`1 × ${sale}`]);
 });
 
+it('A piece whose name or section says "per kg" is named', async () => {
+  const list = ['Name;Unit;Price', 'Brie (per kg);;9', 'Shirt M/L;;9', 'Noix au kilo;;', 'Pecans;;8', 'Cashews;kg;7'];
+  expect(await remarks(list, untaxed)).toEqual(['2 TAKEN OTHER_BASIS', '5 TAKEN OTHER_BASIS']);
+});
+
 it('Articles that members could not tell apart are named, with the column in which they differ', async () => {
   const list = ['Code;Name;EAN;Origin;Price', 'A1;Rice;401;Italy;2', 'A2;rice;402;;2', 'A3;Tea;403;India;3'];
   const { rows } = await read(list, untaxed);
