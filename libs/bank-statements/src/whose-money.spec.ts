@@ -125,6 +125,12 @@ it.each([
   ['Atelier 1', 'Atelier 2', ['Atelier 2']],
   ['', 'Atelier 2 part 1', ['Atelier 2']],
   ['', 'Invoice 12', []],
+  ['', 'Invoice No102', []],
+  ['', 'Member 102 EUR', []],
+  ['Membership 01/2026', 'Membership 01/2026', []],
+  ['Member 103 dues', 'Member 102 dues', [cedar]],
+  ['', 'Adhérent n° 0102', [cedar]],
+  ['', `${alder} member 102`, [alder]],
 ])('After "%s" was entered for Atelier 1, "%s" proposes %j', async (earlier, text, partyIds) => {
   const book = [entry('Atelier 1', earlier, { day: '2025-12-13' })];
   expect(await offered(statement(text), book)).toMatchObject([{ partyIds }]);

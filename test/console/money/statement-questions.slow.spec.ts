@@ -57,6 +57,26 @@ test('A bank statement that can be read in several ways makes the page ask befor
     expect(bankRows).toEqual([{ certainty: 'ENTERED' }]);
   });
 
+  await step('makes the page ask which of its accounts is meant, and offers only the payment that is new', async () => {
+    const account = (id: string, ...payers: string[]) =>
+      [
+        `:20:A\n:25:${id}\n:60F:C251201ETB1,00`,
+        ...payers.map((payer) => `:61:251218C30,00NTRFNONREF\n:86:${payer} Dues2026`),
+        '-\n',
+      ].join('\n');
+    await paste(account('1111', 'Presser 0') + account('2222', 'Interest'));
+    await page.getByLabel('1111').check();
+    await update();
+    expect(await amounts()).toEqual(['30.00']);
+    await page.getByLabel(/^Presser 0/).check();
+    await page.getByRole('button', { name: /^Enter/ }).click();
+    await page.getByText('Saved.').waitFor();
+    await paste(account('1111', 'Presser 1', 'Presser 0'));
+    expect(await page.getByRole('row').filter({ hasText: 'Recorded already' }).allInnerTexts()).toEqual([
+      expect.not.stringContaining('Presser 1'),
+    ]);
+  });
+
   await step('shows a program the question, and takes its answer', async () => {
     const text = JSON.stringify(statement(16));
     const { bankReading } = await treasurer.ask(

@@ -1,9 +1,16 @@
 // Finds the members and suppliers ("parties") that the text of a payment names, so that their bills can be suggested.
 import { isSubset, memoize, uniq } from 'es-toolkit';
 import { getOrAdd, groupBy, idsOf, orThrow } from '@jointly/kernel';
-import { wordsOf } from '@jointly/tables';
+import { memberNumberFinder, wordsOf } from '@jointly/tables';
 import type { Known, KnownParty } from './known-data';
-import { extractPayer, findNumberOfPayer, significantWords, wordsOfPayer } from './payer';
+import {
+  extractPayer,
+  findNumberOfPayer,
+  listNumbers,
+  listStatedNumbers,
+  significantWords,
+  wordsOfPayer,
+} from './payer';
 
 /** A party with the words of its name. */
 interface PartyWords {
@@ -73,19 +80,15 @@ function partyFinder(parties: readonly KnownParty[]): (text: string) => string[]
   };
 }
 
-/** Lists the whole numbers of a text without leading zeros. The parts of dates, times and amounts are left out. */
-const listNumbers = (text: string): string[] =>
-  (text.match(/\d+(?:[-/.,:]\d+)*/g) ?? [])
-    .filter((figure) => !/\D/.test(figure))
-    .map((digits) => digits.replace(/^0+/, ''));
-
 /**
  * Returns a function that finds the ids of the parties for a payment's text. If earlier payments of this payer were
  * entered for one party, it finds that party, so a person has to choose only once. Otherwise it finds the parties whose
- * names are in the text. `ownNames` are the parts of the text that name the holder of the statement's account.
+ * names are in the text, or else their member numbers.
+ * `ownNames` are the parts of the text that name the holder of the statement's account.
  */
 export function partyFinderAmong({ parties, payments }: Known) {
   const findByName = memoize(partyFinder(parties));
+  const findByNumber = memberNumberFinder(parties);
   const paymentsByPayer = groupBy(payments, ({ reference }) => toPayerKey(reference));
   const memberNumbers = new Set(parties.flatMap(({ memberNumber }) => listNumbers(memberNumber ?? '')));
   const findMemberNumbers = memoize((text: string) => listNumbers(text).filter((number) => memberNumbers.has(number)));
@@ -93,16 +96,17 @@ export function partyFinderAmong({ parties, payments }: Known) {
     const withoutOwnNames = (whole: string) => ownNames.reduce((rest, name) => rest.replace(name, ''), whole);
     const payersText = withoutOwnNames(text);
     const namedIds = findByName(payersText);
+    const statedIds = namedIds.length > 0 ? namedIds : uniq(idsOf(listStatedNumbers(payersText).flatMap(findByNumber)));
     // Any member may write "Dues January".
     const namesPayer = wordsOfPayer(payersText).some(({ length }) => length > 1) || findNumberOfPayer(payersText);
-    if (!namesPayer) return namedIds;
+    if (!namesPayer) return statedIds;
     const earlierPayments = (paymentsByPayer.get(toPayerKey(text)) ?? []).filter(
       ({ reference }) =>
         findByName(withoutOwnNames(reference)).join() === namedIds.join() &&
         isSubset(findMemberNumbers(reference), findMemberNumbers(text)),
     );
     const partyIds = uniq(earlierPayments.map(({ partyId }) => partyId));
-    return partyIds.length === 1 ? partyIds : namedIds;
+    return partyIds.length === 1 ? partyIds : statedIds;
   };
 }
 
