@@ -1,5 +1,5 @@
 // Decides whether an entry of the book can be the record of a row of a bank's list with the same amount.
-import { difference, intersection, isSubset, uniq } from 'es-toolkit';
+import { difference, intersection, uniq } from 'es-toolkit';
 import { wordsOf } from '@jointly/tables';
 import { findNumberOfPayer, wordsOfPayer } from './payer';
 
@@ -56,11 +56,12 @@ export function describe<Original extends Movement>(original: Original) {
 export type Described<Original extends Movement = Movement> = ReturnType<typeof describe<Original>>;
 export type Fit = (row: Described, entry: Described) => boolean;
 
+const hasAll = (words: readonly string[], wanted: readonly string[]) => wanted.every((word) => words.includes(word));
 const hasParty = ({ partyIds }: Described): boolean => Boolean(partyIds[0]);
 const isSameParty: Fit = (row, entry) => row.partyIds.some((id) => entry.partyIds.includes(id));
 const isNoOtherParty: Fit = (row, entry) => !hasParty(row) || !hasParty(entry) || isSameParty(row, entry);
 const namesSameParty: Fit = (row, { namedIds = [] }) => row.partyIds.some((id) => namedIds.includes(id));
-const hasWordsOfEntry: Fit = (row, { words }) => words.length > 0 && isSubset(row.words, words);
+const hasWordsOfEntry: Fit = (row, { words }) => words.length > 0 && hasAll(row.words, words);
 const sharesNumber: Fit = (row, entry) => row.transactionNumbers.some((own) => entry.transactionNumbers.includes(own));
 
 /** Whether each side has a number that the other lacks. They must be equally long, as each format has its own. */
@@ -87,7 +88,7 @@ const hasSameNumber: Fit = (row, entry) =>
 /** Another format of the statement has more or fewer words about the same payer. */
 const hasSamePayer: Fit = (row, entry) =>
   (isNoOtherParty(row, entry) || namesSameParty(row, entry)) &&
-  (isSubset(row.payerWords, entry.payerWords) || isSubset(entry.payerWords, row.payerWords));
+  (hasAll(row.payerWords, entry.payerWords) || hasAll(entry.payerWords, row.payerWords));
 
 const isImported = ({ isFromList = false, isExact }: Described): boolean => isFromList && !isExact;
 const isLoose = ({ isExact, mayBeUnlisted }: Described): boolean => !isExact && !mayBeUnlisted;

@@ -33,6 +33,7 @@ export function findPairs<Entry extends Movement>(
     .toSorted((left, right) => Math.abs(left) - Math.abs(right))
     .map((offset) => [offset]);
   const pairsByNearestDay = pairInRounds(describedRows, entries, roundsByDistance);
+  if (pairsByNearestDay.size === Math.min(describedRows.length, entries.length)) return pairsByNearestDay;
   // If equal payments were all entered some days late, the entry nearest to a row records the payment before that row.
   // So the second way gives each entry the earliest row that fits.
   const oneRoundForAllDays = [offsets];
