@@ -6,7 +6,8 @@ import { wordsOf } from './headings';
 const splitParts = (number: string): string => (wordsOf(withPlainDigits(number)).match(/\d+|\p{L}+/gu) ?? []).join(' ');
 
 /** The same for all spellings of a number: "KC-007" and "kc7" are "kc 7". "1-23" and "12-3" stay apart. */
-export const memberNumberKey = (number: string): string => splitParts(number).replace(/\b0+(?=\d)/g, '');
+export const memberNumberKey = (number: string): string =>
+  splitParts(number.replace(/^(\d+)\.0$/, '$1')).replace(/\b0+(?=\d)/g, '');
 
 /** Whether Jointly may have given the number, as it does to members without one. */
 export const looksGenerated = (number: string): boolean => /^M-[1-9]\d{0,6}$/.test(number);
@@ -15,7 +16,7 @@ const indexBy = <Item>(items: readonly Item[], keyOf: (item: Item) => string) =>
   new Map(Object.entries(groupBy(items, keyOf)));
 
 /** Words that only announce a number, as in "Member no. 107". */
-const label = /^(?:(?:member|membre|adherent|socio|miembro|mitglied|lid|number|numero|no|nr|nº) )+/;
+const label = /^(?:(?:member|membre|adherent|socio|miembro|mitglied|lid|number|numero|no|nr) )+/;
 
 /**
  * Returns the function that lists the members whose number is the whole text. Several are no answer.
@@ -32,7 +33,7 @@ export function memberNumberFinder<Member extends { readonly memberNumber?: stri
   const allHavePrefix = withOwnNumber.every((member) => /^\D/.test(keyOf(member)));
   const byDigits = indexBy(allHavePrefix ? withOwnNumber : [], (member) => keyOf(member).replace(/^\D+/, ''));
   return (text: string): readonly Member[] => {
-    const key = memberNumberKey(text.replace(/n ?°/i, 'no '));
+    const key = memberNumberKey(text.replace(/n ?[°º]|№/i, 'no '));
     const bareKey = key.replace(label, '');
     if (!bareKey) return [];
     return byKey.get(key) ?? byKey.get(bareKey) ?? byDigits.get(bareKey) ?? [];

@@ -1,5 +1,5 @@
 // Picks among columns of a bank's list that have the same meaning, such as "Date" and "Transaction date".
-import { sortBy } from 'es-toolkit';
+import { difference } from 'es-toolkit';
 import { namesMeasure, namesOtherCurrency } from '@jointly/tables';
 import type { Books } from '../list';
 import { isCompleted } from './beside-bookings';
@@ -10,7 +10,7 @@ export function pickColumns(table: BankTable, meaning: Meaning, books: Books): r
   if (meaning === 'day') {
     // The day on which a payment was started counts last.
     const startDays = [...(table.headed.startDay ?? []), ...(table.proposed.startDay ?? [])];
-    return sortBy(columns, [(index) => Number(startDays.includes(index))]).slice(0, 1);
+    return [...difference(columns, startDays), ...columns].slice(0, 1);
   }
   if (meaning === 'balance' || meaning === 'reference') return columns.slice(0, 1);
   if (meaning === 'status') return table.agreesOn(meaning, isCompleted) ? columns : undefined;
