@@ -138,7 +138,7 @@ function writeAsOnPage(visit: MemberVisit, toDo: ToDo, { standsIn }: Pick<NamedT
   const deadline = due && dueBy(visit, format.lastDay(due));
   // The title of a task about money can have an amount, so it stays whole.
   const isAboutMoney = toDo.icon === 'money';
-  const briefTask = isAboutMoney ? task : [shorten(title, longestTask), request].filter(Boolean).join('. ');
+  const briefTask = isAboutMoney ? task : [shorten(title ?? '', longestTask), request].filter(Boolean).join('. ');
   const briefHeadline = about ? t('message.task.subject', { about: shorten(about), task: briefTask }) : briefTask;
   return {
     headline: about ? t('message.task.subject', { about, task }) : task,

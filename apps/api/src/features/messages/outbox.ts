@@ -1,6 +1,5 @@
 // Sends the messages of one channel.
 import { setImmediate as turn } from 'node:timers/promises';
-import { mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
 import {
   ClaimMessage,

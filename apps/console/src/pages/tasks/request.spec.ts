@@ -6,7 +6,7 @@ import type { Waiting } from '../../parts/tasks/to-do.query';
 import { shown, visitBy } from '../../shown-pages.fixture';
 
 const round = { __typename: 'OrderRound', id: 'round_1', title: 'March' };
-const bill = { headline: 'Pay a bill', sentences: [], href: 'money' };
+const bill = { headline: 'Pay a bill', sentences: [], brief: [], hasFigures: false, href: 'money' };
 
 const propose = (kind: string, id: string) => ({
   ...{ __typename: 'Proposal', id, kind, round, subject: round, terms: [], warnings: [] },
