@@ -64,11 +64,12 @@ describe('A server that starts empty beside backups of its lost log points to th
   });
 });
 
-test('A backup with a damaged key does not verify', async () => {
+test('A backup with a damaged key does not verify, but is restored under its own master key', async () => {
   const { dataDir, backup } = await install();
   const keys = openDatabase(join(dataDir, 'keys', 'keys.db'));
   keys.exec('UPDATE keys SET wrapped = zeroblob(length(wrapped)) WHERE id = (SELECT max(id) FROM keys)');
   keys.close();
   expect(await backup('create')).toMatchObject({ code: 0 });
   expect(await backup('verify', 'latest')).toMatchObject({ code: 1, err: expect.stringContaining('damaged key') });
+  expect(await backup('restore', 'latest', '--replace')).toMatchObject({ code: 0 });
 });

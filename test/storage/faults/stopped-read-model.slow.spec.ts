@@ -76,10 +76,21 @@ test('A read model that throws at an event is reported, stops for that associati
     }
   });
 
-  await step('no year is closed with incomplete books', async () => {
-    const treasurer = await Client.of(server, 'treasurer@no_accounts', 'no_accounts');
-    const closing = treasurer.does('closeYear', { yearEndsAt: '2025-12-31T21:00:00Z', cashCounted: birr(0) });
-    await expect(closing).rejects.toThrow('PROJECTION_FAULTED');
+  await step('no dues are charged by an incomplete list of members', async () => {
+    const treasurer = await Client.of(server, 'treasurer@no_directory', 'no_directory');
+    const dues = {
+      title: 'Dues',
+      dueAt: '2026-12-01T00:00:00Z',
+      periodEndsAt: '2026-12-01T00:00:00Z',
+      periodStartsAt: '2026-01-01T00:00:00Z',
+      rates: [{ amount: birr(200) }],
+    };
+    await expect(treasurer.does('proposeDues', dues)).rejects.toThrow('PROJECTION_FAULTED');
+  });
+
+  await step('a person of another association learns nothing by asking', async () => {
+    const { body } = await (await coordinatorOf('village')).send(purchases, {}, { association: 'no_directory' });
+    expect(body.errors).toMatchObject([{ extensions: { code: 'ASSOCIATION_UNKNOWN' } }]);
   });
 
   await step('doctor says so, whether the server runs or not', async () => {
