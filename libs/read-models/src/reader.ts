@@ -152,7 +152,7 @@ export class Reader<Model extends ReadModel> {
 
   /** Begins a query on the result of another one. */
   fromResult<Row, Alias extends string>(query: AliasedExpression<Row, Alias>) {
-    return this.database.selectFrom(query).withPlugin(this.checking);
+    return this.database.withPlugin(this.checking).selectFrom(query);
   }
 
   /** Every answer passes here after it was read, since the read model may stop while a query waits for it. */
