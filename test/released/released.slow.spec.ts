@@ -7,6 +7,7 @@ import { jointly } from '../support/harness/command-line';
 import { freshDirectory, type SpawnedServer } from '../support/harness/spawned-server';
 import { eventsAfter } from '../support/harness/starting-over';
 import { afterTest, step } from '../support/harness/story';
+import { findChangedCells, findLostValues } from './contents';
 import { failuresIn, people } from './failures';
 import { differencesOfPages } from './pages';
 import { expectPinnedValues } from './pinned';
@@ -58,6 +59,11 @@ test.each(releases)(
     });
 
     await step('gives the same answers to queries as that release did', () => expectSameAnswers(server));
+
+    if (release === 'fa96beda')
+      await step('has a value wherever that release had one, and the same cells in its downloads', async () => {
+        expect([...(await findLostValues(server)), ...(await findChangedCells(server))]).toEqual([]);
+      });
 
     await step('passes "jointly audit verify"', async () => {
       const { code, out } = await jointly(server.directory, ['audit', 'verify', server.directory]);

@@ -4,6 +4,7 @@
 import type { Static, TSchema } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { enumSchema, isSealed, orThrow, type DataOfType, type DomainEvent, type Instant } from '@jointly/kernel';
+import { shareSchema } from './schemas';
 
 /** Values by their field names. They may be lists and objects. What is undefined is left out. */
 export type Values = { readonly [field: string]: unknown };
@@ -58,6 +59,8 @@ export interface TypedValue {
   readonly type: ValueType;
   /** Text may be sealed, or an `EntryDetail`. */
   readonly value: unknown;
+  /** For an amount that was recorded as a plain number of minor units: that number. */
+  readonly text?: string;
 }
 
 /** One field, or one row of a field that is a list of rows. */
@@ -117,8 +120,7 @@ function toTypedValues(field: string, value: unknown, schema: TSchema | undefine
     return Object.entries(value).flatMap(([name, inner]) => toTypedValues(name, inner, innerSchemas?.[name]));
   }
   const plain = isReference(value) ? value.id : value;
-  // The lines of an earlier invoice come without a schema.
-  return [{ field, type: field === 'taxRate' ? 'SHARE' : inferType(plain, schema), value: plain }];
+  return [{ field, type: inferType(plain, schema), value: plain }];
 }
 
 /** Whether the value refers to a party or a joint action, in the form `{ kind, id }`. */
@@ -155,7 +157,8 @@ function inferType(value: unknown, schema: TSchema | undefined): ValueType {
   if (typeof value !== 'string') return typeof value === 'boolean' ? 'FLAG' : 'NUMBER';
   // Free text has the format `visible`, and personal data is `sealed`.
   if (schema?.format === 'visible' || schema?.sealed) return 'TEXT';
-  if (schema?.isShare) return 'SHARE';
+  // Shares with another pattern were released with the type NUMBER, and keep it.
+  if (schema?.pattern === shareSchema.pattern) return 'SHARE';
   if (instantPattern.test(value)) return 'TIME';
   if (decimalPattern.test(value)) return 'NUMBER';
   if (idPattern.test(value)) return 'REFERENCE';

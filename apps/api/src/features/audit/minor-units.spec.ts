@@ -25,7 +25,7 @@ test('An event’s amounts in minor units are shown as money, and its percentage
   const goods = { field: 'sums.goods', type: 'NUMBER', value: 94_000 } as const;
   const fee = { field: 'fee', type: 'SHARE', value: '0.02' } as const;
   expect(withAmounts([{ field: 'sums', before: [], after: [goods, fee] }], 'ETB')[0]?.after).toEqual([
-    { field: 'sums.goods', type: 'MONEY', value: { minor: 94_000, currency: 'ETB' } },
+    { field: 'sums.goods', type: 'MONEY', value: { minor: 94_000, currency: 'ETB' }, text: '94000' },
     fee,
   ]);
 });

@@ -1,4 +1,5 @@
-// Some events and states have amounts as plain numbers of minor units. People are shown them as amounts.
+// Some events and states have amounts as plain numbers of minor units. People are shown them as amounts, and programs
+// also get the number as text.
 import type { FieldChange, TypedValue } from '@jointly/domain';
 
 /** The names of these fields. A spec checks that no event has another. */
@@ -28,7 +29,7 @@ export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
 export function withAmounts(changes: readonly FieldChange[], currency: string): FieldChange[] {
   const asAmount = ({ field, type, value }: TypedValue): TypedValue =>
     typeof value === 'number' && fieldsInMinorUnits.has(field.slice(field.lastIndexOf('.') + 1))
-      ? { field, type: 'MONEY', value: { minor: value, currency } }
+      ? { field, type: 'MONEY', value: { minor: value, currency }, text: String(value) }
       : { field, type, value };
   return changes.map(({ field, before, after }) => ({
     field,

@@ -77,9 +77,9 @@ type ToContent = (value: TypedValue) => ValueContent | undefined;
  */
 export const showValues = (values: readonly TypedValue[], toContent: ToContent, toLabel = fieldLabel): ChangeValue[] =>
   values.flatMap((typedValue) => {
-    const { field, type, value } = typedValue;
+    const { field, type, value, text } = typedValue;
     const valueField = fieldOfType[type];
-    const content = valueField ? { [valueField]: value } : toContent(typedValue);
+    const content = valueField ? { [valueField]: value, text } : toContent(typedValue);
     return content ? [{ field, label: toLabel(field), type, ...content } as ChangeValue] : [];
   });
 

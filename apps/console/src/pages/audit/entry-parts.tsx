@@ -86,10 +86,11 @@ export function describeEntry(visit: Visit, { type, values, sequence, decisions 
     return visit.t('audit.entry.withdrawal', { name: describeActor(visit, rejection.person) });
   // Each type of event has a sentence with placeholders, which are named after the event's fields. A value with a
   // `text`, such as a code or a number, is passed on as it is, because the sentence puts it into words itself.
+  // The text of an amount is in minor units, and is not for people.
   const fillPlaceholder = (name: string) =>
     values
       .filter(({ field }) => field === name)
-      .map((value) => visit.format.name(value.text ?? valueInWords(visit, value)))
+      .map((value) => visit.format.name(value.money || value.text === null ? valueInWords(visit, value) : value.text))
       .join(', ');
   return visit.t.event(type, fillPlaceholder);
 }

@@ -48,7 +48,7 @@ function describeCell(visit: Visit, fieldName: string, values: readonly Value[])
 function withAccountNames({ t }: Visit, field: Field): Field {
   if (field.field !== 'accounts') return field;
   const nameAccount = (value: Field['after'][number]): typeof value => {
-    if (!value.text || value.type === 'REFERENCE') return value;
+    if (!value.text || value.money || value.type === 'REFERENCE') return value;
     return { ...value, type: 'TEXT', text: groupName(t, value.text) };
   };
   return { ...field, before: field.before.map(nameAccount), after: field.after.map(nameAccount) };

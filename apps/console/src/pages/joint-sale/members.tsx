@@ -182,7 +182,10 @@ const isOvercredited = ({ proceeds, costs, due }: Share): boolean =>
 /** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
 export function Shares({ sale: { shares, phase }, isFolded }: TableProps) {
   const visit = useMemberVisit();
-  const rows = sharesToShow(shares);
+  const sortedShares = sharesToShow(shares);
+  // The download keeps the order in which programs have always got it.
+  const isFile = visit.address.searchParams.has('shares.download');
+  const rows = isFile ? shares.filter((share) => sortedShares.includes(share)) : sortedShares;
   const warnsOfOvercredit = ['COLLECTING', 'DELIVERED'].includes(phase) && rows.some(isOvercredited);
   const warning = warnsOfOvercredit && visit.t('sale.shares.overcredited');
   const amount = writeValue(sumValues(rows.map(({ due }) => due)), visit.format);

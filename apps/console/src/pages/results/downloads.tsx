@@ -6,14 +6,13 @@ import { Download, Table } from '../../components';
 import type { Sheet } from '../../downloads/sheet';
 import { listHeadings } from '../../downloads/columns';
 import { nameColumn } from '../../parts/members/member-column';
-import { isAboveZero, negate, padToCurrencyDigits } from '../../parts/money/amounts';
+import { isZero, negate, padToCurrencyDigits } from '../../parts/money/amounts';
 import { hasIncome, savingFields, toComparison } from '../../parts/results/calculation';
 import { savingColumns } from '../../parts/results/saving-columns';
 import type { Money } from '../../texts/formatter';
 import { joinWithCommas } from '../../texts/join';
 import { isDownload, useVisit, type MemberVisit, type Visit } from '../../visit';
 import type { Selection } from './query';
-import { calculateKept, listAssociationLines } from '../../parts/results/associations-part';
 
 const document = graphql(
   `
@@ -27,10 +26,6 @@ const document = graphql(
           }
           ...SavingFields
           borneByAssociation {
-            amount
-            currency
-          }
-          uncounted {
             amount
             currency
           }
@@ -94,8 +89,8 @@ export async function loadDownloads(visit: MemberVisit, selection: Selection) {
 }
 
 /**
- * Builds the spreadsheet, with a row for each joint action. What the association kept or bore gets rows of its own, so
- * that the savings add up to the page's total.
+ * Builds the spreadsheet, with a row for each joint action. What the association bore gets a row of its own, so that the
+ * savings add up to the page's total. Programs know that row by its label, so a gain is a negative cost.
  */
 function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
   const rows = byAction.flatMap(({ action, account, ...row }) => {
@@ -117,11 +112,9 @@ function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
       joinWithCommas(...bases),
       row.softSaved,
     );
-    const keptLabel = t(isAboveZero(calculateKept(row)) ? 'results.kept' : 'results.borne');
-    const associationRows = listAssociationLines(t, row, keptLabel).map(([label, amount]) =>
-      toCells([zero, negate(amount), amount, zero], label),
-    );
-    return [membersRow, ...associationRows];
+    const borne = row.borneByAssociation;
+    if (isZero(borne)) return [membersRow];
+    return [membersRow, toCells([zero, borne, negate(borne), zero], t('results.borne'))];
   });
   const download = byAction.some(hasIncome) ? 'results.sales' : 'results';
   return { name: t('results.title'), head: listHeadings(t, download), rows };

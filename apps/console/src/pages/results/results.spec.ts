@@ -81,9 +81,8 @@ describe('The results page', () => {
     expect(text).toMatch(
       /Members saved 100.00 Association’s gain or loss 50.00 Not counted as a saving -20.00 .*running costs of 75.00/,
     );
-    expect((await downloaded(visit, 'results'))?.rows.slice(1, 3).map((cells) => [cells[3], cells[6]])).toEqual([
-      [{ amount: '50.00' }, 'Kept by the association'],
-      [{ amount: '-20.00' }, 'Not counted as a saving'],
+    expect((await downloaded(visit, 'results'))?.rows.slice(1, 2).map((cells) => [cells[3], cells[6]])).toEqual([
+      [{ amount: '30.00' }, 'Cost to the association'],
     ]);
   });
 

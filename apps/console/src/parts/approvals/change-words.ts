@@ -79,6 +79,10 @@ const deadlineFieldPattern =
 /** Matches the fields that are shown as they were typed: the invoice 008812 is not 8,812, and grade A is not "a". */
 const nameFieldPattern = /(number|reference|article|code|title|name|grades?|plot|currency)$/i;
 
+/** Matches the shares that can have the type NUMBER. */
+const shareFieldPattern =
+  /(taxRate|capitalRate|prepayment\.share|deliveryTolerance|lateReleaseOutcome|associationFee)$/;
+
 /** Formats a moment. Midnight is written as the day that begins then or, for a deadline, as the day that ends then. */
 function momentInWords({ format }: Visit, field: string, at: string): string {
   if (!format.isMidnight(at)) return format.dayAndTime(at);
@@ -99,7 +103,8 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
   }
   if (type !== 'FLAG' && nameFieldPattern.test(field)) return text;
   if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
-  if (type === 'SHARE' || field === 'prepayment.share') return format.number(text, { style: 'percent' });
+  if (type === 'SHARE' || (type === 'NUMBER' && shareFieldPattern.test(field)))
+    return format.number(text, { style: 'percent' });
   const isReliability = field === 'expected';
   if (isReliability) return format.wholePercent(text, 'floor');
   return type === 'NUMBER' ? format.number(text) : text;

@@ -1,6 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext } from '../../visit';
+import { valueInWords } from './change-words';
 import { ChangesInBrief } from './changes';
 import { getAction, ProposalsToDecide, proposalsAbout } from './decisions';
 import { shown, visitBy } from '../../shown-pages.fixture';
@@ -223,4 +224,8 @@ it('The summary of an invoice that awaits approval shows the agreed price of eac
   expect(rice).toMatch(/^Rice[^(]*$/);
   expect(oil).toMatch(/9\.00.*\(agreed: [^,]*7\.00[^,]*\)$/);
   expect(reason).toBe('The invoice is above the agreed prices.');
+});
+
+it.each(['taxRate', 'terms.deliveryTolerance', 'rules.associationFee'])('The number in %s is a percentage', (field) => {
+  expect(valueInWords(visitBy([]), value('NUMBER', { text: '0.15' }, field) as never)).toMatch(/^15\s?%$/);
 });

@@ -14,9 +14,9 @@ export const calculateKept = ({ uncounted, borneByAssociation }: AssociationsPar
   subtract(uncounted, borneByAssociation);
 
 /** Lists the lines between members' savings and the total. Amounts of zero are left out. */
-export function listAssociationLines(t: Visit['t'], row: AssociationsPart, keptLabel = t('results.gainOrLoss')) {
+export function listAssociationLines(t: Visit['t'], row: AssociationsPart) {
   const lines = [
-    [keptLabel, calculateKept(row)],
+    [t('results.gainOrLoss'), calculateKept(row)],
     [t('results.uncounted'), negate(row.uncounted)],
   ] as const;
   return lines.filter(([, amount]) => !isZero(amount));

@@ -36,16 +36,24 @@ const savingLabels = {
 } as const;
 type Medium = keyof typeof savingLabels;
 
-/** Lists what the association kept or bore, and what is no saving. A line without an amount in either year is left out. */
-function listAssociationsPart(t: Visit['t'], { borneByAssociation: borne, uncounted }: Statement): Line[] {
+/** Lists what the association kept or bore, and what is no saving. The download has one line for both. */
+function listAssociationsPart(
+  t: Visit['t'],
+  { borneByAssociation: borne, uncounted }: Statement,
+  medium: Medium,
+): Line[] {
   if (!borne || !uncounted) return [];
+  if (medium === 'download')
+    return [{ label: t('results.borne'), amount: negate(borne.amount), previous: negate(borne.previous) }];
   const amount = calculateKept({ borneByAssociation: borne.amount, uncounted: uncounted.amount });
   const previous = calculateKept({ borneByAssociation: borne.previous, uncounted: uncounted.previous });
   return [
     { label: t('results.gainOrLoss'), amount, previous },
     { label: t('results.uncounted'), amount: negate(uncounted.amount), previous: negate(uncounted.previous) },
-  ].filter((line) => !isZero(line.amount) || !isZero(line.previous));
+  ];
 }
+
+const hasAmount = ({ amount, previous = amount }: Line): boolean => !isZero(amount) || !isZero(previous);
 
 /**
  * Lists what members saved. Proven ("hard") savings come first. With what the association kept or bore, they give a
@@ -60,7 +68,7 @@ function listSavings(t: Visit['t'], statement: Statement, medium: Medium): Line[
       .map(({ amount, previous }) => ({ label: t(isHard ? proven : estimated), amount, previous }));
   const provenLines = listLines(true);
   const estimatedLines = listLines(false);
-  const associationLines = listAssociationsPart(t, statement);
+  const associationLines = listAssociationsPart(t, statement, medium).filter(hasAmount);
   if (!netSavings || associationLines.length === 0) return [...provenLines, ...estimatedLines];
   return [
     ...provenLines,
