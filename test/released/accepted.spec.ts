@@ -1,4 +1,6 @@
 // An entry of accepted.json accepts one corrected result. A wide one would also hide a break that comes later.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { pinned } from './pinned';
 import { corrected, fits, isAbout, releases, type Corrected } from './release';
 
@@ -35,6 +37,12 @@ describe('Each entry of accepted.json, which lists the answers that may differ f
 
   it('names one field, and the answer or the person that it is about', () => {
     expect(placesOf(corrected.filter(isWide))).toEqual([]);
+  });
+
+  it('stands with the others of its reason, which README.md explains in the same order', () => {
+    const explained = readFileSync(join(__dirname, 'README.md'), 'utf8').match(/(?<=^- \*\*).+(?=\*\*)/gm);
+    const firstOfBlocks = corrected.filter(({ reason }, index) => reason !== corrected[index - 1]?.reason);
+    expect(firstOfBlocks.map(({ reason }) => reason)).toEqual(explained);
   });
 
   it.each(releases)('is not contradicted by another entry for the release %s', (release) => {
