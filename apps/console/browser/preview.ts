@@ -8,6 +8,11 @@
     Object.assign(button, { name: 'ask', value: '{}', formNoValidate: true, textContent: button.dataset['update'] });
   });
 
+  // The button that imports takes the place of the one that confirms. A double click must not press both.
+  document.addEventListener('click', (event) => {
+    if (event.detail > 1 && (event.target as Element).matches('[data-update]')) event.preventDefault();
+  });
+
   // The next preview has its open questions at the top.
   document.addEventListener('submit', ({ submitter }) => {
     if (submitter?.matches('.pinned :not([data-update]), [data-most-bytes] *')) scrollTo(0, 0);

@@ -83,7 +83,7 @@ test('Officers save each thing with one form, and are told what is missing', asy
     await open('members/import');
     await page.locator('textarea').fill('Name\tPhone\nMill\t0911000011\nPress\t12');
     await page.getByRole('button', { name: 'Preview' }).click();
-    expect(await page.getByRole('main').getByRole('button').count()).toBe(1);
+    expect(await page.locator('main button:not([aria-hidden])').allTextContents()).toEqual(['Confirm the columns']);
     expect(await page.locator('main form button').first().getAttribute('value')).toBe('{}');
   });
 

@@ -51,7 +51,7 @@ test('A treasurer uploads a bank statement, previews its rows, and enters them a
 
   await step('makes the page ask which date is meant if its dates are ambiguous', async () => {
     const page = await withScript(treasurer);
-    await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,5.00', page);
+    await bring('list.csv', 'Date,Text,Amount\n02/03/2026,PRESSER 1,+5.00', page);
     await page.getByLabel('The month').check();
     await update(page);
     await page.getByText('1 unknown').waitFor();

@@ -93,7 +93,7 @@ it.each([
     const none = { nodes: [], pageInfo: noMore };
     const bankRows = [{ ...row, amount: etb('500.00'), items }];
     const form = new FormData();
-    form.set('text', isMessage ? 'You have received ETB 500 from Ministry on 2026-02-01' : '2026-02-01;Ministry;500');
+    form.set('text', isMessage ? 'You have received ETB 500 from Ministry on 2026-02-01' : '2026-02-01;Ministry;+500');
     const visit = visitBy(['TREASURER'], () => ({ bankRows, enterprises: none, suppliers: none }), { form });
     const html = await shown(visit, 'money', 'bank');
     expect(html).not.toContain('erased');

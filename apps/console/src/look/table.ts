@@ -30,7 +30,9 @@ thead .num { white-space: normal }
 .pinned > p { flex: 99 1 16rem; display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 1rem; font-size: .875rem }
 .pinned > p > * { padding-block: .25rem }
 .pinned > p > :first-child { font-weight: 600 }
-.bulk.pinned > button { padding-inline: 1.25rem }
+.bulk.pinned > button { min-inline-size: 12rem; padding-inline: .75rem }
+.list-preview * { scroll-margin-block-end: 14rem }
+.open-question .field > :is(input, select) { max-inline-size: min(24rem, 100%) }
 .open-question { padding-inline-start: .875rem; border-inline-start: 3px solid var(--wait); overflow-wrap: anywhere }
 .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }

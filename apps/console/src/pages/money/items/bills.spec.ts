@@ -18,7 +18,7 @@ describe('The purpose of a bill', () => {
 
   it('is shown for each bill that a row of a bank statement may pay', async () => {
     const form = new FormData();
-    form.set('text', '2026-02-01;X;100.00');
+    form.set('text', '2026-02-01;X;+100.00');
     const items = ['12', '13'].map((invoiceNumber) => ({
       ...{ id: invoiceNumber, party: { name: 'Mill' }, open: amount },
       ...{ action: { title: 'Seed' }, invoiceNumber },
