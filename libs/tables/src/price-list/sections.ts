@@ -48,14 +48,15 @@ function findMarks(table: PriceTable) {
   const isMark = (text: string) => text !== '' && !means(text, 'no') && !mentions(text, 'soldOut');
   const columnsMarking = (line: PriceLine) =>
     columns.filter(({ index, ofArticles }) => isMark(line.text(index)) && !ofArticles.has(line.text(index)));
-  // If the first column has one mark for all articles, and the list begins with another, that is the mark of headings.
+  // If all articles have one mark before their name, and the list begins with another, that is the mark of headings.
   const [first] = table.lines;
-  const marksHeadings =
-    first &&
-    columnsMarking(first).some(({ index, ofArticles }) => index === 0 && ofArticles.size === 1 && !ofArticles.has(''));
+  const [nameColumn = 0] = table.columns.name ?? table.columns.article ?? [];
+  const markColumn = (first ? columnsMarking(first) : []).find(
+    ({ index, ofArticles }) => index < nameColumn && ofArticles.size === 1 && !ofArticles.has(''),
+  )?.index;
   return {
     of: (line: PriceLine) => columnsMarking(line).map(({ index }) => line.text(index)),
-    isOfHeading: (line: PriceLine) => marksHeadings && line.text(0) === first.text(0),
+    isOfHeading: (line: PriceLine) => markColumn !== undefined && line.text(markColumn) === first?.text(markColumn),
   };
 }
 
