@@ -1,6 +1,7 @@
 import { getEventListeners } from 'node:events';
 import type { FeedBatch, Position, SequencedEvent } from './port';
 import { ChangeSignal, follow, type Source } from './follow';
+import { retryTransientFaults, TransientFault } from './transient-fault';
 
 /** A log that is only as long as we say: what follows it looks at positions alone. */
 class Growing {
@@ -68,4 +69,23 @@ test('A follower leaves no abort listener behind after waiting a hundred times',
     await next;
   }
   expect(getEventListeners(stop.signal, 'abort')).toEqual([]);
+});
+
+describe('Any number of waits share one listener of their signal, and all end when it aborts', () => {
+  const fail = (): never => {
+    throw new TransientFault('The log is busy.');
+  };
+
+  it.each<[string, (signal: AbortSignal) => Promise<unknown>]>([
+    ['waits for a change', (signal) => new ChangeSignal().waitForChange(signal)],
+    ['pauses before a retry', (signal) => retryTransientFaults(fail, signal, () => undefined)],
+  ])('%s', async (_, wait) => {
+    const stop = new AbortController();
+    const waits = Promise.allSettled(Array.from({ length: 32 }, () => wait(stop.signal)));
+    const listenerCount = getEventListeners(stop.signal, 'abort').length;
+    stop.abort();
+    await waits;
+    expect(listenerCount).toBe(1);
+    expect(getEventListeners(stop.signal, 'abort')).toEqual([]);
+  });
 });

@@ -1,3 +1,4 @@
+import { onAbort } from './on-abort';
 import type { EventFeed, FeedBatch, Position } from './port';
 
 /** Wakes everybody who waits for the next commit. */
@@ -13,13 +14,13 @@ export class ChangeSignal {
     return new Promise((resolve) => {
       const wake = (): void => {
         this.waiting.delete(wake);
-        signal.removeEventListener('abort', wake);
+        stopListening();
         clearTimeout(timer);
         resolve();
       };
       const timer = patience === undefined ? undefined : setTimeout(wake, patience).unref();
       this.waiting.add(wake);
-      signal.addEventListener('abort', wake);
+      const stopListening = onAbort(signal, wake);
       if (signal.aborted) wake();
     });
   }

@@ -15,6 +15,7 @@ export { backUpLog, BackupExists, type LogSummary } from './sqlite/backup';
 export { LogInTheWay, restoreLog } from './sqlite/restore';
 export { openEventStoreDb, type EventStoreDbLog } from './eventstoredb/eventstoredb-event-store';
 export { checkConnectionString } from './eventstoredb/client/connection-string';
+export { DatabaseInspection } from './eventstoredb/inspection';
 export { scavengeKeys } from './eventstoredb/scavenge';
 export type { EventStoreDbOptions } from './eventstoredb/options';
 export { CopyStopped, ForeignEvent, InvalidEventStoreUrl, LogRefused, NotACopy } from './eventstoredb/errors';

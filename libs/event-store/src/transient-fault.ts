@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { NamedError } from '@jointly/kernel/without-schemas';
+import { onAbort } from './on-abort';
 
 /**
  * A fault that may be over when the work is repeated: another writer was faster, the log is unreachable, or the clock
@@ -46,8 +47,14 @@ export async function retryTransientFaults<Result>(
     } catch (error) {
       if (!isTransient(error)) throw error;
       onFailure(error);
-      const noResult = undefined;
-      await sleep(pauseAfter(tries), noResult, { signal });
+      await pause(pauseAfter(tries), signal);
     }
   }
+}
+
+async function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
+  const ending = new AbortController();
+  if (signal.aborted) ending.abort();
+  const stopListening = onAbort(signal, () => ending.abort());
+  await sleep(milliseconds, undefined, { signal: ending.signal }).finally(stopListening);
 }

@@ -29,9 +29,11 @@ export async function checkClock(settings: Settings, report: HealthReport | unde
 /** Returns when the log's files were last changed. The time of the last event could only be read by opening the log. */
 function lastWrittenAt(dataDir: string) {
   const files = ['log/log.db', 'log/log.db-wal', 'log-copy/log.db', 'log-copy/log.db-wal'];
-  const times = files.flatMap(
-    (file) => statSync(join(dataDir, file), { throwIfNoEntry: false })?.mtime.getTime() ?? [],
-  );
+  const times = files.flatMap((file) => {
+    const stats = statSync(join(dataDir, file), { throwIfNoEntry: false });
+    // A mere reader of the log, such as the doctor, leaves an empty journal behind.
+    return stats?.size ? [stats.mtime.getTime()] : [];
+  });
   return times.length > 0 ? instant(Math.max(...times)) : undefined;
 }
 

@@ -1,8 +1,10 @@
 // All checks of `jointly doctor`, in the order of their lines.
+import { embeddedLog } from '@jointly/installation';
 import { openChannels } from '@jointly/messages';
 import type { Environment } from '../core/settings/problems';
 import { InvalidSettings, readSettings, type Settings } from '../core/settings/settings';
 import { checkClock } from './clock';
+import { checkDatabase } from './database';
 import { checkDataDirectory, checkRoom, measureFreeBytes } from './disk';
 import { runWithTimeLimit, failure, warning, type Finding } from './finding';
 import { checkMail, checkTexts, sendTest } from './messages';
@@ -45,6 +47,7 @@ function startChecks(settings: Settings): [string, Promise<Finding>][] {
     'Data directory': () => checkDataDirectory(settings),
     Disk: () => checkRoom(measureFreeBytes(dataDir)),
     Clock: async () => checkClock(settings, (await server)?.report),
+    ...(settings.eventStoreUrl !== embeddedLog && { Database: () => checkDatabase(settings) }),
     Server: async () => checkServer(await server, settings),
     'Read models': () => checkReadModels(dataDir),
     'Public address': async () => checkPublicAddress(settings, await server),

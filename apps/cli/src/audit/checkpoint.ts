@@ -2,7 +2,7 @@ import { checkpointKey, formatNoteKey, shortCheckpoint, signedCheckpoint } from 
 import { LogRows } from '@jointly/event-store';
 import { Failure } from '@jointly/terminal';
 import { operatorAccess, type OperatorAccess } from './owner';
-import { requireLog } from './source';
+import { requireCurrentLog, requireLog } from './source';
 
 interface Options {
   readonly dataDir: string;
@@ -24,13 +24,15 @@ function withOperatorAccess(dataDir: string, print: (rows: LogRows, access: Oper
  * Prints a checkpoint: the number of an association's events and the hash of them all, signed. Whoever keeps it can
  * prove later that none of these events was changed.
  */
-export const printCheckpoint = (association: string, { dataDir }: Options): void =>
+export async function printCheckpoint(association: string, { dataDir }: Options): Promise<void> {
+  await requireCurrentLog(dataDir);
   withOperatorAccess(dataDir, (rows, access) => {
     const tree = rows.trees().find((candidate) => candidate.association === association);
     if (!tree) throw new Failure(`There are no events of ${association}. Check its id.`);
     process.stdout.write(signedCheckpoint(rows, tree, access).note);
     console.error(`On paper: ${shortCheckpoint(tree)}`);
   });
+}
 
 /** Prints the public key that verifies checkpoints. */
 export const printKey = ({ dataDir }: Options): void =>

@@ -25,12 +25,12 @@ import { emptyFrontier, calculateTreeRoot, withLeaf } from '@jointly/merkle';
 import { Failure, terminalProgress } from '@jointly/terminal';
 import { operatorAccess } from './owner';
 import { serverFigures } from './server-figures';
-import { requireLog } from './source';
+import { requireCurrentLog } from './source';
 
 interface Options {
   readonly dataDir: string;
   readonly to?: string;
-  /** Whether names are exported as plain text too. */
+  /** Whether the keys to the names are exported too. */
   readonly names?: true;
   /** The id of an auditor. Only what their permit covers is shown. */
   readonly permit?: string;
@@ -38,7 +38,7 @@ interface Options {
 
 /** Writes the log of an association as lines of JSON. An existing export is continued. */
 export async function exportLog(association: string, { dataDir, to, names, permit }: Options): Promise<void> {
-  const rows = new LogRows(requireLog(dataDir));
+  const rows = new LogRows(await requireCurrentLog(dataDir));
   const operator = operatorAccess(dataDir);
   const progress = terminalProgress();
   try {

@@ -27,9 +27,12 @@ export async function serverFigures(
   if (hasFault)
     console.error('A read model has stopped, so the export has the events but no figures. Run: jointly doctor');
   const hasNoFigures = hasFault || source.association === platform || statuses.some(({ position }) => position === 0n);
-  if (hasNoFigures) return { scope: await withLateEvents(permitted, source), shownFigures: [] };
+  const withoutFigures = async () => ({ scope: await withLateEvents(permitted, source), shownFigures: [] });
+  if (hasNoFigures) return withoutFigures();
   const { files, queries } = openQueries(folder, source.association);
   try {
+    // The read models of a stopped server may be from before the association was founded.
+    if (!(await queries.directory.association())) return await withoutFigures();
     // Statements are read first, so that the late events include their closings.
     const statements = await readSignedStatements(permitted, queries);
     const scope = await withLateEvents(permitted, source);

@@ -7,7 +7,7 @@ import { filterUntil } from './until';
 export async function withSource<Result>(path: string, use: (source: Source) => Promise<Result>): Promise<Result> {
   const operator = isInstallation(path) ? operatorAccess(path) : undefined;
   try {
-    return await use(openSource(path, operator));
+    return await use(await openSource(path, operator));
   } finally {
     operator?.close();
   }

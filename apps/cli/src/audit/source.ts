@@ -6,6 +6,7 @@ import { countTreeEvents, evidenceInTree, readExport, type AuditInput } from '@j
 import { LogRows } from '@jointly/event-store';
 import { Failure, terminalProgress } from '@jointly/terminal';
 import { logDirectory } from '../options';
+import { catchUp } from '../store/catch-up';
 import { embedded } from '../store/places';
 import type { OperatorAccess } from './owner';
 
@@ -15,16 +16,25 @@ import type { OperatorAccess } from './owner';
  */
 export type Source = (task: string) => AsyncIterable<AuditInput>;
 
+const logAddress = (): string => process.env['JOINTLY_EVENT_STORE_URL'] ?? embedded;
+
 /**
  * The path of the log in a data directory or a backup. After a move to EventStoreDB or back, a data directory has two
  * logs. The one that the server uses is then taken.
  * @throws Failure
  */
 export function requireLog(directory: string): string {
-  const inUse = logDirectory(directory, process.env['JOINTLY_EVENT_STORE_URL'] ?? embedded);
+  const inUse = logDirectory(directory, logAddress());
   const places = [directory, inUse, join(directory, 'log'), join(directory, 'log-copy')];
   const log = places.find((place) => existsSync(join(place, 'log.db')));
   if (!log) throw new Failure(`There is no log in ${directory}. Name the data directory of a server, or an export.`);
+  return log;
+}
+
+/** Like `requireLog`, but the copy of a log on EventStoreDB catches up first. */
+export async function requireCurrentLog(directory: string): Promise<string> {
+  const log = requireLog(directory);
+  await catchUp(log, logAddress());
   return log;
 }
 
@@ -33,10 +43,10 @@ export function requireLog(directory: string): string {
  * @param owner signs checkpoints and opens names in a data directory; an export contains its own
  * @throws Failure if the path is neither
  */
-export function openSource(path: string, owner?: OperatorAccess): Source {
+export async function openSource(path: string, owner?: OperatorAccess): Promise<Source> {
   if (!existsSync(path)) throw new Failure(`There is no ${path}. Name an export, or the data directory of a server.`);
   if (!statSync(path).isDirectory()) return (task) => readFromExport(path, task);
-  const log = requireLog(path);
+  const log = await requireCurrentLog(path);
   return (task) => readFromLog(log, task, owner);
 }
 

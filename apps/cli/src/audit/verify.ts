@@ -54,7 +54,7 @@ export async function verify(path: string, options: Options): Promise<void> {
     return console.log(proofLines.join('\n'));
   }
   const keptCheckpoints = checkpoint.map((text) => readArgument(() => keptCheckpoint(text, key)));
-  const source = openSource(path);
+  const source = await openSource(path);
   const isExport = statSync(path).isFile();
   // Only an export also contains figures that the server showed, which can be compared.
   const verification = new Verification(allChecks(isExport, permit), keptCheckpoints, key);

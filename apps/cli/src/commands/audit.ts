@@ -3,6 +3,7 @@ import { printCheckpoint, printKey } from '../audit/checkpoint';
 import { explain } from '../audit/explain';
 import { exportLog } from '../audit/export';
 import { forecasts } from '../audit/forecasts';
+import { printNames } from '../audit/names';
 import { prove } from '../audit/prove';
 import { replay } from '../audit/replay';
 import { verify } from '../audit/verify';
@@ -37,7 +38,7 @@ export const auditCommand = (): Command =>
         .argument('<association>', 'its id')
         .option('--to <file>', 'the file to write; without it, standard output')
         .option('--permit <auditor>', 'only what this person may see; of other events, only the position')
-        .option('--names', 'with the names of enterprises and people, which are encrypted in the log')
+        .option('--names', 'with the keys to the names of enterprises and people, which are encrypted in the log')
         .addOption(dataDirectory())
         .action(exportLog),
     )
@@ -98,4 +99,10 @@ export const auditCommand = (): Command =>
         .argument('<thing>', 'its id, or the name of its stream')
         .option('--to <moment>', momentHelp)
         .action(replay),
+    )
+    .addCommand(
+      new Command('names')
+        .description('print the id and the name of each enterprise, person and supplier')
+        .argument('<log>', logHelp)
+        .action(printNames),
     );

@@ -26,6 +26,7 @@ import { readModels } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
 import { faultsInWords } from '../backup/in-words';
 import { dataDirectory, eventStoreUrl, logDirectory, type LogOptions } from '../options';
+import { catchUp } from '../store/catch-up';
 import { embedded } from '../store/places';
 import { withProgress } from '../with-progress';
 
@@ -69,6 +70,7 @@ async function withFeed<Result>(
   const logPath = logDirectory(dataDir, url);
   if (!existsSync(logPath))
     throw new Failure(`There is no log in ${dataDir}. Set --data-dir to the server's data directory.`);
+  await catchUp(logPath, url);
   const feed = openSqliteFeed(logPath);
   try {
     return await work({ feed, logPath, dataDir });

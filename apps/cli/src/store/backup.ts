@@ -17,6 +17,7 @@ import { isInstallation } from '../audit/owner';
 import { lostPapersInWords } from '../backup/in-words';
 import { keyDirectory, logDirectory, masterKeySetting, type LogOptions } from '../options';
 import { withProgress } from '../with-progress';
+import { catchUp } from './catch-up';
 import { embedded, requireEmbedded } from './places';
 
 /** Copies the embedded log as it is now. A server may be running. */
@@ -64,6 +65,7 @@ async function copyBids(from: string, to: string, { keepsPresent = false } = {})
 /** Checks whether the log or a backup is as it was written. */
 export async function verify(backup: string | undefined, { dataDir, eventStoreUrl }: LogOptions): Promise<void> {
   const directory = backup ?? logDirectory(dataDir, eventStoreUrl);
+  await catchUp(directory, eventStoreUrl);
   const events = await withPages('Reading every event', async (onPages) => verifyLog(directory, onPages));
   console.log(`${directory} has ${events} events. All are unchanged and in order.`);
   if (backup !== undefined) {

@@ -39,7 +39,7 @@ export async function openLog(
     // `isNew` is false even if the log is created here: it is then the copy of an older log, whose keys must exist.
     const place = { directory: keyDirectory(dataDir), masterKey, isNew: false };
     const openKeys = async (records: KeyRecords) => (keys = await openSharedKeys(records, place));
-    const store = await openEventStoreDb({ url, directory, clock, openKeys });
+    const store = await openEventStoreDb({ url, directory, clock, openKeys, onMended: console.error });
     return { store, feed: store, keys, close: () => store.close().then(() => keys.store.close()) };
   }
   const store = await openSqliteEventStore({ directory, clock });

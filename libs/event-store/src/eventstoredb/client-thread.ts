@@ -33,7 +33,7 @@ interface PendingCall {
 }
 
 /**
- * Sends calls to the thread that runs the EventStoreDB client. Each call is answered or fails within its time limit. If
+ * Sends calls to the thread that runs the EventStoreDB client. A call fails if the server or the thread goes silent. If
  * the thread dies, its pending calls fail and another thread is started. Unexpected answers of a server can crash the
  * client, and the thread keeps such a crash from ending the process.
  *
@@ -105,8 +105,8 @@ export class ClientThread {
   private post(call: CallName, values: readonly unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const id = ++this.lastId;
-      // The thread limits each request to the server by `callTimeout`, and a call may take two requests. This limit is
-      // for a thread that no longer reacts.
+      // The thread limits the server's silence, and reports on a long call after each `callTimeout`. This limit is for
+      // a thread that no longer reacts.
       const rejectAsOverdue = (): void =>
         this.takePending(id)?.reject(new CallFailed(call, 'the client does not answer'));
       const timer = setTimeout(rejectAsOverdue, this.start.callTimeout * 2 + extraTimeMs);
@@ -162,6 +162,7 @@ export class ClientThread {
 
   private receive(message: FromClient): void {
     if (message === 'up') return this.started();
+    if ('worksOn' in message) return void this.pending.get(message.worksOn)?.timer.refresh();
     // A fault that had stopped the copy is over.
     if ('mended' in message) return this.listeners.onMended(message.mended);
     if ('status' in message) return this.updateStatus(message.status);

@@ -24,10 +24,11 @@ import type {
   WireAppend,
 } from './messages';
 import { Mirror } from './copy/mirror';
-import { compareWithServer, findLostEvents } from './copy/overlap';
+import { compareWithServer, eventIdAt, findLostEvents } from './copy/overlap';
+import { RecentEvents } from './copy/recent-events';
 import { markOfPapers } from './own-streams/papers-stream';
 import { appendTypes, readTypes, rejectUnreadable } from './own-streams/types-stream';
-import { fromWire, isOurs } from './client/wire-event';
+import { fromWire } from './client/wire-event';
 
 // Runs the process's only EventStoreDB client in a thread of its own. If the client crashes, only this thread ends, and
 // it is started again. The thread answers the main thread's calls, and keeps a local copy of the log up to date:
@@ -41,7 +42,8 @@ const port = orThrow(parentPort, 'the port to the main thread');
 const { url, namespace, callTimeout, quiet: maxSilenceMs, eventTypes } = workerData as ClientStart;
 const connection = new Connection(url, callTimeout, namespace);
 const acknowledged = new Acknowledged();
-const heads = new HeadSearch(connection, callTimeout, () => following?.mirror);
+const heads = new HeadSearch(connection, () => following?.mirror);
+const recentEvents = new RecentEvents(connection);
 /** Set once this thread keeps a local copy of the log (`mirror`) up to date. */
 let following: { mirror: Mirror; continuity: Continuity; follower: Follower; commits: BroadcastChannel } | undefined;
 
@@ -54,7 +56,7 @@ const calls: Calls = {
   async check(directory) {
     const mirror = new Mirror(directory);
     try {
-      const overlap = await compareWithServer(connection, mirror);
+      const overlap = await compareWithServer(recentEvents, mirror);
       // The answer says whether the copy can be kept. An incomplete copy can, since it only has to read on.
       if (overlap === 'incomplete') mirror.moveCheckpointBack();
       if (overlap !== 'different') return true;
@@ -71,7 +73,7 @@ const calls: Calls = {
     const mirror = new Mirror(directory);
     const commits = new BroadcastChannel(commitChannel(logId));
     const continuity = new Continuity(connection, mirror, (loss) => follower.onLoss(loss));
-    const parts = { connection, continuity, heads, acknowledged, mirror };
+    const parts = { connection, continuity, heads, acknowledged, recentEvents, mirror };
     const follower: Follower = new Follower(parts, {
       before: statusBefore,
       quiet: maxSilenceMs,
@@ -105,10 +107,7 @@ const calls: Calls = {
 
   searchedPages: async () => heads.pages,
 
-  async eventAt(position) {
-    const event = await connection.readAt(position);
-    return event && isOurs(event.streamId) ? fromWire(event).eventId : undefined;
-  },
+  eventAt: (position) => eventIdAt(connection, position),
 
   clockAhead: () => clockAhead(connection),
 
@@ -200,10 +199,13 @@ function classifyFault(error: Error): FaultKind {
 
 port.on('message', (message: ToClient) => {
   const { id } = message;
-  carryOut(message).then(
-    (answer) => send({ id, answer }),
-    (error: Error) => send({ id, fault: describe(error), kind: classifyFault(error) }),
-  );
+  const signOfLife = setInterval(() => send({ worksOn: id }), callTimeout);
+  carryOut(message)
+    .finally(() => clearInterval(signOfLife))
+    .then(
+      (answer) => send({ id, answer }),
+      (error: Error) => send({ id, fault: describe(error), kind: classifyFault(error) }),
+    );
 });
 
 function send(message: FromClient): void {

@@ -90,6 +90,8 @@ export type FaultKind = 'unanswered' | 'denied' | 'refused' | 'lost';
 export type FromClient =
   /** The thread has loaded its code and accepts calls. */
   | 'up'
+  /** The call with this id takes long, and the thread is still working on it. */
+  | { readonly worksOn: number }
   | { readonly id: number; readonly answer: unknown }
   | { readonly id: number; readonly fault: string; readonly kind: FaultKind }
   /** Keys of events that follow in the feed. The copy gets these events once `keysTaken` is called. */

@@ -23,7 +23,7 @@ export interface EventStoreDbOptions {
   readonly namespace?: string;
   /** The number of appends that may wait for an answer. */
   readonly queueLimit?: number;
-  /** The milliseconds that one call to the server may take. */
+  /** The milliseconds for which the server may be silent during a call. */
   readonly callTimeout?: number;
   /** The milliseconds during which a command or a query is repeated while the server does not answer. */
   readonly patience?: number;

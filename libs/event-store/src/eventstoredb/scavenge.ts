@@ -99,7 +99,7 @@ async function prepare(url: string, withRetries: Repeating) {
   const noStreamPrefix = '';
   const connection = new Connection(url, callTimeout, noStreamPrefix);
   try {
-    await withRetries(() => dropDestroyed(connection));
+    await dropDestroyed(connection, withRetries);
     const fromEndOfLog = undefined;
     const [last] = await withRetries(() => connection.readBackwards(fromEndOfLog, 1));
     const members = await withRetries(() => connection.members());
@@ -123,29 +123,29 @@ function throwClassified(error: Error): never {
 }
 
 /** Writes the records again at the end of the stream, without destroyed keys, and deletes all earlier ones. */
-async function dropDestroyed(connection: Connection): Promise<void> {
-  const { records, next: first } = await readAllKeys(connection, 0);
+async function dropDestroyed(connection: Connection, withRetries: Repeating): Promise<void> {
+  const { records, next: first } = await readAllKeys(connection, 0, withRetries);
   const keptRecords = keepOnePerSubject(records);
   let next = first;
   let writtenCount = 0;
   while (writtenCount < keptRecords.length) {
     const batch = keptRecords.slice(writtenCount, writtenCount + maxRecordsPerAppend);
-    if (await appendKeys(connection, next, batch)) {
+    if (await withRetries(() => appendKeys(connection, next, batch))) {
       next += batch.length;
       writtenCount += batch.length;
     } else {
       // A server has added keys meanwhile. The batch is written behind them.
-      next = (await readAllKeys(connection, next)).next;
+      next = (await readAllKeys(connection, next, withRetries)).next;
     }
   }
-  await forgetKeysBefore(connection, first);
+  await withRetries(() => forgetKeysBefore(connection, first));
 }
 
-async function readAllKeys(connection: Connection, from: number) {
+async function readAllKeys(connection: Connection, from: number, withRetries: Repeating) {
   const records: KeyRecord[] = [];
   let next = from;
   for (;;) {
-    const page = await readKeys(connection, next);
+    const page = await withRetries(() => readKeys(connection, next));
     if (page.records.length === 0) return { records, next };
     records.push(...page.records);
     next = page.next;

@@ -27,7 +27,7 @@ describe('Jointly’s last event in an EventStoreDB that other programs write to
     expect(standIn.calls.read - before).toBeLessThan(70);
   });
 
-  test('is found at startup even if the search takes longer than the timeout', async () => {
+  test('is found at startup and later, even if the search takes longer than the timeout', async () => {
     const first = await nodes.open(standIn, patient);
     await first.append(exampleAppend(sesame));
     await first.close();
@@ -36,6 +36,8 @@ describe('Jointly’s last event in an EventStoreDB that other programs write to
     standIn.faults.readDelay = 200;
     standIn.faults.silence = true;
     const log = await nodes.open(standIn, { callTimeout: 2_000, patience: 1_000, quiet: 60_000 });
+    expect(await log.head()).toBe(standIn.log.streams.get(sesame)![0]!.position);
+    standIn.log.writeSystemEvents(3_000);
     expect(await log.head()).toBe(standIn.log.streams.get(sesame)![0]!.position);
   });
 

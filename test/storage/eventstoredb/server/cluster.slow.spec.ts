@@ -115,6 +115,35 @@ describe('While a node of an EventStoreDB cluster hangs or is slow', () => {
   });
 });
 
+describe('On an overloaded EventStoreDB cluster', () => {
+  async function openWithEvents() {
+    const log = await open({ callTimeout: 1_000, patience: 30_000, quiet: 60_000 });
+    await log.append(exampleAppend(sesame, -1, 200));
+    await isComplete(log);
+    return log;
+  }
+
+  it.each([
+    ['takes longer than all time limits', { eventDelay: 20 }],
+    ['is cut after 60 events', { eventDelay: 1, cutReadsAfter: 60 }],
+  ])('the local copy continues at a new leader, although each long read %s', async (_, faults) => {
+    const log = await openWithEvents();
+    Object.assign(third.faults, faults);
+    first.stop();
+    cluster.leader = third;
+    await log.append(exampleAppend(sesame, 199));
+    expect((await deliveredAfter(log)).events).toHaveLength(201);
+  });
+
+  it('a slow read of a stream finishes', async () => {
+    const log = await openWithEvents();
+    first.faults.eventDelay = 20;
+    const events = [];
+    for await (const page of log.readStream(sesame)) events.push(...page);
+    expect(events).toHaveLength(200);
+  });
+});
+
 describe('While freshly started EventStoreDB nodes deny access to everybody but administrators', () => {
   it('a command waits until access is granted, and is recorded once', async () => {
     const log = await open();

@@ -130,7 +130,7 @@ it('Two servers refuse commands after an EventStoreDB restore, and the operator 
   const { directory } = servers[0]!;
   const { coordinator } = (await found(servers[0]!, 'village', 0)).by;
   const backup = standIn.log.records.length;
-  await coordinator.does('registerSupplier', { name: 'Union' }, 'supplierId');
+  const { supplierId } = await coordinator.does('registerSupplier', { name: 'Union' }, 'supplierId');
   for (const server of servers) await coordinator.on(server).ask('{ me { person { id } } }');
   await standIn.restore(backup);
 
@@ -148,14 +148,18 @@ it('Two servers refuse commands after an EventStoreDB restore, and the operator 
 
   const cwd = nodes.newDirectory();
   symlinkSync(directory, join(cwd, 'data'));
+  let printed = '';
   for (const step of stepsAfterARestore()) {
     const [, command] = /^npx jointly (.*)/.exec(step.replaceAll('<association>', association!)) ?? [];
     if (!command) execSync(step, { cwd });
     else {
-      const args = command.replace('--to ', `--to ${cwd}/`).split(' ');
-      expect(await jointly(directory, args, settings)).toMatchObject({ code: 0 });
+      const args = command.split(' ').map((word) => (word.endsWith('.jsonl') ? join(cwd, word) : word));
+      const ran = await jointly(directory, args, settings);
+      expect(ran).toMatchObject({ code: 0 });
+      printed += ran.out;
     }
   }
+  expect(printed).toContain(`${supplierId} "Union"`);
   const exported = join(cwd, `${association}-before-restore.jsonl`);
   expect(readFileSync(exported, 'utf8')).toContain(`"sequence":"${from}","type":"SupplierRegistered"`);
   expect(await jointly(directory, ['audit', 'verify', exported])).toMatchObject({ code: 0 });

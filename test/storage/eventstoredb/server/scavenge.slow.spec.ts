@@ -36,6 +36,17 @@ test('A key that one server creates while another erases its person is still rep
   }
 });
 
+test('A scavenge that is interrupted while it writes the keys again continues where it was', async () => {
+  const standIn = await startStandIn();
+  for (let id = 0; id < 600; id++)
+    standIn.log.writeSystemEvent('log-keys', 'KeyKept', { association: kaffa, subject: id, id, wrapped: 'key' });
+  standIn.faults.onAppend(undefined);
+  standIn.faults.onAppend('drop the answer');
+  expect(await scavengeKeys(standIn.url, () => undefined)).toEqual([]);
+  expect(standIn.log.truncatedBefore('log-keys')).toBe(600);
+  expect(standIn.log.streams.get('log-keys')).toHaveLength(1_200);
+});
+
 describe('An operator who scavenges three EventStoreDB nodes to remove an erased person’s key', () => {
   let cluster: Awaited<ReturnType<typeof startCluster>>;
   const secret = 'the key of an erased person';

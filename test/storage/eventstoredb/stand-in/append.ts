@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AppendReq, AppendResp } from '@eventstore/db-client/generated/streams_pb';
 import type { sendUnaryData, ServerReadableStream } from '@grpc/grpc-js';
-import { cutError, notLeader, unavailable } from './faults';
+import { accessDenied, cutError, notLeader, unavailable } from './faults';
 import type { Proposed } from './log';
 import { appendResponse, expectedOf, nameOf, proposed } from './messages';
 import type { Node } from './node';
@@ -39,6 +39,7 @@ async function respond(
   if (fault === 'not leader, unexplained') return answer(notLeader());
   const refused = node.refuses(call.metadata);
   if (refused) return answer(refused);
+  if (node.faults.missingRight === 'write') return answer(accessDenied());
   const stream = nameOf(options.getStreamIdentifier());
   const expected = expectedOf(options);
   try {

@@ -22,6 +22,10 @@ export class Faults {
   delay = 0;
   /** The same for reads, if it differs. */
   readDelay: number | undefined;
+  /** A read waits so many milliseconds before each event. */
+  eventDelay = 0;
+  /** A read is cut after so many events. */
+  cutReadsAfter = Infinity;
   /** The server's clock is ahead by so many milliseconds. */
   clockAhead = 0;
   /** Events are delivered to subscriptions this many times. */
@@ -34,16 +38,19 @@ export class Faults {
   brokenCheckpoint = false;
   /** The user is denied everything: for some seconds after a node's start, or for ever if rights are missing. */
   denying = false;
+  /** The user lacks only this right. */
+  missingRight: 'write' | 'read $all' | undefined;
   /** The node's process hangs: its connections stay open, and no call is answered. */
   hanging = false;
   /** Another node was elected: this one refuses what asks for the leader, and names that one. */
   leaderIsNow: { readonly port: number } | undefined;
-  private readonly appends: AppendFault[] = [];
+  private readonly appends: (AppendFault | undefined)[] = [];
   private readonly reads: ReadFault[] = [];
   private readonly subscriptions: ReadFault[] = [];
 
-  onAppend(fault: AppendFault, times = 1): void {
-    this.appends.push(...Array<AppendFault>(times).fill(fault));
+  /** With undefined, the append succeeds. */
+  onAppend(fault: AppendFault | undefined, times = 1): void {
+    this.appends.push(...Array<AppendFault | undefined>(times).fill(fault));
   }
 
   onRead(fault: ReadFault, times = 1): void {

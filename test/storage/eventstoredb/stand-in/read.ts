@@ -1,6 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { status } from '@grpc/grpc-js';
 import { ReadReq } from '@eventstore/db-client/generated/streams_pb';
-import { grpcError, notLeader, unauthenticated, unavailable } from './faults';
+import { accessDenied, grpcError, notLeader, unauthenticated, unavailable } from './faults';
 import type { LogRecord } from './log';
 import { eventResponse, nameOf, notFoundResponse, streamDeleted } from './messages';
 import type { Node, ReadCall } from './node';
@@ -17,7 +18,7 @@ export function handleRead(node: Node) {
     if (refused) return fail(call, refused);
     try {
       if (call.request.getOptions()!.hasSubscription()) new Subscription(node, call).start();
-      else read(node, call);
+      else read(node, call).catch((error: Error) => fail(call, error));
     } catch (error) {
       fail(call, error as Error);
     }
@@ -26,13 +27,14 @@ export function handleRead(node: Node) {
 
 const fail = (call: ReadCall, error: Error): void => void call.emit('error', error);
 
-function read(node: Node, call: ReadCall): void {
+async function read(node: Node, call: ReadCall): Promise<void> {
   const options = call.request.getOptions()!;
   const fault = node.faults.nextRead();
   if (fault === 'stall') return;
   if (fault === 'refuse') throw unavailable();
   if (fault === 'deny') throw unauthenticated();
   if (fault === 'not leader, unexplained') throw notLeader();
+  if (options.hasAll() && node.faults.missingRight === 'read $all') throw accessDenied();
   const backwards = options.getReadDirection() === ReadReq.Options.ReadDirection.BACKWARDS;
   const count = Number(options.getCount());
   const records = options.hasAll() ? readAll(node, options, backwards, count) : readStream(node, options, backwards);
@@ -42,8 +44,12 @@ function read(node: Node, call: ReadCall): void {
     return;
   }
   const page = records.slice(0, fault === 'cut half way' ? Math.floor(records.length / 2) : count);
-  for (const record of page) call.write(eventResponse(record, options.hasAll()));
-  if (fault === 'cut half way') throw unavailable();
+  const { eventDelay, cutReadsAfter } = node.faults;
+  for (const record of page.slice(0, cutReadsAfter)) {
+    if (eventDelay > 0) await sleep(eventDelay);
+    call.write(eventResponse(record, options.hasAll()));
+  }
+  if (fault === 'cut half way' || page.length > cutReadsAfter) throw unavailable();
   setTimeout(() => call.end(), node.faults.readDelay ?? node.faults.delay);
 }
 

@@ -16,7 +16,7 @@ import { within } from './deadline';
 import { Feed, noPosition, type WirePosition } from '../copy/feed';
 import { Leader } from './leader';
 import type { AppendAnswer, WireAppend } from '../messages';
-import type { Member, Read } from './node-client';
+import type { Member, OnEvent, Read } from './node-client';
 import { toWire, type Recorded } from './wire-event';
 
 /** The first characters of our streams' names. Streams of the server itself begin with $. */
@@ -82,9 +82,9 @@ export class Connection {
   }
 
   /** Returns the newest events first, from the end of the log or from before a position. */
-  readBackwards(before: bigint | undefined, count: number): Promise<Recorded[]> {
+  readBackwards(before: bigint | undefined, count: number, onEvent?: OnEvent): Promise<Recorded[]> {
     const fromPosition = before === undefined ? END : { commit: before, prepare: before };
-    return this.readAll({ fromPosition, direction: BACKWARDS, maxCount: count });
+    return this.readAll({ fromPosition, direction: BACKWARDS, maxCount: count }, onEvent);
   }
 
   /** Returns the event at exactly this position, in any stream. */
@@ -110,17 +110,6 @@ export class Connection {
     const fromTheEnd = undefined;
     await this.readBackwards(fromTheEnd, 1);
     return true;
-  }
-
-  /**
-   * Returns the event at a position and those before it, the newest first.
-   * @returns undefined if the server has no event at this position
-   */
-  async readThrough(position: bigint, count: number): Promise<Recorded[] | undefined> {
-    const last = await this.readAt(position);
-    if (!last) return undefined;
-    const earlierEvents = await this.readBackwards(position, count - 1);
-    return [last, ...earlierEvents];
   }
 
   /**
@@ -163,14 +152,19 @@ export class Connection {
     return this.leader.close();
   }
 
-  private readAll(range: Parameters<EventStoreDBClient['readAll']>[0]): Promise<Recorded[]> {
-    return this.read('$all', (client, options) => client.readAll({ ...range, ...options }));
+  private readAll(range: Parameters<EventStoreDBClient['readAll']>[0], onEvent?: OnEvent): Promise<Recorded[]> {
+    return this.read('$all', (client, options) => client.readAll({ ...range, ...options }), onEvent);
   }
 
-  private async read(stream: string, begin: (client: EventStoreDBClient, options: BaseOptions) => Read) {
-    const events = await this.leader.call((node) =>
-      node.collect(begin(node.client, { credentials: node.credentials, requiresLeader: true }), `a read of ${stream}`),
-    );
+  private async read(
+    stream: string,
+    begin: (client: EventStoreDBClient, options: BaseOptions) => Read,
+    onEvent?: OnEvent,
+  ) {
+    const events = await this.leader.call((node) => {
+      const read = begin(node.client, { credentials: node.credentials, requiresLeader: true });
+      return node.collect(read, `a read of ${stream}`, (event) => onEvent?.(this.withoutNamespace(event)));
+    });
     return events.map((event) => this.withoutNamespace(event));
   }
 

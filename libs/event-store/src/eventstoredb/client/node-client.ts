@@ -27,6 +27,9 @@ interface ClientInternals {
 
 export type Read = ReturnType<EventStoreDBClient['readAll']> | ReturnType<EventStoreDBClient['readStream']>;
 
+/** Gets each event of a read as it arrives, even if the read fails later. */
+export type OnEvent = (event: Recorded) => void;
+
 /** A node of a cluster, as one of its nodes sees it. */
 export interface Member {
   /** `name:port` */
@@ -106,13 +109,21 @@ export class NodeClient {
     return this.collect(read, `a read of ${stream}`);
   }
 
-  /** Returns the events of a read, or none if its stream does not exist. */
-  async collect(read: Read, call: string): Promise<Recorded[]> {
+  /**
+   * Returns the events of a read, or none if its stream does not exist. The time limit is for the silence between two
+   * events, so a slow read finishes.
+   */
+  async collect(read: Read, call: string, onEvent?: OnEvent): Promise<Recorded[]> {
     read.on('error', () => undefined); // an error that arrives after the last listener is gone would end the process
     const timer = setTimeout(() => read.destroy(overdue(call, this.callTimeout)), this.callTimeout);
     const events: Recorded[] = [];
     try {
-      for await (const { event } of read) if (event) events.push(event);
+      for await (const { event } of read) {
+        timer.refresh();
+        if (!event) continue;
+        events.push(event);
+        onEvent?.(event);
+      }
       return events;
     } catch (error) {
       if (typeOf(error) === ErrorType.STREAM_NOT_FOUND) return [];

@@ -11,6 +11,7 @@ import type { HeadSearch } from './heads';
 import { keysAmong } from '../own-streams/key-stream';
 import type { Mirror, PlacedEvent } from './mirror';
 import { compareWithServer } from './overlap';
+import type { RecentEvents } from './recent-events';
 import type { LogStatus } from '../../status';
 import { StatusRecord, type StatusListeners } from './status-record';
 import { fromWire, isOurs } from '../client/wire-event';
@@ -48,6 +49,7 @@ export interface FollowerParts {
   readonly heads: HeadSearch;
   /** The events that the server has confirmed as written, and that the copy must therefore get. */
   readonly acknowledged: Acknowledged;
+  readonly recentEvents: RecentEvents;
   readonly mirror: Mirror;
 }
 
@@ -157,9 +159,9 @@ export class Follower {
    * @throws EventsLost
    */
   private async alignWithServer(): Promise<boolean> {
-    const { connection, continuity, mirror } = this.parts;
+    const { recentEvents, continuity, mirror } = this.parts;
     await continuity.confirm();
-    const overlap = await compareWithServer(connection, mirror);
+    const overlap = await compareWithServer(recentEvents, mirror);
     if (overlap === 'incomplete') mirror.moveCheckpointBack();
     if (overlap === 'different') continuity.interrupted();
     return overlap !== 'different';
@@ -221,14 +223,19 @@ export class Follower {
   private watchForSilence(feed: Feed): NodeJS.Timeout {
     let itemsAtLastLook = this.receivedItems;
     let mayHaveMissedEvents = false;
+    let isAsking = false;
     return setInterval(() => {
+      if (isAsking) return;
       const isSilent = this.receivedItems === itemsAtLastLook;
       itemsAtLastLook = this.receivedItems;
       if (!isSilent) {
         mayHaveMissedEvents = false;
         return;
       }
+      isAsking = true;
       void this.advanceToEnd(feed).then((isComplete) => {
+        isAsking = false;
+        if (this.receivedItems > itemsAtLastLook) return; // the feed has moved while the server was asked
         if (!isComplete && mayHaveMissedEvents) feed.break(new CallFailed('a subscription', 'it has gone silent'));
         mayHaveMissedEvents = !isComplete;
       });

@@ -27,7 +27,7 @@ class FakeLog {
   }
 
   searchFor(copy?: { head: bigint; checkpoint: { commit: bigint; prepare: bigint } }): HeadSearch {
-    return new HeadSearch(this as unknown as Connection, 5_000, () => copy);
+    return new HeadSearch(this as unknown as Connection, () => copy);
   }
 
   /** The last event of ours; 0 where there is none. */

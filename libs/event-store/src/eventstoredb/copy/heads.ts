@@ -1,5 +1,4 @@
 import type { Connection } from '../client/connection';
-import { within } from '../client/deadline';
 import type { WirePosition } from './feed';
 import { isOurs, requirePosition } from '../client/wire-event';
 
@@ -54,23 +53,17 @@ export class HeadSearch {
   /** The search that begins when the running one has ended. */
   private nextSearch: Promise<Heads> | undefined;
 
-  /** @param patience the milliseconds that one caller waits; the search goes on for later callers */
   constructor(
     private readonly connection: Connection,
-    private readonly patience: number,
     private readonly copy: () => Copy | undefined,
   ) {}
-
-  /** Returns where the server's log and our part of it end at present. @throws CallFailed, and errors of the server */
-  read(): Promise<Heads> {
-    return within(this.patience, this.searchFromNow(), 'a search for the end of the log');
-  }
 
   /**
    * Returns the result of a search that begins no earlier than this call. A search that is running already may have
    * missed an event that the caller knows of. Only one search runs at a time, so waiting callers share the next one.
+   * @throws CallFailed, and errors of the server
    */
-  private searchFromNow(): Promise<Heads> {
+  read(): Promise<Heads> {
     if (!this.runningSearch) return this.begin();
     this.nextSearch ??= this.runningSearch
       .catch(() => undefined)

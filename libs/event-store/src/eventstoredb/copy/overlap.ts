@@ -3,9 +3,8 @@ import type { Position } from '../../port';
 import type { Connection } from '../client/connection';
 import { EventsLost } from '../errors';
 import type { Mirror } from './mirror';
+import type { RecentEvents } from './recent-events';
 import { fromWire, isOurs, requirePosition, type Recorded } from '../client/wire-event';
-
-const comparedEventCount = 300;
 
 /**
  * How the end of the local copy of the log relates to the server's log:
@@ -17,15 +16,22 @@ const comparedEventCount = 300;
 type Overlap = 'same' | 'incomplete' | 'different';
 
 /** Compares the last events of the local copy with those of the server. */
-export async function compareWithServer(connection: Connection, copy: Mirror): Promise<Overlap> {
+export async function compareWithServer(recentEvents: RecentEvents, copy: Mirror): Promise<Overlap> {
+  const overlap = await findOverlap(recentEvents, copy);
+  // A new leader may not have shown all its events yet, so the next comparison reads them again.
+  if (overlap === 'different') recentEvents.forget();
+  return overlap;
+}
+
+async function findOverlap(recentEvents: RecentEvents, copy: Mirror): Promise<Overlap> {
   const { head, checkpoint } = copy;
   if (!checkpoint) return 'same';
 
   // The server's events come with the newest first. If the checkpoint lies between two events, the server can't read
   // from there. The comparison then begins at the copy's last event, its head.
-  let serverEvents = await connection.readThrough(checkpoint.commit, comparedEventCount);
+  let serverEvents = await recentEvents.through(checkpoint.commit);
   const isComparedUpToCheckpoint = serverEvents !== undefined;
-  serverEvents ??= head > 0n ? await connection.readThrough(head, comparedEventCount) : [];
+  serverEvents ??= head > 0n ? await recentEvents.through(head) : [];
   // The server does not have the copy's last event.
   if (!serverEvents) return 'different';
 
@@ -48,9 +54,7 @@ export async function compareWithServer(connection: Connection, copy: Mirror): P
 export async function findLostEvents(connection: Connection, copy: Mirror): Promise<EventsLost | undefined> {
   const hasAllUpTo = async (position: Position): Promise<boolean> => {
     const last = copy.lastEventUpTo(position);
-    if (!last) return true;
-    const event = await connection.readAt(last.position);
-    return event !== undefined && isOurs(event.streamId) && fromWire(event).eventId === last.eventId;
+    return !last || (await eventIdAt(connection, last.position)) === last.eventId;
   };
   let lastKeptPosition = 0n;
   let firstLostPosition = copy.head;
@@ -61,6 +65,12 @@ export async function findLostEvents(connection: Connection, copy: Mirror): Prom
     else firstLostPosition = middle;
   }
   return new EventsLost(copy.eventsAfter(lastKeptPosition));
+}
+
+/** Returns the id of our event at this position on the server, if there is one. */
+export async function eventIdAt(connection: Connection, position: Position): Promise<EventId | undefined> {
+  const event = await connection.readAt(position);
+  return event && isOurs(event.streamId) ? fromWire(event).eventId : undefined;
 }
 
 function indexOurEventIds(events: readonly Recorded[]): Map<Position, EventId> {

@@ -13,7 +13,7 @@ import type { Recorded } from '../client/wire-event';
  * The stream belongs to no association, so its events get no sequence number. A log that was moved to EventStoreDB
  * therefore keeps its sequence numbers.
  */
-const identityStream = 'log-identity';
+export const identityStream = 'log-identity';
 
 const createdType = 'LogCreated';
 const restoredType = 'LogRestored';
@@ -53,7 +53,7 @@ export async function markRestored(connection: Connection): Promise<LogIdentity 
   return readIdentity(connection);
 }
 
-const readIdentity = async (connection: Connection): Promise<LogIdentity | undefined> =>
+export const readIdentity = async (connection: Connection): Promise<LogIdentity | undefined> =>
   parseIdentity(await connection.readStream(identityStream, 0, readLimit));
 
 function parseIdentity([first, ...laterEvents]: readonly Recorded[]): LogIdentity | undefined {

@@ -1,0 +1,93 @@
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { jointly } from '../../../support/harness/command-line';
+import { SpawnedServer } from '../../../support/harness/spawned-server';
+import { found, type Village } from '../../../support/scenes/village';
+import { Nodes, until } from '../nodes';
+import { startStandIn, type StandIn } from '../stand-in/stand-in';
+
+const nodes = new Nodes();
+let standIn: StandIn;
+let settings: Record<string, string>;
+let server: SpawnedServer;
+let village: Village;
+/** The data directory of a server that stopped before the village was founded. */
+const lagging = nodes.newDirectory();
+
+beforeAll(async () => {
+  standIn = await startStandIn();
+  settings = {
+    JOINTLY_EVENT_STORE_URL: standIn.url,
+    JOINTLY_MASTER_KEY: randomBytes(32).toString('base64'),
+    JOINTLY_PAPERS_DIR: nodes.newDirectory(),
+    JOINTLY_CLOCK: 'wall',
+  };
+  server = await SpawnedServer.here(nodes.newDirectory(), settings);
+  await (await SpawnedServer.here(lagging, settings)).stop();
+  village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
+});
+afterAll(() => server.stop().then(() => nodes.discard()));
+
+const register = (name: string) => village.by.coordinator.does('registerSupplier', { name }, 'supplierId');
+const run = (command: string, changes = {}) =>
+  jointly(lagging, command.replace('<data>', lagging).split(' '), { ...settings, ...changes });
+
+async function exportWith(url: string) {
+  const file = join(nodes.newDirectory(), 'village.jsonl');
+  const { code, err } = await run(`audit export village --to ${file}`, { JOINTLY_EVENT_STORE_URL: url });
+  return { code, err, out: code === 0 ? readFileSync(file, 'utf8') : '' };
+}
+
+describe('On a copy of the log that lags', () => {
+  it.each([
+    'audit export village --to <data>/village.jsonl',
+    'audit checkpoint village',
+    'audit verify <data>',
+    'audit names <data>',
+    'store verify',
+    'projections status',
+    'projections rebuild',
+  ])('`%s` catches up first', async (command) => {
+    const { supplierId } = await register(command);
+    expect(await run(command)).toMatchObject({ code: 0, err: expect.not.stringContaining('may lack') });
+    expect((await exportWith('')).out).toContain(supplierId);
+  });
+
+  it('an export has the newest names, and verifies although the read models lag', async () => {
+    await register('Mill');
+    const file = join(nodes.newDirectory(), 'village.jsonl');
+    await run(`audit export village --names --to ${file}`);
+    expect((await run(`audit names ${file}`)).out).toContain('"Mill"');
+    expect(await run(`audit verify ${file}`)).toMatchObject({ code: 0, err: '' });
+  });
+
+  it('an export waits for the server that keeps the copy', async () => {
+    const node = await startStandIn({ log: standIn.log });
+    node.faults.silence = true;
+    const keeper = await nodes.open(node, { directory: join(lagging, 'log-copy'), clock: 'wall' });
+    const { supplierId } = await register('Press');
+    const askedNode = await startStandIn({ log: standIn.log });
+    const exported = exportWith(askedNode.url);
+    await Promise.race([exported, until(() => askedNode.calls.read > 3)]);
+    node.faults.silence = false;
+    node.cutSubscriptions('unavailable');
+    expect(await exported).toMatchObject({ out: expect.stringContaining(supplierId), err: '' });
+    await keeper.close();
+  });
+
+  it('an export says why it can’t catch up, and has what the copy has', async () => {
+    const expectWarning = async (url: string, reason: string) =>
+      expect(await exportWith(url)).toEqual({
+        code: 0,
+        out: expect.stringContaining(village.supplierId),
+        err: expect.stringMatching(`may lack the newest events.*${reason}`),
+      });
+    await expectWarning('', 'Set JOINTLY_EVENT_STORE_URL');
+    const elsewhere = await startStandIn();
+    await (await nodes.open(elsewhere)).close();
+    await expectWarning(elsewhere.url, 'another log');
+    elsewhere.stop();
+    await expectWarning(elsewhere.url, 'Start the nodes');
+  });
+});
