@@ -49,7 +49,7 @@ const correctedColumns: Readonly<Record<string, readonly number[]>> = {
   '/audit/history': [5, 9, 10, 11],
   '/clusters/all': [3],
   '/money/journal': [4, 5],
-  '/money/payments': [6],
+  '/money/payments': [7],
   '/money/<consortium>/pay': [1, 4],
 };
 
