@@ -2,8 +2,8 @@ import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
-import { LogRows } from '@jointly/event-store';
 import type { BackupRequest } from './create';
+import { describeLog } from './describe-log';
 import { findLostLog } from './lost-log';
 import { backupState, changeRecord, readRecord, hashBackupTarget, type BackupRecord, type BackupState } from './state';
 
@@ -59,7 +59,7 @@ export class DailyBackup {
     const { dataDir } = this.settings;
     const { logId, hasAssociation } = describeLog(dataDir);
     const startedEmptyAt = hasAssociation ? undefined : new Date().toISOString();
-    if (readRecord(dataDir).logId !== logId) changeRecord(dataDir, { logId, startedEmptyAt });
+    if (readRecord(dataDir).logId !== logId) changeRecord(dataDir, { logId, startedEmptyAt, wasRestored: false });
     void findLostLog(this.settings).then((lostLog) => lostLog && this.log.error(lostLog.advice));
     if (this.settings.backupTo) this.running = this.run();
   }
@@ -129,16 +129,6 @@ export class DailyBackup {
     this.log.info({ path, size }, 'a backup was made');
     if (missingPapers > 0) this.log.warn({ missingPapers }, 'papers are lost; `jointly store verify` names them');
     if (whyNotRemoved) this.log.warn({ cause: whyNotRemoved }, 'old backups could not be deleted');
-  }
-}
-
-function describeLog(dataDir: string) {
-  const log = new LogRows(join(dataDir, 'log'));
-  try {
-    // The log has one tree for each association, and one for the installation itself.
-    return { logId: log.identity.logId, hasAssociation: log.trees().length > 1 };
-  } finally {
-    log.close();
   }
 }
 

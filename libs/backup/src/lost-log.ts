@@ -21,7 +21,7 @@ export async function findLostLog({ dataDir, backupTo }: BackupSettings) {
   const advice = [
     hasLog ? 'This server started empty,' : 'The data directory has no log,',
     `but ${openPlace(backupTo).shown} has backups of an earlier log.`,
-    'If they belong to another installation, give each one its own folder.',
+    'If it was meant to start empty, set JOINTLY_BACKUP_TO to a folder of its own.',
     `If the data was lost, stop the server and run: jointly backup restore ${name} --replace`,
   ].join(' ');
   // The first daily backup is due as soon as there is an association.

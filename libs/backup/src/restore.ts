@@ -78,7 +78,7 @@ async function restoreThrough(work: string, backup: BackupToOpen, options: Resto
   // copy of a lost paper.
   const hasAllPapers = openedBackup.lostPapers.length === 0;
   const { logId, lastComplete } = openedBackup.manifest;
-  changeRecord(work, { logId, lastComplete: hasAllPapers ? backup.name : lastComplete });
+  changeRecord(work, { logId, wasRestored: true, lastComplete: hasAllPapers ? backup.name : lastComplete });
   if (masterKey) adoptMasterKey(join(work, 'keys'), Buffer.from(masterKey, 'base64'));
   const faults = await options.prepare(work);
   if (paperStore && papersDir) {

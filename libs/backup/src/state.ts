@@ -21,6 +21,8 @@ export interface BackupState {
 export interface BackupRecord {
   /** The log of the data directory. */
   readonly logId?: string;
+  /** Whether this log came from a backup. */
+  readonly wasRestored?: boolean;
   /** When the server first started with this log, if the log had no association then. */
   readonly startedEmptyAt?: string | undefined;
   /** A hash of the place and the public key. If either is changed, a backup is due at once. */

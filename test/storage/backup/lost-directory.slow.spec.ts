@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { LogRows } from '@jointly/event-store';
 import { openDatabase } from '@jointly/sqlite';
 import { jointly } from '../../support/harness/command-line';
@@ -34,7 +34,8 @@ async function install(bucket?: string) {
 
 async function loseAndRestore(bucket?: string): Promise<void> {
   const { dataDir, settings, backup, logFile } = await install(bucket);
-  const doctor = async () => (await runShipped('doctor', { ...settings, JOINTLY_DATA_DIR: dataDir })).text;
+  const doctor = async (changed = {}) =>
+    (await runShipped('doctor', { ...settings, ...changed, JOINTLY_DATA_DIR: dataDir })).text;
   const ofLostLog = pathIn(await backup('create'));
   rmSync(dataDir, { recursive: true });
   const server = await SpawnedServer.start(dataDir, settings, loggingTo(logFile));
@@ -42,11 +43,16 @@ async function loseAndRestore(bucket?: string): Promise<void> {
   expect(await doctor()).toMatch(/^failure +Last backup .*jointly backup restore \S+ --replace/m);
   expect(ofEmptyLog.err).toContain('jointly backup restore');
   await waitForLog(logFile, /jointly backup restore/);
+  expect(pathIn(await backup('verify', 'latest'))).toBe(ofLostLog);
+  expect(await doctor({ JOINTLY_BACKUP_TO: `${settings.JOINTLY_BACKUP_TO}-new` })).not.toContain('backup restore');
 
   await found(server, 'meanwhile', 0, ['coordinator', 'treasurer']);
   await server.stop();
   const ofNewLog = pathIn(await backup('create'));
-  const { out } = await backup('restore', 'latest', '--replace');
+  const asked = await backup('restore', 'latest', '--replace');
+  const name = /(\S+) \(\d+ kB\): lost data/.exec(asked.err)?.[1] ?? '';
+  expect([asked.code, name]).toEqual([1, basename(ofLostLog)]);
+  const { out } = await backup('restore', name, '--replace');
   expect(associationsIn(dataDir)).toEqual(['village']);
   expect(associationsIn(/kept in (\S+)\. /.exec(out)?.[1] ?? '')).toEqual(['meanwhile']);
   expect(pathIn(await backup('verify', 'latest'))).toBe(ofLostLog);

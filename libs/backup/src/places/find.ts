@@ -3,12 +3,13 @@ import { statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { attempt } from 'es-toolkit';
 import { days, withEncodedLogin } from '@jointly/kernel';
+import { describeLog } from '../describe-log';
 import { BackupFailed } from '../failure';
-import { readRecord, type BackupRecord } from '../state';
+import { readRecord } from '../state';
 import { BackupBucket } from './bucket';
 import { BackupFolder } from './folder';
 import { chooseLatest, newestOfEach } from './installations';
-import { listStoredBackups, type Place } from './place';
+import { isBackupOf, listStoredBackups, type Place } from './place';
 
 export interface FoundBackup {
   readonly place: Place;
@@ -57,7 +58,7 @@ export async function findBackup(text: string, backupTo: string | undefined, dat
   if (file?.isDirectory()) return findNewest(openPlace(text));
   if (file) return { place: openPlace(dirname(text)), name: basename(text) };
   const place = backupTo ? openPlace(backupTo) : undefined;
-  if (place && text === 'latest') return findNewest(place, readRecord(dataDir));
+  if (place && text === 'latest') return findNewest(place, dataDir);
   const namedBackup = place && (await findByName(place, text));
   if (namedBackup) return namedBackup;
   if (statError instanceof Error && text !== 'latest') throw statError;
@@ -80,7 +81,7 @@ async function findInBucket(address: URL): Promise<FoundBackup> {
   return { place: openPlace(address.href), name };
 }
 
-async function findNewest(place: Place, record: BackupRecord = {}): Promise<FoundBackup> {
+async function findNewest(place: Place, dataDir?: string): Promise<FoundBackup> {
   const backups = await listStoredBackups(place);
   const newest = backups.at(-1);
   if (!newest)
@@ -93,10 +94,16 @@ async function findNewest(place: Place, record: BackupRecord = {}): Promise<Foun
       `${newest.name} is dated in the future. Check the clock, or name one of the backups that \`jointly backup list\` shows.`,
     );
   if (backups.every(({ installation }) => installation === newest.installation)) return { place, name: newest.name };
-  const chosen = chooseLatest(backups, record);
+  const record = dataDir ? readRecord(dataDir) : {};
+  const [, log] = attempt(() => (dataDir ? describeLog(dataDir) : undefined));
+  const chosen = chooseLatest(backups, record, log?.hasAssociation === false);
   if (chosen) return { place, ...chosen };
-  const choices = newestOfEach(backups).map(({ name, size }) => `${name} (${Math.ceil(size / 1_000)} kB)`);
+  const choices = newestOfEach(backups).map(({ name, size }) => {
+    const origin =
+      log && isBackupOf(log.logId, name) ? 'the data that is here now' : 'lost data, or another installation';
+    return `  ${name} (${Math.ceil(size / 1_000)} kB): ${origin}`;
+  });
   throw new BackupFailed(
-    `${place.shown} has backups of several installations. Name one of them. The newest of each are: ${choices.join(', ')}.`,
+    `${place.shown} has backups of several installations. Repeat the command with the name of a backup. The newest of each are:\n${choices.join('\n')}`,
   );
 }

@@ -13,14 +13,15 @@ function backupOf(code: string) {
 
 const empty = { logId: 'bbbbbbbb', startedEmptyAt: day(3).toISOString() };
 
-it.each<[string, string, BackupRecord, number, string | undefined]>([
-  ['that of the lost log, and not a newer empty one', 'a1 a2 b4', empty, 5, 'a2'],
-  ['left to the operator once the new log is a week old', 'a2 b19', empty, 20, undefined],
-  ['left to the operator if two logs may be the lost one', 'c1 a2 b4', empty, 5, undefined],
-  ['left to the operator without a data directory', 'a2 b4', {}, 5, undefined],
-  ['never that of an installation that still makes backups', 'c1 a2 c4', empty, 5, 'a2'],
-  ['that of the restored log after a restore', 'a2 b4', { logId: 'aaaaaaaa' }, 5, 'a2'],
-])('The latest backup is %s', (_title, codes, record, today, expected) => {
-  const chosen = chooseLatest(codes.split(' ').map(backupOf), record, day(today).getTime());
+it.each<[string, string, BackupRecord, boolean, string | undefined]>([
+  ['that of the lost log, and not a newer empty one', 'a1 a2 b30', empty, true, 'a2'],
+  ['left to the operator once the new log has an association', 'a2 b4', empty, false, undefined],
+  ['left to the operator if two logs may be the lost one', 'c1 a2 b4', empty, true, undefined],
+  ['left to the operator without a data directory', 'a2 b4', {}, false, undefined],
+  ['left to the operator where nothing was lost', 'a2 b4', { logId: 'aaaaaaaa' }, false, undefined],
+  ['never that of an installation that still makes backups', 'c1 b4 c5', empty, true, undefined],
+  ['that of the restored log after a restore', 'a2 b4', { logId: 'aaaaaaaa', wasRestored: true }, false, 'a2'],
+])('The latest backup is %s', (_title, codes, record, isLogEmpty, expected) => {
+  const chosen = chooseLatest(codes.split(' ').map(backupOf), record, isLogEmpty);
   expect(chosen?.name).toBe(expected && backupOf(expected).name);
 });
