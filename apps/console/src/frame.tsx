@@ -114,6 +114,7 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
           </p>
           {hasShell && <RoleSwitch />}
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
+          {visit.answers?.areIncomplete && <Notice tone="bad">{t('waiting.incomplete.text')}</Notice>}
           <Outcome />
           <WrongValues />
           {body}

@@ -13,15 +13,21 @@ export async function loadMember(
 ): Promise<MemberVisit> {
   // Every query notes here whether it got only the beginning of a list. The page then says so.
   const lists = { areCut: false };
+  const answers = { areIncomplete: false };
+  const ask: Asker['ask'] = async (...question) => {
+    const answer = await server.ask(...question);
+    answers.areIncomplete ||= Boolean(answer.extensions?.incomplete);
+    return answer;
+  };
   const queryAt =
     (past?: PastMoment) =>
     async (document: unknown, variables: unknown = {}) => {
-      const answer = await server.ask(document as string, variables as object, past);
+      const answer = await ask(document as string, variables as object, past);
       lists.areCut ||= hasCutList(answer.data, document as string);
       return unwrapData(answer, { document, variables } as QueryFailed['sent']);
     };
   // The query `frame` asks for the person, their roles and firms, and the association.
-  const who = unwrapViewer(await server.ask(frame as unknown as string));
+  const who = unwrapViewer(await ask(frame as unknown as string));
   const firms = who.me?.enterprises ?? [];
   const chosenId = visit.address.searchParams.get('for');
   const firm = firms.find(({ id }) => id === chosenId) ?? chooseDefaultFirm(who);
@@ -40,6 +46,7 @@ export async function loadMember(
     linkTo: (...path) => linkAs(firmIdInLinks, ...path),
     linkAs,
     lists,
+    answers,
     readList: server.readList,
     query: queryAt() as MemberVisit['query'],
     queryAt: queryAt as MemberVisit['queryAt'],

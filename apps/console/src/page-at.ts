@@ -4,6 +4,7 @@ import { notFoundPage } from './address/not-found';
 import { readChoice, readParameter } from './address/parameters';
 import { namesNothing } from './address/refused-argument';
 import { listDownloadParameters, withoutWrongValues } from './address/wrong-values';
+import { requireComplete } from './api/unavailable';
 import { downloadResponse, fileResponse, formats, type Format } from './downloads/download';
 import type { Sheet } from './downloads/sheet';
 import { redirectTo } from './forms/sent-to';
@@ -49,6 +50,7 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   const content = firmChoice ?? (page && (await withNotices(name, page)(viewer, ...rest))) ?? missingPage(member, path);
   const { file, movedTo } = content;
   if (movedTo) return redirectTo(movedTo);
+  if (file) requireComplete(member.answers);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', file.content);
   for (const parameter of listDownloadParameters(member))
     readChoice(member, parameter, [...Object.keys(formats), 'hledger']);
@@ -62,6 +64,7 @@ async function renderAsAsked(path: string[], member: MemberVisit, request: Reque
   );
   const download = downloads.at(-1);
   if (!download) return pageResponse;
+  requireComplete(member.answers);
   const [sheet, format] = download;
   return downloadResponse(sheet, format, getLocale(request.headers, member.t.language));
 }

@@ -4,7 +4,7 @@ import { findLanguage, translatorFor } from '@jointly/languages';
 import { matchRoute, type Server, type ConsoleApp, type RouteName } from '@jointly/console-contract';
 import { noAssociationPage } from './address/not-found';
 import { withoutWrongValues } from './address/wrong-values';
-import { asUnavailable } from './api/unavailable';
+import { asUnavailable, Incomplete } from './api/unavailable';
 import { Withheld } from './api/withheld';
 import { brokenForm, readText } from './forms/form-text';
 import { renderPage } from './frame';
@@ -186,7 +186,7 @@ async function respondForAssociation(
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
   const viewer = formOutcome ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
   return showPage(findPath(formOutcome?.movedTo), request, {
-    ...(await withNavigation(viewer, request, server)),
+    ...(await withNavigation(viewer, association, request, server)),
     form: formOutcome?.form ?? form,
     refused: hasMadeKey ? undefined : formOutcome,
     secret: formOutcome?.secret,
@@ -219,7 +219,9 @@ async function showPage(path: string[], request: Request, visit: MemberVisit): P
   try {
     return clearDoneCookie(visit, await renderPageAt(path, visit, request));
   } catch (error) {
-    if (!(error instanceof Withheld)) return waitingPage(visit, asUnavailable(error));
+    // Read models that disagree can make a page fail in any way.
+    if (!(error instanceof Withheld))
+      return waitingPage(visit, visit.answers?.areIncomplete ? new Incomplete() : asUnavailable(error));
     const title = visit.t('frame.withheld');
     return clearDoneCookie(visit, renderPage(visit, { title, body: <h1>{title}</h1>, status: 403 }));
   }
@@ -234,7 +236,12 @@ const fallBackTo = (member: MemberVisit) => (error: unknown) => {
   return member;
 };
 
-async function withNavigation(member: MemberVisit, request: Request, server: Server): Promise<MemberVisit> {
+async function withNavigation(
+  member: MemberVisit,
+  association: string,
+  request: Request,
+  server: Server,
+): Promise<MemberVisit> {
   if (!takesPart(member)) return member;
   const viewer = { ...member, sentSheets: readSentSheets(request, member) };
   const [sections, taskCount] = await Promise.all([
@@ -242,5 +249,7 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
     // If the tasks can't be counted, the page is shown without their number.
     countOfTasks(viewer).catch(() => undefined),
   ]);
-  return { ...viewer, sections, taskCount };
+  // Tasks come from nearly all read models. The page begins afresh, so that only its own queries make it incomplete.
+  const freshMember = member.answers?.areIncomplete ? await loadMember(server, member, association) : member;
+  return { ...viewer, ...freshMember, sections, taskCount };
 }

@@ -69,6 +69,8 @@ export interface Visit {
   readonly hasStyle?: boolean;
   /** Whether this is the installation's only server, which then gets the browser's next request too. */
   readonly isAlone?: boolean;
+  /** Whether a stopped read model has answered one of the page's queries. Known once the page is loaded. */
+  readonly answers?: { readonly areIncomplete: boolean };
   /** The form that was sent to this page, such as a list to check or a quantity whose price is asked for. */
   readonly form?: FormData | undefined;
   readonly refused?: Refused | undefined;

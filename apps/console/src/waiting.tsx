@@ -62,7 +62,9 @@ export function waitingPage(visit: Visit & Sent, unavailable: Unavailable): Resp
   const content = { title, body, status, retryAfter, isNarrow: true, ...(reloads && { reloadAfter }) };
   // `done` is the notice about an earlier form, such as "Saved". After a form it is left out, since it could be taken
   // for the answer to this one. Otherwise its cookie is renewed, so that the reloaded page still shows the notice.
-  return form ? renderPage({ ...visit, done: undefined }, content) : renewDoneCookie(visit, renderPage(visit, content));
+  return form
+    ? renderPage({ ...visit, done: undefined }, content)
+    : renewDoneCookie(visit, renderPage({ ...visit, answers: { areIncomplete: false } }, content));
 }
 
 /**

@@ -47,8 +47,10 @@ export interface FieldReader {
 export interface Answer {
   readonly data: object | null;
   readonly errors?: readonly ApiError[];
-  /** The fields that are null because they don't exist or the viewer may not see them. */
   readonly extensions?: {
+    /** The stopped read models whose last good state is in the answer. */
+    readonly incomplete?: readonly string[];
+    /** The fields that are null because they don't exist or the viewer may not see them. */
     readonly withheld?: readonly { readonly path: readonly string[]; readonly reason: string }[];
   };
 }

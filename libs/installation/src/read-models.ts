@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import type { CommandExecutor, LogRows, Position } from '@jointly/event-store';
 import type { AssociationId, Clock, SealedAt, StreamId, StreamState } from '@jointly/kernel';
-import { AnswerCache, type ProjectionStatus } from '@jointly/projections';
+import { AnswerCache, type AcceptsGap, type ProjectionStatus } from '@jointly/projections';
 import type { Contact } from '@jointly/domain';
 import type { Opener, SealedFiles, Secrets, SharedFiles } from '@jointly/privacy';
 import { openReadModels as openFiles, type ReadModelFiles, type ReadModels as Queries } from '@jointly/read-models';
@@ -23,7 +23,9 @@ export interface ReadModels extends Queries, SharedSources {
 
 /** The read models of the installation. Code that answers no query chooses the association with `of`. */
 export interface AllReadModels extends ReadModelFiles, SharedSources {
-  of(association: AssociationId): ReadModels;
+  of(association: AssociationId, acceptsGap?: AcceptsGap): ReadModels;
+  /** Takes the last good state of a stopped read model. This is for names, and for what the log confirms afterwards. */
+  lastGoodOf(association: AssociationId): ReadModels;
 }
 
 /** What is the same for all associations. */
@@ -76,5 +78,15 @@ export function openReadModels(
   });
   // The id of an association may come from anybody's request, so the cache of bound read models has a limit.
   const modelsByAssociation = new LRUCache<AssociationId, ReadModels>({ max: 1_000, memoMethod: bind });
-  return { ...files, ...sharedSources, of: (association) => modelsByAssociation.memo(association) };
+  const of = (association: AssociationId, acceptsGap?: AcceptsGap): ReadModels => {
+    const models = modelsByAssociation.memo(association);
+    if (!acceptsGap || !parts.status.hasGaps(association)) return models;
+    // Nothing is cached, or the next reader would take an incomplete answer for a whole one.
+    return {
+      ...models,
+      ...files.of(association, acceptsGap),
+      cache: { answer: (_projection, _question, read) => read() },
+    };
+  };
+  return { ...files, ...sharedSources, of, lastGoodOf: (association) => of(association, () => true) };
 }

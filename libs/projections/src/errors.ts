@@ -64,7 +64,7 @@ export const describeThrown = (error: unknown): string => String(error).replaceA
 
 /** What an operator does about a read model that has stopped. */
 export const adviceOnStops =
-  'Nothing is lost, but pages that would be incomplete are refused. Install a version that corrects this fault, and restart the server.';
+  'Nothing is lost, but some pages lack entries and say so. Install a version that corrects this fault, and restart the server.';
 
 /** The file of a read model is damaged. It can be made again from the log. */
 export class ReadModelDamaged extends NamedError {

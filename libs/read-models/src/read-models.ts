@@ -3,6 +3,7 @@ import {
   AnswerCache,
   openReadModel,
   ProjectionInMemory,
+  type AcceptsGap,
   type AnyProjection,
   type PreparedEvent,
   type ProjectionStatus,
@@ -129,7 +130,8 @@ export class ActionInMemory {
 
 /** The open files of all read models. */
 export interface ReadModelFiles {
-  of(association: AssociationId): ReadModels;
+  /** Without `acceptsGap`, a read model that has stopped for the association refuses every query. */
+  of(association: AssociationId, acceptsGap?: AcceptsGap): ReadModels;
   readonly acrossAssociations: AcrossAssociations;
   close(): Promise<void>;
 }
@@ -148,9 +150,9 @@ export function openReadModels(
   // TypeScript can't follow which file and which class belong to which read model.
   const fileFor = (model: AnyProjection) => files.get(model) as never;
   return {
-    of(association) {
+    of(association, acceptsGap) {
       const queryGroups = Object.entries(queries).map(([name, [model, Queries]]) => {
-        const requireWhole = () => repairs?.requireWhole(model.name, association);
+        const requireWhole = () => repairs?.requireWhole(model.name, association, acceptsGap);
         const reader = new Reader(model, fileFor(model), association, cache, requireWhole);
         return [name, new Queries(reader as never)];
       });

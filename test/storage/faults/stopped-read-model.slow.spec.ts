@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { readModels } from '@jointly/read-models';
 import { Client, eventually } from '../../support/harness/client';
-import { signedIn } from '../../support/harness/sign-in';
+import { withCode, type Browsing } from '../../support/harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { birr, found, opening as purchase } from '../../support/scenes/village';
@@ -11,7 +11,10 @@ import { loggingTo, runShipped, waitForLog } from './operator';
 
 const names = readModels.map(({ name }) => name);
 const associationWithout = (name: string): string => `no_${name.toLowerCase().replaceAll(/\W/g, '')}`;
+const sideMatters = ['no_history', 'no_facts', 'no_findings'];
 const purchases = '{ bulkPurchases(first: 5) { nodes { title } } }';
+const notice = 'can’t show some entries';
+const refused = { errors: [{ extensions: { code: 'PROJECTION_FAULTED' } }] };
 
 test('A read model that throws at an event is reported, stops for that association alone, and is restored', async () => {
   const root = freshDirectory();
@@ -35,45 +38,92 @@ test('A read model that throws at an event is reported, stops for that associati
     );
   const onePurchase = { data: { bulkPurchases: { nodes: [{ title: 'Oilseed for spring' }] } } };
 
+  async function signIn(association: string, person = 'coordinator'): Promise<Browsing> {
+    const client = await Client.of(server, `${person}@${association}`, association);
+    await client.does('giveOwnSignInCode', {});
+    const { body } = await client.send('{ signInSheets { codes { half } } }');
+    return withCode(server, body.data.signInSheets.at(-1).codes[0].half);
+  }
+
   async function expectAllNamed(command: string, code: number): Promise<void> {
     const ran = await run(command);
     for (const name of names) expect(ran.text).toMatch(new RegExp(`${name}[^.]*TypeError: Planted`));
     expect(ran.code).toBe(code);
   }
 
-  async function expectImpaired(): Promise<void> {
+  async function expectImpaired(answer: object): Promise<void> {
     for (const name of names) await waitForLog(logFile, new RegExp(`"${associationWithout(name)}".*has stopped`));
     await waitUntilFolded();
-    expect((await purchasesOf('no_actionboard')).errors).toMatchObject([
-      { extensions: { code: 'PROJECTION_FAULTED' } },
-    ]);
-    expect(await purchasesOf('village')).toMatchObject(onePurchase);
+    expect(await purchasesOf('no_actionboard')).toMatchObject(answer);
+    expect(await purchasesOf('village')).toEqual(onePurchase);
   }
 
   await step('the log and the API say so, and another association goes on', async () => {
     for (const association of [...names.map(associationWithout), 'village']) {
-      const village = await found(server, association, 0, ['coordinator', 'treasurer']);
-      if (/actionboard|village/.test(association))
+      const village = await found(server, association, sideMatters.includes(association) ? 1 : 0, [
+        'coordinator',
+        'treasurer',
+      ]);
+      if (['no_actionboard', 'village', ...sideMatters].includes(association))
         await village.by.coordinator.does('openBulkPurchase', purchase(village));
     }
-    await expectImpaired();
+    await expectImpaired({ data: { bulkPurchases: { nodes: [] } }, extensions: { incomplete: ['action-board'] } });
     expect(await waitForLog(logFile, /SupplierRegistered/)).not.toMatch(/Seed Union|Almaz/);
   });
 
-  await step('only the pages and downloads that need it say so', async () => {
-    const openOther = await signedIn(server, await coordinatorOf('village'));
-    for (const [association, path] of [
-      ['no_actionboard', 'purchases'],
-      ['no_accounts', 'money'],
-      ['no_accounts', 'money/cashbook?download=csv'],
-      ['no_facts', 'results'],
-    ] as const) {
-      const open = await signedIn(server, await coordinatorOf(association));
-      const page = await open(`/${association}/${path}`);
-      expect([page.status, await page.text()]).toEqual([503, expect.stringContaining('would be incomplete')]);
-      expect((await open(`/${association}/campaigns`)).status).toBe(200);
-      expect((await openOther(`/village/${path}`)).status).toBe(200);
+  await step('a program that asks for its own write is refused', async () => {
+    const coordinator = await coordinatorOf('no_actionboard');
+    await coordinator.does('registerSupplier', { name: 'Oil Mill' });
+    await expect(coordinator.ask(purchases)).rejects.toThrow('PROJECTION_FAULTED');
+  });
+
+  await step('people sign in and see Home, whichever read model has stopped', async () => {
+    const refusedPages: string[] = [];
+    async function visit(association: string, person: string, paths: readonly string[]): Promise<void> {
+      const open = await signIn(association, person);
+      for (const path of paths)
+        if ((await open(`/${association}/${path}`)).status !== 200)
+          refusedPages.push(`${person} ${association}/${path}`);
     }
+    for (const name of names) await visit(associationWithout(name), 'coordinator', ['home']);
+    for (const association of sideMatters) {
+      const { bulkPurchases } = await (
+        await coordinatorOf(association)
+      ).ask('{ bulkPurchases(first: 1) { nodes { id } } }');
+      for (const person of ['treasurer', 'delegate0'])
+        await visit(association, person, ['home', 'money', `purchases/${bulkPurchases.nodes[0].id}`]);
+    }
+    expect(refusedPages).toEqual([]);
+  });
+
+  await step('only the pages that need it say so, and their downloads and papers are refused', async () => {
+    for (const [association, path, status, hasNotice] of [
+      ['no_actionboard', 'purchases', 200, true],
+      ['no_actionboard', 'tasks', 200, true],
+      ['no_actionboard', 'campaigns', 200, false],
+      ['no_accounts', 'money', 200, true],
+      ['no_accounts', 'money/cashbook?download=csv', 503, true],
+      ['no_findings', 'money/cashbook?download=csv', 200, false],
+      ['no_findings', 'audit/report', 503, true],
+      ['no_facts', 'results', 200, true],
+      ['village', 'money', 200, false],
+    ] as const) {
+      const page = await (await signIn(association))(`/${association}/${path}`);
+      expect([path, page.status, (await page.text()).includes(notice)]).toEqual([path, status, hasNotice]);
+    }
+  });
+
+  await step('a form is saved, and the next page is shown', async () => {
+    const open = await signIn('no_directory');
+    const form = new URLSearchParams({ do: 'registerSupplier', idempotencyKey: 'oil-mill-form', name: 'Oil Mill' });
+    expect((await open('/no_directory/home', form)).status).toBe(303);
+    expect(await (await open('/no_directory/home')).text()).toContain(notice);
+  });
+
+  await step('only the export of an affected association lacks its figures', async () => {
+    const withoutFigures = 'has the events but no figures';
+    expect(await run('audit export no_facts')).toEqual({ code: 0, text: expect.stringContaining(withoutFigures) });
+    expect(await run('audit export village')).toEqual({ code: 0, text: expect.not.stringContaining(withoutFigures) });
   });
 
   await step('no dues are charged by an incomplete list of members', async () => {
@@ -102,10 +152,12 @@ test('A read model that throws at an event is reported, stops for that associati
   await step('a later backup is restored, and the restore says what is impaired', async () => {
     expect(await run(`backup create ${root}/backups`)).toMatchObject({ code: 0 });
     await expectAllNamed(`backup restore ${root}/backups --replace`, 0);
+    expect(await run(`store backup ${root}/log`)).toMatchObject({ code: 0 });
+    expect(await run(`store restore ${root}/log --replace`)).toMatchObject({ code: 0 });
     await expectAllNamed('projections rebuild', 1);
     await expectAllNamed('doctor', 1);
     server = await SpawnedServer.start(dataDir, broken, loggingTo(logFile));
-    await expectImpaired();
+    await expectImpaired(refused);
   });
 
   await step('a corrected version shows all that was entered meanwhile', async () => {

@@ -23,7 +23,9 @@ export async function serverFigures(
 ): Promise<{ readonly scope: VisibleScope; readonly shownFigures: ShownFigure[] }> {
   const folder = join(dataDir, 'read');
   const statuses = [facts, accounts, directory].map((model) => readFileStatus(folder, model));
-  const hasFault = statuses.some(({ error }) => error !== undefined);
+  const hasFault = statuses.some(
+    ({ error, stoppedFor }) => stoppedFor?.includes(source.association) ?? error !== undefined,
+  );
   if (hasFault)
     console.error('A read model has stopped, so the export has the events but no figures. Run: jointly doctor');
   const hasNoFigures = hasFault || source.association === platform || statuses.some(({ position }) => position === 0n);

@@ -34,6 +34,11 @@ export class Incomplete extends Unavailable {
   }
 }
 
+/** Files and papers are passed on without the page's notice, so none is made from incomplete answers. */
+export function requireComplete(answers: { readonly areIncomplete: boolean } | undefined): void {
+  if (answers?.areIncomplete) throw new Incomplete();
+}
+
 /**
  * Turns the temporary faults among the API's errors into `Unavailable`, or returns undefined if there are none. If
  * several read models are late, it reports the progress of the one with the most left to do.

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { requireComplete } from '../api/unavailable';
 import { useVisit } from '../visit';
 import { Facts, type Fact } from './figures';
 import { Icon } from './icon';
@@ -31,31 +32,34 @@ export function PrintButton() {
 }
 
 /** A paper, black on white. Each sheet begins a new printed page. Give what is only for the screen `class="no-print"`. */
-export const PrintSheet = ({ from, title, details, signatures, footer, isWholePage, children }: PrintSheetProps) => (
-  <article class="print stack">
-    <header>
-      <div>
-        <p>{from}</p>
-        {isWholePage ? <h1>{title}</h1> : <h2>{title}</h2>}
-      </div>
-      {details && <div>{details}</div>}
-      <PrintButton />
-    </header>
-    {children}
-    {(footer ?? signatures) && (
-      <footer>
-        {footer}
-        {signatures && (
-          <div class="signs">
-            {signatures.map((label) => (
-              <p>{label}</p>
-            ))}
-          </div>
-        )}
-      </footer>
-    )}
-  </article>
-);
+export function PrintSheet({ from, title, details, signatures, footer, isWholePage, children }: PrintSheetProps) {
+  requireComplete(useVisit().answers);
+  return (
+    <article class="print stack">
+      <header>
+        <div>
+          <p>{from}</p>
+          {isWholePage ? <h1>{title}</h1> : <h2>{title}</h2>}
+        </div>
+        {details && <div>{details}</div>}
+        <PrintButton />
+      </header>
+      {children}
+      {(footer ?? signatures) && (
+        <footer>
+          {footer}
+          {signatures && (
+            <div class="signs">
+              {signatures.map((label) => (
+                <p>{label}</p>
+              ))}
+            </div>
+          )}
+        </footer>
+      )}
+    </article>
+  );
+}
 
 /** Figures and long tables that are read on the screen, and are set tightly on paper. */
 export const Report = ({ children }: WithChildren) => <div class="report stack">{children}</div>;

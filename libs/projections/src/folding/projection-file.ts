@@ -5,6 +5,7 @@ import { openDisposable, removeDatabase, type LogIdentity, type Position } from 
 import { OwnershipLost } from '../errors';
 import { Folding } from './folding';
 import type { PreparedEvent } from './incoming';
+import { readStops, saveStop, type Stop } from './stops';
 import type { AnyProjection } from '../projection';
 import { listIndexes, quote, tableDdl } from '../tables';
 
@@ -57,20 +58,8 @@ export class ProjectionFile {
     this.moveCheckpoint = prepareCheckpointMove(database);
   }
 
-  /**
-   * Opens the file so that others can read it while it is written. It is created if it is missing or damaged. A file
-   * with a fault lacks events, so it is created again too: this version may be able to fold them.
-   */
+  /** Opens the file so that others can read it while it is written. It is created if it is missing or damaged. */
   static open(path: string, projection: AnyProjection, identity: LogIdentity): ProjectionFile {
-    rmSync(faultNotePath(path), { force: true });
-    const file = ProjectionFile.openAsItIs(path, projection, identity);
-    if (file.row().error === null) return file;
-    file.close();
-    removeDatabase(path);
-    return ProjectionFile.openAsItIs(path, projection, identity);
-  }
-
-  private static openAsItIs(path: string, projection: AnyProjection, identity: LogIdentity): ProjectionFile {
     mkdirSync(dirname(path), { recursive: true });
     return openDisposable(path, (database) => {
       database.pragma('journal_mode = WAL');
@@ -88,8 +77,8 @@ export class ProjectionFile {
         })
         .immediate();
       const file = new ProjectionFile(database, path, projection);
-      // Read here, so that a file with a damaged checkpoint is made again too.
-      file.row();
+      // This reads the checkpoint, so that a file with a damaged one is made again too.
+      file.forgetPassingFault();
       return file;
     });
   }
@@ -98,6 +87,10 @@ export class ProjectionFile {
     const { position, event_position, event_id } = this.row();
     if (event_position === null || event_id === null) return { position: BigInt(position) };
     return { position: BigInt(position), lastEvent: { position: BigInt(event_position), id: event_id } };
+  }
+
+  get stops(): Stop[] {
+    return readStops(this.database);
   }
 
   get foldedFrom(): Pick<LogIdentity, 'logId' | 'restoreEpoch'> {
@@ -127,6 +120,21 @@ export class ProjectionFile {
     this.folding.afterCommit();
   }
 
+  /** Tries to fold the events, and writes nothing. */
+  canFold(events: readonly PreparedEvent[]): boolean {
+    try {
+      this.database.exec('BEGIN IMMEDIATE');
+      this.folding.fold(events);
+      this.folding.flush();
+      return true;
+    } catch {
+      return false;
+    } finally {
+      if (this.database.inTransaction) this.database.exec('ROLLBACK');
+      this.folding.afterRollback();
+    }
+  }
+
   dropIndexes(): void {
     for (const { name } of listAllIndexes(this.projection)) this.database.exec(`DROP INDEX IF EXISTS ${quote(name)}`);
   }
@@ -139,7 +147,13 @@ export class ProjectionFile {
     return missingIndex !== undefined;
   }
 
-  /** Marks the file as incomplete for good. */
+  /** Marks the file as incomplete for good, for one association. */
+  stop(stop: Stop): void {
+    saveStop(this.database, stop);
+    this.fault(stop.error);
+  }
+
+  /** Stores a fault for people who look at the file while no projector runs. */
   fault(reason: string): void {
     this.database.prepare('UPDATE checkpoint SET error = ?').run(reason);
     writeFileSync(faultNotePath(this.path), reason);
@@ -147,6 +161,14 @@ export class ProjectionFile {
 
   close(): void {
     this.database.close();
+  }
+
+  /** Only a stop leaves a gap. After any other fault, folding goes on from the checkpoint. */
+  private forgetPassingFault(): void {
+    const { error } = this.row();
+    if (this.stops.length > 0) return;
+    if (error !== null) this.database.exec('UPDATE checkpoint SET error = NULL');
+    rmSync(faultNotePath(this.path), { force: true });
   }
 
   private row(): CheckpointRow {

@@ -2,10 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { openDatabase } from '@jointly/sqlite';
 import { isDamage, type EventFeed, type Position } from '@jointly/event-store';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, type AssociationId } from '@jointly/kernel';
 import { LogShortened, ProjectionFaulted } from '../errors';
 import type { AnyProjection } from '../projection';
 import { faultNotePath, projectionPath } from '../folding/projection-file';
+import { readStops } from '../folding/stops';
 
 /** The state of a projection's file, for people who look while no projector runs. */
 export interface FileStatus {
@@ -16,6 +17,8 @@ export interface FileStatus {
   readonly foldedFrom?: string;
   /** Why it stopped, if it did. */
   readonly error?: string;
+  /** Set if it stopped only for these associations. */
+  readonly stoppedFor?: readonly AssociationId[];
 }
 
 /** Reads the state from the projection's file without changing it. A projector may run meanwhile. */
@@ -28,7 +31,9 @@ export function readFileStatus(directory: string, projection: AnyProjection): Fi
     const row = database.prepare('SELECT * FROM checkpoint').get() as CheckpointRow;
     const { position, log_id, restore_epoch, error } = row;
     const foldedFrom = `${log_id} ${restore_epoch}`;
-    return { ...emptyStatus, position: BigInt(position), foldedFrom, ...ifSet({ error }) };
+    const status = { ...emptyStatus, position: BigInt(position), foldedFrom, ...ifSet({ error }) };
+    const stoppedFor = readStops(database).map(({ association }) => association);
+    return stoppedFor.length > 0 ? { ...status, stoppedFor } : status;
   } catch (error) {
     if (!isDamage(error)) throw error;
     return { ...emptyStatus, error: `${path} is damaged, and is made anew at the next start` };

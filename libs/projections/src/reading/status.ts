@@ -5,6 +5,7 @@ import type { Position } from '@jointly/event-store';
 import { orThrow, type AssociationId } from '@jointly/kernel';
 import { withoutGaps, type CountEvents } from '../running/count-events';
 import { beingMadeAgain, ProjectionBehind, ProjectionFaulted } from '../errors';
+import type { Stop } from '../folding/stops';
 import type { ProjectionProgress } from '../running/projector';
 import type { ProgressReport } from '../running/run-options';
 
@@ -21,6 +22,9 @@ export interface FollowedLog {
   readonly endAtStart: Position;
   readonly count: CountEvents;
 }
+
+/** Says whether a reader takes the last good state of a stopped projection. There is no `stop` if it stopped for all. */
+export type AcceptsGap = (projection: string, stop: Stop | undefined) => boolean;
 
 interface Waiter {
   readonly names: readonly string[];
@@ -101,11 +105,19 @@ export class ProjectionStatus {
     return this.progress(projection).stops?.map(({ association }) => association) ?? [];
   }
 
-  /** @throws ProjectionFaulted if the projection has stopped for this association, or for all */
-  requireWhole(projection: string, association: AssociationId): void {
+  /** Whether any projection has stopped for this association, or for all. */
+  hasGaps(association: AssociationId): boolean {
+    for (const { state, stops } of this.progressByName.values())
+      if (state === 'stopped' || stops?.some((stop) => stop.association === association)) return true;
+    return false;
+  }
+
+  /** @throws ProjectionFaulted if the projection has stopped for this association or for all, unless that is accepted */
+  requireWhole(projection: string, association: AssociationId, acceptsGap?: AcceptsGap): void {
     const { state, error, stops } = this.progress(projection);
-    const reason = state === 'stopped' ? error : stops?.find((stop) => stop.association === association)?.error;
-    if (reason !== undefined) throw new ProjectionFaulted(projection, reason);
+    const ownStop = stops?.find((stop) => stop.association === association);
+    const reason = state === 'stopped' ? error : ownStop?.error;
+    if (reason !== undefined && !acceptsGap?.(projection, ownStop)) throw new ProjectionFaulted(projection, reason);
   }
 
   /** A reader found damage in the file of this projection. The file is made again. */

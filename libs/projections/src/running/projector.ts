@@ -12,16 +12,7 @@ import { beingMadeAgain, describeThrown, LogBehindReadModel, OwnershipLost, Read
 import type { PreparedEvent } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
 import { checkpointAt, type Checkpoint, type ProjectionFile } from '../folding/projection-file';
-
-/** The event at which a projection has stopped for one association. It has none of the event's data. */
-interface Stop {
-  readonly association: AssociationId;
-  readonly sequence: number;
-  readonly type: string;
-  readonly error: string;
-  /** The places in the code from which the error came. */
-  readonly trace: readonly string[];
-}
+import type { Stop } from '../folding/stops';
 
 export interface ProjectionProgress extends Status {
   readonly projection: string;
@@ -42,6 +33,7 @@ export class Projector {
   private caughtUp = false;
   private hasIndexes = false;
   private readonly stops = new Map<AssociationId, Stop>();
+  private readonly isNewFile: boolean;
   /** The position at which a new file is complete. */
   private end: Position = 0n;
   private defersIndexes = false;
@@ -59,6 +51,8 @@ export class Projector {
   ) {
     this.savedCheckpoint = file.checkpoint;
     this.checkpoint = this.savedCheckpoint;
+    this.isNewFile = this.position === 0n;
+    for (const stop of file.stops) this.stops.set(stop.association, stop);
   }
 
   get position(): Position {
@@ -158,12 +152,14 @@ export class Projector {
   }
 
   private async stopAt({ event }: PreparedEvent, thrown: unknown, signal: AbortSignal): Promise<void> {
-    const { association, sequence, type } = event;
+    const { association, position, sequence, type } = event;
     const error = describeThrown(thrown);
     const trace = (thrown as Error | undefined)?.stack?.match(/(?<=^ +at ).+/gm) ?? [];
+    const wasBeingPrepared = this.isNewFile && position <= this.end;
+    const stop = { association, position: `${position}`, sequence, type, error, trace, wasBeingPrepared };
     // The file is marked before its checkpoint passes the event, so that no crash hides the gap.
-    await this.write(() => this.file.fault(error), signal);
-    this.stops.set(association, { association, sequence, type, error, trace });
+    await this.write(() => this.file.stop(stop), signal);
+    this.stops.set(association, stop);
   }
 
   /**

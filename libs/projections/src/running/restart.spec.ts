@@ -40,3 +40,12 @@ test('A read model that has stopped refuses that association after every restart
     expect(readFor('samara')).toThrow(ProjectionFaulted);
   }
 });
+
+test('A restart tries only the faulty event, as long as that still fails', async () => {
+  const log = logOf([1, 2, 13, 4], 1);
+  const directory = temporaryDirectory();
+  await foldAll(log, directory, [superstitious]);
+  const fold = jest.fn(superstitious.fold);
+  await statusAfterStart(log, directory, { ...superstitious, fold });
+  expect(fold).toHaveBeenCalledTimes(1);
+});

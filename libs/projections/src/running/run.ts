@@ -4,6 +4,7 @@ import { removeDatabase, type Position } from '@jointly/event-store';
 import { followInLanes } from './lanes';
 import { ProjectionFile, projectionPath } from '../folding/projection-file';
 import { Projector } from './projector';
+import { canPassStop } from './retry-stops';
 import type { ProjectionOptions } from './run-options';
 
 const saveCheckpointsEveryMs = 1_000;
@@ -39,6 +40,17 @@ export async function runProjections(options: ProjectionOptions & { signal: Abor
   const saving = setInterval(saveCheckpoints, saveCheckpointsEveryMs).unref();
   try {
     for (const projector of projectors) await projector.refuseRestoredLog(feed);
+    for (const [index, projector] of projectors.entries()) {
+      if (!(await canPassStop(projector, options))) continue;
+      const { projection, file } = projector;
+      file.close();
+      removeDatabase(file.path);
+      projectors[index] = new Projector(
+        projection,
+        ProjectionFile.open(file.path, projection, feed.identity),
+        onHeldUp,
+      );
+    }
     report(await feed.head());
     await followInLanes(projectors, {
       ...options,

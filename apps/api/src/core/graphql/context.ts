@@ -32,6 +32,8 @@ export interface RequestContext {
   written?: Position;
   /** Set once a command of this request is recorded. Returns the consistency token for all that is recorded so far. */
   tokenOfRecorded?: () => string;
+  /** Set for a GraphQL query. It collects the stopped read models whose last good state is in the answer. */
+  incomplete?: Set<string>;
   /** Set for an auditor: the scope of their permit. */
   permitted?: Permit['scope'] | undefined;
   /** Set for each answer of a subscription. One that sends a list page by page has the `cursor` of its last page. */

@@ -11,6 +11,7 @@ import { isLasting } from '../rights/sight';
 import { eventAt } from './event-at';
 import { filterAsync } from './filter-async';
 import { foldEvents } from './past-models';
+import { requireLatest } from './stopped-models';
 
 /** The numbers of the events of one lasting joint action and its disputes. */
 interface EventsOfAction {
@@ -29,7 +30,7 @@ async function listEventsOf(id: string, scope: VisibleScope, models: ReadModels)
 }
 
 async function foldLastingActions(scope: VisibleScope, models: ReadModels) {
-  await models.status.waitFor([history.name, disputes.name], await models.head(), 2_000);
+  await requireLatest([history, disputes], models);
   const { events } = models.history;
   const actions = await mapAsync(idsOf(await events.titled()).filter(isLasting), (id) =>
     listEventsOf(id, scope, models),

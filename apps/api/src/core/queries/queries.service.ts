@@ -8,6 +8,7 @@ import { QueryBus, QueryHandler, type IQueryHandler } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
 import { isDamage, type Position } from '@jointly/event-store';
 import { getOrAdd, type AssociationId } from '@jointly/kernel';
+import type { AcceptsGap } from '@jointly/projections';
 import { directory } from '@jointly/read-models';
 import type { Installation, AllReadModels } from '@jointly/installation';
 import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers.service';
@@ -20,6 +21,7 @@ import { readModelNames, type QueryDefinition } from './query';
 import { loadReader, type Reader } from '../rights/taking-part';
 import type { Viewer } from '../rights/viewer';
 import { modelsUntil } from './audited-models';
+import { acceptingGaps } from './stopped-models';
 
 /** A query on Nest's query bus, with the viewer and the position that the answer must include. */
 class Question<Args = unknown> {
@@ -31,6 +33,7 @@ class Question<Args = unknown> {
     readonly recorded?: RecordedByOthers,
     readonly past?: RequestContext['past'],
     readonly readsUntil?: Reader['readsUntil'],
+    readonly acceptsGap?: AcceptsGap,
   ) {}
 }
 
@@ -74,12 +77,13 @@ export class QuestionHandler implements IQueryHandler<Question> {
     }
   }
 
-  private async answer({ definition, viewer, args, atLeast, recorded, past, readsUntil }: Question): Promise<unknown> {
+  private async answer(question: Question): Promise<unknown> {
+    const { definition, viewer, args, atLeast, recorded, past, readsUntil, acceptsGap } = question;
     const projections = readModelNames(definition.waitsFor);
     await waitForOthers(this.models, projections, recorded);
     const position = definition.latest ? await this.models.head() : atLeast;
     await this.models.status.waitFor(projections, position ?? 0n, maxWaitMs);
-    const models = this.models.of(viewer.association);
+    const models = this.models.of(viewer.association, definition.latest ? undefined : acceptsGap);
     if (past) return definition.answer(viewer, args, await modelsAt(past, models));
     const scope = readsUntil && viewer.permit?.scope;
     if (!scope) return definition.answer(viewer, args, models);
@@ -129,6 +133,7 @@ export class Queries {
       recorded,
       context.past,
       readsUntil,
+      acceptingGaps(context, atLeast),
     );
     const cacheKey = JSON.stringify(args);
     const answer = viewer.once(definition, cacheKey, () => this.bus.execute<Question<Args>, Answer>(question));
@@ -143,7 +148,7 @@ export class Queries {
    * who may have left since then.
    */
   async takesPart(person: Pick<AssociationPerson, 'association' | 'person'>): Promise<boolean> {
-    return (await loadReader(person, this.models.of(person.association))).takesPart;
+    return (await loadReader(person, this.models.lastGoodOf(person.association))).takesPart;
   }
 
   /**
@@ -172,7 +177,7 @@ export class Queries {
     // The person's rights are then loaded as of the token's position.
     const isBehind = atLeast !== undefined && person.asOf !== undefined && person.asOf < atLeast;
     const upToDatePerson = isBehind ? { ...person, asOf: atLeast } : person;
-    const reader = await loadReader(upToDatePerson, this.models.of(person.association));
+    const reader = await loadReader(upToDatePerson, this.models.lastGoodOf(person.association));
     context.permitted = reader.viewer.permit?.scope;
     const viewer = (context.past ?? reader.readsUntil) ? reader.viewer.inPast() : reader.viewer;
     return { ...reader, viewer, atLeast, recorded };

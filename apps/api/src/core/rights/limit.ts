@@ -14,6 +14,7 @@ import type { Viewer } from './viewer';
 import { eventAt } from '../queries/event-at';
 import { loadPermittedScope } from './late-entries';
 import { isLasting } from './sight';
+import { requireLatest } from '../queries/stopped-models';
 
 type Document = Readonly<Record<string, unknown>>;
 
@@ -74,7 +75,7 @@ export async function findLeaving(ownEnterprises: readonly EnterpriseId[], model
 
 /** Whether an approved version of the recorded action has a row of one of these enterprises. */
 async function isInRecord(enterprises: readonly EnterpriseId[], id: string, models: ReadModels): Promise<boolean> {
-  await models.status.waitFor([recordedActions.name], await models.head(), 2_000);
+  await requireLatest([recordedActions], models);
   const [record] = await models.recordedActions.recordsById([id]);
   const versions = record?.approvedAt ? [record, ...record.earlierVersions] : [];
   return versions.some(({ parts }) => parts.some(({ enterpriseId }) => enterprises.includes(enterpriseId)));
@@ -92,7 +93,7 @@ export function limitOfFormer(
   models: ReadModels,
 ): Limit {
   const loadBindingActions = async () => {
-    await models.status.waitFor([facts.name], await models.head(), 2_000);
+    await requireLatest([facts], models);
     return models.indicators.actionsThatBound(ownEnterprises);
   };
   const opensAction = async (document: object): Promise<boolean> => {

@@ -4,6 +4,7 @@ import { uniq } from 'es-toolkit';
 import type { ResultLine } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { facts } from '@jointly/read-models';
+import { requireLatest } from '../queries/stopped-models';
 
 /** With two members, each could calculate the other's part from its own. */
 const minMembers = 3;
@@ -32,7 +33,7 @@ export const listBilledIn = (lines: readonly ResultLine[]): string[] =>
 
 /** The members whose bills or proceeds make up the totals of a joint action. */
 export async function listBilledMembers(action: string, models: ReadModels): Promise<string[]> {
-  await models.status.waitFor([facts.name], await models.head(), 2_000);
+  await requireLatest([facts], models);
   return listBilledIn(await models.results.lines({ action }));
 }
 

@@ -126,7 +126,7 @@ export class MessagePages implements MessageServer {
    */
   async behindShortLink(id: string, token: string) {
     const association = id as AssociationId;
-    const models = this.installation.models.of(association);
+    const models = this.installation.models.lastGoodOf(association);
     this.budget.spend(anonymousHolder, 2 * costOfMillisecond);
     const endOfPersonId = token.slice(0, personIdLengthInLink);
     const code = token.slice(personIdLengthInLink);

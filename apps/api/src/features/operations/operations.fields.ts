@@ -9,7 +9,7 @@ const projectionShape = defineDocument('Projection', 'The health of a read model
   name: described(Type.String(), 'What operators and logs call it, such as "accounts".'),
   state: described(
     Type.String(),
-    'running, catching-up, retrying or stopped. A stopped read model gives no incomplete answers.',
+    'running, catching-up, retrying or stopped. A stopped read model shows its last good state.',
   ),
   lag: described(Type.Integer(), 'How many events it is behind the log.'),
   error: nullable(Type.String(), 'The error that stops it.'),

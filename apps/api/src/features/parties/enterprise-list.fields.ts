@@ -25,6 +25,7 @@ import { orderByName, sortedPage, type Order } from '../../core/lists/sorting';
 import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadDelegateNames } from './delegates';
+import { requireLatest } from '../../core/queries/stopped-models';
 
 export const enterpriseOrders = {
   REGISTERED: 'By when they were registered.',
@@ -139,7 +140,7 @@ type Figure = keyof typeof enterpriseFilters | Exclude<keyof typeof enterpriseOr
 async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
   if (!viewer.seesMembers)
     throw forbidden('Only coordinators and treasurers can sort or filter members by their figures.');
-  await models.status.waitFor([accounts.name, facts.name], await models.head(), 2_000);
+  await requireLatest([accounts, facts], models);
   if (figure === 'RELIABILITY') {
     const expected = Object.entries(await models.indicators.expectedOfAll());
     return new Map(expected.map(([enterpriseId, share]) => [enterpriseId, toMillionths(share)]));

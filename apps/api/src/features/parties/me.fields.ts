@@ -60,7 +60,7 @@ export const myAssociations = defineField(meShape, 'associations', {
       const person = await viewers.personOf(holder, association);
       return person && queries.takesPart({ association, person });
     });
-    const associations = await mapAsync(ids, (id) => models.of(id).directory.association());
+    const associations = await mapAsync(ids, (id) => models.lastGoodOf(id).directory.association());
     return associations.filter((association) => association !== undefined);
   },
 });

@@ -6,9 +6,10 @@ import { idsOf } from '@jointly/kernel';
 import { history, type Scope } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
+import { requireLatest } from '../../core/queries/stopped-models';
 
 async function listAllActions(models: ReadModels): Promise<string[]> {
-  await models.status.waitFor([history.name], await models.head(), 2_000);
+  await requireLatest([history], models);
   return uniq([...idsOf(await models.history.events.titled()), ...idsOf(await models.results.actions())]);
 }
 

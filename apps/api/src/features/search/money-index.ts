@@ -132,7 +132,8 @@ export async function loadMoneyEntries(models: ReadModels, erasedPartyCount: num
   const version = [erasedPartyCount, ...rebuildCounts].join();
   const cachedIndex = indexes.get(models);
   const index = cachedIndex?.version === version ? cachedIndex : new MoneyIndex(models, version);
-  indexes.set(models, index);
+  // Beside a stopped read model, each query has `models` of its own, whose index would only push others out.
+  if (!models.status.hasGaps(models.association)) indexes.set(models, index);
   await index.update();
   // The cache measures an index only when it is added, so the updated one is added again.
   if (indexes.peek(models) === index) {

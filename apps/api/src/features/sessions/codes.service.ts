@@ -7,7 +7,6 @@ import type { SessionGrant } from '@jointly/privacy';
 import { codeIssuer, type Installation, type ReadModels } from '@jointly/installation';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
-import { skipIfStopped } from '../../core/http/fault';
 import { INSTALLATION } from '../../core/installation/tokens';
 import { loadPerson, loadSignIn } from '../../core/queries/states';
 import { WrongCodes } from './wrong-codes.service';
@@ -73,7 +72,7 @@ export class Codes {
     const rightHalves = new Set<string>();
     for (const association of await models.acrossAssociations.associationIds()) {
       // A sheet lists people for whom codes were requested together.
-      for (const sheet of await loadValidSheets(models.of(association), time))
+      for (const sheet of await loadValidSheets(models.lastGoodOf(association), time))
         for (const person of sheet.personIds) {
           const code = keys.secrets.signInCode(association, sheet.sheetId, person);
           const matchingHalves = code.filter((half) => halves.includes(half));
@@ -94,7 +93,7 @@ export class Codes {
 /** Loads the sheets whose codes are valid now. The new code of a person who lost their phone is a sheet of its own. */
 async function loadValidSheets(models: ReadModels, time: Clock): Promise<SignInSheet[]> {
   const { sheets } = await loadSignIn(models);
-  const { lostPhoneIds = [] } = (await models.directory.association().catch(skipIfStopped)) ?? {};
+  const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
   const afterLoss = await flatMapAsync(lostPhoneIds, async (id) =>
     sheetAfterLoss(id, await loadPerson(id, models), time.now()),
   );

@@ -80,7 +80,7 @@ export class SignInLinks {
   /** Loads the officers of all associations. Each gets a `handle`, a short name to type on the command line. */
   private async loadAllOfficers() {
     return flatMapAsync(await loadAssociationIds(this.installation), async (association) =>
-      (await loadOfficers(this.installation.models.of(association))).map((officer) => ({
+      (await loadOfficers(this.installation.models.lastGoodOf(association))).map((officer) => ({
         ...officer,
         association,
         handle: `${association}/${officer.id.slice(-8)}`,

@@ -67,11 +67,11 @@ export class Bidding {
     // Each visit updates the modification time of the supplier's file. Otherwise a changed time would reveal to
     // somebody with access to the files that the supplier has bid.
     if (file) await this.models.bids.touch(file);
-    const associationDocument = await this.models.of(association).directory.association();
+    const associationDocument = await this.models.lastGoodOf(association).directory.association();
     const { name, timeZone } = orThrow(associationDocument, 'the association');
     const { title, item, currency, terms, purchaseId } = purchase;
     // If the purchase is in a consortium's book, the supplier sees the consortium's name in place of the association's.
-    const [owner] = await this.models.of(association).consortia.consortiaById([bookOf(purchaseId)]);
+    const [owner] = await this.models.lastGoodOf(association).consortia.consortiaById([bookOf(purchaseId)]);
     const acceptsBids = lateBidRefusal(purchase, tender, this.models.clock.now()) === undefined;
     // Suppliers see the members' total quantity only rounded to two significant digits: 12,340 becomes 12,000.
     const roundedQuantity = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();

@@ -1,5 +1,5 @@
 import type { MercuriusDriverConfig } from '@nestjs/mercurius';
-import { GraphQLError, type DocumentNode, type GraphQLSchema } from 'graphql';
+import { getOperationAST, GraphQLError, OperationTypeNode, type DocumentNode, type GraphQLSchema } from 'graphql';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { merge, sumBy } from 'es-toolkit';
 import { Fault } from '../../http/fault';
@@ -50,8 +50,10 @@ export const graphqlOptions = (documentReader: DocumentReader, budget: WorkBudge
     preExecution: prepareExecution(budget),
     async onResolution(execution, context) {
       await finishAnswer(execution, context);
+      const { permitted, incomplete } = context as unknown as RequestContext;
+      if (incomplete?.size) merge(execution, { extensions: { incomplete: [...incomplete].toSorted() } });
       // An auditor gets accounts only for the period of their permit, whichever dates they ask for. The answer says so.
-      const { start, end } = (context as unknown as RequestContext).permitted ?? {};
+      const { start, end } = permitted ?? {};
       const isLimitedToPeriod = Boolean(start ?? end);
       if (isLimitedToPeriod) merge(execution, { extensions: { permittedPeriod: { start, end } } });
     },
@@ -98,6 +100,9 @@ const prepareExecution =
   async (schema: GraphQLSchema, document: DocumentNode, context: object, variableValues?: Record<string, unknown>) => {
     const request = context as MutationRequest;
     request.sent = { schema, document, variableValues, operationName: request.operationName, contextValue: request };
+    // Mutations and messages bind people, so they never rest on a stopped read model.
+    const isQuery = getOperationAST(document, request.operationName)?.operation === OperationTypeNode.QUERY;
+    if (isQuery && !request.reader) request.incomplete = new Set();
     const isCheckedByMercurius = variableValues && countUse(document);
     if (!isCheckedByMercurius) requireExecutable(request.sent);
     const cost = costOfDocument(document) + costOfList(totalTextLength(variableValues ?? {}));

@@ -1,6 +1,6 @@
 import type { Server } from '@jointly/console-contract';
 import { graphql } from '../../../api/graphql';
-import { Task, TaskCard } from '../../../components';
+import { Notice, Task, TaskCard } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { loadMember } from '../../../member';
 import { takesPart, type Visit } from '../../../visit';
@@ -66,6 +66,9 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
   return withHeader(
     { title: t('myDay.title') },
     <>
+      {visits.some(({ answers }) => answers?.areIncomplete) && (
+        <Notice tone="bad">{t('waiting.incomplete.text')}</Notice>
+      )}
       <TaskCard title={t('myDay.associations')} action={<a href="/enter">{t('myDay.signInElsewhere')}</a>}>
         {groups.map(({ member: associationVisit, name, me }) => (
           <Task
