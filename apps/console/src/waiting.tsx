@@ -60,11 +60,13 @@ export function waitingPage(visit: Visit & Sent, unavailable: Unavailable): Resp
   // enough for a whole download.
   const reloadAfter = retryAfter ? retryAfter + 60 : 5;
   const content = { title, body, status, retryAfter, isNarrow: true, ...(reloads && { reloadAfter }) };
+  // The frame need not repeat that entries are missing.
+  const withoutNotice = { ...visit, answers: { areIncomplete: false } };
   // `done` is the notice about an earlier form, such as "Saved". After a form it is left out, since it could be taken
   // for the answer to this one. Otherwise its cookie is renewed, so that the reloaded page still shows the notice.
   return form
-    ? renderPage({ ...visit, done: undefined }, content)
-    : renewDoneCookie(visit, renderPage({ ...visit, answers: { areIncomplete: false } }, content));
+    ? renderPage({ ...withoutNotice, done: undefined }, content)
+    : renewDoneCookie(visit, renderPage(withoutNotice, content));
 }
 
 /**
