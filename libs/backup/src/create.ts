@@ -128,8 +128,10 @@ async function removeOldBackups(options: BackupRequest, { logId }: LogIdentity, 
       await place.remove(name);
       removed.push(name);
     }
-    // A newer backup that somebody has deleted by mistake can still be brought back.
-    await place.removeVersions?.((name) => isBackupOf(logId, name) && removed.some((expired) => name <= expired));
+    // A backup that somebody has deleted by mistake can be brought back until it would have expired.
+    const newestExpired = removed.find((name) => name < newestName) ?? '';
+    const isExpired = (name: string) => removed.includes(name) || (name < newestExpired && name !== lastComplete);
+    await place.removeVersions?.((name) => isBackupOf(logId, name) && isExpired(name));
     return { removed };
   } catch (error) {
     return { removed, whyNotRemoved: (error as Error).message };

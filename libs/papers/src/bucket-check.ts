@@ -5,17 +5,15 @@ import { BucketUnreachable, conflicts, type Answer, type BucketClient } from './
 
 /**
  * Writes, changes and deletes a small object, and tells the client which form of ETags the store accepts.
- * @returns the name of that object
  * @throws BucketRefused
  */
-export async function checkStore(client: BucketClient): Promise<string> {
+export async function checkStore(client: BucketClient): Promise<void> {
   // Each start has an object of its own, since servers may start at the same time.
   const name = `check-${randomUUID()}`;
   try {
     await client.ask('PUT', name, { body: Buffer.from('Jointly can write here.') });
     await probeConditionalWrites(client, name).finally(() => client.ask('DELETE', name, { expected: [404] }));
     await checkMissing(client, name);
-    return name;
   } catch (fault) {
     throw fault instanceof BucketUnreachable ? client.refusal(`it ${fault.state}`) : fault;
   }

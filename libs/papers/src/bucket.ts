@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import type { SharedFiles } from '@jointly/privacy';
 import { checkStore } from './bucket-check';
 import { BucketClient, BucketUnreachable, conflicts, dropped, pauseAfter, type Answer } from './bucket-client';
-import { explainKeptVersions, OldVersions } from './bucket-versions';
 
 /**
  * An object's metadata has the random ids of its last 100 changes, the newest first. A server whose answer was lost
@@ -28,16 +27,10 @@ type Change = (before: Buffer | undefined) => Buffer;
 
 /** Files that all servers share, such as uploaded papers and sealed bids, in a bucket of an S3-compatible store. */
 export class Bucket implements SharedFiles {
-  /** Says why old versions stay, if the check has found that they do. */
-  warning: string | undefined;
-
   private constructor(
     /** All folders of a bucket share one client. */
     private readonly client: BucketClient,
-    private readonly oldVersions: OldVersions,
     private readonly prefix = '',
-    /** Set once the check has found that the bucket keeps versions, and lets this key delete them. */
-    private removesVersions = false,
   ) {}
 
   /**
@@ -45,12 +38,12 @@ export class Bucket implements SharedFiles {
    * @param patience the milliseconds that the store has for an answer, and for which a change is tried again
    */
   static at(setting: string, patience = 30_000): Bucket {
-    return new Bucket(new BucketClient(setting, patience), new OldVersions(setting, patience));
+    return new Bucket(new BucketClient(setting, patience));
   }
 
   /** The files whose names begin with this folder. */
   folder(name: string): Bucket {
-    return new Bucket(this.client, this.oldVersions, `${this.prefix}${name}/`, this.removesVersions);
+    return new Bucket(this.client, `${this.prefix}${name}/`);
   }
 
   get keepsVersions(): boolean {
@@ -67,11 +60,8 @@ export class Bucket implements SharedFiles {
   }
 
   /** Tries whether servers can share this store, and adapts to it. @throws BucketRefused */
-  async check(): Promise<void> {
-    const deletedName = await checkStore(this.client);
-    if (!this.keepsVersions) return;
-    this.warning = await this.oldVersions.remove(deletedName).then(() => undefined, explainKeptVersions);
-    this.removesVersions = !this.warning;
+  check(): Promise<void> {
+    return checkStore(this.client);
   }
 
   async read(name: string): Promise<Buffer | undefined> {
@@ -85,7 +75,6 @@ export class Bucket implements SharedFiles {
 
   async write(name: string, bytes: Buffer): Promise<void> {
     await this.client.ask('PUT', this.prefix + name, { body: bytes });
-    await this.removeOldVersions(name);
   }
 
   async change(name: string, change: Change): Promise<void> {
@@ -94,17 +83,10 @@ export class Bucket implements SharedFiles {
       if (!(fault instanceof BucketUnreachable)) throw fault;
       throw new BucketUnreachable(fault.cause, fault.state, 'It is not known whether the change was stored.');
     });
-    if (current.ok) await this.removeOldVersions(name);
   }
 
   async remove(name: string): Promise<void> {
     await this.client.ask('DELETE', this.prefix + name, { expected: [404] });
-    await this.removeOldVersions(name);
-  }
-
-  /** A failure is ignored, since the file itself is stored or removed already. */
-  private async removeOldVersions(name: string): Promise<void> {
-    if (this.removesVersions) await this.oldVersions.remove(this.prefix + name).catch(() => undefined);
   }
 
   private get(name: string): Promise<Answer> {

@@ -1,8 +1,6 @@
 export * from './bid-files';
 export * from './bucket';
 export { BucketClient, BucketRefused, BucketUnreachable } from './bucket-client';
-export * from './bucket-versions';
-export { encodeBucketQuery, readXml, splitAddress, type Ask } from './bucket-xml';
 export * from './shared-files';
 export * from './papers';
 export * from './photos';

@@ -1,6 +1,5 @@
 import { rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { openPlace } from '@jointly/backup';
+import { basename, join } from 'node:path';
 import { Bucket } from '@jointly/papers';
 import { itWith } from '../faults/real-faults';
 import { jointly } from '../../support/harness/command-line';
@@ -27,14 +26,7 @@ itWith(['seaweedfs'], 'papers in a bucket are backed up to a bucket, and restore
     const made = await run('data', ['create'], papers);
     await server.stop();
     expect(made).toEqual({ code: 0, err: '', out: expect.stringMatching(/2 papers.*\nDeleted 1 older backup/) });
-    expect([(await listVersions('backups/')).length, await listVersions('first/check-')]).toEqual([1, []]);
-    expect(await openPlace(place.JOINTLY_BACKUP_TO).checkDeleting!()).toBeUndefined();
-    const counts = Bucket.at(`${setting}/counts`);
-    await counts.check();
-    const addDot = () => counts.change('count', (before) => Buffer.from(`${before?.toString() ?? ''}.`));
-    for (let round = 0; round < 4; round++) await Promise.all([addDot(), addDot()]);
-    await addDot();
-    expect([(await counts.read('count'))?.length, await listVersions('counts/')]).toEqual([9, ['counts/count']]);
+    expect(await listVersions('backups/')).toHaveLength(1);
     const { out: listed } = await run('empty', ['list']);
     expect([listed.split('\n').length, pathIn({ out: listed })]).toEqual([2, pathIn(made)]);
     expect(listed).not.toContain('secret');
@@ -47,6 +39,19 @@ itWith(['seaweedfs'], 'papers in a bucket are backed up to a bucket, and restore
     expect(await run('second', ['restore', 'latest'], other)).toMatchObject({ code: 0, err: '' });
     for (const name of names) expect(await Bucket.at(other.JOINTLY_PAPERS_DIR).has(name)).toBe(true);
     expect(await jointly(join(root, 'second'), ['store', 'verify'], other)).toMatchObject({ code: 0, err: '' });
+
+    // Somebody deletes the last backup by mistake. It stays as a version when one from a wrong clock expires.
+    const backups = Bucket.at(place.JOINTLY_BACKUP_TO);
+    const deletedName = basename(pathIn(made));
+    const ofAnotherLog = 'jointly-2020-01-01T020000Z-00000000.tar.gz.age';
+    for (const name of [ofAnotherLog, deletedName.replace(/\d{4}/, '2999')])
+      await backups.write(name, Buffer.from('.'));
+    for (const name of [ofAnotherLog, deletedName]) await backups.remove(name);
+    const newestName = basename(pathIn(await run('data', ['create'], papers)));
+    const keptNames = new Set((await listVersions('backups/')).map((key) => basename(key)));
+    const { out: findings } = await jointly(join(root, 'data'), ['doctor'], { ...making, ...place, ...papers });
+    expect(findings).toContain('keeps versions of deleted backups');
+    expect(keptNames).toEqual(new Set([ofAnotherLog, deletedName, newestName]));
 
     const refused = await run('data', ['create', setting.replace('secret', 'hidden')], papers);
     expect([refused.code, refused.err]).toEqual([1, expect.stringMatching(/^jointly: The bucket .*403 Signature/)]);

@@ -38,32 +38,29 @@ describe('A bucket that wants its region', () => {
 });
 
 describe('A bucket that keeps versions', () => {
-  it('keeps nothing of overwritten and removed files', async () => {
+  it('keeps the versions of bids, which may be their only backup', async () => {
     const { papers } = await open();
     await papers.check();
-    const files = papers.folder('bids');
-    for (const name of ['a', 'a é', 'a é', 'b']) await files.write(name, bytes);
-    await files.change('b', () => Buffer.from('changed'));
-    await files.remove('a');
-    expect(store.listNames()).toEqual(['bids/a é', 'bids/b']);
-    expect(String(await files.read('b'))).toBe('changed');
+    await papers.write('bids/a', bytes);
+    await papers.remove('bids/a');
+    expect(store.listNames()).toContain('bids/a');
   });
 
   it('keeps nothing of expired backups, and reports other hidden ones', async () => {
     const { papers, backups } = await open();
+    const nameOf = (day: number) => `jointly-2026-03-0${day}T020000Z-3fa9c2d1.tar.gz.age`;
+    await papers.remove('jointly-papers/a');
     expect(await backups.checkDeleting!()).toBeUndefined();
-    for (const day of [1, 2, 3, 4]) await papers.write(`jointly-${day}`, bytes);
-    for (const day of [1, 3, 4]) await backups.remove(`jointly-${day}`);
-    await backups.removeVersions!((name) => name <= 'jointly-3');
-    expect(store.listNames()).toEqual(['jointly-2', 'jointly-4', 'jointly-4']);
-    expect(await backups.checkDeleting!()).toMatch(/jointly-4.*lifecycle rule/);
+    for (const day of [1, 2, 3, 4]) await papers.write(nameOf(day), bytes);
+    for (const day of [1, 3, 4]) await backups.remove(nameOf(day));
+    await backups.removeVersions!((name) => name <= nameOf(3));
+    expect(store.listNames()).toEqual([...[2, 4, 4].map(nameOf), 'jointly-papers/a']);
+    expect(await backups.checkDeleting!()).toMatch(/2026-03-04.*lifecycle rule/);
   });
 
   it.each(['list', 'delete'] as const)('works, with advice, if the key may not %s them', async (denies) => {
     const { papers, backups } = await open({ denies });
     const advice = /403 AccessDenied.*s3:DeleteObjectVersion.*lifecycle rule/;
-    await papers.check();
-    expect([papers.warning, papers.health.state]).toEqual([expect.stringMatching(advice), 'running']);
     await papers.write('jointly-1', bytes);
     await backups.remove('jointly-1');
     await expect(backups.removeVersions!(() => true)).rejects.toThrow(advice);
@@ -75,9 +72,8 @@ describe('A bucket that keeps versions', () => {
 it.each([403, 501] as const)(
   'A bucket without versions gets no warning if it answers %i for their list',
   async (status) => {
-    const { papers, backups } = await open({ withoutVersions: status });
-    await papers.check();
+    const { backups } = await open({ withoutVersions: status });
     await backups.removeVersions!(() => true);
-    expect([papers.warning, await backups.checkDeleting!(), store.listNames()]).toEqual([undefined, undefined, []]);
+    expect([await backups.checkDeleting!(), store.listNames()]).toEqual([undefined, []]);
   },
 );

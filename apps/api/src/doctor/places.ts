@@ -12,10 +12,7 @@ import { failure, ok, warning, type Finding } from './finding';
 export async function checkPapers(settings: Settings): Promise<Finding> {
   const { papersDir } = settings;
   if (!papersDir) return ok('They are in the data directory.');
-  if (isBucket(papersDir)) {
-    const { bucket } = await openSharedFiles(settings);
-    return bucket?.warning ? warning(bucket.warning) : ok('The bucket can be written and read.');
-  }
+  if (isBucket(papersDir)) return openSharedFiles(settings).then(() => ok('The bucket can be written and read.'));
   requireWritable(papersDir, 'JOINTLY_PAPERS_DIR');
   if (!existsSync(papersDir)) return warning(`${resolve(papersDir)} does not exist yet. If it is a mount, mount it.`);
   const room = checkRoom(measureFreeBytes(papersDir));

@@ -1,17 +1,11 @@
 import { hash } from 'node:crypto';
-import {
-  BucketClient,
-  encodeBucketQuery,
-  explainKeptVersions,
-  OldVersions,
-  readXml,
-  splitAddress,
-  type Ask,
-} from '@jointly/papers';
+import { BucketClient } from '@jointly/papers';
 import type { Bytes } from '../archive';
 import { BackupFailed } from '../failure';
+import { explainKeptVersions, OldVersions } from './bucket-versions';
+import { encodeBucketQuery, readXml, splitAddress, type Ask } from './bucket-xml';
 import { listBucketObjects } from './listing';
-import type { Place, StoredFile } from './place';
+import { isBackupName, type Place, type StoredFile } from './place';
 
 /** A file is sent and fetched in parts of this size. Stores take 10,000 parts, which are 160 GB. */
 const partBytes = 16 * 1_048_576;
@@ -42,6 +36,10 @@ async function* inParts(bytes: Bytes): AsyncIterable<Buffer> {
   }
   if (filledBytes > 0) yield part.subarray(0, filledBytes);
 }
+
+const warnOfHiddenBackup = (name: string): string =>
+  `The bucket keeps versions of deleted backups, such as ${name}. They can have the keys of erased people. ` +
+  'Jointly deletes those of this installation when a later backup expires. For others, add a lifecycle rule.';
 
 /** Backups in a bucket of an S3-compatible store. */
 export class BackupBucket implements Place {
@@ -107,12 +105,8 @@ export class BackupBucket implements Place {
       await this.remove(name);
       if (!this.client.keepsVersions) return undefined;
       await this.oldVersions.remove(name);
-      const [hidden] = await this.oldVersions.list('jointly-');
-      const problem = 'The bucket keeps versions of deleted backups, with the keys of people who were erased since';
-      return (
-        hidden &&
-        `${problem}, such as ${hidden.name}. They go when a later backup expires. To be rid of them sooner, add a lifecycle rule.`
-      );
+      const hidden = (await this.oldVersions.list('jointly-')).find((version) => isBackupName(version.name));
+      return hidden && warnOfHiddenBackup(hidden.name);
     } catch (error) {
       return error instanceof BackupFailed ? error.message : explainKeptVersions(error);
     }

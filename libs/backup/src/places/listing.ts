@@ -1,5 +1,5 @@
 // Lists what is in a bucket of an S3-compatible store.
-import { encodeBucketQuery, readXml, splitAddress, type Ask } from '@jointly/papers';
+import { encodeBucketQuery, readXml, splitAddress, type Ask } from './bucket-xml';
 import { BackupFailed } from '../failure';
 import type { StoredFile } from './place';
 

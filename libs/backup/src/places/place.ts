@@ -43,6 +43,8 @@ export const formatFileTime = (time: Date): string => time.toISOString().replace
 export const backupName = (time: Date, logId: string): string =>
   `jointly-${formatFileTime(time)}-${installationOf(logId)}.tar.gz.age`;
 
+export const isBackupName = (name: string): boolean => backupNamePattern.test(name);
+
 export const isBackupOf = (logId: string, name: string): boolean =>
   backupNamePattern.exec(name)?.[4] === installationOf(logId);
 

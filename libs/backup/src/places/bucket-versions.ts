@@ -1,5 +1,5 @@
 // A bucket with versioning keeps what is overwritten, and only hides a deleted object behind a "delete marker".
-import { BucketClient, BucketRefused } from './bucket-client';
+import { BucketClient, BucketRefused } from '@jointly/papers';
 import { encodeBucketQuery, readXml, splitAddress, type ListedVersion } from './bucket-xml';
 
 const adviceOnVersions =

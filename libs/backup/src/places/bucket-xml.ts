@@ -1,6 +1,6 @@
 // What requests for the lists of a bucket have in common.
 import { XMLParser } from 'fast-xml-parser';
-import type { BucketClient } from './bucket-client';
+import type { BucketClient } from '@jointly/papers';
 
 /** Sends a request to the store. The option `expected` lists the error statuses that don't throw. */
 export type Ask = BucketClient['ask'];
