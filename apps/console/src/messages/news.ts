@@ -68,13 +68,14 @@ const withShortName = <Named extends { readonly name: string }>(named: Named): N
 
 const longestPlaceOrReason = 60;
 
-function withShortNames({ title, place, wording, repriced = [], goods = [], ...news }: News): News {
+function withShortNames({ title, place, wording, repriced = [], goods = [], recordedParts = [], ...news }: News): News {
   return {
     ...news,
     title: shorten(title),
     place: shorten(place ?? '', longestPlaceOrReason),
     wording: shorten(wording ?? '', longestPlaceOrReason),
     goods: goods.map(withShortName),
+    recordedParts: recordedParts.map((part) => ({ ...part, title: shorten(part.title) })),
     repriced: repriced.map((line) => ({
       ...line,
       before: withShortName(line.before),
@@ -128,7 +129,9 @@ const describeWaitingBasket = (visit: MemberVisit, { goods = [], amount }: News)
   details: [withFullStop(describePhoneOrder(visit, { lines: goods }))],
 });
 
-/** States the member's own figures. Those of several records are details, which a text message leaves out. */
+const mostRecordsInTextMessage = 5;
+
+/** States the member's own figures. Those of further records are details, which a text message leaves out. */
 function describeRecordedParts({ t, format }: MemberVisit, news: News, withAmounts: boolean): Partial<Paragraph> {
   const { became, recordedParts = [], count = 1, dueAt } = news;
   const lines = (withAmounts ? recordedParts : []).map(({ title, kind, at, quantity, amount: money }) => {
@@ -139,7 +142,10 @@ function describeRecordedParts({ t, format }: MemberVisit, news: News, withAmoun
   const deadline = became !== 'RECORD_UPHELD' && dueAt && t('message.objectBy', { day: format.deadline(dueAt) });
   if (count === 1) return { sentences: [...lines, deadline] };
   const rest = withAmounts && count > lines.length && t('message.more', { count: count - lines.length });
-  return { sentences: [deadline], details: [...lines, rest] };
+  return {
+    sentences: [deadline, ...lines.slice(0, mostRecordsInTextMessage)],
+    details: [...lines.slice(mostRecordsInTextMessage), rest],
+  };
 }
 
 /** News about a run or a use of equipment has its start in `at`, and its end in `dueAt`. */

@@ -86,6 +86,13 @@ describe.each([...languageTags()])('A text message in the language %s', (languag
     for (const name of names) for (const kind of kinds) expectFigures(write(name, [newsOf(kind, name)]), 6);
   });
 
+  it('keeps the amounts of five past records', () => {
+    for (const name of names) {
+      const recordedParts = [1, 2, 3, 4, 5].flatMap((amount) => newsOf('', name, birr(amount)).recordedParts!);
+      expectFigures(write(name, [{ ...newsOf('RECORDS_ENTERED', name), count: 5, recordedParts }]), 10);
+    }
+  });
+
   it('keeps those of all tasks', () => {
     for (const name of names) for (const task of listTasks(name)) expectFigures(write(name, [], [task]), 6);
   });
