@@ -11,6 +11,13 @@ import { phoneOf } from './crowd';
 import { isReachedBy, Receivers } from './receivers';
 import { startSmsProvider } from './sms-stand-in';
 
+function countEvents(server: SpawnedServer, type: string): unknown {
+  const log = openDatabase(join(server.directory, 'log/log.db'), { readonly: true });
+  const count = log.prepare('SELECT count(*) FROM events WHERE body LIKE ?').pluck().get(`%"${type}"%`);
+  log.close();
+  return count;
+}
+
 test('An SMS is sent again only if it is certain that the provider did not accept it', async () => {
   const sms = await startSmsProvider();
   const server = await SpawnedServer.here(undefined, { ...sms.settings, JOINTLY_PUBLIC_URL: 'http://127.0.0.1:4310' });
@@ -24,12 +31,7 @@ test('An SMS is sent again only if it is certain that the provider did not accep
   sms.fates.set(unanswered, 'no answer').set(invalid, 403).set(unpaid, 405);
   const { agreementId } = await agreed(village);
   const countOf = (phone: string): number => sms.texts.filter(({ to }) => to === phone).length;
-  const eventsOf = (type: string): unknown => {
-    const log = openDatabase(join(server.directory, 'log/log.db'), { readonly: true });
-    const count = log.prepare('SELECT count(*) FROM events WHERE body LIKE ?').pluck().get(`%"${type}"%`);
-    log.close();
-    return count;
-  };
+  const eventsOf = (type: string) => countEvents(server, type);
 
   // Nothing is sent at night, so each member gets one message in the morning.
   await moveClock(server, '2026-01-05T19:00:00Z');
@@ -64,9 +66,10 @@ test('A supplier whose text message may have been lost gets no second one, and o
   const { coordinator, approver } = village.by;
   const unanswered = phoneOf(7);
   const reached = phoneOf(8);
+  const lost = phoneOf(9);
   sms.fates.set(unanswered, 'no answer');
   const supplierIds: string[] = [];
-  for (const phone of [unanswered, reached])
+  for (const phone of [unanswered, reached, lost])
     supplierIds.push((await coordinator.does('registerSupplier', { name: phone, phone }, 'supplierId')).supplierId);
   const purchaseId = await demanded(village);
   const invitation = { purchaseId, supplierIds, closesAt: '2026-01-14T15:00:00Z', delivery: 'Our store' };
@@ -79,14 +82,28 @@ test('A supplier whose text message may have been lost gets no second one, and o
       ({ length }) => length >= count,
       30_000,
     );
-  await textsAfter(2);
+  await textsAfter(3);
+  await eventually(
+    async () => countEvents(server, 'NewBidDeadlineTold'),
+    (count) => count === 2,
+    30_000,
+  );
+
+  // The provider reports that the third supplier's message has not arrived.
+  const body = new URLSearchParams({ id: `ATXid_${lost}`, status: 'Rejected' });
+  await fetch(`${server.url}/sms-reports`, { method: 'POST', body });
+  const query = 'query ($id: ID!) { bulkPurchase(id: $id) { tender { invited { isUntold } } } }';
+  await eventually(
+    () => coordinator.ask(query, { id: purchaseId }),
+    ({ bulkPurchase }) => bulkPurchase.tender.invited[2].isUntold,
+    30_000,
+  );
 
   // On the day before the deadline, only the supplier who is known to be told is reminded.
   await moveClock(server, '2026-01-11T16:00:00Z');
-  expect((await textsAfter(3)).sort()).toEqual([unanswered, reached, reached]);
-  const query = 'query ($id: ID!) { bulkPurchase(id: $id) { tender { invited { isUntold } } } }';
+  expect((await textsAfter(4)).sort()).toEqual([unanswered, reached, reached, lost]);
   const { invited } = (await coordinator.ask(query, { id: purchaseId })).bulkPurchase.tender;
-  expect(invited).toEqual([{ isUntold: true }, { isUntold: false }]);
+  expect(invited).toEqual([{ isUntold: true }, { isUntold: false }, { isUntold: true }]);
 });
 
 test('What a provider does not deliver goes by mail', async () => {
@@ -147,6 +164,9 @@ test('What a provider does not deliver goes by mail', async () => {
         .match(/(?<=Delegate of Presser )\d/g)
         ?.sort()
         .join();
+    // In its first minute, a message may still be on its way.
+    expect(await readNames()).toBeUndefined();
+    await moveClock(server, '2026-01-06T05:32:00Z');
     await eventually(readNames, (names) => names === '4,5,6', 60_000);
   });
 
@@ -168,5 +188,10 @@ test('What a provider does not deliver goes by mail', async () => {
     await receivers.told(mailOf(9), 'bids for');
     expect(mailedWith('It binds you')).toEqual([0, 1, 2, 3].map(mailOf));
     expect(mailedWith('Your code')).toEqual([mailOf(1)]);
+  });
+
+  await step('Only the orders of the members who were told have become binding', async () => {
+    const countBaskets = async () => countEvents(server, 'BasketSet');
+    expect(await eventually(countBaskets, (count) => Number(count) >= 4, 30_000)).toBe(4);
   });
 });

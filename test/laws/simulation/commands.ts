@@ -30,10 +30,10 @@ const reasons: Readonly<Record<string, string>> = {
     WithdrawMarkLicence ApproveWithdrawMarkLicence RejectWithdrawMarkLicence`,
   'The API keeps sealed bids outside the log. A tender ends in offers, which are played as recorded ones.': `
     InviteSuppliers ApproveInvitation WithdrawInvitation AnswerBidder RemindSuppliers RecordLinksSent
-    RecordBidDeadlineTold
+    RecordBidDeadlineTold NoteBidDeadlineMessageLost
     MoveBidDeadline ApproveMoveBidDeadline RejectMoveBidDeadline OpenBids RecordBids ConfirmPaperBid RejectPaperBid`,
   'It needs a messaging service. Orders by phone bind by a confirmation here, and never by silence.':
-    'NotePhoneOrderTold',
+    'NotePhoneOrderTold NotePhoneOrderMessageLost',
   'It records only what does not fit into one append, which takes far more members, articles or lots.':
     'ContinueRound ContinueComparingUses BillRemainingSaleTax',
   'It is sent, but records something only if a waiting member has just lost the right to book.': 'ReviewPromotion',

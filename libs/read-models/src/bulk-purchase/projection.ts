@@ -37,6 +37,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   InvitationApproved: documentsUnchanged,
   InvitationWithdrawn: documentsUnchanged,
   BidDeadlineMoved: documentsUnchanged,
+  BidDeadlineMessageLost: documentsUnchanged,
   NewBidDeadlineTold: documentsUnchanged,
   BidderAnswered: documentsUnchanged,
   BidLinksSent: documentsUnchanged,

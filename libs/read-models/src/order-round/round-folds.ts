@@ -150,6 +150,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   RoundPlacesSet: setPlaces,
   RoundPlaceChosen: choosePlace,
   PhoneOrderRecorded: documentsUnchanged,
+  PhoneOrderMessageLost: documentsUnchanged,
   PhoneOrderTold: documentsUnchanged,
   BasketSet: setBasket,
   BasketCorrected: (event, tables) =>

@@ -10,7 +10,12 @@ import type { Viewer } from '../../core/rights/viewer';
 export interface FoundNews extends Omit<News, 'enterpriseId'> {
   readonly version?: string;
   /** A command that is executed after the message was sent. The receiver is added to its data as `personId`. */
-  readonly whenSent?: { readonly type: string; readonly data: JsonObject };
+  readonly whenSent?: {
+    readonly type: string;
+    /** The command that takes it back, if the message is reported as undelivered. */
+    readonly typeIfLost: string;
+    readonly data: JsonObject;
+  };
 }
 
 /** Finds what happened to one member within the last week. */

@@ -9,6 +9,7 @@ import {
   listUntoldSuppliers,
   localTime,
   mostInMessage,
+  NoteBidDeadlineMessageLost,
   RecordBidDeadlineTold,
   RecordMessageRefused,
   RecordMessageSent,
@@ -50,6 +51,8 @@ interface Notice {
   readonly cause?: Pick<BidReminderParts, 'restoredAt' | 'movedAt'>;
   /** Runs after sending, to record the notice in the tender. Without it, `key` alone prevents a repeat. */
   readonly onSent?: (supplierId: string) => Promise<unknown>;
+  /** Takes that record back, if the message is reported as undelivered and no other one replaces it. */
+  readonly onLost?: (supplierId: string) => Promise<unknown>;
 }
 
 type SentMessage = Readonly<{ personId: string; messageId: string; channel: Contact }>;
@@ -70,6 +73,7 @@ function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModel
     supplierIds: suppliersUnawareOfMove,
     cause: ifSet({ movedAt: move?.at }),
     onSent: (id) => sendAsSystem(RecordBidDeadlineTold, { purchaseId, supplierIds: [id], closesAt }, models),
+    onLost: (id) => sendAsSystem(NoteBidDeadlineMessageLost, { purchaseId, supplierIds: [id], closesAt }, models),
   };
   const reminder: Notice = {
     key: deadlineKey,
@@ -181,6 +185,8 @@ async function deliver(
   await sendAsSystem(RecordMessageSent, { ...sentMessage, channel }, models, idempotencyKey);
   reports.watch(receipt, async () => {
     const [supplier] = await models.directory.suppliersById([personId]);
-    if (supplier) await handOver(contactsFor(supplier, [channel], models), sending);
+    const otherContacts = supplier ? contactsFor(supplier, [channel], models) : [];
+    const secondReceipt = await handOver(otherContacts, sending).catch(() => undefined);
+    if (!secondReceipt) await notice.onLost?.(personId);
   });
 }

@@ -231,7 +231,7 @@ export class Outbox {
     // A warning about a lost phone also goes to the person's other contacts.
     const copy = isWarning ? sendToOthers().catch(() => undefined) : undefined;
     // An order by phone must not bind a member who may not have heard of it.
-    if (!doubt) for (const command of whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
+    const recordedCommands = doubt ? [] : await recordAsTold(whenSent, personId, models);
     await sendAsSystem(RecordMessageSent, { personId, messageId, channel, ...ifSet({ noticeId }) }, models, messageId);
     const recordLoss = () => sendAsSystem(RecordMessageRefused, { personId, messageId, channel }, models);
     if (doubt) await recordLoss();
@@ -239,6 +239,10 @@ export class Outbox {
       if (noticeId && (await isNoticeWithdrawn(noticeId, models))) return;
       const secondReceipt = await (copy ?? sendToOthers());
       if (!secondReceipt) await recordLoss();
+      for (const { typeIfLost: type, data } of recordedCommands)
+        await sendAsSystem({ type }, { ...data, personId }, models);
+      // The time to object begins again with the message that replaces the lost one.
+      if (secondReceipt) await recordAsTold(whenSent, personId, models);
     });
   }
 
@@ -257,6 +261,16 @@ export class Outbox {
     this.lastTurn = this.lastTurn.then(() => turn());
     return this.lastTurn;
   }
+}
+
+/** Returns the commands that had an effect. One has none if another delegate of the member was told first. */
+async function recordAsTold(commands: WrittenMessage['whenSent'], personId: PersonId, models: ReadModels) {
+  const recordedCommands: WrittenMessage['whenSent'] = [];
+  for (const command of commands) {
+    const { events } = await sendAsSystem(command, { ...command.data, personId }, models);
+    if (events.length > 0) recordedCommands.push(command);
+  }
+  return recordedCommands;
 }
 
 /** Reads a person again, since they may have changed their address or stopped messages in the meantime. */

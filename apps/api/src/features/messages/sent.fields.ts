@@ -9,7 +9,7 @@ import {
   noticeDeliveryId,
   type Contact,
 } from '@jointly/domain';
-import { nullable, described, enumSchema } from '@jointly/kernel';
+import { nullable, described, enumSchema, later } from '@jointly/kernel';
 import { directory, defineDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { forbidden } from '../../core/http/fault';
@@ -89,6 +89,12 @@ async function loadPeopleWithFailedCode(models: ReadModels): Promise<string[]> {
   return failedCodes.map(({ personId }) => personId).filter((id) => !signedInIds.has(id));
 }
 
+/** In its first minute, a notice may still be on its way. */
+async function isNoticeOverdue(noticeId: string, personId: string, models: ReadModels): Promise<boolean> {
+  const { last } = await loadMessages(noticeDeliveryId(noticeId, personId), models);
+  return last?.isDone === false && later(last.since, 60_000) <= models.clock.now();
+}
+
 /** @throws Fault FORBIDDEN */
 export const messages = defineField('Query', 'messages', {
   description: 'The newest message to each person. Those whom messages do not reach come first. Only for coordinators.',
@@ -107,9 +113,8 @@ export const messages = defineField('Query', 'messages', {
       const refused = await refusedContacts(person.id, state, models);
       // A message that `isOld` was only noted and never sent.
       const writtenMessage = lastMessage?.isOld ? undefined : lastMessage;
-      const noticeDelivery = notice && (await loadMessages(noticeDeliveryId(notice.noticeId, person.id), models));
-      const isUndelivered =
-        state.hasLostMessage ?? [writtenMessage, noticeDelivery?.last].some((message) => message?.isDone === false);
+      const hasUnsentNotice = notice !== undefined && (await isNoticeOverdue(notice.noticeId, person.id, models));
+      const isUndelivered = state.hasLostMessage === true || writtenMessage?.isDone === false || hasUnsentNotice;
       const obstacle = findObstacle(person, { stopped: choice.stopped, refused }, isUndelivered, models);
       return {
         personId: person.id,

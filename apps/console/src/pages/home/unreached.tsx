@@ -8,6 +8,7 @@ const document = graphql(`
   query Unreached {
     messages {
       obstacle
+      writtenAt
       person {
         name
       }
@@ -20,7 +21,11 @@ const maxNames = 5;
 export async function loadUnreached({ t, format, linkTo, query }: MemberVisit) {
   const data = await query(document);
   const rows = unlessWithheld(() => data.messages) ?? [];
-  const unreached = rows.filter(({ obstacle }) => obstacle === 'REFUSED' || obstacle === 'NOT_DELIVERED');
+  // In its first minute, a message may still be on its way.
+  const isRecent = (time: string | null) => time !== null && Date.parse(format.now) - Date.parse(time) < 60_000;
+  const unreached = rows.filter(
+    ({ obstacle, writtenAt }) => obstacle === 'REFUSED' || (obstacle === 'NOT_DELIVERED' && !isRecent(writtenAt)),
+  );
   if (unreached.length === 0) return null;
   const names = unreached.slice(0, maxNames).map(({ person }) => format.name(person));
   return (

@@ -72,6 +72,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'InvitationWithdrawn',
     'BidDeadlineMoved',
     'NewBidDeadlineTold',
+    'BidDeadlineMessageLost',
     'BidderAnswered',
     'BidLinksSent',
     'SuppliersReminded',

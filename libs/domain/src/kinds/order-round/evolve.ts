@@ -200,6 +200,10 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     ...round,
     phoneOrdersBindAt: (round.phoneOrdersBindAt ?? Map()).set(wordId, daysAfter(occurredAt, 1)),
   }),
+  PhoneOrderMessageLost: (round, { data: { wordId } }) => ({
+    ...round,
+    ...ifSet({ phoneOrdersBindAt: round.phoneOrdersBindAt?.delete(wordId) }),
+  }),
   BasketSet: (round, event) => {
     const { enterpriseId, lines, goods, limit, waiver, byPhone } = event.data;
     const withNewWaiver = withWaiver(round, enterpriseId, waiver?.amount.minor ?? 0);

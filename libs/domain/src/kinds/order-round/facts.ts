@@ -112,6 +112,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     'RoundPricesChanged',
     'PhoneOrderRecorded',
     'PhoneOrderTold',
+    'PhoneOrderMessageLost',
     'PoolProgressTold',
     'BasketsClosed',
     'RoundOrderPlaced',

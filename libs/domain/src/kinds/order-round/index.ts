@@ -17,7 +17,7 @@ export * from './commands/move-basket';
 export * from './commands/newer-prices';
 export * from './commands/open';
 export { orderRefusal, PlaceRoundOrder } from './commands/order';
-export { NotePhoneOrderTold, RecordPhoneOrder } from './commands/phone-order';
+export { NotePhoneOrderMessageLost, NotePhoneOrderTold, RecordPhoneOrder } from './commands/phone-order';
 export * from './commands/places';
 export { membersRefusal } from './commands/round-command';
 export { listOrderChanges } from './correction-effects';

@@ -1,5 +1,12 @@
 import { days, later, systemActor, type PersonId } from '@jointly/kernel';
-import { ChangeRoundCollection, NotePhoneOrderTold, PlaceRoundOrder, RecordPhoneOrder, SetBasket } from '.';
+import {
+  ChangeRoundCollection,
+  NotePhoneOrderMessageLost,
+  NotePhoneOrderTold,
+  PlaceRoundOrder,
+  RecordPhoneOrder,
+  SetBasket,
+} from '.';
 import { allCommands } from '../../catalogue/catalogue';
 import { article, basketLines, coordinator, delegateOf, memberId, RoundStory, treasurer } from '../../testing';
 
@@ -54,6 +61,18 @@ describe('An order by phone', () => {
     expect(story.quantity).toBeUndefined();
     story.waits(1);
     expect([story.quantity, story.round.words.size]).toEqual(['3', 0]);
+  });
+
+  it('does not become binding by a lost message, but a day after the one that replaces it', () => {
+    const story = phoned();
+    story.told();
+    story.does(NotePhoneOrderMessageLost, { ...story.word, personId: delegate }, systemActor);
+    story.waits(days(1));
+    story.told();
+    story.waits(days(1) - 1);
+    expect(story.quantity).toBeUndefined();
+    story.waits(1);
+    expect(story.quantity).toBe('3');
   });
 
   it('blocks the round’s order if the message about it reached nobody who acts for the member', () => {

@@ -1,6 +1,6 @@
 // Tells a member of an order that an officer entered for it, and of what became of that order.
 import { flatMapAsync } from 'es-toolkit';
-import { limitWithTax, NotePhoneOrderTold } from '@jointly/domain';
+import { limitWithTax, NotePhoneOrderMessageLost, NotePhoneOrderTold } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, systemActor, type Money } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -26,7 +26,7 @@ async function describeWaitingBasket(proposal: ProposalDocument, models: ReadMod
     // The amount is the most that the order can cost the member, with tax.
     amount: writeAmount(limitWithTax(round, articles, readSaid(proposal, models).lines ?? [])),
     // After the message was sent, this command records in the round that the member was told.
-    whenSent: { type: NotePhoneOrderTold.type, data: proposal.data },
+    whenSent: { type: NotePhoneOrderTold.type, typeIfLost: NotePhoneOrderMessageLost.type, data: proposal.data },
   };
 }
 

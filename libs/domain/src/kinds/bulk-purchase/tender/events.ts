@@ -59,6 +59,12 @@ export const NewBidDeadlineTold = defineEvent(
   { ...tender, supplierIds: invitationFields.supplierIds, closesAt: invitationFields.closesAt },
 );
 
+export const BidDeadlineMessageLost = defineEvent(
+  'BidDeadlineMessageLost',
+  'The message about the moved deadline for bids was reported as undelivered, so an officer has to tell these suppliers.',
+  { ...tender, supplierIds: invitationFields.supplierIds, closesAt: invitationFields.closesAt },
+);
+
 export const BidderAnswered = defineEvent(
   'BidderAnswered',
   'A supplier’s question was answered for all invited suppliers.',

@@ -1,9 +1,10 @@
-import { daysAfter } from '@jointly/kernel';
+import { daysAfter, systemActor } from '@jointly/kernel';
 import { committee, coordinator, morning, PurchaseStory, supplierId, treasurer } from '../../../testing';
 import {
   ApproveInvitation,
   InviteSuppliers,
   MoveBidDeadline,
+  NoteBidDeadlineMessageLost,
   RecordBidDeadlineTold,
   RecordLinksSent,
 } from '../commands';
@@ -65,6 +66,16 @@ describe('moving the deadline for bids', () => {
     expect(untold(story)).toEqual([]);
     proposed(story, 5)();
     expect(story.tries(RecordBidDeadlineTold, told(10)).refusal?.code).toBe('BID_DEADLINE_MOVED_AGAIN');
+    expect(untold(story)).toEqual([supplierId]);
+  });
+
+  it('lists a supplier again if the message about the present deadline was lost', () => {
+    const story = tendered();
+    proposed(story, 10)();
+    story.does(RecordBidDeadlineTold, told(10));
+    story.does(NoteBidDeadlineMessageLost, told(5), systemActor);
+    expect(untold(story)).toEqual([]);
+    story.does(NoteBidDeadlineMessageLost, told(10), systemActor);
     expect(untold(story)).toEqual([supplierId]);
   });
 

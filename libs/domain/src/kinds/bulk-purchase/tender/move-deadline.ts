@@ -3,6 +3,7 @@ import { intersection } from 'es-toolkit';
 import { accept, daysAfter, described, inputRefusal, type Command, type Instant } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
+import { systemOnly } from '../../../framework/system-only';
 import { hasNoConflict } from '../../../joint-action/conflict';
 import { purchaseCommand } from '../commands/purchase-command';
 import { refusal } from '../refusals';
@@ -82,5 +83,16 @@ export const RecordBidDeadlineTold = purchaseCommand({
     const supplierIds = intersection(listUntoldSuppliers(purchase.tender, now), data.supplierIds);
     if (supplierIds.length === 0) return accept();
     return recordForTender('NewBidDeadlineTold')({ data: { ...data, supplierIds } }, purchase);
+  },
+});
+
+export const NoteBidDeadlineMessageLost = purchaseCommand({
+  type: 'NoteBidDeadlineMessageLost',
+  description: 'The system records that its message about a moved deadline for bids has not arrived.',
+  fields: { supplierIds: invitationFields.supplierIds, closesAt: invitationFields.closesAt },
+  allowed: [systemOnly],
+  decide: ({ data, now }, purchase) => {
+    const isCurrentDeadline = takesBids(purchase.tender, now) && data.closesAt === purchase.tender?.closesAt;
+    return isCurrentDeadline ? recordForTender('BidDeadlineMessageLost')({ data }, purchase) : accept();
   },
 });

@@ -1,4 +1,4 @@
-import { difference } from 'es-toolkit';
+import { difference, union } from 'es-toolkit';
 import type { EventOf } from '@jointly/kernel';
 import type { FoldTable } from '../../../framework/fold-table';
 import type { BulkPurchaseState, Purchase } from '../state/purchase';
@@ -51,6 +51,10 @@ export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEven
       ...markTold(tender, supplierIds),
       ...(isLastDay(tender, occurredAt) && { reminded: [...tender.reminded, ...supplierIds] }),
     })),
+  BidDeadlineMessageLost: (purchase, { data: { supplierIds } }) =>
+    withTenderChange(purchase, ({ move }) =>
+      move ? { move: { ...move, untold: union(move.untold, supplierIds) } } : {},
+    ),
   BidderAnswered: (purchase, { data: { question, answer } }) =>
     withTenderChange(purchase, ({ answers }) => ({ answers: [...answers, { question, answer }] })),
   BidLinksSent: (purchase, { metadata }) =>

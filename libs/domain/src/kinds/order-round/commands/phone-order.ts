@@ -91,6 +91,18 @@ export const NotePhoneOrderTold = roundCommand<RoundLookups & MemberLookups, typ
   },
 });
 
+export const NotePhoneOrderMessageLost = roundCommand<RoundLookups & MemberLookups, typeof notificationFields>({
+  type: 'NotePhoneOrderMessageLost',
+  description: 'The system records that its message about an order by phone has not arrived.',
+  fields: notificationFields,
+  lookups: withRoundMember,
+  allowed: [systemOnly],
+  decide: ({ data: { enterpriseId: _, ...data } }, { words, phoneOrdersBindAt }) => {
+    const isAboutToBind = words.has(data.wordId) && phoneOrdersBindAt?.has(data.wordId);
+    return isAboutToBind ? accept({ type: 'PhoneOrderMessageLost', data }) : accept();
+  },
+});
+
 /** Lists when the waiting orders by phone become binding. Each deadline is named after the id of its order. */
 export function phoneOrderDeadlines({ words, phoneOrdersBindAt }: Round): Deadline[] {
   const deadlines: Deadline[] = [];

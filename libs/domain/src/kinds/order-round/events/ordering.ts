@@ -132,6 +132,12 @@ export const PhoneOrderTold = defineEvent(
   { wordId: idSchema, ...ofRound, personId: personIdSchema },
 );
 
+export const PhoneOrderMessageLost = defineEvent(
+  'PhoneOrderMessageLost',
+  'The message about an order by phone was reported as undelivered, so it does not make the order binding.',
+  { wordId: idSchema, ...ofRound, personId: personIdSchema },
+);
+
 export const BasketDropped = defineEvent(
   'BasketDropped',
   'A basket was emptied, because its member left the association before the deadline.',
