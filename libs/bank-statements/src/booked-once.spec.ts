@@ -30,18 +30,23 @@ const year = fc.record({
   openedOn: fc.nat(40),
 });
 
-it('Every payment is booked exactly once, however manual entries and imported bank statements overlap', () => {
-  const check = fc.property(year, ({ payments, lists, openedOn }) => {
+it('Every payment is booked exactly once, however manual entries and imported bank statements overlap', async () => {
+  const check = fc.asyncProperty(year, async ({ payments, lists, openedOn }) => {
     const bankRows = payments.map(({ payer, period, day, ...typing }, id) => {
       const { text, ...paid } = payers[payer]!;
       return { id, ...paid, ...typing, reference: text, number: period * 28 + day, day: dayOf(period * 28 + day) };
     });
     const opening = { day: dayOf(openedOn), minor: 1000, reference: '', partyIds: [], isOpening: true };
     const book: (BookedMovement & { id?: number })[] = [{ ...opening, isCounted: true }];
-    const importList = (from: number, until: number) => {
+    const importList = async (from: number, until: number) => {
       const rows = bankRows.filter(({ number }) => number >= from && number <= until);
       const days = rows.map(({ day }) => day).sort();
-      const { recorded } = compare(rows, book, { firstDay: days[0] ?? '', lastDay: days.at(-1) ?? '' }, undefined);
+      const { recorded } = await compare(
+        rows,
+        book,
+        { firstDay: days[0] ?? '', lastDay: days.at(-1) ?? '' },
+        undefined,
+      );
       book.push(...rows.flatMap((row) => (recorded.has(row) ? [] : { ...row, isCounted: false, isFromList: true })));
     };
     const type = ({ id, number, off, waits, minor, partyIds }: (typeof bankRows)[number]) => {
@@ -51,13 +56,13 @@ it('Every payment is booked exactly once, however manual entries and imported ba
     };
     for (let moment = 0; moment <= 100; moment++) {
       bankRows.filter(({ typedAt }) => typedAt === moment).forEach(type);
-      for (const { from, days } of lists.filter(({ at }) => at === moment)) importList(from, from + days);
+      for (const { from, days } of lists.filter(({ at }) => at === moment)) await importList(from, from + days);
     }
-    importList(0, 365);
+    await importList(0, 365);
     const booked = groupBy(book, ({ id }) => `${id}`);
     expect(bankRows.map(({ id }) => booked.get(`${id}`)?.length ?? 0)).toEqual(
       bankRows.map(({ number }) => Number(number > openedOn)),
     );
   });
-  fc.assert(check, { seed: 66, numRuns: 40 });
+  await fc.assert(check, { seed: 66, numRuns: 40 });
 });

@@ -56,65 +56,104 @@ describe('Comparing a bank statement with the cash book', () => {
   });
   const period = { firstDay: '2027-01-15', lastDay: '2027-01-29' };
   /** For each row, the place of its entry, or -1. */
-  const places = (rows: BookedMovement[], lines: BookedMovement[], difference?: number) => {
-    const { recorded } = compare(rows, lines, period, difference);
+  const places = async (rows: BookedMovement[], lines: BookedMovement[], difference?: number) => {
+    const { recorded } = await compare(rows, lines, period, difference);
     return rows.map((row) => lines.findIndex((line) => line.reference === recorded.get(row)?.reference));
   };
   const abay = { partyIds: ['abay'] };
   const guna = { partyIds: ['guna'] };
 
-  it('pairs equal amounts within a week, prefers a matching reference, and lists the rest', () => {
+  it('pairs equal amounts within a week, prefers a matching reference, and lists the rest', async () => {
     const rows = [on(15, 500, 'PRESS'), on(15, 500, 'MILL'), on(20, -70, 'RENT'), on(29, 9)];
     const lines = [on(15, 500, 'mill'), on(17, -70), on(21, 9)];
-    expect(compare(rows, lines, period, 540)).toMatchObject({
+    expect(await compare(rows, lines, period, 540)).toMatchObject({
       onlyInList: [rows[0], rows[3]],
       onlyInBook: [lines[2]],
       earlier: 40,
     });
   });
 
-  it('pairs a row with an entry from just before the statement’s period, unless the balances already agree', () => {
+  it('pairs a row with an entry from just before the statement’s period, unless the balances already agree', async () => {
     const rows = [on(15, -500)];
     const lines = [on(12, -500)];
-    expect(compare(rows, lines, period, 0)).toMatchObject({ onlyInList: [], earlier: 0 });
-    expect(compare(rows, lines, period, undefined)).toMatchObject({ onlyInList: [] });
-    expect(compare(rows, lines, period, -500)).toMatchObject({ onlyInList: rows, earlier: 0 });
-    expect(places([on(17, -500, 'WAGES')], [on(10, -500, 'WAGES')])).toEqual([-1]);
+    expect(await compare(rows, lines, period, 0)).toMatchObject({ onlyInList: [], earlier: 0 });
+    expect(await compare(rows, lines, period, undefined)).toMatchObject({ onlyInList: [] });
+    expect(await compare(rows, lines, period, -500)).toMatchObject({ onlyInList: rows, earlier: 0 });
+    expect(await places([on(17, -500, 'WAGES')], [on(10, -500, 'WAGES')])).toEqual([-1]);
   });
 
-  it('lists a row as a difference if its matching entry awaits approval or is dated after the period', () => {
+  it('lists a row as a difference if its matching entry awaits approval or is dated after the period', async () => {
     const rows = [on(15, 5, 'A'), on(29, 7, 'B')];
     const lines = [on(13, 5, 'waits', { isCounted: false }), on(31, 7, 'later', { isCounted: false })];
-    expect(places(rows, lines, 12)).toEqual([0, 1]);
-    expect(compare(rows, lines, period, 12)).toMatchObject({ onlyInList: rows, onlyInBook: [], earlier: 0 });
+    expect(await places(rows, lines, 12)).toEqual([0, 1]);
+    expect(await compare(rows, lines, period, 12)).toMatchObject({ onlyInList: rows, onlyInBook: [], earlier: 0 });
   });
 
-  it('never takes one member’s row for another member’s equal payment', () => {
+  it('never takes one member’s row for another member’s equal payment', async () => {
     const rows = [on(16, 50, 'GUNA DUES', guna), on(19, 50, 'ABAY', abay)];
-    expect(places(rows, [on(16, 50, 'dues', abay)])).toEqual([-1, 0]);
+    expect(await places(rows, [on(16, 50, 'dues', abay)])).toEqual([-1, 0]);
   });
 
-  it('pairs two equal payments with their late entries in chronological order, not by nearest date', () => {
-    expect(places([on(15, 5, 'X'), on(21, 5, 'X')], [on(20, 5, 'first'), on(26, 5, 'second')])).toEqual([0, 1]);
+  it('pairs two equal payments with their late entries in chronological order, not by nearest date', async () => {
+    expect(await places([on(15, 5, 'X'), on(21, 5, 'X')], [on(20, 5, 'first'), on(26, 5, 'second')])).toEqual([0, 1]);
   });
 
-  it('pairs a row with an entry in another account only if their day and text match', () => {
+  it('pairs a row with an entry in another account only if their day and text match', async () => {
     const lines = ['Salt', 'Mill 1'].map((text) => on(16, 52, text, { isExact: true }));
-    expect(places([on(16, 52, 'Salt Mill 12'), on(16, 52, 'Salt Mill 12'), on(17, 52, 'Mill 1')], lines)).toEqual([
-      0, -1, -1,
-    ]);
+    expect(await places([on(16, 52, 'Salt Mill 12'), on(16, 52, 'Salt Mill 12'), on(17, 52, 'Mill 1')], lines)).toEqual(
+      [0, -1, -1],
+    );
   });
 
-  it('pairs a row with an imported mobile money message only if their transaction numbers match', () => {
+  it('pairs a row with an imported mobile money message only if their transaction numbers match', async () => {
     const message = on(18, 100, 'Ref: PP270118.1012.A1. You have received 100 from ABAY', { isFromList: true });
     const rows = ['A2', 'A1'].map((end) => on(18, 100, `Pay Bill from ABAY PP270118.1012.${end}`));
-    expect([places(rows, [message]), places(rows.slice(0, 1), [message])]).toEqual([[-1, 0], [-1]]);
+    expect([await places(rows, [message]), await places(rows.slice(0, 1), [message])]).toEqual([[-1, 0], [-1]]);
   });
 
-  it('does not report rows dated up to the cash book’s opening balance as differences', () => {
+  it('does not report rows dated up to the cash book’s opening balance as differences', async () => {
     const rows = [on(15, 50), on(20, 9), on(21, 50)];
     const opening = on(20, 1000, 'opening', { isOpening: true });
-    expect(places(rows, [opening])).toEqual([0, 0, -1]);
-    expect(compare(rows, [opening], period, 50)).toMatchObject({ onlyInList: [rows[2]], onlyInBook: [], earlier: 0 });
+    expect(await places(rows, [opening])).toEqual([0, 0, -1]);
+    expect(await compare(rows, [opening], period, 50)).toMatchObject({
+      onlyInList: [rows[2]],
+      onlyInBook: [],
+      earlier: 0,
+    });
+  });
+
+  it('pairs a row with an imported entry in other words if the balances show that it is the same money', async () => {
+    const rows = [on(15, 30, 'Giro Smith 5001')];
+    const lines = [on(15, 30, 'Counter Smith 7001', { ...abay, isFromList: true })];
+    expect(await compare(rows, lines, period, 0)).toMatchObject({ onlyInList: [], onlyInBook: [], earlier: 0 });
+    expect(await places(rows, lines, 30)).toEqual([-1]);
+  });
+
+  it('offers a row that a person calls another payment, and still names the similar entry', async () => {
+    const row = { ...on(16, 30, 'ABAY', abay), isCalledNew: true };
+    const line = on(15, 30, 'Slip', abay);
+    const comparison = await compare([row], [line], period, undefined);
+    expect(comparison).toMatchObject({ onlyInList: [row], onlyInBook: [line] });
+    expect(comparison.perhapsRecorded.get(row)).toEqual(line);
+  });
+
+  it('pairs 2,000 equal amounts of one day with bounded work, and lets other work run meanwhile', async () => {
+    let looks = 0;
+    const countLooks = (ids: string[]) =>
+      new Proxy(ids, {
+        get(target, key) {
+          if (key === '0') looks++;
+          return Reflect.get(target, key);
+        },
+      });
+    const ids = Array.from({ length: 2_000 }, (_, index) => `m${index}`);
+    const rows = ids.map((id) => on(16, 30, 'Dues', { partyIds: countLooks([id]) }));
+    const lines = ids.toReversed().map((id) => on(17, 30, 'Slip', { partyIds: [id] }));
+    const otherWork = jest.fn();
+    setImmediate(otherWork);
+    const { recorded } = await compare(rows, lines, period, undefined);
+    expect(rows.map((row) => recorded.get(row)?.partyIds[0])).toEqual(ids);
+    expect(looks).toBeLessThan(100 * rows.length);
+    expect(otherWork).toHaveBeenCalled();
   });
 });

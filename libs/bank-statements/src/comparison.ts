@@ -1,7 +1,7 @@
 // Compares a bank's list with the association's bookkeeping ("the book"), so that a treasurer sees which payments are
 // recorded already, and why the two balances differ. The list has "rows", and the book has "entries".
 import { sumMinor } from '@jointly/kernel';
-import { partition, uniq } from 'es-toolkit';
+import { difference as without, partition, uniq } from 'es-toolkit';
 import type { BankRow } from './list';
 import { findCodes, longestReference, type Movement } from './matching/fits';
 import { daysApart, findPairs } from './matching/pairs';
@@ -24,10 +24,15 @@ export interface BookedMovement extends Movement {
   readonly isOpening?: boolean;
 }
 
+interface ListedMovement extends Movement {
+  /** Set if a person says that the entry which fits this row records another payment. */
+  readonly isCalledNew?: boolean;
+}
+
 /**
  * Pairs the rows of a list with the entries of the book, and explains why the closing balances differ. It returns:
  * - `recorded`: the entry for each row that has one
- * - `perhapsRecorded`: for other rows, an imported entry of the list's days that has no row and may be theirs
+ * - `perhapsRecorded`: for other rows, an entry that has no row and may be theirs
  * - `onlyInList`: the rows that the book's balance does not contain
  * - `onlyInBook`: the entries that the book's balance contains and the list lacks
  * - `earlier`: the amount by which bank and book differed before the list began
@@ -36,7 +41,7 @@ export interface BookedMovement extends Movement {
  * @param booked at least the entries from a week before the list's first day on
  * @param difference the list's closing balance less the book's; undefined if the list has none
  */
-export function compare<Row extends Movement, Entry extends BookedMovement>(
+export async function compare<Row extends ListedMovement, Entry extends BookedMovement>(
   listRows: readonly Row[],
   booked: readonly Entry[],
   { firstDay, lastDay }: { readonly firstDay: string; readonly lastDay: string },
@@ -45,57 +50,72 @@ export function compare<Row extends Movement, Entry extends BookedMovement>(
   const opening = booked.find(({ isOpening }) => isOpening);
   const isAfterOpening = ({ day }: Movement) => day > (opening?.day ?? '');
   const [rows, rowsInOpeningBalance] = partition(listRows, isAfterOpening);
-  const entries = booked
-    .filter(isAfterOpening)
-    .map((entry) => (mayBeUnlisted(entry, firstDay, lastDay) ? { ...entry, mayBeUnlisted: true } : entry));
+  const entries = booked.filter(isAfterOpening).map((entry) => markIfImported(entry, firstDay, lastDay));
   const [entriesBeforeList, entriesWithinList] = partition(entries, ({ day }) => day < firstDay);
 
   // First, the rows are paired with the entries from the list's first day on.
-  const entryByRow = findPairs(rows, entriesWithinList);
-  const pairedEntries = new Set(entryByRow.values());
-  const onlyInBook = entriesWithinList.filter((entry) => entry.isCounted && !pairedEntries.has(entry));
+  const entryByRow = await findPairs(rows, entriesWithinList);
 
-  // These two are functions, since their results change when more rows are paired.
+  // These are functions, since their results change when more rows are paired.
+  const findUnpairedRows = () => rows.filter((row) => !entryByRow.has(row));
+  const findUnpairedEntries = () => without(entriesWithinList, [...entryByRow.values()]);
+  const findOnlyInBook = () => findUnpairedEntries().filter(({ isCounted }) => isCounted);
   const findUncountedRows = () => rows.filter((row) => !entryByRow.get(row)?.isCounted);
   const calculateUnexplained = () => {
     if (difference === undefined) return undefined;
-    return difference - sumMinor(findUncountedRows()) + sumMinor(onlyInBook);
+    return difference - sumMinor(findUncountedRows()) + sumMinor(findOnlyInBook());
   };
 
   // Then the remaining rows are paired with earlier entries, since a cheque can take days to reach the bank.
-  const unpairedRows = rows.filter((row) => !entryByRow.has(row));
   const doBalancesAgree = calculateUnexplained() === 0;
   const earlierEntries = doBalancesAgree ? entriesBeforeList.filter(({ isCounted }) => !isCounted) : entriesBeforeList;
   // Without a balance to check it by, an entry from a whole week before is taken for another, weekly payment.
   const hasClosingBalance = difference !== undefined;
   const maxDaysApart = hasClosingBalance ? daysApart : daysApart - 1;
-  for (const [row, entry] of findPairs(unpairedRows, earlierEntries, maxDaysApart)) entryByRow.set(row, entry);
+  for (const [row, entry] of await findPairs(findUnpairedRows(), earlierEntries, maxDaysApart))
+    entryByRow.set(row, entry);
 
+  // If the balances agree, the list has a row for each imported entry of its days, whatever its words are.
+  const importedEntries = findUnpairedEntries().filter(({ isFromList, day }) => isFromList && day <= lastDay);
+  const perhapsRecorded = await pairAsIfTyped(findUnpairedRows(), importedEntries);
+  for (const [row, entry] of perhapsRecorded)
+    if (doBalancesAgree && entry.isCounted) movePair(row, perhapsRecorded, entryByRow);
+
+  for (const row of rows) if (row.isCalledNew) movePair(row, entryByRow, perhapsRecorded);
   if (opening) for (const row of rowsInOpeningBalance) entryByRow.set(row, opening);
-  const perhapsRecorded = pairAsIfTyped(
-    rows.filter((row) => !entryByRow.has(row)),
-    entriesWithinList.filter((entry) => entry.isFromList && entry.day <= lastDay && !pairedEntries.has(entry)),
-  );
   return {
     recorded: entryByRow,
     perhapsRecorded,
     onlyInList: findUncountedRows(),
-    onlyInBook,
+    onlyInBook: findOnlyInBook(),
     earlier: calculateUnexplained(),
   };
 }
 
+function movePair<Entry>(row: Movement, from: Map<Movement, Entry>, to: Map<Movement, Entry>): void {
+  const entry = from.get(row);
+  if (entry) to.set(row, entry);
+  from.delete(row);
+}
+
 /** Pairs by party, amount and nearby days alone. */
-function pairAsIfTyped<Entry extends Movement>(rows: readonly Movement[], entries: readonly Entry[]) {
-  const asTyped = entries.map((entry) => ({ ...entry, reference: '', isFromList: false, mayBeUnlisted: false }));
-  return findPairs(rows, asTyped);
+async function pairAsIfTyped<Entry extends Movement>(rows: readonly Movement[], entries: readonly Entry[]) {
+  const asTyped = entries.map((entry) => ({ ...entry, reference: '', isFromList: false, mayBeUnlisted: false, entry }));
+  const pairs = await findPairs(rows, asTyped);
+  return new Map<Movement, Entry>([...pairs].map(([row, { entry }]) => [row, entry]));
 }
 
 /**
- * Whether a list may lack the row of an imported entry. A list can begin and end in the middle of a day, and messages
- * with transaction numbers are pasted in any selection.
+ * Marks how an imported entry may appear in a list. A list can begin and end in the middle of a day, and messages with
+ * transaction numbers are pasted in any selection.
  */
-function mayBeUnlisted({ isFromList, day, reference }: Movement, firstDay: string, lastDay: string): boolean {
-  if (!isFromList) return false;
-  return day <= firstDay || day >= lastDay || findCodes(reference).length > 0;
+function markIfImported<Entry extends Movement>(entry: Entry, firstDay: string, lastDay: string): Entry {
+  const { isFromList, isExact, day, reference } = entry;
+  if (!isFromList) return entry;
+  const hasCode = findCodes(reference).length > 0;
+  return {
+    ...entry,
+    mayBeUnlisted: hasCode || day <= firstDay || day >= lastDay,
+    mayHaveOtherDay: !hasCode && !isExact && day >= firstDay && day <= lastDay,
+  };
 }

@@ -1,7 +1,9 @@
 import { sortBy } from 'es-toolkit';
 import fc from 'fast-check';
 import { makePaymentReference } from '@jointly/domain';
+import { readList } from '@jointly/tables';
 import { compare, referenceOf, type BookedMovement } from './comparison';
+import { bank } from './kind';
 import { rowPartyFinder } from './matching/matching';
 import { partyFinderAmong } from './matching/parties-named';
 import { readBankList } from './read.fixture';
@@ -35,7 +37,7 @@ async function offered(text: string, book: readonly BookedMovement[] = []) {
     .map((row) => ({ ...row, reference: referenceOf(row), minor: Number(row.amount), partyIds: findParties(row) }));
   const days = list.rows.map(({ day }) => day).sort();
   const entries = book.map((line) => ({ ...line, namedIds: findNamed(line.reference) }));
-  const comparison = compare(rows, entries, { firstDay: days[0]!, lastDay: days.at(-1)! }, undefined);
+  const comparison = await compare(rows, entries, { firstDay: days[0]!, lastDay: days.at(-1)! }, undefined);
   return rows
     .filter((row) => !comparison.recorded.has(row))
     .map((row) => ({ ...row, isDoubted: comparison.perhapsRecorded.has(row) }));
@@ -92,7 +94,7 @@ describe('Of two equal amounts on one day, only the new one is offered', () => {
     ['two members write the same word', entry(alder, `${alder} Dues2026`), `${alder} Dues2026`, `${cedar} Dues2026`],
     ['two members write the same code', entry(alder, `${alder} RX55K7Q2B`), `RX55K7Q2B ${alder}`, `${cedar} RX55K7Q2B`],
     ['the payers are no members', entry(alder, 'Smith Dues2026'), 'SEPA Dues2026 Smith', 'Jones Dues2026'],
-    ['the payers differ by an initial', entry(alder, 'A Smith'), 'A Smith', 'B Smith'],
+    ['the payers differ by an initial', entry(alder, 'S Smith'), 'S Smith', 'B Smith'],
     ['the texts differ by a number', entry(alder, 'Member 17'), 'Member 17', 'Member 215'],
     ['one member pays twice', entry(alder, `${alder} Dues2026 7001`), `${alder} 7001`, `${alder} Dues2026 7002`],
     ['the first was typed', entry(alder, 'Dues2026', typed), alder, `${cedar} Dues2026`],
@@ -107,11 +109,41 @@ describe('Of two equal amounts on one day, only the new one is offered', () => {
   });
 });
 
-it('A payment is offered with a warning if the statement lacks a like one that was imported for its first day', async () => {
-  expect(await offered(`${statement(cedar)}\n2026-01-14,${alder},30.00`, [entry(alder, alder)])).toMatchObject([
-    { text: cedar, isDoubted: false },
-    { text: alder, isDoubted: true },
-  ]);
+it.each([
+  ['has the next day', alder, `14,${alder}`],
+  ['has the next day and fewer words', 'Jo Smith flour', '14,Smith'],
+  ['shortens the name', 'Joanna Smithson flour', '13,SMITHS J flour'],
+  ['breaks a word', 'Joanna Smithson', '13,Joan nasmith son'],
+])('An imported payment is not offered again if another format %s', async (_case, earlier, row) => {
+  const text = `${statement(cedar)}\n2026-01-${row},30.00`;
+  expect(await offered(text, [entry(alder, earlier)])).toMatchObject([{ text: cedar }]);
+});
+
+it('A payment is offered with a warning if the statement lacks an imported one of another unknown payer', async () => {
+  expect(await offered(statement('Jones'), [entry(alder, 'Smith')])).toMatchObject([{ isDoubted: true }]);
+});
+
+it.each([
+  ['at 10:12', 'at 10:47'],
+  ['from 07***123', 'from 07***456'],
+  ['ref QA12BC34DE', 'ref QA12BC99XY'],
+])('Of two messages without a name that differ in "%s" and "%s", the new one is offered', async (old, fresh) => {
+  const message = (mark: string) => `You have received EUR 30.00 on 2026-01-13 ${mark}`;
+  const book = (await offered(message(old))).map(({ reference }) => entry(alder, reference));
+  for (const marks of [[old, fresh], [fresh, old], [fresh]])
+    expect(await offered(marks.map(message).join('\n'), book)).toMatchObject([{ text: message(fresh) }]);
+});
+
+it('A statement has a warning if its column of payers is remembered as not used', async () => {
+  const content = `Date,Account holder,Text,Amount\n2026-01-13,${alder},Flour,+30.00`;
+  const list = { content, known: { currency: 'EUR', decimals: 2 } };
+  const { layout = '', notes } = await readList(bank, list);
+  expect(notes).toEqual([]);
+  const remembered = [{ layout, columns: [{ column: 'B', meaning: 'none' }], answers: [] }];
+  expect((await readList(bank, { ...list, remembered })).notes).toContainEqual({
+    code: 'UNUSED_NAMES',
+    values: { column: 'B', heading: 'Account holder' },
+  });
 });
 
 it.each([

@@ -1,5 +1,5 @@
 import { caughtUp } from '../../support/harness/caught-up';
-import { moveClock, proposals } from '../../support/harness/client';
+import { moveClock, proposals, verdict } from '../../support/harness/client';
 import { expectSoundLog } from '../../support/harness/command-line';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, found, type Village } from '../../support/scenes/village';
@@ -137,4 +137,59 @@ test('Treasurer and approver are warned of a statement that is imported again in
   await caughtUp(server);
   const answer = await village.by.coordinator.ask('{ proposals { doubts { repeats { reference } } } }');
   expect(JSON.stringify(answer)).toContain('INTEREST');
+});
+
+test('Two members pay the same amount on one day without a name, and each is credited once', async () => {
+  const { by } = village;
+  const period = { periodStartsAt: '2026-01-01T00:00:00Z', periodEndsAt: '2026-12-31T00:00:00Z' };
+  const dues = { title: 'Dues', ...period, dueAt: '2026-03-01T00:00:00Z', rates: [{ amount: birr(30) }] };
+  await by.coordinator.does('decide', verdict(await by.treasurer.does('proposeDues', dues, proposals)));
+  const flour = '2026-01-25,Flour,+30.00,';
+  const both = `${flour}\n${flour}`;
+  const listCredited = async (rows: string) =>
+    (await preview(main, rows)).match(/(?<=Recorded already: [^:]*Flour, )Presser \d/g)?.sort();
+  async function enterFor(member: RegExp): Promise<void> {
+    expect(await treasurer.locator('input[name^="each.payments"][checked]').count()).toBe(0);
+    await treasurer.getByLabel(member).first().check();
+    await press(/^Enter/);
+    await approveEntries();
+  }
+
+  await preview(main, flour);
+  await enterFor(/^Presser 0/);
+  expect(await listCredited(flour)).toEqual(['Presser 0']);
+  await press('This is another payment');
+  expect(await read()).toContain('May be recorded already');
+  await enterFor(/^Presser 1/);
+  expect(await listCredited(both)).toEqual(['Presser 0', 'Presser 1']);
+
+  await treasurer
+    .getByRole('link', { name: /Flour, Presser 1/ })
+    .first()
+    .click();
+  await treasurer.goto(`${treasurer.url()}?form=reverseItem`);
+  await treasurer.getByLabel(/^It was a mistake/).check();
+  await treasurer.locator('[name=reason]').fill('Entered by mistake');
+  await press(/^Withdraw/);
+  await approveEntries();
+  expect(await listCredited(both)).toEqual(['Presser 0']);
+  await enterFor(/^Presser 1/);
+  expect(await listCredited(both)).toEqual(['Presser 0', 'Presser 1']);
+  await caughtUp(server);
+  expect(
+    (await by.treasurer.ask('{ accountItems(first: 10, open: true) { nodes { id } } }')).accountItems.nodes,
+  ).toEqual([]);
+});
+
+test('A text that was entered for a member before proposes that member, but does not tick it', async () => {
+  const { by } = village;
+  const period = { periodStartsAt: '2027-01-01T00:00:00Z', periodEndsAt: '2027-12-31T00:00:00Z' };
+  const levy = { title: 'Levy', ...period, dueAt: '2026-03-01T00:00:00Z', rates: [{ amount: birr(80) }] };
+  await by.coordinator.does('decide', verdict(await by.treasurer.does('proposeDues', levy, proposals)));
+  await preview(main, '2026-01-26,Salt,+15.00,');
+  await treasurer.getByLabel('Another member').fill('Presser 0');
+  await press(/^Enter/);
+  await approveEntries();
+  expect(await preview(main, '2026-01-27,Salt,+65.00,')).toContain('Check whose payment this is');
+  expect(await treasurer.getByLabel(/^Presser 0/).isChecked()).toBe(false);
 });

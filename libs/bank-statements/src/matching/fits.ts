@@ -20,6 +20,8 @@ export interface Movement {
   readonly isFromList?: boolean;
   /** Set for such an entry if this list may lack its row. The party and the amount are then not enough. */
   readonly mayBeUnlisted?: boolean;
+  /** Set for such an entry if this list may give its row another day, such as the value date. */
+  readonly mayHaveOtherDay?: boolean;
 }
 
 /** An entry keeps this many characters of a row's text. */
@@ -42,7 +44,10 @@ export function describe<Original extends Movement>(original: Original) {
     ...original,
     original,
     words: uniq(words),
-    text: words.join(' '),
+    // Some formats break their lines in the middle of a word.
+    text: words.join(' ').replace(/(?<!\d) | (?!\d)/g, ''),
+    // Two messages without a name may differ only in their time, or in the end of a masked telephone number.
+    template: reference.replace(/\d\d?[:h]\d\d(:\d\d)?( ?[AP]M)?|\*\d+/g, (mark) => mark.replace(/\w/g, '')),
     payerWords: wordsOfPayer(reference),
     payerNumber: findNumberOfPayer(reference),
     // A mobile money service writes the same transaction number in its message and in its monthly list.
@@ -75,7 +80,8 @@ export const isOtherPayment: Fit = (row, entry) => {
   if (differInNumber(row.transactionNumbers, entry.transactionNumbers)) return true;
   if (!entry.mayBeUnlisted || sharesNumber(row, entry)) return false;
   const isOtherPayer = Boolean(row.payerNumber && entry.payerNumber) && row.payerNumber !== entry.payerNumber;
-  return isOtherPayer || differInNumber(row.numbers, entry.numbers);
+  const isOtherMessage = row.template === entry.template && row.text !== entry.text;
+  return isOtherPayer || isOtherMessage || differInNumber(row.numbers, entry.numbers);
 };
 
 /** A text that was cut off may have lost the payer's name. */
@@ -84,6 +90,16 @@ const hasSameText: Fit = (row, entry) =>
 
 const hasSameNumber: Fit = (row, entry) =>
   sharesNumber(row, entry) && (isNoOtherParty(row, entry) || namesSameParty(row, entry));
+
+/** Whether all wanted words are there. Either side may have shortened a word, as in "J Smiths" for "Jo Smithson". */
+const hasAllBeginnings = (words: readonly string[], wanted: readonly string[]) =>
+  difference(wanted, words).every((part) =>
+    difference(words, wanted).some((word) => word.startsWith(part) || part.startsWith(word)),
+  );
+
+const hasSimilarPayer: Fit = (row, entry) =>
+  isNoOtherParty(row, entry) &&
+  (hasAllBeginnings(row.payerWords, entry.payerWords) || hasAllBeginnings(entry.payerWords, row.payerWords));
 
 /** Another format of the statement has more or fewer words about the same payer. */
 const hasSamePayer: Fit = (row, entry) =>
@@ -115,6 +131,7 @@ export const fitsOfNearbyDays: readonly Fit[] = [
   (row, entry) => isLoose(entry) && isNoOtherParty(row, entry) && hasWordsOfEntry(row, entry),
   (row, entry) => mayLackParty(row, entry) && !hasParty(row),
   (row, entry) => mayLackParty(row, entry) && isNoOtherParty(row, entry),
+  (row, entry) => Boolean(entry.mayHaveOtherDay) && (isSameParty(row, entry) || hasSimilarPayer(row, entry)),
 ];
 
 /** Ranks the rows that fit an entry: by the words that they share with it, and then by the party. */

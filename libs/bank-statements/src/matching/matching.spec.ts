@@ -91,6 +91,14 @@ describe('A row of a bank statement', () => {
     expect(matched([row('CHALA D. 0912', '90661.23')], { payments: [before] })).toEqual(['SURE abay bill1']);
   });
 
+  it('is left to a person if only an earlier text speaks for one of two members who owe its amount', () => {
+    const payments = ['Flour', 'Plot 7'].map((reference) => ({ partyId: 'kolfe', reference }));
+    expect(matched([row('Flour', '64758.02'), row('Plot 7', '64758.02')], { payments })).toEqual([
+      'CHOOSE kolfe bill3 bill2',
+      'SURE kolfe bill3',
+    ]);
+  });
+
   describe('with a bill’s payment reference', () => {
     const bankText = (id: string): string => `CASH ${makePaymentReference(id).replace(' ', '-')}`;
 

@@ -1,13 +1,14 @@
 // Suggests what each payment on a bank's list is for, so that a treasurer need not look up the bills. An "open item" is
 // an amount that a member or a supplier (a "party") still owes or is owed. `OpenItems` keeps track of what is left of
 // each item, since every sure match uses some of it up.
-import { uniq } from 'es-toolkit';
+import { isSubset, partition, uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/domain';
 import { groupBy, idsOf, orThrow } from '@jointly/kernel';
 import type { Bill, Known, OpenItem } from './known-data';
 import type { BankRow } from '../list';
 import { OpenItems } from './open-items';
 import { partyFinderAmong } from './parties-named';
+import { findNumberOfPayer } from './payer';
 
 /** `CHOOSE` means that a person picks among the items. `ENTERED` means that the row is in the book already. */
 type Certainty = 'SURE' | 'CHOOSE' | 'UNKNOWN' | 'ENTERED';
@@ -17,6 +18,8 @@ export interface Match {
   readonly itemIds: readonly string[];
   /** The only party that the row names. It may have no open items. */
   readonly partyId?: string;
+  /** Set if only an earlier entry with the same words speaks for the party. They may be a purpose, such as "Flour". */
+  readonly isOnlyRemembered?: true;
 }
 
 /** The most open items that are returned to choose from. */
@@ -96,22 +99,37 @@ function billMatcher(bills: readonly Bill[], openItems: OpenItems): (row: BankRo
  */
 function nameMatcher(known: Known, openItems: OpenItems): (row: BankRow) => Match {
   const findParties = partyFinderAmong(known);
+  const findNamedParties = partyFinderAmong({ ...known, payments: [] });
   return (row) => {
     const partyIds = findParties(row.text, row.ownNames);
-    const itemsOfSameAmount = openItems.settledBy(row);
-    const namedItemsOfSameAmount = itemsOfSameAmount.filter(({ partyId }) => partyIds.includes(partyId));
-    const isSure = partyIds.length === 1 && namedItemsOfSameAmount.length === 1;
-    const mayPaySeveral = partyIds.length === 1 && namedItemsOfSameAmount.length === 0;
-    if (mayPaySeveral) {
-      const itemsPaidTogether = openItems.addingUpTo(row, openItems.of(partyIds, row.direction));
-      if (itemsPaidTogether) return settleSeveral(itemsPaidTogether, openItems);
-    }
-    if (namedItemsOfSameAmount.length > 0)
-      return applySuggestion(row, { isSure, items: namedItemsOfSameAmount, partyIds }, openItems);
-    // The person chooses among the items of the named parties, or else among all items with this amount.
-    const items = partyIds.length > 0 ? openItems.of(partyIds, row.direction) : itemsOfSameAmount;
-    return applySuggestion(row, { isSure, items, partyIds }, openItems);
+    const isStated = isSubset(findNamedParties(row.text, row.ownNames), partyIds) || findNumberOfPayer(row.text);
+    if (isStated) return matchByAmount(row, partyIds, openItems);
+    return { ...matchRemembered(row, partyIds, openItems), isOnlyRemembered: true };
   };
+}
+
+/** If other parties owe the same amount, a person chooses. The items of the remembered party come first. */
+function matchRemembered(row: BankRow, partyIds: readonly string[], openItems: OpenItems): Match {
+  const [ownItems, rivalItems] = partition(openItems.settledBy(row), ({ partyId }) => partyIds.includes(partyId));
+  if (rivalItems.length === 0) return matchByAmount(row, partyIds, openItems);
+  const firstItems = ownItems.length > 0 ? ownItems : openItems.of(partyIds, row.direction);
+  return applySuggestion(row, { isSure: false, items: [...firstItems, ...rivalItems], partyIds }, openItems);
+}
+
+function matchByAmount(row: BankRow, partyIds: readonly string[], openItems: OpenItems): Match {
+  const itemsOfSameAmount = openItems.settledBy(row);
+  const namedItemsOfSameAmount = itemsOfSameAmount.filter(({ partyId }) => partyIds.includes(partyId));
+  const isSure = partyIds.length === 1 && namedItemsOfSameAmount.length === 1;
+  const mayPaySeveral = partyIds.length === 1 && namedItemsOfSameAmount.length === 0;
+  if (mayPaySeveral) {
+    const itemsPaidTogether = openItems.addingUpTo(row, openItems.of(partyIds, row.direction));
+    if (itemsPaidTogether) return settleSeveral(itemsPaidTogether, openItems);
+  }
+  if (namedItemsOfSameAmount.length > 0)
+    return applySuggestion(row, { isSure, items: namedItemsOfSameAmount, partyIds }, openItems);
+  // The person chooses among the items of the named parties, or else among all items with this amount.
+  const items = partyIds.length > 0 ? openItems.of(partyIds, row.direction) : itemsOfSameAmount;
+  return applySuggestion(row, { isSure, items, partyIds }, openItems);
 }
 
 interface Suggestion {

@@ -90,6 +90,7 @@ export function partyFinderAmong({ parties, payments }: Known) {
   const findByName = memoize(partyFinder(parties));
   const findByNumber = memberNumberFinder(parties);
   const paymentsByPayer = groupBy(payments, ({ reference }) => toPayerKey(reference));
+  const sortedPayments = new Map<string, ReadonlyMap<string, Known['payments']>>();
   const memberNumbers = new Set(parties.flatMap(({ memberNumber }) => listNumbers(memberNumber ?? '')));
   const findMemberNumbers = memoize((text: string) => listNumbers(text).filter((number) => memberNumbers.has(number)));
   return (text: string, ownNames: readonly string[] = []): string[] => {
@@ -100,13 +101,18 @@ export function partyFinderAmong({ parties, payments }: Known) {
     // Any member may write "Dues January".
     const namesPayer = wordsOfPayer(payersText).some(({ length }) => length > 1) || findNumberOfPayer(payersText);
     if (!namesPayer) return statedIds;
-    const earlierPayments = (paymentsByPayer.get(toPayerKey(text)) ?? []).filter(
-      ({ reference }) =>
-        findByName(withoutOwnNames(reference)).join() === namedIds.join() &&
-        isSubset(findMemberNumbers(reference), findMemberNumbers(text)),
+    // Thousands of earlier payments can have the same words, so they are sorted only once.
+    const payerKey = toPayerKey(text);
+    const byNames = getOrAdd(sortedPayments, [payerKey, ...ownNames].join('\n'), () =>
+      groupBy(paymentsByPayer.get(payerKey) ?? [], ({ reference }) => findByName(withoutOwnNames(reference)).join()),
     );
-    const partyIds = uniq(earlierPayments.map(({ partyId }) => partyId));
-    return partyIds.length === 1 ? partyIds : statedIds;
+    const numbers = findMemberNumbers(text);
+    const partyIds = new Set<string>();
+    for (const { partyId, reference } of byNames.get(namedIds.join()) ?? []) {
+      if (numbers.every((number) => findMemberNumbers(reference).includes(number))) partyIds.add(partyId);
+      if (partyIds.size > 1) return statedIds;
+    }
+    return partyIds.size === 1 ? [...partyIds] : statedIds;
   };
 }
 

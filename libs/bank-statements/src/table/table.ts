@@ -11,7 +11,7 @@ import { setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
 import { calculateSignedGross, setFees } from './fees';
 import { findLineCurrency, readBalance, readLine, joinTextCells, type TableFormat } from './line';
-import { findHolderColumns, readOwnNames } from './party-columns';
+import { findHolderColumns, noteUnusedNames, readOwnNames } from './party-columns';
 import { askAboutPlainAmounts } from './plain-amounts';
 import type { BankLine, BankTable } from './meanings';
 import { askWhichAreNoPayments } from './same-texts';
@@ -26,6 +26,7 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
   const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
   for (const column of table.columns.unexplained ?? [])
     table.report.note('UNUSED_AMOUNTS', { column: columnName(column), heading: table.headingOf(column) });
+  noteUnusedNames(table);
   settleSignsAndFees(table, [...byCurrency.values()], books);
   const closing = findClosing(byCurrency.get(books.currency) ?? [], books);
   const byLine = indexBy(entries, 'line');

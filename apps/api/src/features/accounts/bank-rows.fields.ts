@@ -83,7 +83,7 @@ const bankRowShape = defineDocument('BankRow', 'A line of a bank statement, and 
 const distinctReasons = ['NO_DAY', 'NOT_COMPLETED', 'UNKNOWN_STATUS'];
 
 /** These notes are about the layout of a list, and cast no doubt on its payments. */
-const harmlessNotes = ['TITLE', 'ROWS_ABOVE', 'UNUSED_COLUMNS'];
+const harmlessNotes = ['TITLE', 'ROWS_ABOVE', 'UNUSED_COLUMNS', 'UNUSED_NAMES'];
 const maxNotes = 20;
 
 /** Lists the rows and tables that could not be read. Balances and totals are no payments, so they are not listed. */
@@ -139,17 +139,19 @@ export const readBankRows = defineField('Query', 'bankRows', {
     // `payments`, `rows` and `matches` have the same order.
     const requireRow = (index: number) => orThrow(rows[index], 'the row of a payment');
     const matches = matchBankRows(payments, known, (index) => recorded.has(requireRow(index)));
-    return matches.map(({ certainty, itemIds, partyId = null }, index) => {
+    return matches.map(({ certainty, itemIds, partyId = null, isOnlyRemembered }, index) => {
       const row = requireRow(index);
       const repeatedLine = recorded.get(row) ?? perhapsRecorded.get(row) ?? lookalikes.get(toLookalikeKey(row));
       const { day, direction, text, reference } = row;
+      const doubts = [...row.remarks, ...notes].map(({ code }) => code);
+      if (isOnlyRemembered && certainty === 'SURE') doubts.push('REMEMBERED_PAYER');
       return {
         day,
         direction,
         text,
         isMessage: list.summary?.isOfMessages ?? false,
         isFee: row.isFee ?? false,
-        doubts: [...row.remarks, ...notes].map(({ code }) => code),
+        doubts,
         certainty,
         partyId,
         categoryAccount: findCategory(row),

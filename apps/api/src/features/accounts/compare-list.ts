@@ -126,6 +126,7 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     reference: referenceOf(row),
     minor: parseSignedAmount(row, list.currency),
     partyIds: withoutBook(findParties(row)),
+    isCalledNew: list.affirmed.has(`NEW_PAYMENT:${row.place}`),
   }));
   const comparedEntries = entries.filter((item) => !isOwnEntryOfOtherBank(item, [account]));
   const lines = comparedEntries.map((item) => {
@@ -155,6 +156,6 @@ export async function compareList(viewer: Viewer, args: BankRowsArgs, models: Re
     listBalance,
     bookBalance,
     difference,
-    ...compare(rows, lines, period, difference),
+    ...(await compare(rows, lines, period, difference)),
   };
 }

@@ -24,7 +24,8 @@ export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: R
     known: { currency, decimals: currencyDigits(currency), isUnattended: true },
     choices: withAnswers(choices, { DAY_ORDER: dayOrder, DECIMAL_MARK: decimalMark }),
   }).catch(refuseUnreadable);
-  return { ...list, currency, timeZone, rows: withFeeRows(list.rows) };
+  const affirmed = new Set(choices.answers?.filter(({ answer }) => answer === 'YES').map(({ question }) => question));
+  return { ...list, currency, timeZone, affirmed, rows: withFeeRows(list.rows) };
 }
 
 export type BankList = Awaited<ReturnType<typeof readBankList>>;
@@ -78,7 +79,7 @@ const isAboutSingleRows = (code: string): boolean => code.startsWith('EXTRA_CELL
 
 /** The payments of a list, each with its remarks. @throws Fault BAD_USER_INPUT if it can be read in several ways */
 export function requirePayments(list: BankList) {
-  const payments = list.rows.flatMap(({ value, remarks }) => (value ? { ...value, remarks } : []));
+  const payments = list.rows.flatMap(({ value, place, remarks }) => (value ? { ...value, place, remarks } : []));
   const firstRow = list.columns.flatMap(({ examples }) => examples.slice(0, 1)).join(' / ');
 
   const listFaults = firstRow ? list.faults : [];

@@ -47,6 +47,7 @@ const answersForOneList = [
 /** Nor are the answers to these questions remembered, whatever their subject. */
 const questionsForOneList = [
   'RECORD',
+  'NEW_PAYMENT',
   'KIND',
   'CELLS',
   'FIRST_ROW',

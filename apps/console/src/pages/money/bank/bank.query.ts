@@ -29,6 +29,10 @@ const document = graphql(
       ) {
         repeats {
           ...EntryFields
+          party {
+            id
+            name
+          }
         }
         day
         text
@@ -36,6 +40,7 @@ const document = graphql(
         reference
         isFee
         certainty
+        doubts
         categoryAccount
         amount {
           amount

@@ -15,6 +15,7 @@ import { useMemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { TillField } from '../till';
 import type { Match } from './bank.query';
+import { isOnlyRemembered } from './recorded';
 import { isReady, paymentColumns } from './row';
 
 /**
@@ -28,7 +29,9 @@ import { isReady, paymentColumns } from './row';
  */
 const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'FEE', 'OUT', 'ENTERED'] as const;
 
-function classifyMatch({ certainty, direction, isFee }: Match): (typeof groups)[number] {
+function classifyMatch(match: Match): (typeof groups)[number] {
+  const { certainty, direction, isFee } = match;
+  if (isOnlyRemembered(match)) return 'CHOOSE';
   const isUnmatchedPayout = certainty === 'UNKNOWN' && direction !== 'IN';
   if (!isUnmatchedPayout) return certainty;
   return isFee ? 'FEE' : 'OUT';

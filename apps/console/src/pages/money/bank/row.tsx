@@ -20,6 +20,7 @@ import { listCategories } from '../categories';
 import { Related } from '../payments/doubts';
 import { toPartyFields } from '../payments/pay';
 import type { Match } from './bank.query';
+import { isOnlyRemembered, Recorded } from './recorded';
 import { isAddedTill, listTills } from '../till';
 
 type Row = TakenRow<Match>;
@@ -33,7 +34,7 @@ const canBeEntered = ({ who }: MemberVisit, { certainty, amount, items }: Match)
 export function isReady(visit: MemberVisit, row: Row): boolean {
   const { value: match } = row;
   const isBankFee = match.isFee && match.direction === 'OUT';
-  const needsNoChoice = match.certainty === 'SURE' || isBankFee;
+  const needsNoChoice = (match.certainty === 'SURE' && !isOnlyRemembered(match)) || isBankFee;
   return canBeEntered(visit, match) && !isInDoubt(row) && needsNoChoice;
 }
 
@@ -70,11 +71,11 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const visit = useMemberVisit();
   const { t, form } = visit;
   const { value: match } = row;
-  if (match.certainty === 'ENTERED') return <Related as="recorded" to={match.repeats} />;
+  if (match.certainty === 'ENTERED') return <Recorded row={row} />;
   if (!canBeEntered(visit, match)) return <>{t('money.bank.isForeign')}</>;
   const name = `each.payments.${match.index}.`;
   const payment = encodePayment(row, visit, book);
-  const asksForName = match.certainty !== 'SURE' && !match.isFee;
+  const asksForName = (match.certainty !== 'SURE' || isOnlyRemembered(match)) && !match.isFee;
   // A choice stays when the preview is updated, unless the row has changed.
   const isUnchanged = form?.get(`${name}with`) === payment && form.has(`${name}who`) === asksForName;
   const readEarlierValues = (field: string) => (isUnchanged ? (form.getAll(field) as string[]) : undefined);
@@ -89,6 +90,7 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
       <input type="hidden" name={`${name}with`} value={payment} />
       <input type="hidden" name={`same.${name}through`} value="through" />
       <Related as="repeats" to={match.repeats} />
+      {isOnlyRemembered(match) && <p>{t('money.bank.onlyRemembered')}</p>}
       <fieldset>
         <legend class="hide">{t('money.bank.choosePayer')}</legend>
         {options.map((option) => (

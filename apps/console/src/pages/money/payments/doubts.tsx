@@ -93,7 +93,7 @@ export const unlessUnreadable = (error: unknown): undefined => {
   throw error;
 };
 
-type Entry = ResultOf<typeof entryFields>;
+type Entry = ResultOf<typeof entryFields> & { readonly party?: { readonly name: string | null } | null };
 
 const nameEntry = (visit: Visit, { kind, amount, datedAt, belongsAt, ...entry }: Entry) =>
   joinWithCommas(
@@ -101,6 +101,7 @@ const nameEntry = (visit: Visit, { kind, amount, datedAt, belongsAt, ...entry }:
     visit.format.money(amount),
     visit.format.day(belongsAt ?? datedAt),
     ...getTexts(entry),
+    entry.party?.name,
   );
 
 /** A link to an entry, in a sentence that says how it is related. */
