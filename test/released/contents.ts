@@ -53,6 +53,10 @@ const correctedColumns: Readonly<Record<string, readonly number[]>> = {
   '/money/<consortium>/pay': [1, 4],
 };
 
+/** Some amounts lacked their last zeros, as in 1000000.1. */
+const isSame = (released: string, now = ''): boolean =>
+  released === now || (/^-?\d+\.\d+$/.test(now) && released === String(Number(now)));
+
 /** Finds the cells of downloads that differ from those of the release. Further columns at the end are allowed. */
 export async function findChangedCells(server: SpawnedServer): Promise<string[]> {
   const cookies = JSON.parse(readFileSync(join(server.directory, 'cookies.json'), 'utf8')) as Record<string, string>;
@@ -62,7 +66,7 @@ export async function findChangedCells(server: SpawnedServer): Promise<string[]>
     const rows = parse<string[]>(await (await fetch(server.url + path, { headers })).text()).data;
     const corrected = correctedColumns[name.slice(0, name.indexOf('?'))] ?? [];
     for (const [row, cells] of parse<string[]>(text.trimEnd()).data.entries()) {
-      const column = cells.findIndex((cell, index) => cell !== rows[row]?.[index] && !corrected.includes(index));
+      const column = cells.findIndex((cell, index) => !isSame(cell, rows[row]?.[index]) && !corrected.includes(index));
       if (column >= 0) changed.push(`${name}, row ${row}: ${cells[column]} is now ${rows[row]?.[column]}`);
     }
   }

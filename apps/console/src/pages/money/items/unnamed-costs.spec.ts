@@ -40,9 +40,9 @@ describe('A cost that was recorded without a supplier', () => {
     const { head, rows } = (await toPay([], '?download=csv')).sheet!;
     const columns = ['Member or supplier', 'For', 'Outstanding', 'Currency'].map((name) => head.indexOf(name));
     expect(rows.map((row) => columns.map((place) => row[place]))).toEqual([
-      ['', 'Table, Power and fuel, no payee named', 24, 'ETB'],
-      ['', 'Table, Upkeep and repair, no payee named', 60, 'ETB'],
-      ['', 'Table, no payee named', 5, 'ETB'],
+      ['', 'Table, Power and fuel, no payee named', { amount: '24.00' }, 'ETB'],
+      ['', 'Table, Upkeep and repair, no payee named', { amount: '60.00' }, 'ETB'],
+      ['', 'Table, no payee named', { amount: '5.00' }, 'ETB'],
     ]);
   });
 });

@@ -16,8 +16,8 @@ export async function openItemsFile(visit: MemberVisit, book: Book): Promise<Pag
   const rows = byUrgency(visit, nodes).map(({ party, action, note, open, inFavourOf, dueAt }) => {
     const name = note ? joinWithCommas(action?.title, note) : party?.name;
     const isReceivable = inFavourOf === 'ASSOCIATION';
-    const toReceive = isReceivable ? Number(open.amount) : null;
-    const toPay = isReceivable ? null : Number(open.amount);
+    const toReceive = isReceivable ? { amount: open.amount } : null;
+    const toPay = isReceivable ? null : { amount: open.amount };
     const dueDay = dueAt && { day: format.field(lastMomentBefore(dueAt)) };
     return [name, toReceive, toPay, dueDay];
   });

@@ -241,9 +241,9 @@ function fileCells(visit: MemberVisit, book: Book): FileCells<Row> {
     date: ({ datedAt }) => ({ at: datedAt }),
     due: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) },
     status: (row) => (row.state && row.state !== 'later' ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
-    billed: ({ amount }) => Number(amount.amount),
-    paid: (row) => Number(computePaid(row).amount),
-    open: ({ open }) => Number(open.amount),
+    billed: ({ amount }) => amount,
+    paid: computePaid,
+    open: ({ open }) => open,
     currency: ({ open }) => open.currency,
   };
 }

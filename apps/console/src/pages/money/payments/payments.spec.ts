@@ -40,7 +40,7 @@ describe('The list of payments', () => {
   it('counts only confirmed payments in the download’s columns "Money in" and "Money out"', async () => {
     const { head, rows } = (await opened(treasurerWith(entries, {}, '?download=csv'), 'payments')).sheet!;
     const column = (name: string) => rows.map((row) => row[head.indexOf(name)]).filter(Boolean);
-    expect([column('Money in'), column('Money out')]).toEqual([[100], [30]]);
+    expect([column('Money in'), column('Money out')]).toEqual([[{ amount: '100.00' }], [{ amount: '30.00' }]]);
   });
 
   it('is shown at /money if the address has a filter such as ?show=waiting', async () => {
@@ -128,7 +128,7 @@ it('A program that downloads /money gets the open items in four columns', async 
   const { head, rows } = (await downloaded(treasurerWith(bills), 'money'))!;
   expect([head, ...rows]).toEqual([
     ['Member', 'To receive', 'To pay', 'Due on'],
-    ['Mill', 100, null, { day: '2026-03-09' }],
-    ['Union', null, 7.5, null],
+    ['Mill', { amount: '100.00' }, null, { day: '2026-03-09' }],
+    ['Union', null, { amount: '7.50' }, null],
   ]);
 });

@@ -183,14 +183,14 @@ function findDirection(item: Item): 'in' | 'out' | undefined {
 export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
   const { t } = visit;
   const getCountedAmount = (item: Item, direction: 'in' | 'out') =>
-    findDirection(item) === direction && !findFlaw(item) ? Number(item.amount.amount) : undefined;
+    findDirection(item) === direction && !findFlaw(item) ? item.amount : undefined;
   return {
     date: ({ datedAt }) => ({ at: datedAt }),
     name: (item) => getPartyName(visit, book, item),
     kind: (item) => entryName(visit.t, { kind: item.kind, item }),
     purpose: (item) => joinWithCommas(getItemWords(visit, book, item).purpose, item.reason),
     reference: getReference,
-    amount: ({ amount }) => Number(amount.amount),
+    amount: ({ amount }) => amount,
     in: (item) => getCountedAmount(item, 'in'),
     out: (item) => getCountedAmount(item, 'out'),
     currency: ({ amount }) => amount.currency,

@@ -36,7 +36,7 @@ function buildTargetRow(visit: MemberVisit, target: ClusterReport['targets'][num
 
 function buildActionRow({ t, format }: MemberVisit, { action, members, saved }: ClusterReport['results'][number]) {
   const day = action && 'day' in action ? format.field(action.day) : null;
-  return [t('common.jointActions'), action?.title, day, ...emptyCells(3), Number(saved.amount), members];
+  return [t('common.jointActions'), action?.title, day, ...emptyCells(3), { amount: saved.amount }, members];
 }
 
 function buildTrainingRow(
