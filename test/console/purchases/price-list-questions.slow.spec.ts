@@ -79,7 +79,24 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     expect((await stored('taxRate')).toSorted()).toEqual(['0.07', '0.07', ...categories.map(() => '0.19')]);
   });
 
-  await step('gives such rates by API, which refuses a misspelt category', async () => {
+  await step('is asked for the rate of a new category', async () => {
+    await bring(...byCategory.slice(0, 3), 'Soap;Home;bar;1.00');
+    expect(await page.getByRole('button', { name: 'Import price list' }).count()).toBe(0);
+    await page.getByLabel('Home: tax rate').fill('21');
+    await update();
+    await send(page, 'Import price list');
+    expect((await stored('taxRate')).toSorted()).toEqual(['0.07', '0.19', '0.21']);
+  });
+
+  await step('says that a column of quantities has the contents', async () => {
+    await bring('Name;Qty;Unit;Net price;VAT', 'Mint;80;g;2.00;7%');
+    await page.getByLabel('The content of one unit').check();
+    await confirmColumns(page);
+    await send(page, 'Import price list');
+    expect(await stored('unit')).toEqual(['80 g']);
+  });
+
+  await step('gives rates of categories by API, which refuses a misspelt category', async () => {
     const importWith = (section: string) =>
       village.by.coordinator.does('importPriceListFile', {
         supplierId: village.supplierId,

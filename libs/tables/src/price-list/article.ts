@@ -7,6 +7,7 @@ import { isMeasured } from '../units';
 import { offerChecker } from './availability';
 import { findCodeColumns, codeFromName, cut, longestCode, longestName } from './codes';
 import { decimal, Figures, isBlank, estimateFigure, smallestFigure } from './figures';
+import { isSmallMeasure } from './goods';
 import { askOrGuess, requireAnswers } from './guesses';
 import { limitReader } from './limits';
 import {
@@ -27,6 +28,8 @@ import { means, pricedPer } from './words';
 
 const longestUnit = 20;
 const mostUnitDecimals = 6;
+/** From this price on, "g" is likelier to stand for a packet than for one gram. */
+const lowestPacketPrice = 0.5;
 
 /**
  * Returns the function that reads a row as an article, given the heading of the section that the row stands in.
@@ -56,6 +59,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, notes: r
     const answeredRate = rateInPreview ?? unlessUnanswered(readRate);
     const sale = sales.read(line, column, price);
     doubtOtherBasis(line, sale, [name, section]);
+    if (isSmallMeasure(sale.unit) && price * sale.factor >= lowestPacketPrice) line.doubt('TINY_UNIT', 'unit');
     const weight = readWeight(line, sale, figures, known) ?? 0;
     const sizes = readSizes(line, sale, figures, known);
     const taxRate = answeredRate ?? readRate();

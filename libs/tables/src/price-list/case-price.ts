@@ -48,7 +48,17 @@ export function withCasePrice(
   const { report } = line.table;
   const ignoresName = !isPreview && report.given('TWO_PRICES') && !report.given('TWO_PRICES:NEAR');
   const sale = namedCase && !ignoresName ? namedCase : listedSale;
-  return askWhichPrice(line, sale, price, casePrice, isPreview) === 'CASE' ? pricedByCase(sale) : sale;
+  if (askWhichPrice(line, sale, price, casePrice, isPreview) !== 'CASE') return sale;
+  return pricedByCase(withMissingSize(line, sale, ratio, isPreview));
+}
+
+/** Asks for the size of a case whose price the person has chosen. Otherwise one bottle would cost as much as the case. */
+function withMissingSize(line: PriceLine, sale: Sale, ratio: number, isPreview: boolean): Sale {
+  if (sale.caseSize || !sale.unit || ratio < 1.5) return sale;
+  const { report } = line.table;
+  const subject = decimal(Math.round(ratio * 10) / 10);
+  const isAsked = report.given(`CASE_SIZE:${subject}`) || (isPreview && report.given('TWO_PRICES'));
+  return isAsked ? askForSize(line, { ...sale, caseSize: Math.round(ratio) }, subject) : sale;
 }
 
 function askWhichPrice(line: PriceLine, sale: Sale, price: number, casePrice: number, isPreview: boolean): string {
@@ -76,7 +86,7 @@ function confirmCase(line: PriceLine, found: Case, { isPreview, isNamed }: { isP
   const guess = { likely: 'YES', isOpen: isPreview && !isNamed };
   const answer = askOrGuess(line, 'CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', guess, describeExample(line, found));
   if (answer === 'NO') return isPreview ? askForSize(line, found, subject) : undefined;
-  if (!isLikely) line.doubt('CASE_GUESSED', 'casePrice');
+  if (!isNamed) line.doubt('CASE_GUESSED', 'casePrice');
   return found;
 }
 

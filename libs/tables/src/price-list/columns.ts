@@ -11,12 +11,13 @@ import { namesLimit } from './limits';
 import { listPrices, type Meaning, type PriceListKnown, type PriceTable } from './meanings';
 import { decideCode, decideNames } from './name-columns';
 import { parseMeasuredAmount, parsePack } from './packs';
-import { includesTax, means, mentions, pricedPer } from './words';
+import { includesTax, means, mentions, namesTaxCode, pricedPer } from './words';
 
 export function decideColumns(table: PriceTable, known: PriceListKnown): Columns<Meaning> {
   const meanings = new Meanings(table);
   for (const decide of [takeProposed, decideNames, decideCode, decideUnit, decidePrices, decideTiers, keepOnePrice])
     decide(table, meanings, known);
+  decideTaxCodes(table, meanings);
   // A program's import gets a column of limits only if it asks for one. The import after a preview has this answer.
   if (known.isPreview || table.report.given('LIMIT_FOR')) decideLimit(table, meanings);
   return toColumns(meanings);
@@ -90,6 +91,16 @@ function countsUnits(table: PriceTable, heading: string): boolean {
     countedWord !== '' && table.hasMostly('unit', (text) => wordsOf(text).split(' ').includes(countedWord));
   const isInCase = isContainer(countedWord) && !table.hasMostly('unit', (text) => means(text, 'case'));
   return mentions(heading, 'piece') || mentions(heading, 'count') || isUnit || isInCase;
+}
+
+/** Takes a column such as "VAT code" for the tax, if its short keys differ and nothing else shows the rates. */
+function decideTaxCodes(table: PriceTable, meanings: Meanings): void {
+  const hasBothPrices = meanings.of('grossPrice').length > 0 && meanings.of('price', 'unitPrice').length > 0;
+  if (meanings.of('tax').length > 0 || hasBothPrices) return;
+  const column = [...table.heading.cells.keys()].find((index) => namesTaxCode(table.headingOf(index)));
+  if (column === undefined || table.chosen.has(column)) return;
+  const hasKeys = table.hasMostly(column, (text) => /^(?:\d\d?|\p{L}\w{0,7})$/u.test(text));
+  if (hasKeys && new Set(table.cells(column)).size > 1) meanings.set(column, 'tax');
 }
 
 /** Finds an unused column with limits, such as "Max", or "Stock" beside "Available" with yes and no. */

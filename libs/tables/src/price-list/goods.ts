@@ -19,7 +19,7 @@ export interface Goods {
 const isFigure = (text: string): boolean => /^[\d.,]+$/.test(text);
 
 /** Whether the unit is a measure as small as "g" or "ml". */
-const isSmallMeasure = (unit: string): boolean => (measureOf(unit)?.size ?? 1) < 0.1;
+export const isSmallMeasure = (unit: string): boolean => (measureOf(unit)?.size ?? 1) < 0.1;
 
 const containsWords = (text: string, words: string): boolean =>
   ` ${wordsOf(text)} `.includes(` ${wordsOf(words) || '?'} `);

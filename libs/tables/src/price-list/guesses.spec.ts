@@ -44,6 +44,7 @@ const silentLists: Record<string, string[]> = {
   SLASH_IN_PRICE: ['Name;Price|Figs;90/100'],
   PACK_IN_WORDS: ['Name;Unit;Case;Price|Figs;jar;6 in 2 layers;4'],
   PACK_COUNTS: ['Name;Unit;Case;Price|Nails;box;100 pcs;4'],
+  QUANTITY_IN: ['Name;Qty;Price|Figs;6;4'],
   SAME_COUNT: ['Name;Size;Case;Price|Figs;4x100g;4;2'],
   CASE_FROM_PRICES: ['Name;Unit price;Case price|Tea 6 x 1 l;2;12|Figs;2;12'],
   CASE_SIZE: ['Name;Unit price;Case price|Figs;2;22'],
@@ -130,7 +131,7 @@ describe('The preview of a price list', () => {
     const sources = readdirSync(__dirname).filter((name) => !name.includes('.spec.'));
     const text = sources.map((name) => readFileSync(join(__dirname, name), 'utf8')).join('');
     const kinds = text.match(/(?<=(?:\b(?:ask\w*|require)\(\s*(?:line,\s*)?|const code = .*)['`])[A-Z_]{4,}/g) ?? [];
-    const inOwnSpecs = ['PROMOTION', 'NEW_HEADING', 'TAX_OF'];
+    const inOwnSpecs = ['PROMOTION', 'NEW_HEADING'];
     const tested = [...Object.keys(silentLists), ...tellingLists.map(([kind]) => kind), ...inOwnSpecs];
     expect(new Set(kinds)).toEqual(new Set(tested));
   });

@@ -59,7 +59,6 @@ describe('Reading a price list', () => {
     ['Case\tCase price\tRRP', '12\t9.60\t15.00', { ...listPrice('0.8'), priceAlone: '1.25' }],
     ['Case\tPrice\tRRP', '12\t9.60\t1.25', { ...listPrice('0.8'), priceAlone: '1.25' }],
     ['Case\tUnit price\tCase price', '3\t3.33\t10.00', listPrice('3.333333')],
-    ['Unit price\tCase price', '2.00\t12.00', { caseSize: '6', ...listPrice('2') }],
     ['Pack\tCase price\tUnit price', '1x20 kg\t31.00\t1.55', { unit: 'kg', caseSize: '20', ...listPrice('1.55') }],
     ['Case\tContent\tUnit\tPrice', '6\t450\tg\t1.70', { unit: '450 g', caseSize: '6', ...listPrice('1.7') }],
     ['Pack\tUnit\tPrice', '450\tg\t1.70', { unit: '450 g', caseSize: '1' }],

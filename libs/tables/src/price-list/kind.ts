@@ -23,6 +23,7 @@ import {
 import { newHeadingAsker } from './new-headings';
 import { measureOf, parsePack } from './packs';
 import { pickColumns } from './pick-columns';
+import { settleQuantityColumns } from './quantity-columns';
 import { findLoneText, sectionReader } from './sections';
 import { mentions } from './words';
 
@@ -63,6 +64,7 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
   const hasFault = reportPriceFault(table, known.currency);
   confirmCurrency(table, known.currency, remarks);
   if (hasFault) return () => undefined;
+  settleQuantityColumns(table, known.isPreview);
   const readArticle = articleReader(table, known, remarks);
   const sectionOf = sectionReader(table, known.isPreview);
   const askAboutHeading = newHeadingAsker(table, known.isPreview);

@@ -72,6 +72,8 @@ export interface PriceListKnown {
 
 export type KnownArticle = Pick<ListedArticle, 'code' | 'name' | 'unit'> & {
   readonly aliases?: readonly string[] | null;
+  readonly section?: string | null | undefined;
+  readonly taxRate?: string;
 };
 
 /** An article as a list states it. All figures are decimal text. Prices are for one unit, and without tax. */

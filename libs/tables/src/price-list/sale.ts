@@ -247,7 +247,8 @@ export class Sales {
     if (basis === 'WHOLE') return { unit: `${unit || 'piece'} (${decimal(caseSize)})`, factor: 1 };
     // The answer `WRITTEN` says that the text is no multipack and stays as written: "600 x 1200 matt" is a size.
     if (basis === 'WRITTEN') return { unit: `${decimal(caseSize)} x ${unit}`, factor: 1 };
-    const isWordForCase = namesCase(line, basis) && wordsOf(basis) !== wordsOf(unit);
+    const isOnlyUnit = !unit && caseSize === 1 && line.text('priceUnit') !== '';
+    const isWordForCase = !isOnlyUnit && namesCase(line, basis) && wordsOf(basis) !== wordsOf(unit);
     if (basis === 'CASE' || isWordForCase) return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };
     // Goods without a unit take it from a price such as "2.00/bunch".
     const unitInBasis = basis === 'UNIT' || basis === 'PIECE' ? '' : basis;

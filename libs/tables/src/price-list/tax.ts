@@ -8,7 +8,8 @@ import { bnnTaxRates, isBnn } from './bnn';
 import { decimal, holdsMostly, isBlank, estimateFigure, roundingTolerance, type Figures } from './figures';
 import { askOrGuess } from './guesses';
 import type { PriceLine, PriceListKnown, PriceTable } from './meanings';
-import { excludesTax, includesTax, means, mentions } from './words';
+import { sectionRateFinder } from './section-rates';
+import { excludesTax, includesTax, means, mentions, namesTaxCode } from './words';
 
 const noProposedAnswer = undefined;
 
@@ -18,7 +19,6 @@ const impossibleRate = 0.5;
 const highestUsualRate = 0.27;
 /** A list has at most this many different rates, or keys for them. */
 const mostRates = 6;
-const mostOfferedSections = 180;
 /** A price with tax and one without can each be rounded by half a cent. */
 const toleranceOfTwoPrices = 0.011;
 
@@ -126,6 +126,7 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   const areImpliedRatesPlausible =
     impliedRates.every((rate) => rate <= highestUsualRate) &&
     (defaultRate === undefined || impliedRates.includes(defaultRate));
+  const findSectionRate = sectionRateFinder(table, known, taxTexts.length > 0 || grossColumn !== undefined);
 
   function askAboutImpliedRate(line: PriceLine, column: number | 'tax'): number | undefined {
     const rate = impliedRates.find((candidate) => amounts.fits(line, candidate));
@@ -137,8 +138,8 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   function readRate(line: PriceLine, section: string): number | undefined {
     const text = line.text('tax');
     const hasOwnRate = table.columns.tax ? !isBlank(text) : text && table.report.answerTo(`ROW:tax:${line.place}`);
-    const rateOfSection = hasOwnRate ? undefined : readRateOfSection(line, section, known);
-    if (rateOfSection !== undefined) return rateOfSection;
+    const sectionRate = hasOwnRate ? undefined : findSectionRate(line, section);
+    if (sectionRate) return askRate(line, sectionRate.code, 'tax', sectionRate.proposed);
     if (means(text, 'exempt')) return 0;
     if (keys.includes(text)) {
       // BNN is the format of German organic wholesalers, whose keys have known rates.
@@ -165,23 +166,6 @@ export function rateReader(table: PriceTable, figures: Figures, priceColumn: num
   };
 }
 
-/**
- * Returns the rate that the person gave for a section such as "Drinks · Wine", or else for "Drinks". A preview offers
- * these questions with an empty answer, since nobody has to answer them.
- */
-function readRateOfSection(line: PriceLine, section: string, { isPreview }: PriceListKnown): number | undefined {
-  const { report } = line.table;
-  const levels = section ? section.split(' · ') : [];
-  let rate: number | undefined;
-  for (const index of levels.keys()) {
-    const name = levels.slice(0, index + 1).join(' · ');
-    const code = `TAX_OF:${name}`;
-    const isOffered = report.given(code) || (isPreview && report.questions.length < mostOfferedSections);
-    if (isOffered && report.ask<string>(code, [], { name }, '')) rate = askRate(line, code, 'tax');
-  }
-  return rate;
-}
-
 /** Lists the different texts in the column for tax, except "-" and "exempt". */
 function listTaxTexts(table: PriceTable): string[] {
   if (!table.columns.tax) return [];
@@ -204,7 +188,7 @@ function askRate(line: PriceLine, question: string, column: number | 'tax', prop
 
 /**
  * Returns the texts in the column for tax that are keys for rates. Short words such as "V" are keys. So are single
- * digits, if both 1 and 2 occur, or if most rows have 0, 1 or 2.
+ * digits below "VAT code", or if both 1 and 2 occur, or if most rows have 0, 1 or 2.
  */
 function findKeys(table: PriceTable, texts: readonly string[]): string[] {
   const words = texts.filter((text) => /^[\p{L}*][\p{L}\d* -]{0,19}$/u.test(text));
@@ -213,7 +197,9 @@ function findKeys(table: PriceTable, texts: readonly string[]): string[] {
   const hasTenOrTwenty = texts.includes('10') || texts.includes('20');
   const hasOneAndTwo = digits.includes('1') && digits.includes('2');
   const hasMostlyLowDigits = table.hasMostly('tax', (text) => /^[012]$/.test(text));
-  const areDigitsKeys = hasOneAndTwo || (hasMostlyLowDigits && !hasTenOrTwenty);
+  const areCodes =
+    namesTaxCode(table.headingOf(table.columns.tax?.[0] ?? -1)) && texts.every(({ length }) => length === 1);
+  const areDigitsKeys = areCodes || hasOneAndTwo || (hasMostlyLowDigits && !hasTenOrTwenty);
   const keys = areDigitsKeys ? [...words, ...digits] : words;
   return keys.length <= mostRates ? keys : [];
 }

@@ -48,6 +48,9 @@ export function includesTax(text: string): boolean {
   return saysIncludingTax || mentions(text, 'gross');
 }
 
+/** Matches "VAT code" and "Código IVA". */
+export const namesTaxCode = (heading: string): boolean => mentions(heading, 'tax') && /\bcod/.test(wordsOf(heading));
+
 const getExclusionPattern = once(() => {
   const [net, including, tax, untaxed] = (['net', 'including', 'tax', 'untaxed'] as const).map(
     (word) => getPatterns(word).part.source,

@@ -20,7 +20,7 @@ export function withoutSubject(code: string): string {
  */
 export const isAboutOneRow = (question: string): boolean => question.startsWith('ROW:');
 
-/** Whether a question asks for the tax rate of a category. It needs no answer. */
+/** Whether a question asks for the tax rate of a category. */
 export const isAboutCategory = (question: string): boolean => question.startsWith('TAX_OF:');
 
 /** Whether a question asks where the table is in the file, or which encoding the file has. */

@@ -19,7 +19,10 @@ const mostRadioButtons = 6;
  */
 export function listQuestionFields({ questions, said, rows, kind }: LoadedList<unknown>) {
   const generalQuestions = questions.filter(({ code }) => withoutSubject(code) !== 'COLUMN' && !isAboutSource(code));
-  const [categories, requiredQuestions] = partition(generalQuestions, ({ code }) => isAboutCategory(code));
+  const [categories, requiredQuestions] = partition(
+    generalQuestions,
+    (question) => isAboutCategory(question.code) && isAnswered(question, said),
+  );
   const [answered, open] = partition(sortBy(requiredQuestions, ['code']), (question) => isAnswered(question, said));
   const toField = (question: Question) => (
     <QuestionField

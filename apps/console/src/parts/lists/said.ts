@@ -141,9 +141,10 @@ export function adoptProposedAnswers(questions: readonly Question[], said: Said)
 }
 
 /** Whether a question has an answer. One that is not among its options was given for other cells and does not count. */
-export function isAnswered({ code, options }: Question, said: Said): boolean {
+export function isAnswered({ code, options, answer: proposed }: Question, said: Said): boolean {
   const answer = said[`answer.${code}`] ?? '';
-  return options.length > 0 ? options.includes(answer) : answer !== '' || isAboutCategory(code);
+  const isOptional = isAboutCategory(code) && proposed === '';
+  return options.length > 0 ? options.includes(answer) : answer !== '' || isOptional;
 }
 
 /** Whether one of the questions with these codes is open. */

@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { ID } from '@nestjs/graphql';
 import { agreementIdOf, articleSchema, associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described } from '@jointly/kernel';
+import { described, ifSet } from '@jointly/kernel';
 import { defineDocument, orderRounds } from '@jointly/read-models';
 import { Arg } from '../../../core/fields/arg-decorators';
 import { defineField } from '../../../core/fields/define-field';
@@ -21,7 +21,14 @@ export async function findKnownArticles(supplier: string, book: string | null | 
   const { entries } = await models.orderRounds.priceLists({ first: 10 }, { supplier, book: inBook });
   const id = version?.priceListId ?? entries.find(({ isComplete }) => isComplete)?.id;
   const articles = id ? [...(await loadArticles(id, models)).values()] : [];
-  return articles.map(({ code, aliases = [], name, unit }) => ({ code, aliases, name, unit }));
+  return articles.map(({ code, aliases = [], name, unit, section, taxRate }) => ({
+    code,
+    aliases,
+    name,
+    unit,
+    ...ifSet({ section }),
+    taxRate,
+  }));
 }
 
 class KnownArticlesArgs extends BookArgs {
@@ -29,13 +36,15 @@ class KnownArticlesArgs extends BookArgs {
   supplierId!: string;
 }
 
-const { code, name, unit } = articleSchema.properties;
+const { code, name, unit, section, taxRate } = articleSchema.properties;
 
 const shape = defineDocument('KnownArticle', 'What an article is recognised by in the supplier’s next list.', {
   code,
   aliases: described(Type.Array(Type.String()), 'The other codes that find it.'),
   name,
   unit,
+  section,
+  taxRate,
 });
 
 export const knownArticles = defineField('Query', 'knownArticles', {

@@ -41,6 +41,8 @@ const knownDocument = graphql(`
       aliases
       name
       unit
+      section
+      taxRate
     }
   }
 `);
