@@ -6,20 +6,14 @@ import { countsRows } from './codes';
 import { estimateFigure } from './figures';
 import { isSmallMeasure } from './goods';
 import { findUnusedColumns, type PriceTable } from './meanings';
-import { means, mentions, pricedPer } from './words';
+import { means } from './words';
 
 const hasFigures = (table: PriceTable, meaning: 'pack' | 'content'): boolean =>
   table.hasMostly(meaning, (text) => /[1-9]/.test(text));
 
-/** Whether a heading says "units per case" in some words. */
-function countsUnitsOfCase(heading: string): boolean {
-  const container = pricedPer.exec(heading)?.[1] ?? '';
-  return means(container, 'case') && mentions(heading, 'piece') && !mentions(heading, 'price');
-}
-
 function mayHaveQuantities(table: PriceTable, index: number): boolean {
   const heading = table.headingOf(index);
-  const isNamed = countsUnitsOfCase(heading) || (means(heading, 'count') && !/^n(?:o|umber)$/.test(wordsOf(heading)));
+  const isNamed = (means(heading, 'count') && !/^n(?:o|umber)$/.test(wordsOf(heading)));
   const isBeforeGrams =
     table.columns.unit?.includes(index + 1) &&
     !hasFigures(table, 'content') &&
@@ -37,9 +31,8 @@ export function settleQuantityColumns(table: PriceTable, isPreview = false): voi
     const heading = table.headingOf(index);
     const code = `QUANTITY_IN:${wordsOf(heading).slice(0, 40)}`;
     if (!(isPreview || report.given(code)) || !mayHaveQuantities(table, index)) continue;
-    const proposed = countsUnitsOfCase(heading) && !table.chosen.has(index) ? 'CASE' : undefined;
     const values = { heading: heading || columnName(index), text: `${table.cells(index)[0]}` };
-    const answer = report.ask(code, ['CASE', 'CONTENT', 'IGNORE'], values, proposed);
+    const answer = report.ask(code, ['CASE', 'CONTENT', 'IGNORE'], values);
     if (answer === 'CASE') table.columns = { ...table.columns, pack: [index] };
     if (answer === 'CONTENT') table.columns = { ...table.columns, content: [index] };
   }
