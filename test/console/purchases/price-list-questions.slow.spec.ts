@@ -38,6 +38,13 @@ test('A coordinator answers the import’s questions about unusual rows of a pri
     expect(await page.getByRole('table', { name: 'Rows as they will be saved' }).innerText()).not.toContain('sheet');
   });
 
+  await step('stores the limits that the preview shows', async () => {
+    await bring('Name;Unit;Net price;VAT;Available', 'Eggs;tray;3.00;7%;10 trays', 'Jam;jar;2.00;7%;yes');
+    await confirmColumns(page);
+    await send(page, 'Import price list');
+    expect(await stored('limit')).toEqual(['10', null]);
+  });
+
   await step('is asked once for the tax rate, and sees no case for loose goods', async () => {
     await bring('Name;Unit;Price', 'Rice;kg;2.00');
     const rate = page.getByLabel(/Tax rate (?:in % )?for/);

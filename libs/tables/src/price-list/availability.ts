@@ -2,7 +2,7 @@
 import { namesMeasure } from '../units';
 import { isBnn } from './bnn';
 import { isBlank, estimateFigure } from './figures';
-import { hasStatuses, isQuantity } from './limits';
+import { hasStatuses, isQuantity, readsLimits } from './limits';
 import { nameAt, findUnusedColumns, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
 import { means, mentions } from './words';
 
@@ -15,6 +15,7 @@ export function offerChecker(table: PriceTable, known: PriceListKnown, codeColum
   const isStatusColumn = hasStatuses(table, table.columns.available?.[0] ?? -1);
   // If most filled cells say "yes", an empty one may mean "no".
   const isEmptyUnclear = !isStatusColumn && table.hasMostly('available', (text) => means(text, 'yes'));
+  const isUnderstood = readsLimits(table, known.isPreview) ? saysAvailable : isYesOrFigure;
   return (line: PriceLine): void => {
     if (line.isTotal && !looksLikeArticle(line, codeColumn)) throw line.skip('TOTAL');
     const unavailable = line.text('unavailable');
@@ -24,7 +25,7 @@ export function offerChecker(table: PriceTable, known: PriceListKnown, codeColum
     if (!isOffered) throw line.skip('NOT_AVAILABLE', 'available');
     if (!namesMeasure(line.text('currency'), known))
       throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
-    const isClear = available ? saysAvailable(available) : !isEmptyUnclear;
+    const isClear = available ? isUnderstood(available) : !isEmptyUnclear;
     // A list in the German format BNN has statuses of its own, which are checked elsewhere.
     if (!isClear && !isBnn(table)) line.doubt('AVAILABILITY_UNCLEAR', 'available');
     const noteColumn = unusedColumns.find((index) => changesOffer(line.text(index)));
@@ -53,6 +54,8 @@ function readStatus(line: PriceLine, { isPreview }: PriceListKnown): boolean {
   // Foodsoft marks an article that is no longer listed with an x.
   return status !== 'x' && !saysUnavailable(status);
 }
+
+const isYesOrFigure = (text: string): boolean => means(text, 'yes') || /^[\d.,]+$/.test(text);
 
 /** Matches "yes", "unlimited", and a stock such as "24" or "10 trays". */
 const saysAvailable = (text: string): boolean => means(text, 'yes') || means(text, 'unlimited') || isQuantity(text);

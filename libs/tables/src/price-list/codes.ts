@@ -69,6 +69,11 @@ export function settleCodes(lines: readonly ArticleLine[], known: PriceListKnown
   const hasCode = (line: ArticleLine) => !isBlank(line.text(columnsByTable.get(line.table)?.codeColumn));
   distinguishBySection(lines.filter((line) => !hasCode(line)));
   refuseRepeated(lines, hasCode);
+  keepProductCodes(
+    lines.filter(({ status }) => status === 'TAKEN'),
+    known,
+    hasCode,
+  );
   const numberedRows: NumberedRow[] = [];
   for (const line of lines) {
     const { numberColumn, isCounted = false } = columnsByTable.get(line.table) ?? {};
@@ -78,6 +83,24 @@ export function settleCodes(lines: readonly ArticleLine[], known: PriceListKnown
     numberedRows.push({ line, number, isCounted, nameCode });
   }
   keepIdentities(numberedRows, known, report);
+}
+
+/** Beside "Description", the last list may have had "Product" as its codes. The articles keep those codes. */
+function keepProductCodes(
+  lines: readonly ArticleLine[],
+  { earlier = [] }: PriceListKnown,
+  hasCode: (line: ArticleLine) => boolean,
+): void {
+  const earlierUnits = new Map(earlier.map(({ code, unit }) => [code, unit]));
+  const takenCodes = new Set(lines.map(({ value }) => value.code));
+  for (const line of lines) {
+    const { code, name, unit } = line.value;
+    const { headed } = line.table;
+    if (hasCode(line) || !headed.article || !headed.name) continue;
+    if (earlierUnits.has(code) || earlierUnits.get(name) !== unit || takenCodes.has(name)) continue;
+    takenCodes.add(name);
+    line.value = { ...line.value, code: name };
+  }
 }
 
 /**

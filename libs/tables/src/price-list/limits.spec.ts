@@ -13,7 +13,10 @@ describe('The limits in a price list', () => {
   it.each(['Available', 'Stock', 'Qty available', 'Disponible'])('are read below "%s"', async (heading) => {
     const list = farmList(heading, '10', '1', 'yes', '', 'unlimited', '12 trays', 'max. 5', '1,200', '0', 'sold out');
     expect(await readLimits(list, forAll)).toEqual(['10', '1', undefined, undefined, undefined, '12', '5', '1200']);
-    expect(await remarks(list, untaxed)).toEqual(['10 SKIPPED NOT_AVAILABLE', '11 SKIPPED NOT_AVAILABLE']);
+    expect(await remarks(list, { ...untaxed, ...forAll })).toEqual([
+      '10 SKIPPED NOT_AVAILABLE',
+      '11 SKIPPED NOT_AVAILABLE',
+    ]);
   });
 
   it.each([
@@ -40,6 +43,10 @@ describe('The limits in a price list', () => {
     ['Available;Stock', 'yes;0', 'yes;2'],
   ])('are not read below "%s" unless a person sees or asks for that', async (heading, ...cells) => {
     expect(await readLimits(farmList(heading, ...cells))).toEqual([undefined, undefined]);
+  });
+
+  it.each(['3 cases', 'max. 5'])('leave a warning about "%s" if they are not read', async (cell) => {
+    expect(await remarks(farmList('Available', cell), untaxed)).toEqual(['2 TAKEN AVAILABILITY_UNCLEAR']);
   });
 
   it('never hold up a list whose decimal mark is unknown', async () => {

@@ -36,12 +36,16 @@ const saysNoLimit = (text: string): boolean =>
   (means(text, 'no') && text !== '0') ||
   means(text, 'unlimited');
 
+/** A program's import gets limits only if it asks for them. */
+export const readsLimits = (table: PriceTable, isPreview = false): boolean =>
+  isPreview || Boolean(table.columns.limit ?? table.report.given('LIMIT_FOR'));
+
 /** Returns the function that reads a row's limit, in the article's unit. A cell that is unclear gets a warning. */
 export function limitReader(table: PriceTable, figures: Figures, isPreview = false) {
   const [limitColumn] = table.columns.limit ?? [];
-  // A program's import gets limits only if it asks for them.
-  const wantsLimits = isPreview || limitColumn !== undefined || table.report.given('LIMIT_FOR');
-  const stockColumn = table.columns.available?.find((column) => wantsLimits && !hasStatuses(table, column));
+  const stockColumn = table.columns.available?.find(
+    (column) => readsLimits(table, isPreview) && !hasStatuses(table, column),
+  );
   const mayBeFlags = stockColumn !== undefined && !hasStocks(table, stockColumn);
 
   function isForAllMembers(line: PriceLine): boolean {

@@ -22,6 +22,12 @@ describe('A program’s price list with two columns for one meaning', () => {
       expect([second, await taken(oats(`${first};${second}`, cells), untaxed)]).toMatchObject([second, [expected]]);
   });
 
+  it('follows the answers of a program that expects the questions', async () => {
+    const list = oats('Code;SKU;Category;Group', 'A1;S7;Grain;Dry food');
+    const answers = { 'COLUMN:code': 'E', 'COLUMN:section': 'G' };
+    expect(await articles(list, { ...untaxed, answers })).toMatchObject([{ code: 'S7', section: 'Dry food' }]);
+  });
+
   it('takes the second column where the first is empty', async () => {
     const list = [...oats('Category;Group', 'Grain;Dry food'), 'Salt;jar;1.00;;Spices'];
     expect(await articles(list, untaxed)).toMatchObject([{ section: 'Grain' }, { section: 'Spices' }]);
@@ -68,6 +74,12 @@ describe('Beside a description, the product', () => {
         expect(columns.filter(({ meaning }) => meaning === 'name')).toMatchObject([{ examples: [name] }]);
       }
     }
+  });
+
+  it.each([true, false])('stays the code too if it was in the last list (preview: %s)', async (isPreview) => {
+    const list = ['Product;Omschrijving;Unit;Net price', 'Haver;Uit de streek;jar;2.50'];
+    const earlier = [{ code: 'Haver', name: 'Uit de streek', unit: 'jar' }];
+    expect(await articles(list, { ...untaxed, earlier, isPreview })).toMatchObject([{ code: 'Haver', name: 'Haver' }]);
   });
 
   it.each(['OAT500', 'OAT-F', 'OAT'])('stays the code if it is %s', async (code) => {
