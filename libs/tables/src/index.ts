@@ -27,3 +27,4 @@ export * from './typed-figure';
 export * from './units';
 export * from './unreadable';
 export { isWorkbook } from './workbook';
+export { means as cellMeans } from './price-list/words';

@@ -5,14 +5,17 @@
 // - `table.columns` has the indexes of the columns for each meaning.
 // - `table.proposed` has, for each meaning, the columns whose heading only hints at it.
 // - `table.chosen` has the columns whose meaning the person has chosen.
-import { difference, mapValues, omit, pickBy, range, uniq } from 'es-toolkit';
+import { difference, mapValues, memoize, omit, pickBy, range, uniq } from 'es-toolkit';
 import { readListHeadings } from '@jointly/languages';
-import { wordsOf, writtenDay, writtenFigure, type Columns, type ListTable } from '@jointly/tables';
+import { cellMeans, wordsOf, writtenDay, writtenFigure, type Columns, type ListTable } from '@jointly/tables';
 
 export const amountColumns = ['balance', 'amount', 'paid', 'receivable', 'payable'] as const;
 export const meanings = ['name', 'memberNumber', ...amountColumns, 'side', 'currency', 'due', 'document'] as const;
 export type Meaning = (typeof meanings)[number];
 type Table = ListTable<Meaning>;
+
+/** Whether a cell is empty, or has only dashes or a word for nothing. */
+export const isBlank = (text: string): boolean => /^(?:[-–—]*|nil|none|néant)$/i.test(text);
 
 const isFigure = (text: string): boolean => writtenFigure(text) !== undefined && !writtenDay(text);
 
@@ -28,51 +31,88 @@ const dottedDatePattern = /\d\.\d\d?\.\d/;
 const isSure = ({ proposed, chosen }: Table, column: number): boolean =>
   chosen.has(column) || !Object.values(proposed).some((columns) => columns?.includes(column));
 
+const listKnownWords = memoize((wanted: string) =>
+  readListHeadings('opening').flatMap(({ meaning, text }) => (meaning === wanted ? wordsOf(text) : [])),
+);
+
+/** Whether a text contains a known heading with one of these meanings. */
+function mentions(text: string, ...wanted: string[]): boolean {
+  const words = ` ${wordsOf(text)} `;
+  return wanted.some((meaning) => listKnownWords(meaning).some((known) => words.includes(` ${known} `)));
+}
+
+/** Matches "Total received" and "part paid", but neither "not paid" nor "Payment due". */
+export const mentionsPayment = (text: string): boolean =>
+  mentions(text, 'paid') && !mentions(text, 'balance', 'receivable', 'due', 'other');
+
+export const saysPaid = (text: string): boolean => listKnownWords('paid').includes(wordsOf(text));
+
+/** The figures below "Payment no." and "Months paid" are no money. */
+const namesCount = (heading: string): boolean => /\b(?:n[or]?|number|numero|id|ref|months)\b/.test(wordsOf(heading));
+
+/** Whether a column only says yes or no, with words, ticks, days, or 0 and 1. */
+function hasOnlyMarks(table: Table, column: number): boolean {
+  const texts = table
+    .cells(column)
+    .map(String)
+    .filter((text) => text !== '0' && !isBlank(text));
+  return texts.length > 0 && texts.every((text) => cellMeans(text, 'no') || isPaidMark(text));
+}
+
+export const isPaidMark = (text: string): boolean =>
+  /^(?:[x1✓✔√]|ok)$/i.test(text) || cellMeans(text, 'yes') || saysPaid(text) || Boolean(writtenDay(text));
+
 /** Gives "Paid amount" and "Total received" the meaning `paid`, and "Amount not paid" the meaning `balance`. */
 function withPaidColumns(table: Table): Columns<Meaning> {
-  const knownHeadings = readListHeadings('opening');
-  const mentions = (column: number, ...wanted: string[]) =>
-    knownHeadings.some(
-      ({ meaning, text }) =>
-        wanted.includes(meaning) && ` ${wordsOf(table.headingOf(column))} `.includes(` ${wordsOf(text)} `),
-    );
   const withFigures = listSearchedColumns(table).filter(
     (column) => !table.chosen.has(column) && table.hasMostly(column, isFigure),
   );
   const paid = withFigures.filter(
     (column) =>
-      mentions(column, 'paid') &&
-      !mentions(column, 'balance', 'receivable', 'due', 'other') &&
+      mentionsPayment(table.headingOf(column)) &&
+      !namesCount(table.headingOf(column)) &&
       !table.columns.document?.includes(column),
   );
-  const balance = withFigures.filter((column) => table.columns.amount?.includes(column) && mentions(column, 'balance'));
+  const balance = withFigures.filter(
+    (column) => table.columns.amount?.includes(column) && mentions(table.headingOf(column), 'balance'),
+  );
   const others = mapValues(table.columns, (columns = []) => difference(columns, [...paid, ...balance]));
   const columns = {
     ...others,
-    paid: [...(others.paid ?? []), ...paid],
+    paid: [...(others.paid ?? []), ...paid].filter((column) => !hasOnlyMarks(table, column)),
     balance: [...(others.balance ?? []), ...balance],
   };
   return pickBy(columns, (indexes) => Boolean(indexes?.length));
 }
+
+/** Whole numbers below "Due" are amounts if the list has payments, and no other amount that they could be for. */
+function hasDueAmounts(table: Table, column: number): boolean {
+  const { paid, amount } = table.columns;
+  const mayBeWhole = paid && !amount && wordsOf(table.headingOf(column)) === 'due';
+  return table.hasMostly(column, mayBeWhole ? isFigure : hasDecimals);
+}
+
+const beforePayments =
+  /\b(?:due?|owed|to pay|to be paid|zu zahlen|adeudado|^a payer|arrears|opening|brought|b f|previous|ini[tc]ial|anterior|\d{4})\b/;
 
 /** Returns the indexes of the columns for each meaning, after looking at what their cells contain. */
 export function decide(table: Table): Columns<Meaning> {
   table.use(withPaidColumns(table));
   const { due = [], ...otherColumns } = table.columns;
   // A column "Due" can have amounts instead of days.
-  const dueAmountColumns = due.filter((column) => table.hasMostly(column, hasDecimals));
+  const dueAmountColumns = due.filter((column) => hasDueAmounts(table, column));
   const dueDayColumns = difference(due, dueAmountColumns).filter(
     (column) => isSure(table, column) || !table.hasMostly(column, isFigure),
   );
   const columns = { ...otherColumns, due: dueDayColumns };
+  if (columns.balance && columns.paid && !columns.amount && dueAmountColumns.length === 1)
+    return { ...columns, amount: dueAmountColumns };
   const balance = findOpenAmounts(table, dueAmountColumns);
   if (balance.length === 0) return columns;
   // With a column of unpaid amounts, the billed and the paid amounts serve only as a check. The check needs both of
   // these columns, so one of them alone is dropped.
   // "Amount due" can be before or after the payments, so those stay for a question.
-  const mayBeBilled = balance.some((column) =>
-    /\b(?:due?|owed|to pay|to be paid|zu zahlen|adeudado)\b/.test(wordsOf(table.headingOf(column))),
-  );
+  const mayBeBilled = balance.some((column) => beforePayments.test(wordsOf(table.headingOf(column))));
   if (columns.paid && (columns.amount || mayBeBilled)) return { ...columns, balance };
   return { ...omit(columns, ['amount', 'paid']), balance };
 }
@@ -106,13 +146,23 @@ const listSearchedColumns = ({ heading }: Table): number[] =>
 /** Matches an amount without decimals, but no year and no telephone number. */
 const isWholeAmount = (text: string): boolean => isFigure(text) && !/^(?:\+|0\d|20[1-4]\d$)|\d{8}/.test(text);
 
+export const listUnusedColumns = (table: Table): number[] =>
+  difference(
+    listSearchedColumns(table),
+    meanings.flatMap((meaning) => table.columns[meaning] ?? []),
+  );
+
+/** Whole numbers before the names count the rows. */
+const hasAmounts = (table: Table, column: number): boolean =>
+  table.hasMostly(column, hasDecimals) ||
+  (column > (table.columns.name?.[0] ?? 0) && table.hasMostly(column, isWholeAmount) && !hasOnlyMarks(table, column));
+
+export const listUnusedAmounts = (table: Table): number[] =>
+  listUnusedColumns(table).filter((column) => hasAmounts(table, column) && !namesCount(table.headingOf(column)));
+
 /** The columns that have amounts, but no meaning so far. */
 function findUnexplainedAmounts(table: Table): number[] {
   const { columns, chosen } = table;
   const explainedColumns = [...Object.values(columns).flatMap((indexes = []) => indexes), ...chosen.keys()];
-  // Whole numbers before the names count the rows.
-  const hasAmounts = (column: number) =>
-    table.hasMostly(column, hasDecimals) ||
-    (column > (columns.name?.[0] ?? 0) && table.hasMostly(column, isWholeAmount));
-  return difference(listSearchedColumns(table), explainedColumns).filter(hasAmounts);
+  return difference(listSearchedColumns(table), explainedColumns).filter((column) => hasAmounts(table, column));
 }

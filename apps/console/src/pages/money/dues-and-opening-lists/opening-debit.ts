@@ -1,0 +1,128 @@
+// Reduces the amounts in a row of an opening list to one "debit": 100 if the party owes 100, and -100 if it is owed 100.
+import { Decimal } from 'decimal.js';
+import { currencyDigits, orThrow } from '@jointly/kernel';
+import {
+  figureReader,
+  namesMeasure,
+  namesOtherCurrency,
+  wordsOf,
+  type Language,
+  type ListLine,
+  type ListTable,
+} from '@jointly/tables';
+import { amountColumns, isBlank, mentionsPayment, type Meaning } from './opening-columns';
+
+type Line = ListLine<Meaning>;
+type Known = { readonly currency: string; readonly language: Language };
+
+// These are the two signs of a debit.
+const owedByParty = 1;
+const owedToParty = -1;
+
+/** Returns 1 for "DR" or "debit" and -1 for "CR" or "credit". It also knows the German and Spanish words. */
+function readSide(text: string): 1 | -1 | undefined {
+  const word = wordsOf(text);
+  if (/^(?:cr?|credit|h|haben|haber)$/.test(word)) return -1;
+  if (/^(?:dr?|debit|s|soll|debe)$/.test(word)) return 1;
+  return undefined;
+}
+
+/**
+ * Returns a function that reads one cell of a row as a debit. Its argument `sign` says what a positive figure in that
+ * column means: `owedByParty` or `owedToParty`.
+ */
+function createAmountReader(table: ListTable<Meaning>, { currency, language }: Known) {
+  const decimals = currencyDigits(currency);
+  const readFigure = figureReader(table.cells(...amountColumns), decimals, language, table.report);
+  return (line: Line, meaning: Meaning, sign: number): Decimal => {
+    if (isBlank(line.text(meaning))) return new Decimal(0);
+    const figure = readFigure(line.cell(meaning));
+    // A number in a workbook can be a sum such as 0.30000000000000004, so it is rounded to the currency's decimals. A
+    // text with too many decimals is refused below.
+    const isNumber = typeof line.cell(meaning) === 'number';
+    const unsignedAmount = new Decimal(figure?.value ?? 0).toDecimalPlaces(isNumber ? decimals : 20);
+    // A currency can be named beside the figure, in the heading, or in a column of its own.
+    const heading = table.headingOf(orThrow(table.columns[meaning]?.[0], 'the column of an amount'));
+    const surroundingWords = `${figure?.words} ${heading} ${line.text('currency').toUpperCase()}`;
+    const hasTooManyDecimals = unsignedAmount.decimalPlaces() > decimals;
+    if (!figure || hasTooManyDecimals || namesOtherCurrency(surroundingWords, currency))
+      throw line.refuse('NO_BOOK_AMOUNT', meaning, { currency });
+    const sideText = line.text('side');
+    const isSideUnreadable = !isBlank(sideText) && readSide(sideText) === undefined;
+    if (isSideUnreadable) throw line.refuse('NO_SIDE', 'side');
+    // "DR" or "CR" decides whether an amount is a debit or a credit, whatever its sign. A paid amount lowers that debit
+    // or credit, so it gets the opposite sign.
+    const side = readSide(figure.words) ?? readSide(sideText);
+    if (side) return unsignedAmount.times(meaning === 'paid' ? -side : side);
+    const hasNote =
+      mentionsPayment(figure.words) || (/\p{L}{5}/u.test(figure.words) && !namesMeasure(figure.words, { currency }));
+    const hasUncheckedMinus = meaning === 'paid' && figure.isNegative && !table.columns.balance;
+    if (hasNote || hasUncheckedMinus) line.doubt('CHECK_DEBT', meaning);
+    return unsignedAmount.times(figure.isNegative ? -sign : sign);
+  };
+}
+
+/** Headings that don't say who has to pay. */
+const eitherSide = /\b(?:payable|dette|pagar|pagare|betalen|schuld)\b/;
+
+/** A lone column such as "Por pagar" can have what members owe, or what they are owed. */
+const mayBeEitherSide = (table: ListTable<Meaning>): boolean =>
+  !table.columns.receivable && eitherSide.test(wordsOf(table.headingFor('payable')));
+
+/** A lone column "Credit" beside billed amounts can have the payments. */
+const mayCreditPayments = (table: ListTable<Meaning>): boolean =>
+  !table.columns.receivable && !table.columns.paid && readSide(table.headingFor('payable')) !== undefined;
+
+/** Takes a payment off a debit, unless the person says that the list has done so. */
+function afterPayment(line: Line, meaning: Meaning, debit: Decimal, paid: Decimal): Decimal {
+  if (paid.isZero()) return debit;
+  return line.ask('PAID_TAKEN_OFF', ['YES', 'NO'], meaning) === 'NO' ? debit.plus(paid) : debit;
+}
+
+/** A balance that does not follow from its row may be a running total, which would count the earlier rows again. */
+function reportBalance(line: Line): void {
+  if (isBlank(line.text('balance'))) throw line.refuse('BALANCE_EMPTY', 'balance');
+  line.doubt('BALANCE_DIFFERS', 'balance');
+}
+
+/**
+ * Returns a function that reads the debit of a whole row. An amount outside the debit and credit columns is taken as
+ * owed by a member, or as owed to a supplier.
+ */
+export function createDebitReader(table: ListTable<Meaning>, known: Known) {
+  const readAmount = createAmountReader(table, known);
+  const { columns } = table;
+
+  function readWithSides(line: Line, isSupplier: boolean): Decimal {
+    const isOwedByMember =
+      !isSupplier && mayBeEitherSide(table) && line.ask('WHO_OWES', ['MEMBER', 'WE'], 'payable') === 'MEMBER';
+    const payable = readAmount(line, 'payable', isOwedByMember ? owedByParty : owedToParty);
+    const debit = readAmount(line, 'receivable', owedByParty).plus(payable);
+    if (columns.balance) {
+      const balance = readAmount(line, 'balance', owedByParty);
+      if (balance.abs().eq(debit.abs())) return debit;
+      reportBalance(line);
+      return balance;
+    }
+    const sign = debit.lt(0) || (debit.isZero() && isSupplier) ? owedToParty : owedByParty;
+    const billed = readAmount(line, 'amount', sign);
+    const paid = readAmount(line, 'paid', -sign);
+    if (billed.isZero()) return afterPayment(line, payable.isZero() ? 'receivable' : 'payable', debit, paid);
+    if (billed.plus(paid).abs().eq(debit.abs()) && !mayCreditPayments(table)) return debit;
+    throw line.refuse('TWO_AMOUNTS', 'amount');
+  }
+
+  return (line: Line, isSupplier: boolean): Decimal => {
+    const has = (meaning: Meaning) => !isBlank(line.text(meaning));
+    if (has('receivable') || has('payable')) return readWithSides(line, isSupplier);
+    const sign = isSupplier ? owedToParty : owedByParty;
+    const billed = readAmount(line, 'amount', sign);
+    const paid = readAmount(line, 'paid', -sign);
+    if (!columns.amount)
+      return afterPayment(line, columns.balance ? 'balance' : 'paid', readAmount(line, 'balance', sign), paid);
+    if (!columns.balance) return billed.plus(paid);
+    const balance = readAmount(line, 'balance', sign);
+    if (columns.paid && has('amount') && !balance.eq(billed.plus(paid))) reportBalance(line);
+    return balance;
+  };
+}

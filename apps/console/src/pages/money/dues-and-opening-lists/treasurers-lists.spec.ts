@@ -1,0 +1,73 @@
+import { readList } from '@jointly/tables';
+import { opening } from './opening-rows';
+
+const parties = [
+  { kind: 'MEMBER', id: 'elm', name: 'Elm', memberNumber: '2' },
+  { kind: 'MEMBER', id: 'oak', name: 'Oak' },
+  { kind: 'SUPPLIER', id: 'mill', name: 'Mill' },
+] as const;
+const known = { parties, currency: 'EUR', language: 'en' };
+
+/** Confirms the proposed columns, and returns what each row owes, with its remarks. A bar ends a row. */
+async function read(list: string, given: Record<string, string> = {}) {
+  const content = list.replaceAll('|', '\n');
+  const answers = Object.entries(given).map(([question, answer]) => ({ question, answer }));
+  const proposal = await readList(opening, { content, known, choices: { answers } });
+  const columns = proposal.columns.map(({ column, meaning }) => ({ column, meaning: meaning ?? 'none' }));
+  const { rows } = await readList(opening, { content, known, choices: { answers, columns } });
+  const results = rows.map(({ value, remarks }) => [
+    ...(value ? [Number(value.amount) * (value.kind === 'PAYABLE' ? -1 : 1)] : []),
+    ...remarks.map(({ code }) => code),
+  ]);
+  return results.map((parts) => parts.join(' ')).join('|');
+}
+
+describe('A treasurer’s list of debts', () => {
+  it.each([
+    ['Name;Dues;Status|Elm;120;Paid|Oak;120;Not paid', 'SETTLED', 'YES', 'NOTHING_OPEN|120'],
+    ['Name;Amount;Paid?|Elm;120;yes|Oak;120;no', 'SETTLED', 'YES', 'NOTHING_OPEN|120'],
+    ['Name;Amount due;Paid|Elm;120;x|Oak;120;', 'SETTLED', 'YES', 'NOTHING_OPEN|120'],
+    ['Name;Amount;Paid|Elm;120;1|Oak;120;0', 'SETTLED', 'YES', 'NOTHING_OPEN|120'],
+    ['Mitglied;Beitrag;bezahlt am|Elm;120,00;14.03.2026|Oak;120,00;', 'SETTLED', 'YES', 'NOTHING_OPEN|120'],
+    ['Name;Amount;Payment date|Elm;120;2026-03-14', 'SETTLED', 'NO', '120'],
+    ['Nom;Dette|Elm;120|Mill;50', 'WHO_OWES', 'MEMBER', '120|-50'],
+    ['Socio;Cuota;Pagado;Por pagar|Elm;120;90;30|TOTAL;120;90;30', 'WHO_OWES', 'MEMBER', '30|TOTAL'],
+    ['Socio;Quota;Versato;Da pagare|Elm;120;90;30|Oak;120;120;0', 'WHO_OWES', 'MEMBER', '30|NOTHING_OPEN'],
+    ['Naam;Te betalen|Elm;120', 'WHO_OWES', 'WE', '-120'],
+    ['Nome;A pagar;Pago|Mill;120;90', 'PAID_TAKEN_OFF', 'NO', '-30'],
+    ['Name;Owes;Paid|Elm;120;120|Oak;120;90', 'PAID_TAKEN_OFF', 'NO', 'NOTHING_OPEN|30'],
+    ['Mitglied;Soll;Ist|Elm;120;90', 'PAID_TAKEN_OFF', 'NO', '30'],
+    ['Name;Due;Paid|Elm;120;90', 'PAID_TAKEN_OFF', 'YES', '120'],
+    ['Name;Opening balance;Paid|Elm;120;90', 'PAID_TAKEN_OFF', 'NO', '30'],
+    ['Nom;À payer;Payé|Elm;120;90', 'PAID_TAKEN_OFF', 'NO', '30'],
+  ])('%s waits for the question %s', async (list, question, answer, result) => {
+    expect((await read(list)).split('|')[0]).toBe(question);
+    expect(await read(list, { [question]: answer })).toBe(result);
+  });
+
+  it.each([
+    ['No.;Name;Due;Paid;Balance|1;Elm;120;90;30|2;Oak;120;150;(30)|;Total;240;240;0', '30|-30|TOTAL'],
+    ['Name;Amount;Paid;Date paid|Elm;120;90;2026-03-14|Oak;120 euros;nil;', '30|120'],
+    ['Name;Amount;Paid;Balance|Elm;120;90;|Oak;120;120;-', 'BALANCE_EMPTY|NOTHING_OPEN'],
+    ['Name;Dues;Paid;Balance|Elm;120;;-120', '-120 BALANCE_DIFFERS'],
+    ['Name;Credit balance|Elm;120', '-120'],
+    ['Name;Balance;Status|Elm;30 CR;Paid', '-30 CHECK_DEBT'],
+    ['Name;We owe|Elm;120', '-120'],
+    ['Nom;Cotisation;Payé;Reste à payer|Elm;120;90;30', '30'],
+    ['Name;Total;Credit|Elm;120;120', 'TWO_AMOUNTS'],
+    ['Name;Dues;Fine;Paid|Elm;120;15;120|Oak;120;;90', 'NOTHING_OPEN CHECK_DEBT|30'],
+    ['Name;Balance|Elm;30 in credit|Oak;120 paid', '30 CHECK_DEBT|120 CHECK_DEBT'],
+    ['Name;Balance;Remarks|Elm;30;part paid|Oak;9;written off|Mill;5;will call', '30 CHECK_DEBT|9 CHECK_DEBT|-5'],
+    ['Name;Amount;Paid|Elm;120;-90', '210 CHECK_DEBT'],
+    ['Name;Balance|Elm;30|Oak;50|2;80', '30|50|80 CHECK_DEBT'],
+  ])('%s gives %s', async (list, result) => {
+    expect(await read(list)).toBe(result);
+  });
+
+  it.each([
+    ['Nom;Cotisation;Versement 1;Versement 2|Elm;120;50;40', { 'COLUMN:paid': 'C' }, '70 CHECK_DEBT'],
+    ['Name;Dues;Payment no|Elm;120;17', { 'COLUMN:balance': 'B' }, '120'],
+  ])('%s with the choice %j gives %s', async (list, answers, result) => {
+    expect(await read(list, answers)).toBe(result);
+  });
+});
