@@ -49,12 +49,12 @@ describe('Importing a list of members', () => {
   });
 
   it('keeps the association’s own member numbers, and gives none of them twice', async () => {
-    const { coordinator } = (await found(server, 'numbers', 0)).by;
+    const { coordinator, treasurer } = (await found(server, 'numbers', 0)).by;
     const enter = async (...members: object[]) =>
       (await coordinator.say('registerEnterprises', { members, evidence })).userErrors;
-    const list = async (search = '') => {
+    const list = async (search = '', searchesNumbers = true) => {
       const { enterprises } = await coordinator.ask(
-        `{ enterprises(first: 20, byName: true, search: "${search}") { nodes { id name memberNumber } } }`,
+        `{ enterprises(first: 20, byName: true, search: "${search}", searchesNumbers: ${searchesNumbers}) { nodes { id name memberNumber } } }`,
       );
       return enterprises.nodes as Record<'id' | 'name' | 'memberNumber', string>[];
     };
@@ -70,8 +70,10 @@ describe('Importing a list of members', () => {
     expect(await enter({ name: 'Yew', memberNumber: '7', isNew: true })).toMatchObject(taken);
     expect(await enter({ name: 'Yew', memberNumber: '9' }, { name: 'Fir', memberNumber: '09' })).toMatchObject(taken);
     expect(await enter({ name: 'Elm', memberNumber: '9' })).toMatchObject([{ code: 'SAME_NAME' }]);
+    expect(await list('M-3', false)).toEqual([]);
     const id = (await list('0215'))[0]?.id;
     expect((await coordinator.say('correctEntry', { id, memberNumber: '08' })).userErrors).toMatchObject(taken);
+    expect((await treasurer.say('correctEntry', { id, memberNumber: '216' })).userErrors).toHaveLength(1);
     await coordinator.does('correctEntry', { id, memberNumber: '216' });
     expect(
       (await list())

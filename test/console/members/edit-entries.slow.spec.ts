@@ -33,11 +33,15 @@ test('Officers correct the registered details of members, suppliers and officers
     const details = coordinator.locator('form', { has: coordinator.getByLabel('Village or town') });
     await details.getByLabel('Village or town').fill('Mojo');
     await details.getByLabel('Trade').fill('Sesame');
+    await details.getByLabel('Member number').fill('0107');
     await details.getByRole('button', { name: 'Save' }).click();
     expect([await open(`members/${firmId}`), await countWaiting()]).toEqual([
-      expect.stringContaining('Sesame, Mojo'),
+      expect.stringContaining('Member number 0107, Sesame, Mojo'),
       0,
     ]);
+    expect(await open('members?q=107')).toContain('Presser 0');
+    expect(await open('members?q=108')).not.toContain('Presser 0');
+    await open(`members/${firmId}`);
     await choose(coordinator, 'Edit details');
     await details.getByLabel('Name').fill('Ana’s Press');
     await details.getByRole('button', { name: 'Save' }).click();

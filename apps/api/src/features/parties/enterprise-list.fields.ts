@@ -67,6 +67,9 @@ class EnterprisesArgs extends SortedPageArgs {
   )
   search?: string | null;
 
+  @OptionalArg(Boolean, 'True if `search` also finds an enterprise by its whole member number.')
+  searchesNumbers?: boolean | null;
+
   @DeprecatedArg(Boolean, 'True for the order of names.', 'Use `orderBy: NAME`.')
   byName?: boolean | null;
 }
@@ -84,13 +87,13 @@ export const enterprises = defineField('Query', 'enterprises', {
     const list = async (page: PageArgs) =>
       pageToConnection(await models.directory.enterprises(pageRequest(page), filter));
     return search
-      ? matchingPage(list, args, (entry) => matchesSearch(search, models.name(entry.name)) || hasNumber(entry, search))
+      ? matchingPage(list, args, (entry) => matchesSearch(search, models.name(entry.name)) || hasNumber(entry, args))
       : list(args);
   },
 });
 
-const hasNumber = (enterprise: EnterpriseDocument, search: string): boolean =>
-  memberNumberFinder([enterprise])(search).length > 0;
+const hasNumber = (enterprise: EnterpriseDocument, { search, searchesNumbers }: EnterprisesArgs): boolean =>
+  Boolean(searchesNumbers) && memberNumberFinder([enterprise])(search ?? '').length > 0;
 
 /** Filters and sorts all enterprises in memory, since names are encrypted and figures come from other read models. */
 async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: ReadModels) {
@@ -106,7 +109,7 @@ async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, mode
     return only === 'OWING' || only === 'OVERDUE' ? hasFigure : !hasFigure;
   };
   const matchesName = (enterprise: EnterpriseDocument): boolean => {
-    if (!search || hasNumber(enterprise, search)) return true;
+    if (!search || hasNumber(enterprise, args)) return true;
     const names = [models.name(enterprise.name), ...(delegates?.get(enterprise.id) ?? [])];
     return names.some((name) => matchesSearch(search, name));
   };

@@ -19,7 +19,12 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
     >
       <Input name="members.0.name" size={32} required />
       <Input name="members.0.village" size={20} />
-      <Input name="members.0.memberNumber" label={t('list.meanings.members.memberNumber')} size={10} />
+      <Input
+        name="members.0.memberNumber"
+        label={t('list.meanings.members.memberNumber')}
+        hint={t('people.members.memberNumberHelp')}
+        size={10}
+      />
       <Input
         name="members.0.registrationNumber"
         label={t('people.members.registrationNumber')}

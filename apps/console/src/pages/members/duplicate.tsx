@@ -59,7 +59,7 @@ const memberDocument = graphql(
 const originalsDocument = graphql(
   `
     query Originals($search: String) {
-      enterprises(first: 20, orderBy: NAME, search: $search) {
+      enterprises(first: 20, orderBy: NAME, search: $search, searchesNumbers: true) {
         nodes {
           ...EntryFields
         }

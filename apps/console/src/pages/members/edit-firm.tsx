@@ -84,6 +84,7 @@ function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
       <Input
         name="memberNumber"
         label={t('list.meanings.members.memberNumber')}
+        hint={t('people.members.memberNumberHelp')}
         value={memberNumber}
         size={10}
         required={memberNumber !== null}

@@ -31,6 +31,7 @@ const document = graphql(
         first: 50
         after: $after
         search: $search
+        searchesNumbers: true
         membership: $membership
         only: $only
         orderBy: $orderBy

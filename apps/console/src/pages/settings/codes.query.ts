@@ -16,7 +16,14 @@ export const codesDocument = graphql(
           }
         }
       }
-      enterprises(first: 100, after: $after, membership: MEMBER, search: $search, orderBy: NAME) {
+      enterprises(
+        first: 100
+        after: $after
+        membership: MEMBER
+        search: $search
+        searchesNumbers: true
+        orderBy: NAME
+      ) {
         pageInfo {
           hasNextPage
           endCursor

@@ -48,7 +48,7 @@ const document = graphql(`
         }
       }
     }
-    enterprises(first: 100, membership: MEMBER, orderBy: NAME, search: $search) {
+    enterprises(first: 100, membership: MEMBER, orderBy: NAME, search: $search, searchesNumbers: true) {
       pageInfo {
         hasNextPage
       }

@@ -64,3 +64,25 @@ it('A member number is refused for a second name, and tells namesakes apart', as
   const { rows } = await readList(members, { content: 'Member no;Name\n7;Elm\n8;Elm\n007;Oak\n07;Elm', known: 'ET' });
   expect(rows.map(({ status }) => status)).toEqual(['TAKEN', 'TAKEN', 'WRONG', 'SKIPPED']);
 });
+
+it.each([
+  ['Member ID', '23456789'],
+  ['Member number', '0911 22 33 45'],
+  ['Member code', 'ada@example.org'],
+  ['N° de socio (DNI)', '12345678Z'],
+  ['Tessera', 'RSSMRA80A01H501U'],
+  ['Sponsor member no', '12'],
+])('"%s" with %s is stored as the member number only if the person says so', async (heading, number) => {
+  const list = [`Name;${heading}`, `Elm;${number}`];
+  expect(await read(list)).toBe(`OWN_NUMBERS ${number}`);
+  expect(await read(list, { OWN_NUMBERS: 'NO' })).toBe('Elm; unused: ');
+  expect(await read(list, { OWN_NUMBERS: 'YES' })).toBe(`Elm,${number}; unused: `);
+});
+
+it.each(['ID', 'No.', 'N°', 'ID number'])('A column "%s" has no member numbers', async (heading) => {
+  expect(await read([`${heading};Name`, '1;Elm', '2;Oak'])).toBe(`Elm; unused: ${heading}`);
+});
+
+it.each(['new', '0'])('Among member numbers, "%s" is none', async (text) => {
+  expect(await read(['Name;Member no', `Elm;${text}`, 'Oak;7', 'Yew;8'])).toBe('Elm; unused: ');
+});

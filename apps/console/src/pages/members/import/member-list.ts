@@ -7,6 +7,7 @@ import { ifSet, orThrow } from '@jointly/kernel';
 import { readPhoneNumbers, type CountryCode } from '@jointly/contacts';
 import { memberNumberKey, withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
 import { decideMemberColumns, emailRegex, meanings, type Meaning } from './member-columns';
+import { ownNumberChecker } from './own-numbers';
 import { isPlaceholder } from './placeholders';
 import { sexReader, type Sex } from './sex-in-list';
 
@@ -48,7 +49,8 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   decide: decideMemberColumns,
   rowReader(table, country) {
     const readSex = sexReader(table.cells('sex').map(String));
-    return (line) => readMember(line, country, readSex);
+    const isOwnNumber = ownNumberChecker(table);
+    return (line) => readMember(line, country, { readSex, isOwnNumber });
   },
   // Skips the rows that repeat an earlier one.
   check(lines) {
@@ -81,7 +83,12 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   },
 };
 
-function readMember(line: Line, country: Country, readSex: (text: string) => Sex | undefined): ListedMember {
+interface Readers {
+  readonly readSex: (text: string) => Sex | undefined;
+  readonly isOwnNumber: (line: Line) => boolean;
+}
+
+function readMember(line: Line, country: Country, { readSex, isOwnNumber }: Readers): ListedMember {
   const phones = readPhones(line, country);
   // A row with a telephone number is no total, even if its name begins like one.
   if (line.isTotal && phones.length === 0) throw line.skip('TOTAL');
@@ -91,7 +98,7 @@ function readMember(line: Line, country: Country, readSex: (text: string) => Sex
     yearOfBirth: readOrDoubt(line, 'yearOfBirth', findYear),
     village: readShortText(line, 'village') || undefined,
   };
-  const member = { ...readNames(line), ...readNumbers(line), phones, ...ifSet(details) };
+  const member = { ...readNames(line), ...readNumbers(line, isOwnNumber), phones, ...ifSet(details) };
   // Sex and year of birth belong to a person, and a person is entered only with a name or a contact.
   const hasPerson = Boolean(member.person ?? member.email ?? phones[0]);
   const hasPersonalDetails = Boolean(member.sex ?? member.yearOfBirth);
@@ -159,9 +166,9 @@ function readNumber(line: Line, meaning: Meaning, most: number): string | undefi
   return hasLettersOrDigits(number) ? number : undefined;
 }
 
-function readNumbers(line: Line) {
+function readNumbers(line: Line, isOwnNumber: Readers['isOwnNumber']) {
   const registrationNumber = readNumber(line, 'registrationNumber', 100);
-  const memberNumber = readNumber(line, 'memberNumber', 40);
+  const memberNumber = isOwnNumber(line) ? readNumber(line, 'memberNumber', 40) : undefined;
   if (line.table.columns.registrationNumber && !registrationNumber && !memberNumber)
     line.doubt('NO_NUMBER', 'registrationNumber');
   return ifSet({ registrationNumber, memberNumber });

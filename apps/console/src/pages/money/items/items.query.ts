@@ -125,7 +125,7 @@ const document = graphql(
 
 const partiesDocument = graphql(`
   query PartiesFound($search: String) {
-    enterprises(first: 10, search: $search) {
+    enterprises(first: 10, search: $search, searchesNumbers: true) {
       pageInfo {
         hasNextPage
       }

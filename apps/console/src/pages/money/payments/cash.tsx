@@ -14,7 +14,7 @@ import { isAboveZero } from '../../../parts/money/amounts';
 
 const document = graphql(`
   query Payers($search: String, $membership: Membership!) {
-    enterprises(first: 100, membership: $membership, orderBy: NAME, search: $search) {
+    enterprises(first: 100, membership: $membership, orderBy: NAME, search: $search, searchesNumbers: true) {
       pageInfo {
         hasNextPage
       }

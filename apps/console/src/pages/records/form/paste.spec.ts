@@ -4,8 +4,8 @@ import { Names } from '../../../parts/pickers/names';
 import { readPastedRows } from './paste';
 
 const members = new Names([
-  { id: 'alder', name: 'Alder' },
-  { id: 'cedar', name: 'Cèdre & Fils' },
+  { id: 'alder', name: 'Alder', memberNumber: '2' },
+  { id: 'cedar', name: 'Cèdre & Fils', memberNumber: '001' },
   { id: 'total', name: 'Total Repairs' },
   { id: 'north', name: 'Oak', detail: 'North' },
   { id: 'south', name: 'OAK', detail: 'South' },
@@ -32,10 +32,15 @@ test.each([
   ['days', '03/11/2025\tAlder\t2\n14/11/2025\tAlder\t1', ['Alder|2025-11-03|2||', 'Alder|2025-11-14|1||']],
   ['unclear cells, which stay as written', 'Alder\t03/11/2025\t-2', ['Alder|03/11/2025|-2||']],
   ['a column of unreadable figures, which stays', 'Alder\t1.3E+03\t20', ['Alder||1.3E+03|20|']],
+  ['quantities that equal member numbers', 'Alder\t1\nElm\t2', ['Alder||1||', 'Elm||2||']],
   ['names alone', 'Alder\nElm', ['Alder||||', 'Elm||||']],
   ['figures alone, which are refused', '3\n4', 'PASTE_WITHOUT_NAMES'],
   ['an unknown column, which is refused', 'Name\tkg\tPrice per kg\nAlder\t3\t2', 'PASTE_COLUMN_UNCLEAR'],
 ])('Pasted rows can have %s', (_case, text, expected) => expect(read(text)).toEqual(expected));
+
+test('A typed member number finds its member', () => {
+  expect(['1', 'No. 02', '3'].map((number) => members.findId(number))).toEqual(['cedar', 'alder', undefined]);
+});
 
 test('A typed name counts only if it fits exactly one member', () => {
   const ids = ['cedre fils', 'Oak (South)', 'Oak', 'Alde', ''].map((name) => members.findId(name));

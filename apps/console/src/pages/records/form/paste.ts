@@ -73,7 +73,9 @@ function splitIntoLines(text: string): Cells[] {
 /** Finds the names and the other columns, without titles, notes, totals and the numbers of the rows. */
 function findTable(lines: readonly Cells[], members: Names): { names: Cells; columns: Column[] } {
   const places = range(Math.max(0, ...lines.map((cells) => cells.length)));
-  const rateAsName = (cell = '') => (members.findId(cell) ? lines.length : Number(/^\p{L}/u.test(cell)));
+  // A quantity or a row's number can equal a member's number.
+  const namesMember = (cell: string) => /\p{L}/u.test(cell) && members.findId(cell);
+  const rateAsName = (cell = '') => (namesMember(cell) ? lines.length : Number(/^\p{L}/u.test(cell)));
   const namePlace = maxBy(places, (place) => sumBy(lines, (cells) => rateAsName(cells[place]))) ?? 0;
   const hasFigure = (cells: Cells) => cells.some((cell, place) => place !== namePlace && isFigure(cell));
   const lastWithFigure = lines.findLast(hasFigure);
