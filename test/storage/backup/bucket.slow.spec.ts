@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { Bucket } from '@jointly/papers';
 import { itWith } from '../faults/real-faults';
 import { jointly } from '../../support/harness/command-line';
+import { runShipped } from '../faults/operator';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { startSeaweed } from '../papers/seaweed';
 import { found } from '../../support/scenes/village';
@@ -49,7 +50,12 @@ itWith(['seaweedfs'], 'papers in a bucket are backed up to a bucket, and restore
     for (const name of [ofAnotherLog, deletedName]) await backups.remove(name);
     const newestName = basename(pathIn(await run('data', ['create'], papers)));
     const keptNames = new Set((await listVersions('backups/')).map((key) => basename(key)));
-    const { out: findings } = await jointly(join(root, 'data'), ['doctor'], { ...making, ...place, ...papers });
+    const { text: findings } = await runShipped('doctor', {
+      ...making,
+      ...place,
+      ...papers,
+      JOINTLY_DATA_DIR: join(root, 'data'),
+    });
     expect(findings).toContain('keeps versions of deleted backups');
     expect(keptNames).toEqual(new Set([ofAnotherLog, deletedName, newestName]));
 
