@@ -10,7 +10,7 @@
 
   // The button that imports takes the place of the one that confirms. A double click must not press both.
   document.addEventListener('click', (event) => {
-    if (event.detail > 1 && (event.target as Element).matches('[data-update]')) event.preventDefault();
+    if (event.detail > 1 && (event.target as Element).closest('[data-update]')) event.preventDefault();
   });
 
   // The next preview has its open questions at the top.

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
 import { found } from '../../support/scenes/village';
 import { describeInBrowser, openPhoneLike } from '../browser/browser';
-import { paper, signIn } from '../driver';
+import { confirmColumns, paper, send, signIn } from '../driver';
 import type { HttpPage } from '../driver/http-page';
 
 /** Each list leaves a question open, and `answer` answers it. */
@@ -15,7 +15,7 @@ const imports = [
     row: (index: number) => `Zone ${index};Mill ${index}`,
     answer: (page: Page) => page.locator('#questions select').selectOption('B'),
     submit: /^Import/,
-    limits: { rows: 2_000, megabytes: 7 },
+    limits: { rows: 2_000, megabytes: 10 },
   },
   {
     path: 'money/opening',
@@ -23,7 +23,7 @@ const imports = [
     row: (index: number) => `Presser 0;A${index};5.00;03/04/2025`,
     answer: (page: Page) => page.getByLabel('The day', { exact: true }).check(),
     submit: /^Send for approval/,
-    limits: { rows: 3_000, megabytes: 7 },
+    limits: { rows: 3_000, megabytes: 10 },
   },
   {
     path: 'rounds/import',
@@ -83,7 +83,7 @@ describeInBrowser('Every import', () => {
     const village = await found(server, 'village', 2);
     const [coordinator] = await signIn(server, village, [village.by.coordinator]);
     const page = await openPhoneLike(coordinator as HttpPage, { javaScriptEnabled: false });
-    const [members] = imports;
+    const [members, , , bank] = imports;
 
     /** Fills the form, and returns its button. */
     async function choose<Tab extends typeof coordinator>(tab: Tab, { path }: Import, text: string) {
@@ -104,7 +104,7 @@ describeInBrowser('Every import', () => {
         for (const text of ['', '\uFEFF \r\n', ';;\n;;\n', `${list.headings}\n;\n`, 'Kundi;Mahali', 'Name\n'])
           expect([text, await readRefusal(list, text)]).toEqual([text, expect.stringContaining('is empty')]);
         expect(await readRefusal(list, writeList(list, rows + 1))).toContain(`${rows.toLocaleString('en')} rows`);
-        expect(await readRefusal(list, 'x'.repeat(megabytes * 2 ** 20 + 1))).toContain(`${megabytes} MB`);
+        expect(await readRefusal(list, 'x'.repeat((megabytes + 0.25) * 2 ** 20))).toContain(`${megabytes} MB`);
       });
 
       await step(`${list.path} asks first, and keeps its button in view without script`, async () => {
@@ -128,15 +128,30 @@ describeInBrowser('Every import', () => {
       expect(recordedActions.nodes).toEqual([]);
     });
 
+    await step('a statement asks about an unknown payer, and is refused while no row is chosen', async () => {
+      await (await choose(coordinator, bank, `${bank.headings}\n2025-12-23;Payer;+5.00`)).click();
+      await confirmColumns(coordinator);
+      expect(await coordinator.locator('#questions').innerText()).toContain('1 payment has no clear match');
+      await expect(send(coordinator, 'Enter selected payments')).rejects.toThrow('Nothing is selected.');
+    });
+
+    await step('a member list of 9 MB is imported', async () => {
+      const padding = `${' '.repeat(1_022)};\n`.repeat(9 * 1_024);
+      await (await choose(coordinator, members, `Business name;Town\nDairy;Bako\n${padding}`)).click();
+      await confirmColumns(coordinator);
+      await send(coordinator, 'Import 1 member');
+      await coordinator.getByText('1 member added').waitFor();
+    });
+
     await step('a file beyond what the server reads gets a page with the limit', async () => {
       await press(page, await choose(page, members, 'x'.repeat(11 * 2 ** 20)));
-      expect(await page.getByRole('alert').innerText()).toContain('7 MB');
+      expect(await page.getByRole('alert').innerText()).toContain('10 MB');
     });
 
     await step('with script, the button says when it will update, and an empty paper is refused', async () => {
       const phone = await openPhoneLike(coordinator as HttpPage);
-      await (await choose(phone, members, 'x'.repeat(8 * 2 ** 20))).click();
-      await phone.getByRole('alert').getByText('7 MB').waitFor();
+      await (await choose(phone, members, 'x'.repeat(11 * 2 ** 20))).click();
+      await phone.getByRole('alert').getByText('parts of 10 MB').waitFor();
       await (await choose(phone, members, 'Name;Village\nMill;Ambo')).click();
       await phone.getByRole('button', { name: 'Confirm the columns' }).click();
       const importButton = phone.getByRole('button', { name: 'Import 1 member' });

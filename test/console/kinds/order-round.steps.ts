@@ -103,8 +103,8 @@ export async function countClicks(
   // Only the first list with its headings needs this, so it is no click of a round.
   await answerAsUsual(coordinator);
   await confirmColumns(coordinator);
-  await click(button(coordinator, 'Import price list'));
-  expect(await text(coordinator)).toContain('A second person now has to approve it');
+  await click(button(coordinator, 'Import and send for approval'));
+  expect(await text(coordinator)).toContain('imported and sent for approval. A second person now has to approve it');
   await task(approver, 'Approve these prices');
   await click(button(approver, 'Approve'));
   await home(coordinator);

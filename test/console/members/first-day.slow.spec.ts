@@ -166,7 +166,7 @@ test('Two people import their list of members on an association’s first day, a
       const buffer = Buffer.alloc(10.5 * 1_048_576, '%PDF-1.7 ');
       await page.getByLabel('Signed paper').setInputFiles({ ...paper, buffer });
       await press(page, 'Save');
-      await page.getByRole('alert').getByText('larger than the limit of 10 MB').waitFor();
+      await page.getByRole('alert').getByText('10 MB').waitFor();
       expect(await page.getByLabel('Name').first().inputValue()).toBe('Late Press');
     }
     await page.getByLabel('Signed paper').setInputFiles(paper);

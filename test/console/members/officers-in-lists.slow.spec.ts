@@ -59,10 +59,13 @@ test('Importing a member list that names existing officers makes them the contac
   await step('gives the mandates to the officers, who keep their e-mail address or get the listed one', async () => {
     await paste(...rows);
     expect(await page.getByText('only if you answer yes').count()).toBe(3);
+    await page.getByRole('link', { name: '3 open questions' }).waitFor();
+    expect(await page.getByRole('button', { name: /^Import \d/ }).count()).toBe(0);
     for (const answer of await page.getByLabel('Yes, this is').all()) await answer.check();
     await update();
     await page.getByText('This officer keeps the e-mail address hawi@example.org.').waitFor();
     expect(await page.getByText('is an officer, and will act for this member').count()).toBe(4);
+    await page.getByRole('link', { name: '4 rows to check' }).waitFor();
     await enter();
     await approveAll();
     expect(await delegates()).toEqual([

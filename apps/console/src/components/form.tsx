@@ -181,16 +181,35 @@ export const FollowUpButton = (step: FollowUpProps) => (
   </button>
 );
 
-/** The same as a tick box, for a form with one button. It is ticked until the person unticks it. */
-export function FollowUpTick(step: FollowUpProps) {
+function useWasUnticked(): boolean {
   const { form } = useVisit();
-  const wasUnticked = form?.has('offersFollowUp') && !form.has('followUp');
+  return form?.has('offersFollowUp') === true && !form.has('followUp');
+}
+
+/** A follow-up as a tick box, for a form with one button. It is ticked until the person unticks it. */
+export function FollowUpTick(step: FollowUpProps) {
+  const wasUnticked = useWasUnticked();
   return (
     <>
       <Hidden values={{ offersFollowUp: 'true' }} />
       <Checkbox name="followUp" value={writeFollowUp(step)} checked={!wasUnticked}>
         {step.children}
       </Checkbox>
+    </>
+  );
+}
+
+/** The text of the button beside a `FollowUpTick`. The style sheet makes it follow the tick, also without script. */
+export function FollowUpText({ ticked, unticked }: { readonly ticked: string; readonly unticked: string }) {
+  const wasUnticked = useWasUnticked();
+  return (
+    <>
+      <span class="if-ticked" hidden={wasUnticked}>
+        {ticked}
+      </span>
+      <span class="if-unticked" hidden={!wasUnticked}>
+        {unticked}
+      </span>
     </>
   );
 }

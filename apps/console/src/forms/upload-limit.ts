@@ -1,14 +1,21 @@
 import type { Visit } from '../visit';
 
-export const bytesInMegabyte = 2 ** 20;
+const megabyte = 2 ** 20;
+/** A file grows by a third as Base64. This size makes 10 million characters. */
+const mostBytesAsBase64 = 7_500_000;
 
 /**
- * How many megabytes a person can upload on a page. A list's limit is lower than that of its form (see `routes` in the
- * console's contract), since it grows by a third as Base64. The API takes it so, and with several servers each preview
- * carries it so.
+ * How many bytes a person can upload on a page. A list that travels on as Base64 has a lower limit than its form (see
+ * `routes` in the console's contract). Price lists and past actions go to the API so. With several servers, each preview
+ * carries its list so.
  */
-export function findMostMegabytes({ address: { pathname }, isAlone }: Visit): number {
-  if (pathname.startsWith('/enter/bid/')) return 5;
-  if (/^\/[^/]+\/money\/bank$/.test(pathname)) return isAlone === false ? 17 : 20;
-  return /\/(import|opening|bank)\/?$/.test(pathname) ? 7 : 10;
+export function findMostBytes({ address: { pathname }, isAlone = true }: Visit): number {
+  if (pathname.startsWith('/enter/bid/')) return 5 * megabyte;
+  if (/^\/[^/]+\/money\/bank$/.test(pathname)) return (isAlone ? 20 : 17) * megabyte;
+  const goesToApi = /\/(rounds|recorded)\/import\/?$/.test(pathname);
+  const isCarried = !isAlone && /\/(import|opening|bank)\/?$/.test(pathname);
+  return goesToApi || isCarried ? mostBytesAsBase64 : 10 * megabyte;
 }
+
+/** The limit as a message names it. */
+export const findMostMegabytes = (visit: Visit): number => Math.floor(findMostBytes(visit) / megabyte);

@@ -33,6 +33,8 @@ thead .num { white-space: normal }
 .bulk.pinned > button { min-inline-size: 12rem; padding-inline: .75rem }
 .list-preview * { scroll-margin-block-end: 14rem }
 .open-question .field > :is(input, select) { max-inline-size: min(24rem, 100%) }
+.pinned:has(:checked) .if-ticked, .pinned:not(:has(:checked)) .if-unticked { display: inline !important }
+.pinned:has(:checked) .if-unticked, .pinned:not(:has(:checked)) .if-ticked { display: none }
 .open-question { padding-inline-start: .875rem; border-inline-start: 3px solid var(--wait); overflow-wrap: anywhere }
 .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }

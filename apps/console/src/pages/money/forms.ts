@@ -4,7 +4,7 @@ import { askAboutDueDate } from '../../forms/due-date';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
-import { resolveTypedParties } from './bank/payments';
+import { requireChosenPayment, resolveTypedParties } from './bank/payments';
 import { fitPaymentToParty, keepRecordedMoment, keepRecordedPaper } from './correct/checks';
 import { dateMistakeLikeItsEntry } from './items/item-forms';
 import { askAboutIncomeOrExpense, askAboutPayment, askAboutTransfer } from './payments/doubts';
@@ -36,6 +36,7 @@ export const moneyForms = [
       requireTickedPayment,
       requireTickedDays,
       resolveTypedParties,
+      requireChosenPayment,
       ...keepRecorded,
       fitPaymentToParty,
       splitAddedTills,

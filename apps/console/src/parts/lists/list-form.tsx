@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Alert, Button, Card, Field, Row } from '../../components';
-import { bytesInMegabyte, findMostMegabytes } from '../../forms/upload-limit';
+import { findMostBytes, findMostMegabytes } from '../../forms/upload-limit';
 import { useVisit } from '../../visit';
 
 interface Props {
@@ -20,8 +20,8 @@ interface Props {
 
 /** Asks for a list, as a file or pasted, and leads to its preview. */
 export function ListForm({ title, label, hint, paste, accept = '', fault, children }: Props) {
-  const { t } = useVisit();
-  const megabytes = findMostMegabytes(useVisit());
+  const visit = useVisit();
+  const { t } = visit;
   return (
     <Card title={title}>
       <Alert>{fault}</Alert>
@@ -29,8 +29,8 @@ export function ListForm({ title, label, hint, paste, accept = '', fault, childr
         method="post"
         encType="multipart/form-data"
         class="stack"
-        data-most-bytes={megabytes * bytesInMegabyte}
-        data-too-large={t('list.unreadable.TOO_LARGE', { megabytes })}
+        data-most-bytes={findMostBytes(visit)}
+        data-too-large={t('list.unreadable.TOO_LARGE', { megabytes: findMostMegabytes(visit) })}
       >
         {children}
         <Field type="file" name="file" label={label} hint={hint} accept={`.xlsx,.xls,.ods,.csv,.tsv,.txt${accept}`} />

@@ -34,7 +34,7 @@ interface Props<Value> extends MutationFormProps {
   /** The heading of the card that has the children. */
   readonly title: ComponentChildren;
   /** The text of the button that imports the list. Without it, there is nothing to import. */
-  readonly submit: string | false;
+  readonly submit: ComponentChildren;
   /** A `FollowUpTick` that stands beside that button. */
   readonly followUp?: ComponentChildren;
   /** Whether people choose something in the rows. The children then come before them. */
@@ -85,9 +85,10 @@ export function ListPreview<Value>({
   const constants = useConstantNames(list);
   const isShort = rowsToImport.length <= mostShownWhole;
   const showsAllRowsFirst = isShort && !asksInRows && !overview;
+  const group = overview ? 'READ' : 'TAKEN';
   const allRows = (
     <Rows
-      group={overview ? 'READ' : 'TAKEN'}
+      group={group}
       rows={rowsToImport}
       showsCells={isShort}
       columns={columns}
@@ -132,7 +133,13 @@ export function ListPreview<Value>({
       </Card>
       {!showsAllRowsFirst && allRows}
       <Rows group="OTHER" rows={omittedRows} said={said} />
-      <NextStep of={list} openCount={openFields.length} wrongCount={wrongRows.length} submit={submit}>
+      <NextStep
+        of={list}
+        openCount={openFields.length}
+        wrongCount={wrongRows.length}
+        doubtful={{ count: doubtfulCount, group }}
+        submit={submit}
+      >
         {followUp}
       </NextStep>
     </MutationForm>

@@ -5,7 +5,7 @@ import { limits, type ListChoices, type ListKind, type Question, type Reading } 
 import { graphql } from '../../api/graphql';
 import { parsedField, readText } from '../../forms/form-text';
 import { keepLongValues } from '../../forms/kept-values';
-import { findMostMegabytes } from '../../forms/upload-limit';
+import { findMostBytes, findMostMegabytes } from '../../forms/upload-limit';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
 import { countEarlierExceptions, isLasting, chooseAnswersToRemember, withoutSubject } from './answers';
@@ -77,7 +77,7 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   // The server can keep a long list in memory between previews. The form has `isExpired` if that list is gone.
   if (form.has('isExpired')) return explain('EXPIRED');
   const content = await readContent(form);
-  const sizeFault = findSizeFault(form, decode(content), megabytes);
+  const sizeFault = findSizeFault(form, decode(content), findMostBytes(visit));
   const isMissing = sizeFault === 'MISSING';
   if (isMissing && !isOptional) return form.has('text') ? explain(sizeFault) : undefined;
   if (sizeFault && !isMissing) return explain(sizeFault);

@@ -11,8 +11,10 @@ interface Props {
   readonly of: LoadedList<unknown>;
   readonly openCount: number;
   readonly wrongCount: number;
+  /** The rows that are imported with a remark, and the group of rows that shows them. */
+  readonly doubtful: { readonly count: number; readonly group: string };
   /** The text of the button once the list can be imported. Without it, there is nothing to import. */
-  readonly submit: string | false;
+  readonly submit: ComponentChildren;
   /** Stands beside the button that imports. */
   readonly children?: ComponentChildren;
 }
@@ -45,11 +47,13 @@ export function NextStep(props: Props) {
   );
 }
 
-function Status({ of: { faults, isConfirmed }, openCount, wrongCount, submit }: Props) {
+function Status({ of: { faults, isConfirmed }, openCount, wrongCount, doubtful: { count, group }, submit }: Props) {
   const { t } = useVisit();
   if (openCount > 0) return <a href={`#${openQuestionsId}`}>{t('list.status.open', { count: openCount })}</a>;
   if (wrongCount > 0) return <a href="#rows-WRONG">{t('list.status.wrong', { count: wrongCount })}</a>;
   if (faults.length > 0) return <a href="#main">{t('list.status.faulty')}</a>;
   if (!isConfirmed) return <a href="#columns">{t('list.status.unconfirmed')}</a>;
-  return <span>{t(submit ? 'list.status.ready' : 'list.status.nothing')}</span>;
+  if (!submit) return <span>{t('list.status.nothing')}</span>;
+  if (count > 0) return <a href={`#rows-${group}`}>{t('list.status.doubtful', { count })}</a>;
+  return <span>{t('list.status.ready')}</span>;
 }

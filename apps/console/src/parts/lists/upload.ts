@@ -1,7 +1,6 @@
 // Takes a list from its form, and finds what keeps it from ever being imported, so that the upload refuses it.
 import type { Reading } from '@jointly/tables';
 import { readText } from '../../forms/form-text';
-import { bytesInMegabyte } from '../../forms/upload-limit';
 
 /** The list as the API takes it: a file as Base64, or pasted text. */
 export async function readContent(form: FormData): Promise<{ file: string } | { text: string }> {
@@ -16,8 +15,8 @@ export async function readContent(form: FormData): Promise<{ file: string } | { 
 }
 
 /** Finds a fault before the list is read. A browser sends a file without a name if none was chosen. */
-export function findSizeFault(form: FormData, content: Buffer | string, mostMegabytes: number) {
-  if (Buffer.byteLength(content) > mostMegabytes * bytesInMegabyte) return 'TOO_LARGE';
+export function findSizeFault(form: FormData, content: Buffer | string, mostBytes: number) {
+  if (Buffer.byteLength(content) > mostBytes) return 'TOO_LARGE';
   if (content.length > 0) return undefined;
   const file = form.get('file');
   return typeof file !== 'string' && file?.name ? 'EMPTY' : 'MISSING';

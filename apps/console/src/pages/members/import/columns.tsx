@@ -29,17 +29,23 @@ export const memberColumns = (t: Translate): TableColumns<Row> => ({
     place: 'full',
     cell: (row) => [
       row.value.answer && askWhichMember(t, row),
-      row.value.officerAnswer && askWhetherOfficer(t, row),
+      !mayBeOfficer(row.value) && askWhetherOfficer(t, row),
       listDifferences(t, row.value),
     ],
   },
 });
 
+/** Whether the row's person resembles an officer, and neither the list nor an answer says who it is. */
+export const mayBeOfficer = ({ likeOfficers, officer, officerAnswer }: Compared): boolean =>
+  likeOfficers.length > 0 && !officer && !officerAnswer;
+
 /** A row's questions stand at the top of the preview until they are answered. */
 export function listOpenQuestions(t: Translate, row: Row) {
-  const { answer, officerAnswer, input } = row.value;
+  const { answer, input } = row.value;
   const hint = t('list.open.row', { row: row.place, text: joinWithCommas(input.name, describeDetails(t, row.value)) });
-  return [!answer && askWhichMember(t, row, hint), !officerAnswer && askWhetherOfficer(t, row, hint)].filter(Boolean);
+  return [!answer && askWhichMember(t, row, hint), mayBeOfficer(row.value) && askWhetherOfficer(t, row, hint)].filter(
+    Boolean,
+  );
 }
 
 const translateValue = (t: Translate, field: string, value: string | undefined) =>

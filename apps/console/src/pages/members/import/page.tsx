@@ -11,7 +11,7 @@ import { loadList } from '../../../parts/lists/load-list';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { compareMembers, type Compared } from './changes';
-import { listOpenQuestions, memberColumns } from './columns';
+import { listOpenQuestions, mayBeOfficer, memberColumns } from './columns';
 import { members } from './member-list';
 import { linkToCodesForAll, importProgress, loadLatestImport, linkToProgress } from './progress';
 import { withHeader } from '../../../parts/page-content';
@@ -79,6 +79,8 @@ async function loadPreview(visit: MemberVisit) {
     .filter(({ name, memberNumber }) => memberNumber && names.has(wordsOf(name)));
   const sentMembers = [...membersToEnter, ...namesakes];
   const sortedRows = sortBy(comparedRows, [({ value }) => outcomes.indexOf(value.outcome)]);
+  // Without an answer, an officer would be entered again as another person.
+  const needsAnswer = rowsWithOutcome('NEW', 'CHANGED').some(({ value }) => mayBeOfficer(value));
   const isLong = membersToEnter.length > maxRowsWithoutProgress;
   return (
     <ListPreview
@@ -91,7 +93,7 @@ async function loadPreview(visit: MemberVisit) {
       done={isLong ? t('people.import.progress.started') : undefined}
       // The rows travel as JSON in one field, which is unpacked into the list `members` when the form is sent.
       values={{ 'packed.members': JSON.stringify(sentMembers), ...(isLong && { showsProgress: 'true' }) }}
-      submit={membersToEnter.length > 0 && t('people.import.submit', { count: membersToEnter.length })}
+      submit={membersToEnter.length > 0 && !needsAnswer && t('people.import.submit', { count: membersToEnter.length })}
     >
       <p>
         {t('people.import.summary', { added: count('NEW'), changed: count('CHANGED'), unchanged: count('UNCHANGED') })}

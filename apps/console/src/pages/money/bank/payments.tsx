@@ -11,6 +11,7 @@ import { ListPreview, takenRows } from '../../../parts/lists/list-preview';
 import { choicesAsInput, type LoadedList } from '../../../parts/lists/load-list';
 import { less, plus } from '../../../parts/money/amounts';
 import { joinWithCommas } from '../../../texts/join';
+import { unclear } from '../../../texts/typed';
 import { useMemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { TillField } from '../till';
@@ -36,6 +37,10 @@ function classifyMatch(match: Match): (typeof groups)[number] {
   if (!isUnmatchedPayout) return certainty;
   return isFee ? 'FEE' : 'OUT';
 }
+
+/** A payment in another currency offers no choice. */
+const needsChoice = (match: Match, { currency }: Book): boolean =>
+  ['CHOOSE', 'UNKNOWN'].includes(classifyMatch(match)) && match.amount.currency === currency;
 
 interface Props {
   readonly book: Book;
@@ -66,6 +71,12 @@ export const resolveTypedParties: Check = (form) => {
       return [field.replace(/who$/, ''), lookUpParty(value as string)];
     }),
   );
+};
+
+/** The API accepts an empty list of payments, and the next page would say that it was saved. */
+export const requireChosenPayment: Check = (form) => {
+  const hasChoice = [...form].some(([field, value]) => /^each\.payments\.\d+\.$/.test(field) && value !== '');
+  return form.has('parties') && !hasChoice ? unclear('NOTHING_TICKED', {}) : form;
 };
 
 type Row = TakenRow<Match>;
@@ -113,6 +124,7 @@ export function Payments({ book, till, balance, list, parties }: Props) {
   // The button counts the rows that need no choice, unless they are on several pages.
   const readyRows = isOnePage ? rowsToImport.filter((row) => isReady(visit, row)) : [];
   const hasRowsToChoose = rowsToImport.length > readyRows.length + (countByGroup.ENTERED ?? 0);
+  const openCount = rowsToImport.filter(({ value }) => needsChoice(value, book)).length;
   const total = calculateNetTotal(readyRows);
   const buttonKeyEnding = chooseButtonText(readyRows.length, hasRowsToChoose);
   // A row without a payment is sorted into the first group.
@@ -136,11 +148,7 @@ export function Payments({ book, till, balance, list, parties }: Props) {
       columns={paymentColumns(visit, book)}
       pageSize={pageSize}
       asksInRows
-      rowQuestions={
-        countByGroup.CHOOSE
-          ? [<a href="#rows-TAKEN">{t('money.bank.toChoose', { count: countByGroup.CHOOSE })}</a>]
-          : []
-      }
+      rowQuestions={openCount > 0 ? [<a href="#rows-TAKEN">{t('money.bank.toChoose', { count: openCount })}</a>] : []}
       title={t('money.bank.matchedCount', { sure: countByGroup.SURE ?? 0, count: rowsToImport.length })}
       submit={
         (readyRows.length > 0 || hasRowsToChoose) &&

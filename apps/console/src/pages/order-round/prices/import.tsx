@@ -8,6 +8,7 @@ import {
   Card,
   EmptyState,
   Field,
+  FollowUpText,
   FollowUpTick,
   Input,
   LinkButton,
@@ -206,9 +207,16 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
       mutation="proposePriceChange"
       values={{ agreementId: agreement.id, priceListId: '{id}' }}
       then={linkTo('rounds', agreement.id)}
+      done={t('round.import.proposed')}
     >
       {t('round.import.alsoPropose')}
     </FollowUpTick>
+  );
+  const importText = t('round.import.submit');
+  const submit = agreement ? (
+    <FollowUpText ticked={t('round.import.submitAndPropose')} unticked={importText} />
+  ) : (
+    importText
   );
   return (
     <ListPreview
@@ -218,10 +226,10 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
       then={linkTo('rounds', '{id}')}
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
-      submit={count > 0 && t('round.import.submit')}
+      submit={count > 0 && submit}
       followUp={proposeTick}
     >
-      <p>{joinWithDots(t('round.articleCount', { count }), t('round.withoutTax'))}</p>
+      <p>{joinWithDots(t('round.articleCount', { count }), count > 0 && t('round.withoutTax'))}</p>
       <HighShopPrices rows={takenRows(list)} />
       {agreement && <p>{t('round.import.sameTerms')}</p>}
     </ListPreview>
