@@ -13,7 +13,7 @@ const hasFigures = (table: PriceTable, meaning: 'pack' | 'content'): boolean =>
 
 function mayHaveQuantities(table: PriceTable, index: number): boolean {
   const heading = table.headingOf(index);
-  const isNamed = (means(heading, 'count') && !/^n(?:o|umber)$/.test(wordsOf(heading)));
+  const isNamed = means(heading, 'count') && !/^n(?:o|umber)$/.test(wordsOf(heading));
   const isBeforeGrams =
     table.columns.unit?.includes(index + 1) &&
     !hasFigures(table, 'content') &&
