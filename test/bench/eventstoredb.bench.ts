@@ -17,6 +17,7 @@ async function appendOneByOne(client: Client, stream: string, events: number): P
 }
 
 export const bench: Bench = {
+  tinySize: 64,
   async run(enterprises = 200): Promise<readonly Figure[]> {
     const standIn = await start<string>('eventstoredb-stand-in.js', ...answerDelays.map(String));
     const url = await standIn.told();

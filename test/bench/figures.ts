@@ -1,3 +1,6 @@
+/** With `--tiny`, nobody looks at times. So nothing is warmed up or measured twice. */
+export const isTiny = process.argv.includes('--tiny');
+
 /** One comparison: what the product does in a second beside what a bare loop or server does on the same machine, in the same run. */
 export interface Figure {
   readonly name: string;
@@ -27,6 +30,8 @@ export interface Cost {
 export interface Bench {
   /** It takes long, as on a million events, so it runs only if it is asked for by its whole name. */
   readonly onRequest?: boolean;
+  /** A size at which it ends soon. CI runs it at this size, to see that it still works. */
+  readonly tinySize: number;
   /**
    * Everything it measures, interleaved so that a noisy minute falls on both sides.
    * @param part a word that chooses some of its figures
@@ -54,6 +59,7 @@ export async function takeTurns(
   programs: readonly (() => Promise<number>)[],
   warmUp = 0,
 ): Promise<number[][]> {
+  if (isTiny) [rounds, warmUp] = [1, 0];
   const turns = programs.map((run) => ({ run, results: [] as number[] }));
   for (let round = 0; round < warmUp + rounds; round++) for (const { run, results } of turns) results.push(await run());
   return turns.map(({ results }) => results.slice(warmUp));

@@ -86,6 +86,7 @@ async function share(directory: string, place: string): Promise<Cost> {
 }
 
 export const bench: Bench = {
+  tinySize: 500,
   onRequest: true,
   async run(events = million, part) {
     if (part !== undefined && part !== 'embedded' && part !== 'shared')

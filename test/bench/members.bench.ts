@@ -47,6 +47,7 @@ async function approveAll(page: HttpPage, home: string, members: number): Promis
 
 /** A coordinator imports a list through the pages of a server that has just started, and a treasurer approves it. */
 export const bench: Bench = {
+  tinySize: 10,
   async run(members = 2_000): Promise<readonly Cost[]> {
     const server = await SpawnedServer.start();
     const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);

@@ -31,6 +31,7 @@ async function answerTimes(client: Client, isOver: () => boolean): Promise<numbe
 
 /** Tells all members of an invitation that is due within a day. */
 export const bench: Bench = {
+  tinySize: 5,
   async run(people = 1_000): Promise<readonly Figure[]> {
     const receivers = await Receivers.start();
     const settings = { ...receivers.settings, JOINTLY_WORK_PER_PERSON: '1000000' };

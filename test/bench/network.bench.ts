@@ -22,6 +22,7 @@ async function recordTwoYears(village: Village): Promise<void> {
 
 /** A coordinator opens the page with the networks of two years. */
 export const bench: Bench = {
+  tinySize: 30,
   async run(memberCount = 600) {
     const server = await SpawnedServer.start(freshDirectory(), {
       JOINTLY_WORK_PER_PERSON: '1000000',

@@ -127,6 +127,7 @@ function scaling(step: string, memberCount: number, costs: ReadonlyMap<number, r
 }
 
 export const bench: Bench = {
+  tinySize: 20,
   async run(size = 600): Promise<readonly Figure[]> {
     if (!isMeasurable) return [];
     const memberCount = 10 * Math.ceil(size / 10);

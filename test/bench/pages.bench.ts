@@ -2,7 +2,7 @@
 // and in its tenth year.
 import { rmSync } from 'node:fs';
 import { orderBy } from 'es-toolkit';
-import { median, takeTurns, type Bench, type Cost } from './figures';
+import { isTiny, median, takeTurns, type Bench, type Cost } from './figures';
 import { startAssociation, type Size } from './pages/data';
 import { Visits, type Visit } from './pages/visits';
 import { firstYear } from './pages/years';
@@ -100,6 +100,16 @@ const measureOld = (members: number, part: string): Promise<Row[]> =>
     }),
   );
 
+/** Takes each kind of measurement on one page. Two years include the closing of one. */
+const measureOnePage = (members: number): Promise<Row[]> =>
+  withVisits({ members, years: 2 }, async (visits) => {
+    const [name, visit] = [...visits][0]!;
+    await measureGrowth(name, [visit, visit]);
+    return [await measureLimits(name, visit)];
+  });
+
+const limitHeadings = ['ms', 'first visit', 'kB', 'others wait'];
+
 /** Prints a table, and returns the number of its rows that miss a goal. */
 function report(title: string, headings: readonly string[], rows: readonly Row[]): Cost {
   console.log(`\n| ${[title, ...headings, 'goals'].join(' | ')} |`);
@@ -117,15 +127,17 @@ function report(title: string, headings: readonly string[], rows: readonly Row[]
 }
 
 export const bench: Bench = {
+  tinySize: 12,
   onRequest: true,
   async run(size = 600, part = '') {
     if (!isMeasurable) return [];
+    if (isTiny) return [report(`${size} members`, limitHeadings, await measureOnePage(size))];
     // Two thirds of a tenth of them order in each round.
     const members = 30 * Math.ceil(size / 30);
     const large = await measureLarge(members, part);
     const old = await measureOld(members / 10, part);
     return [
-      report(`${members} members`, ['ms', 'first visit', 'kB', 'others wait'], large),
+      report(`${members} members`, limitHeadings, large),
       report(`${members / 10} members`, ['first year, ms', 'tenth year, ms', 'ratio'], old),
     ];
   },

@@ -77,6 +77,7 @@ async function measure(name: string, { lines, actionCount }: ReturnType<typeof w
 
 /** A coordinator previews and sends a spreadsheet through the pages of a server that has just started. */
 export const bench: Bench = {
+  tinySize: 20,
   async run(rowCount = 5_000, part = undefined): Promise<readonly Cost[]> {
     const costs: Cost[] = [];
     for (const [name, makeList] of Object.entries(lists)) {

@@ -43,7 +43,14 @@ async function rateOf({ url, association, pids, finished }: Peer, token: string,
     });
   };
   const headers = headersFor(token, association);
-  await load({ url: `${url}/graphql`, headers, connections: 64, amount: 2_000, setupClient, ...options });
+  await load({
+    url: `${url}/graphql`,
+    headers,
+    connections: 64,
+    amount: 4 * counts.enterprises,
+    setupClient,
+    ...options,
+  });
   await finished();
   return answered / (processorTime(pids) - earlier);
 }
@@ -192,7 +199,9 @@ async function compareAll(chosen: readonly Request[], started: readonly (Peer & 
 
 /** The same requests to a plain program with NestJS and PostgreSQL, see `servers/plain.ts`. */
 export const bench: Bench = {
-  async run(_size, part = '', beside): Promise<readonly Figure[]> {
+  tinySize: 64,
+  async run(enterprises = counts.enterprises, part = '', beside): Promise<readonly Figure[]> {
+    counts.enterprises = enterprises;
     const chosen = compared.filter(([name]) => name.toLowerCase().includes(part.toLowerCase()));
     if (chosen.length === 0) throw new Error(`No request has "${part}" in its name.`);
     const postgres = isMeasurable ? await startPostgres() : 'processor time can’t be read on this system';

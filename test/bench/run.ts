@@ -8,9 +8,10 @@ import { median, type Bench, type Cost, type Figure } from './figures';
 // One bench after another, each in its own process, so that none inherits another's heap or warmed-up code.
 // `npm run bench -- round` runs those whose name contains "round". A number after it is the size, and a word is the
 // part to run, for benches that have them. `--beside FOLDER` makes `peers` measure another built checkout too.
+// `--tiny` runs each bench once at a tiny size.
 const suffix = '.bench.js';
 const { values: options, positionals: words } = parseArgs({
-  options: { one: { type: 'string' }, beside: { type: 'string' } },
+  options: { one: { type: 'string' }, beside: { type: 'string' }, tiny: { type: 'boolean' } },
   allowPositionals: true,
 });
 
@@ -19,9 +20,10 @@ else runAll(words[0]);
 
 async function runOne(name: string, [asked, ...more]: readonly string[]): Promise<void> {
   const { bench } = (await import(join(__dirname, name + suffix))) as { bench: Bench };
-  const size = more.map(Number).find((number) => number > 0);
+  const size = options.tiny ? bench.tinySize : more.map(Number).find((number) => number > 0);
   const part = more.find((word) => Number.isNaN(Number(word)));
-  if (bench.onRequest && asked !== name) console.log(`| ${name}: only with \`npm run bench -- ${name}\` | | | | | |`);
+  if (bench.onRequest && asked !== name && !options.tiny)
+    console.log(`| ${name}: only with \`npm run bench -- ${name}\` | | | | | |`);
   else
     for (const figure of await bench.run(size, part, options.beside))
       console.log('used' in figure ? costRow(figure) : row(figure));

@@ -1,47 +1,42 @@
+// Verifies a year that was played through the API, so that each command has real rules to check.
 import { hash } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseLogEntry, allChecks, integrity, Verification, type Check } from '@jointly/audit';
-import { LogRows, openSqliteEventStore } from '@jointly/event-store';
-import { interleaved, perBusySecond, type Bench, type Figure } from './figures';
-import { association, settledPurchases } from './history';
-import { write } from './write';
+import { allChecks, countTreeEvents, evidenceInTree, integrity, Verification, type Check } from '@jointly/audit';
+import { LogRows } from '@jointly/event-store';
+import { interleaved, perSecond, type Bench, type Figure } from './figures';
+import { copyData } from './pages/data';
 
-const members = 50;
 const rounds = 5;
 
 /** As `jointly audit verify` does on a data directory. @throws Error where something is found to be wrong */
 const verify = (rows: LogRows, checks: () => readonly Check[]) =>
-  perBusySecond(async () => {
+  perSecond(async () => {
     const verification = new Verification(checks());
-    for (const { sequence, body } of rows.rows(association))
-      await verification.take({ is: 'event', entry: parseLogEntry(sequence, body) });
-    const { associations, faults } = verification.verdict();
-    // Nobody signed for it here, which is said too.
-    if (faults.length !== 1) throw new Error(faults[0]!.says);
-    return associations[0]!.events;
+    for (const tree of rows.trees())
+      for (const input of evidenceInTree(rows, tree, () => undefined)) await verification.take(input);
+    const [fault] = verification.verdict().faults;
+    if (fault) throw new Error(fault.says);
+    return countTreeEvents(rows.trees());
   });
 
 /** Reads, hashes and parses each event, and does nothing with it. */
 const bare = (rows: LogRows) =>
-  perBusySecond(async () => {
-    let count = 0;
-    for (const { body } of rows.rows(association)) {
-      hash('sha256', body, 'hex');
-      JSON.parse(body);
-      count++;
-    }
-    return count;
+  perSecond(async () => {
+    for (const { association } of rows.trees())
+      for (const { body } of rows.rows(association)) {
+        hash('sha256', body, 'hex');
+        JSON.parse(body);
+      }
+    return countTreeEvents(rows.trees());
   });
 
 export const bench: Bench = {
-  async run(purchases = 60): Promise<readonly Figure[]> {
-    const directory = mkdtempSync(join(tmpdir(), 'jointly-bench-verify-'));
-    const store = await openSqliteEventStore({ directory, clock: 'controlled' });
-    await write(store, settledPurchases(members, purchases));
-    await store.close();
-    const rows = new LogRows(directory);
+  tinySize: 12,
+  async run(members = 150): Promise<readonly Figure[]> {
+    // Two thirds of them order in each round.
+    const directory = await copyData({ members: 3 * Math.ceil(members / 3), years: 1 });
+    const rows = new LogRows(join(directory, 'log'));
     const compare = (checks: () => readonly Check[]) =>
       interleaved(
         rounds,
@@ -58,8 +53,8 @@ export const bench: Bench = {
         name: 'verify a log, all that it tells',
         ...whole,
         unit: 'events',
-        goal: 0.5,
-        note: 'beside hashing and parsing',
+        goal: 0.25,
+        note: 'by the clock, beside hashing and parsing',
       },
       { name: '– that it is whole and well-formed', ...intact, unit: 'events' },
       { name: '– with the figures too, as for an export', ...exported, unit: 'events' },

@@ -42,7 +42,7 @@ function stored(
     actor: /Verified|Approved|Inspected|Posted/.test(type) ? second : coordinator,
     authority: revision === 0 && stream === founding ? [] : [{ stream: founding, revision: 0 }],
     commandFingerprint: 'q1w2e3r4t5y6u7i8o9p0a1s2d3f4g5h6j7k8l9z0x1c',
-    // Anybody may give this command, so the events pass an audit.
+    // Read models only need a known command. An audit would refuse these events.
     command: LinkIdentity.type,
     commandId,
     correlationId: commandId,

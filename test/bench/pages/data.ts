@@ -21,7 +21,7 @@ async function prepared(server: SpawnedServer): Promise<void> {
 }
 
 /** A copy of the data of an association of this size. They are kept in the folder `JOINTLY_BENCH_DATA`, if that is set. */
-async function copyData({ members, years }: Size): Promise<string> {
+export async function copyData({ members, years }: Size): Promise<string> {
   const folder = process.env['JOINTLY_BENCH_DATA'];
   const kept = folder && join(folder, `${members}x${years}`);
   const isBuilt = kept && existsSync(kept);
