@@ -1723,6 +1723,7 @@ export const forms = {
     { name: 'agreementId', type: 'ID', isRequired: true },
     { name: 'article', type: 'ArticleInput', fields: ArticleInput },
     { name: 'priceListId', type: 'ID' },
+    { name: 'replacesLimit', type: 'Boolean' },
     { name: 'withdraws', type: 'String' },
   ] as Fields,
   proposeSaleContract: [
@@ -1736,6 +1737,7 @@ export const forms = {
     { name: 'priceListId', type: 'ID', isRequired: true },
     { name: 'pricesAlone', type: 'PricesAloneSourceInput', fields: PricesAloneSourceInput },
     { name: 'reason', type: 'String' },
+    { name: 'replacesFee', type: 'Boolean' },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'terms', type: 'SupplyTermsInput', isRequired: true, fields: SupplyTermsInput },
   ] as Fields,

@@ -49,7 +49,8 @@ export function agree(
   };
   const proof = (isAlwaysProven || !play.dice.oneIn(6)) && { pricesAlone: { quotedAt: play.now, evidence: paper } };
   const priceListId = importList(play, [...articles, yeast], inBook);
-  play.officer(domain.ProposeSupplyTerms, { supplierId, code: 'MILL', priceListId, terms, evidence: paper, ...proof });
+  const version = { supplierId, code: 'MILL', priceListId, terms, replacesFee: true };
+  play.officer(domain.ProposeSupplyTerms, { ...version, evidence: paper, ...proof });
 }
 
 /** Proposes the terms in force again, with their evidence, as the API does for a change of prices. */

@@ -3,7 +3,7 @@
 // change to one article is imported as a new list.
 // A "price alone" is what a member would pay without the association. A "book" is the set of accounts that an agreement
 // belongs to: the association's, or a consortium's.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { chunk, clamp, isEqual } from 'es-toolkit';
 import {
   articleCodeSchema,
@@ -33,6 +33,10 @@ const input = objectSchema({
   agreementId: described(idSchema, 'The agreement, as `supplyAgreements` lists it.'),
   priceListId: optional(idSchema, 'A whole new list. The file that it was imported from is its evidence.'),
   article: optional(articleSchema, 'The article as it should be. It replaces the one with its code, or else is added.'),
+  replacesLimit: optional(
+    Type.Boolean(),
+    'True if an article without a `limit` loses its limit. Otherwise it keeps it, unless its unit changes.',
+  ),
   withdraws: optional(articleCodeSchema, 'The code of the article to take off the list.'),
 });
 type Input = Static<typeof input>;
@@ -104,7 +108,7 @@ type BaseVersion = Awaited<ReturnType<typeof newestVersion.answer>>;
  * The articles of the base version, with one of them added, changed or withdrawn. `Articles` is an Immutable.js map, so
  * `delete` and `set` return a new map.
  */
-function withChange(base: BaseVersion, { article, withdraws = '' }: Input): Articles {
+function withChange(base: BaseVersion, { article, replacesLimit, withdraws = '' }: Input): Articles {
   // The approved list is searched too. If a withdrawal is sent again, the base version already lacks the article.
   const isListed = [base.articles, base.approvedArticles].some((list) => list.has(resolveArticleCode(list, withdraws)));
   const onlyAddsOrChanges = Boolean(article) && withdraws === '';
@@ -118,8 +122,10 @@ function withChange(base: BaseVersion, { article, withdraws = '' }: Input): Arti
   const remainingArticles = base.articles.delete(resolveArticleCode(base.articles, withdraws));
   if (!article) return remainingArticles;
   const code = resolveArticleCode(remainingArticles, article.code);
-  const keptAliases = ifSet({ aliases: remainingArticles.get(code)?.aliases });
-  return remainingArticles.set(code, { ...keptAliases, ...article, code });
+  const { aliases, limit, unit } = remainingArticles.get(code) ?? {};
+  const keepsLimit = !replacesLimit && unit === article.unit;
+  const keptFields = ifSet({ aliases, limit: keepsLimit ? limit : undefined });
+  return remainingArticles.set(code, { ...keptFields, ...article, code });
 }
 
 /**

@@ -58,6 +58,8 @@ export function buildHiddenRuleValues({ quota, ...flatRules }: Rules): Record<st
   for (const [name, value] of Object.entries(hiddenRules)) {
     if (value != null) values[`rules.${name}`] = String(value);
   }
+  // An absent pause would stay as it is, so an emptied field is sent as 0.
+  if (flatRules.pauseMinutes) values['else.rules.pauseMinutes'] = '0';
   return values;
 }
 

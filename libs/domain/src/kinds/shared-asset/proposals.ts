@@ -4,7 +4,7 @@
 import { ifSet, money } from '@jointly/kernel';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
-import type { Slot } from './events/schemas';
+import type { AccessRules, Slot } from './events/schemas';
 import { quoteChange } from './commands/booking/change';
 import { findConfirmedUse, quoteEntry, type EnteredUse } from './commands/use/kept-booking';
 import { bookingWithReading } from './commands/use/meter';
@@ -21,6 +21,7 @@ import {
   withoutIdlePrice,
 } from './rules/proposed-bills';
 import { describeReach, describeWrongRate } from './rules/proposed-rate';
+import { withKeptRules } from './rules/access-rules';
 import { describeOwnership } from './rules/acquisition';
 import { describeCoveredBookings, describeRestoredNoShows } from './rules/covered-bookings';
 import { describeSetUp } from './rules/set-up';
@@ -234,7 +235,10 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     RetireAsset: { before: (_, { sale }) => ({ salePrice: sale?.salePrice, buyerId: sale?.buyerId }) },
-    ChangeAccessRules: { before: (_, { rules }) => ({ rules }) },
+    ChangeAccessRules: {
+      effects: ({ rules }, asset) => ({ rules: withKeptRules(rules as AccessRules, asset.rules) }),
+      before: (_, { rules }) => ({ rules }),
+    },
     CorrectMeterReading: {
       effects: ({ readingId }, asset) => ({
         readingId: undefined,

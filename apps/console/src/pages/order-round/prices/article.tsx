@@ -157,7 +157,7 @@ export async function articlePage(visit: MemberVisit, agreement: Agreement): Pro
     <>
       <Form
         {...form}
-        values={{ agreementId, 'article.code': article?.code }}
+        values={{ agreementId, 'article.code': article?.code, replacesLimit: 'true' }}
         submit={t('round.propose.submit')}
         cancel={returnLink}
       >

@@ -185,7 +185,7 @@ export async function proposePage(
   const title = t('round.propose.title');
   const back = linkTo('rounds', priceListId);
   const version = agreement && (findAgreementVersion(agreement, 'CURRENT') ?? agreement.versions[0]);
-  const values = { priceListId, supplierId: supplier.id, code: agreement?.code };
+  const values = { priceListId, supplierId: supplier.id, code: agreement?.code, replacesFee: 'true' };
   return formPage(
     {
       title,

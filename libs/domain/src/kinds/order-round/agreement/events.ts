@@ -58,7 +58,7 @@ export const supplyTermsSchema = named(
     expiresAt: described(instantSchema, 'Until when rounds can close under these terms: in one year at most.'),
     fee: optional(
       shareSchema,
-      'The association’s fee in rounds with this supplier: "0.1" is 10 %, and "0" is none. Absent for the rule `purchaseFee`. A round keeps the fee with which it was opened.',
+      'The association’s fee in rounds with this supplier: "0.1" is 10 %, and "0" is none. A version without it uses the rule `purchaseFee`. A round keeps the fee with which it was opened.',
     ),
     slipFrom: optional(
       amountSchema,

@@ -1,12 +1,13 @@
 // A coordinator proposes a price list and terms as the next version of the supply agreement with a supplier. The first
 // proposal for a supplier creates the agreement. A "price alone" is what a member would pay without the association.
 // The "ceiling" is the most that the orders of any 365 days may cost.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   daysAfter,
   defineCommand,
   described,
+  ifSet,
   inputRefusal,
   named,
   optional,
@@ -44,6 +45,10 @@ const proposalSchema = objectSchema({
   code: described(agreementCodeSchema, 'The agreement’s code. With MILL, its rounds are MILL-1, MILL-2 and so on.'),
   priceListId: described(idSchema, 'The supplier’s price list. The agreement and its rounds are in the list’s book.'),
   terms: supplyTermsSchema,
+  replacesFee: optional(
+    Type.Boolean(),
+    'True if terms without a `fee` remove the supplier’s own fee. Otherwise they keep that of the newest version.',
+  ),
   evidence: described(evidenceSchema, 'The supplier’s offer as it was received.'),
   pricesAlone: optional(
     named(
@@ -124,6 +129,11 @@ export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {
   return [{ type: 'SupplyTermsLapsed', data: { agreementId, supplierId, version: proposed.version } }];
 }
 
+function withKeptFee(terms: SupplyTerms, state: AgreementState): SupplyTerms {
+  const newest = state.status === 'ABSENT' ? undefined : (state.proposed ?? state.approved);
+  return { ...ifSet({ fee: newest?.terms.fee }), ...terms };
+}
+
 export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, AgreementEvent>({
   type: 'ProposeSupplyTerms',
   description:
@@ -149,7 +159,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     highCeilingHasReason,
   ],
   decide: (command, state, known) => {
-    const { data } = command;
+    const { replacesFee, ...data } = command.data;
     const { directAwardLimit, awardApprovals } = getRules(known.association);
     // One approval is enough in a consortium, since its members limit what each round may cost.
     const belongsToConsortium = known.owner !== undefined;
@@ -157,6 +167,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     const version = {
       agreementId: agreementIdOf(data.supplierId, bookOfCommand(data)),
       version: state.status === 'ABSENT' ? 1 : state.versions + 1,
+      terms: replacesFee ? data.terms : withKeptFee(data.terms, state),
       ...basisFields(command, state, known),
       approvalsNeeded: needsOneApproval ? 1 : awardApprovals,
     };

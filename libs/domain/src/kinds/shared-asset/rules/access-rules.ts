@@ -1,11 +1,17 @@
 // Checks that the access rules of an asset don’t contradict each other.
-import type { Refusal } from '@jointly/kernel';
+import { ifSet, type Refusal } from '@jointly/kernel';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { refusal } from '../refusals';
 import type { AccessRules, Opening } from '../events/schemas';
 
 const contradiction = (message: string, field: string): Refusal =>
   refusal('ACCESS_RULES_CONTRADICT', { how: message, field: `rules.${field}` });
+
+/** Programs for release 0.5 don't know these two rules, so a change that leaves them out keeps them. */
+export const withKeptRules = (rules: AccessRules, { canBeKeptOvernight, pauseMinutes }: AccessRules): AccessRules => ({
+  ...ifSet({ canBeKeptOvernight, pauseMinutes }),
+  ...rules,
+});
 
 /** Returns a refusal if the rules would let nobody book, or if their opening hours are invalid. */
 export function accessRulesRefusal(rules: AccessRules): Refusal | undefined {

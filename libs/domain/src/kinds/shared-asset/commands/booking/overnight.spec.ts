@@ -1,5 +1,16 @@
+import { omit } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
-import { AssetStory, delegateOf, etb, january, memberId, paper, workdays, type Answer } from '../../../../testing';
+import {
+  approvalsIn,
+  AssetStory,
+  delegateOf,
+  etb,
+  january,
+  memberId,
+  paper,
+  workdays,
+  type Answer,
+} from '../../../../testing';
 import { listProposalChanges } from '../../../../catalogue/changes';
 import { ChangeAccessRules, ChangeBooking, ExtendBooking, ReleaseBooking, RequestBooking } from '..';
 import { freeSlots, slotRefusal } from '../../rules/slots';
@@ -94,6 +105,16 @@ describe('The pause between bookings', () => {
     const waiting = story.waits(2, friday('10:00'), friday('11:00'));
     story.does(ChangeAccessRules, { rules: { ...story.asset.rules, pauseMinutes: 0 }, rulesVersion: 1 });
     expect(story.booking(waiting)?.status).toBe('HELD');
+  });
+
+  it('stays if a change of the rules leaves it out, and the approver sees no change of it', () => {
+    const { story } = booked();
+    const earlierRules = omit(story.asset.rules, ['pauseMinutes', 'canBeKeptOvernight']);
+    story.does(ChangeAccessRules, { rules: { ...earlierRules, horizonDays: 33 }, rulesVersion: 1 });
+    expect(story.asset.rules).toMatchObject({ pauseMinutes: 30, canBeKeptOvernight: true, horizonDays: 33 });
+    const { changes = [] } = approvalsIn(story.world).at(-1) ?? {};
+    const pause = changes.find(({ field }) => field === 'rules.pauseMinutes');
+    expect(pause).toMatchObject({ before: [{ value: 30 }], after: [{ value: 30 }] });
   });
 
   it.each([1, 3, 15, 24, 65])('is kept by every free time of %i hours that is offered', (hours) => {

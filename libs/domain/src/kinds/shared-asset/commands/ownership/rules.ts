@@ -3,7 +3,7 @@ import { accept, described, recordAs } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { withAssociation } from '../../../../framework/lookups';
 import { withAnyInput } from '../../../../framework/replacing';
-import { accessRulesRefusal } from '../../rules/access-rules';
+import { accessRulesRefusal, withKeptRules } from '../../rules/access-rules';
 import { withPromotions } from '../../rules/freeing';
 import { CustodiansNamed } from '../../events';
 import { refusal } from '../../refusals';
@@ -30,14 +30,21 @@ export const ChangeAccessRules = needsSecondPerson(
         rulesVersionSchema,
         'The version that is being changed. This prevents overwriting a change that you have not seen.',
       ),
-      rules: described(accessRulesSchema, 'All rules, in their new version.'),
+      rules: described(
+        accessRulesSchema,
+        'All rules, in their new version. `pauseMinutes` and `canBeKeptOvernight` stay as they are if they are absent.',
+      ),
     },
     allowed: [requiresRole('COORDINATOR')],
     rules: [changesTheRulesInForce, (_asset, { data }) => accessRulesRefusal(data.rules)],
     replacesWaiting: withAnyInput,
     decide: ({ data, now }, asset) => {
-      const changed = { type: 'AccessRulesChanged', data: { ...data, rulesVersion: data.rulesVersion + 1 } } as const;
-      const freesTime = (data.rules.pauseMinutes ?? 0) < (asset.rules.pauseMinutes ?? 0);
+      const rules = withKeptRules(data.rules, asset.rules);
+      const changed = {
+        type: 'AccessRulesChanged',
+        data: { ...data, rules, rulesVersion: data.rulesVersion + 1 },
+      } as const;
+      const freesTime = (rules.pauseMinutes ?? 0) < (asset.rules.pauseMinutes ?? 0);
       return accept(...(freesTime ? withPromotions(asset, [changed], now) : [changed]));
     },
   }),
