@@ -1,6 +1,6 @@
 // Writes the same payments as statements in each format. Each format has its own words and its own numbers.
 
-export interface Paid {
+interface Paid {
   readonly number: number;
   /** A day of January 2026, from 13 on. */
   readonly day: number;

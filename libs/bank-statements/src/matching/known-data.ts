@@ -19,7 +19,7 @@ export interface KnownParty {
 }
 
 /** A payment that was entered before. */
-export interface Payment {
+interface Payment {
   readonly partyId: string;
   readonly reference: string;
 }
