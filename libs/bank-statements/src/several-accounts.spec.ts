@@ -1,4 +1,4 @@
-import { readBankList } from './read.fixture';
+import { readBankList, readStatement } from './read.fixture';
 import { formats, writeStatement, type Account } from './statements.fixture';
 
 const books = { currency: 'EUR', decimals: 2 };
@@ -44,4 +44,13 @@ it.each(['MT940', 'CAMT', 'OFX'] as const)('A person chooses among the accounts 
   await expect(amountsIn(text, books)).rejects.toThrow('ACCOUNT');
   expect(await amountsIn(text, books, { answers: [{ question: 'ACCOUNT', answer: '2222' }] })).toEqual(['900 EUR']);
   expect(await amountsIn(text, { ...books, isUnattended: true })).toEqual(['45 EUR', '900 EUR']);
+});
+
+it.each(['table', 'MT940', 'CAMT', 'OFX'] as const)('A row in an unknown currency says so in %s', async (format) => {
+  const text = writeStatement(format, [account('1111', 'EUR', 45), account('2222', 'QQQ', 900)]);
+  const { rows } = await readStatement(text, books);
+  expect(rows).toMatchObject([
+    { status: 'TAKEN' },
+    { status: 'WRONG', remarks: [{ code: 'NO_CURRENCY', values: { text: 'QQQ' } }] },
+  ]);
 });

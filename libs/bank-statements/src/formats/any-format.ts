@@ -55,6 +55,7 @@ const isUsable = ({ day, amount, currency }: ClosingBalance, books: Books): bool
 /** Returns the code of the remark that says why a booking is not taken, or undefined if it is taken. */
 function findObstacle({ isPending, amount, day }: PlacedRow, currency: string): string | undefined {
   if (isPending) return 'NOT_COMPLETED';
+  if (!isMoney('0', currency)) return 'NO_CURRENCY';
   const hasAmount = isMoney(amount, currency) && Number(amount) > 0;
   if (!hasAmount) return 'NO_AMOUNT';
   return isDay(day) ? undefined : 'NO_DAY';
@@ -65,7 +66,8 @@ function toCheckedRow(unchecked: PlacedRow, books: Books): ListRow<Booking> {
   const currency = namedCurrency || books.currency;
   const placeAndCells = { place: `${row}`, cells: [booking.day, booking.text, booking.amount] };
   const code = findObstacle(unchecked, currency);
-  if (code) return { ...placeAndCells, status: isPending ? 'SKIPPED' : 'WRONG', remarks: [{ code, values: {} }] };
+  const values = code === 'NO_CURRENCY' ? { subject: 'file', text: currency } : {};
+  if (code) return { ...placeAndCells, status: isPending ? 'SKIPPED' : 'WRONG', remarks: [{ code, values }] };
   return {
     ...placeAndCells,
     status: 'TAKEN',

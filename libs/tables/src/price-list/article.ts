@@ -161,6 +161,7 @@ function readSizes(line: PriceLine, sale: Sale, figures: Figures, { isPreview }:
   if (!fitsDecimals || !isWhole(caseSize / step))
     throw line.refuse('CASE_NOT_WHOLE_STEPS', line.cell('step') ? 'step' : 'pack', {
       code: line.text('code') || line.text(nameAt(line)),
+      ...(!fitsDecimals && unitDecimals === 0 && { subject: 'unit', unit }),
     });
   return { unitDecimals, step: decimal(step), caseSize: decimal(caseSize) };
 }

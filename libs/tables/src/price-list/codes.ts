@@ -5,6 +5,7 @@ import type { TakenLine } from '../list/kind';
 import type { Report } from '../list/report';
 import { isBlank } from './figures';
 import { isNumber, keepIdentities, type NumberedRow } from './identities';
+import { findDifference } from './look-alikes';
 import {
   findUnusedColumns,
   type ListedArticle,
@@ -149,6 +150,13 @@ function refuseRepeated(lines: readonly ArticleLine[], hasCode: (line: ArticleLi
     }
     const isSameArticle = isEqual(toComparable(first, isCoded), toComparable(line, isCoded));
     if (isSameArticle) line.skip('SAME_ARTICLE', wholeRow, { first: first.place });
-    else line.refuse('CODE_REPEATED', wholeRow, { code, first: first.place, subject: isCoded ? 'code' : 'name' });
+    else if (isCoded) line.refuse('CODE_REPEATED', wholeRow, { code, first: first.place, subject: 'code' });
+    else refuseNamesake(line, first, code);
   }
+}
+
+/** Names the column that tells the two rows apart, so that the person need not rename each row. */
+function refuseNamesake(line: ArticleLine, first: ArticleLine, code: string): void {
+  const column = line.table === first.table ? findDifference(line, first).column : undefined;
+  line.refuse('CODE_REPEATED', column, { code, first: first.place, subject: column === undefined ? 'name' : 'column' });
 }

@@ -1,4 +1,4 @@
-import { articles, remarks, taken, untaxed } from './reading.fixture';
+import { articles, read, remarks, taken, untaxed } from './reading.fixture';
 
 describe('Reading a price list with misleading rows and columns', () => {
   it.each([
@@ -28,5 +28,18 @@ describe('Reading a price list with misleading rows and columns', () => {
     );
     const list = ['Item,Name,Tariff code,Price,Tax,Stock,Status', ...rows];
     expect(await remarks(list, { answers: { 'TAX_KEY:reduced-rate': '12' } })).toEqual(['3 TAKEN UNUSED_NOTE']);
+  });
+});
+
+describe('A refused row of a price list names its cause', () => {
+  it.each([
+    ['a word that differs', ['Name;Cultivar;Price', 'Pear;Bosc;2', 'Pear;Anjou;2'], { subject: 'column', column: 'B' }],
+    ['a figure that differs', ['Name;Gauge;Price', 'Wire;12;2', 'Wire;14;3'], { subject: 'column', column: 'B' }],
+    ['only a repeated name', ['Name;Cultivar;Price', 'Pear;Bosc;2', 'Pear;Bosc;3'], { subject: 'name' }],
+    ['a repeated code', ['Code;Name;Cultivar;Price', 'P7;Pear;Bosc;2', 'P7;Pear;Anjou;3'], { subject: 'code' }],
+    ['a part of a whole unit', ['Name;Unit;Case size;Price', 'Trim;lfm;2.4;3'], { subject: 'unit', unit: 'lfm' }],
+  ])('if it has %s', async (_, list, values) => {
+    const { rows } = await read(list, { ...untaxed, answers: { PACK_IN_WORDS: 'COUNT', 'PRICE_PER:UNIT': 'UNIT' } });
+    expect(rows.at(-1)).toMatchObject({ status: 'WRONG', remarks: [{ values }] });
   });
 });

@@ -18,11 +18,16 @@ export function doubtLookAlikes(lines: readonly ArticleLine[]): void {
   }
 }
 
-function doubtTwin(line: ArticleLine, twin: ArticleLine): boolean {
+/** Finds an unused column in which two rows differ. It prefers one with words. */
+export function findDifference(line: ArticleLine, twin: ArticleLine) {
   const differing = findUnusedColumns(line.table).filter((index) => line.text(index) !== twin.text(index));
   const withWords = differing.find((index) => /\p{L}/u.test(line.text(index) + twin.text(index)));
-  if (withWords === undefined && line.value.caseSize !== twin.value.caseSize) return false;
-  const column = withWords ?? differing[0];
+  return { column: withWords ?? differing[0], hasWords: withWords !== undefined };
+}
+
+function doubtTwin(line: ArticleLine, twin: ArticleLine): boolean {
+  const { column, hasWords } = findDifference(line, twin);
+  if (!hasWords && line.value.caseSize !== twin.value.caseSize) return false;
   if (column === undefined && line.value.tiers[0]?.price === twin.value.tiers[0]?.price) return false;
   line.doubt('LOOKS_ALIKE', column, { twin: twin.place, ...(column !== undefined && { subject: 'column' }) });
   return true;
