@@ -83,6 +83,28 @@ describe('Importing a list of members', () => {
     ).toBe('Alder M-4, Elm 007, Elm 8, Ivy M-1, Juniper M002, Larch M-3, Oak 216, Pine M-5');
   });
 
+  it('names the holder of a member number that an unclear row would take', async () => {
+    const { coordinator } = (await found(server, 'holders', 0)).by;
+    const members = [{ name: 'Alder' }, { name: 'Ivy', memberNumber: '107' }];
+    await coordinator.does('registerEnterprises', { members, evidence });
+    const { memberListChanges } = await coordinator.ask(
+      '{ memberListChanges(members: [{ name: "Ivy", memberNumber: "M-1" }]) { outcome enterprises { name } } }',
+    );
+    expect(memberListChanges).toEqual([{ outcome: 'UNCLEAR', enterprises: [{ name: 'Ivy' }, { name: 'Alder' }] }]);
+  });
+
+  it('asks before a member with its own member number gets a second registration number', async () => {
+    const { coordinator } = (await found(server, 'twice', 0)).by;
+    const enter = async (numbers: object) => {
+      const members = [{ name: 'Ivy', phones: ['0911223344'], ...numbers }];
+      return (await coordinator.say('registerEnterprises', { members, evidence })).userErrors;
+    };
+    for (const registrationNumber of ['0555', '0555', '555'])
+      expect(await enter({ memberNumber: '107', registrationNumber })).toEqual([]);
+    expect(await enter({ memberNumber: '107', registrationNumber: '666' })).toMatchObject([{ code: 'SAME_NAME' }]);
+    expect(await enter({ registrationNumber: '777' })).toMatchObject([{ code: 'SAME_NAME' }]);
+  });
+
   it('hides the signed list from a member if other members are on it too', async () => {
     const { by, members } = await found(server, 'ambo', 2);
     const appoints = async (enterpriseId: string, name: string) => {

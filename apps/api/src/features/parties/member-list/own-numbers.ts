@@ -2,7 +2,7 @@
 import { memberNumberKey } from '@jointly/tables';
 import { fitsNumber } from './likeness';
 import type { Listed } from './listed-member';
-import type { Plan } from './plan';
+import { maxSuggestions, type Plan } from './plan';
 import type { KnownMember, Register } from './register';
 
 /** Finds the member that has the row's member number, and fits the row. It may be stored as a registration number. */
@@ -28,12 +28,16 @@ export function withDistinctNumbers(
   const displacedIds: string[] = [];
   const numberedPlans = plans.map((plan, index): Plan => {
     const { memberNumber, isNew, id } = rows[index] ?? {};
-    if (!memberNumber || (plan.is !== 'NEW' && !renumbers(plan))) return plan;
+    if (!memberNumber) return plan;
+    const holder = register.withMemberNumber(memberNumber);
+    // The answer to an unclear row can take the number from its holder, so the question names the holder too.
+    if (plan.is === 'UNCLEAR' && holder && !renumberedIds.has(holder.id) && !plan.like.includes(holder))
+      return { ...plan, like: [...plan.like.slice(0, maxSuggestions - 1), holder] };
+    if (plan.is !== 'NEW' && !renumbers(plan)) return plan;
     const like = 'known' in plan ? [plan.known] : [];
     const key = memberNumberKey(memberNumber);
     if (givenNumbers.has(key)) return { is: 'UNCLEAR', why: 'NUMBER_OF_ANOTHER', like };
     givenNumbers.add(key);
-    const holder = register.withMemberNumber(memberNumber);
     if (!holder || renumberedIds.has(holder.id)) return plan;
     if (holder.hasOwnNumber || !(isNew || id))
       return { is: 'UNCLEAR', why: 'NUMBER_OF_ANOTHER', like: [...like, holder] };

@@ -19,7 +19,7 @@ import {
 } from './likeness';
 import type { Listed } from './listed-member';
 import { findNumberedMember, withDistinctNumbers } from './own-numbers';
-import type { Doubt, Plan } from './plan';
+import { maxSuggestions, type Doubt, type Plan } from './plan';
 import { loadRegister, type KnownMember, type Register } from './register';
 
 interface PlanArgs {
@@ -130,6 +130,8 @@ async function planRow(
     return planForUnclear('NUMBER_OF_ANOTHER', [numberHolder]);
   }
 
+  if (number && holder?.hasOwnNumber && holder.membership !== 'FORMER')
+    return planWithUnknownNumber(row, number, [holder], register);
   if (holder) return planForKnown(row, holder, register, freeNumber);
 
   const similarMembers = findSimilarMembers(row, register, numberHolder).filter(isNoOtherRow);
@@ -156,8 +158,6 @@ function asOriginal({ memberNumber, ...row }: Listed, { name, hasOwnNumber }: Kn
   const takesNumber = memberNumber && !hasOwnNumber && !looksGenerated(memberNumber);
   return { ...row, name: name ?? row.name, ...(takesNumber && { memberNumber }) };
 }
-
-const maxSuggestions = 5;
 
 const planForUnclear = (why: Doubt, like: readonly KnownMember[]): Plan => ({
   is: 'UNCLEAR',
@@ -220,9 +220,9 @@ async function planWithUnknownNumber(
   const owners = await mapAsync(listSpellings(number), (spelling) => register.withNumber(spelling));
   const numberHolder = similarMembers.find((member) => owners.includes(member));
   if (numberHolder) return planForKnown(row, numberHolder, register);
-  // A member without a `memberNumber` was entered with a registration number.
-  const lacksRegistrationNumber = (member: KnownMember) => Boolean(member.memberNumber);
-  const mayGetNumber = (member: KnownMember) => lacksRegistrationNumber(member) && !contradicts(row, member);
+  // A member without a `memberNumber` was entered with a registration number. One with its own may have both.
+  const lacksRegistrationNumber = (member: KnownMember) => Boolean(member.memberNumber) && !member.hasOwnNumber;
+  const mayGetNumber = (member: KnownMember) => Boolean(member.memberNumber) && !contradicts(row, member);
   const candidates = similarMembers.filter((member) => sharesContactOrDelegate(row, member) || mayGetNumber(member));
   const [candidate] = candidates;
   if (!candidate) return planForNew(row, register, { identity: number, number });

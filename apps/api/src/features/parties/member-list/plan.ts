@@ -4,6 +4,9 @@ import type { KnownMember } from './register';
 /** Why a row is unclear: it has the name of another member, or a number that belongs to another member. */
 export type Doubt = 'SAME_NAME' | 'NUMBER_OF_ANOTHER';
 
+/** The most members that an unclear row names. */
+export const maxSuggestions = 5;
+
 export type Plan =
   /** The row is a new member. `identity` is the text under which it is registered: its number, or else its name. */
   | {
