@@ -28,6 +28,13 @@ describe('The direction of a payment in an imported bank statement', () => {
     expect(await read(...list, { answers: [{ question: 'MONEY_IN', answer: 'I' }] })).toEqual(['+120', '-300']);
   });
 
+  it('needs no note in a preview once the person has stated it', async () => {
+    const books = { currency: 'EUR', decimals: 2, isPreview: true };
+    const answers = [{ question: 'PLAIN_AMOUNTS', answer: 'IN' }];
+    const list = await readBankList('Date,Name,Amount\n2026-04-10,Mill,120.00', books, { answers });
+    expect(list).toMatchObject({ rows: [{ direction: 'IN' }], notes: [] });
+  });
+
   it('counts as money in, with a note, if nothing shows it', async () => {
     expect(await read('Name,Amount', ['Mill,120.00'])).toEqual(['+120', 'ALL_RECEIVED']);
   });

@@ -107,6 +107,7 @@ export async function countClicks(
   expect(await text(coordinator)).toContain('imported and sent for approval. A second person now has to approve it');
   await task(approver, 'Approve these prices');
   await click(button(approver, 'Approve'));
+  await expectNoSecondProposal(server, coordinator, priceList);
   await home(coordinator);
   await click(button(coordinator, 'Open MILL-2'));
   for (const member of members) await orderAsLastTime(member);
@@ -140,4 +141,13 @@ async function readPaymentReference(member: Page): Promise<string> {
   await member.reload();
   await link(member, 'View invoice').click();
   return /\b[4-9]\d{3} \d{4}\b/.exec(await text(member))![0];
+}
+
+/** Imports the approved price list again. */
+async function expectNoSecondProposal(server: SpawnedServer, coordinator: Page, priceList: typeof paper) {
+  await coordinator.goto(`${server.url}/mill/rounds/import`);
+  await coordinator.locator('[name=file]').setInputFiles(priceList);
+  await button(coordinator, 'Preview').click();
+  await button(coordinator, 'Import and send for approval').click();
+  expect(await text(coordinator)).toContain('nothing to approve');
 }

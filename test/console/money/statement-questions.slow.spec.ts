@@ -47,6 +47,12 @@ test('A bank statement that can be read in several ways makes the page ask befor
     expect(await amounts()).toEqual([]);
   });
 
+  await step('has its row in another currency among those that are not imported', async () => {
+    await paste('Date,Name,Amount,Currency\n2025-12-16,Presser 0,+10.00,ETB\n2025-12-16,Mill,-11.00,PLN');
+    expect(await amounts()).toEqual(['10.00']);
+    expect(await page.locator('#rows-OTHER').innerText()).toMatch(/11.00 PLN.*another currency/);
+  });
+
   await step('is entered although a booking has no text, and only once', async () => {
     const bare = ':20:A\n:60F:C251201ETB1,00\n:61:2512171217D9,00NTRFNONREF\n-';
     await paste(bare);

@@ -46,7 +46,8 @@ export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable
 
   const arePlainAmountsIn = answer === 'IN';
   const isAllIn = arePlainAmountsIn && plainPayments.length === payments.length;
-  if (isAllIn) table.report.note('ALL_RECEIVED');
+  const isConfirmed = isPreview && table.report.answerTo('PLAIN_AMOUNTS') !== undefined;
+  if (isAllIn && !isConfirmed) table.report.note('ALL_RECEIVED');
   if (arePlainAmountsIn && isCard) table.report.note('CARD_SIGNS');
   for (const payment of payments) {
     setSignByAnswer(payment, arePlainAmountsIn);

@@ -61,9 +61,16 @@ function withMissingSize(line: PriceLine, sale: Sale, ratio: number, isPreview: 
   return isAsked ? askForSize(line, { ...sale, caseSize: Math.round(ratio) }, subject) : sale;
 }
 
+/** Writes an amount as a price in the list is written: 18 is "18,00" beside "16,50", and "18" beside "16". */
+function writeLike(listedPrice: string, amount: number): string {
+  const mark = /([.,])\d\d?\D*$/.exec(listedPrice)?.[1];
+  const [whole, fraction = ''] = decimal(amount).split('.');
+  return mark || fraction ? `${whole}${mark ?? '.'}${fraction.padEnd(2, '0')}` : decimal(amount);
+}
+
 function askWhichPrice(line: PriceLine, sale: Sale, price: number, casePrice: number, isPreview: boolean): string {
   const expected = calculateCaseCost(price, sale);
-  const values = { ...describeExample(line, sale), expected: decimal(expected) };
+  const values = { ...describeExample(line, sale), expected: writeLike(line.text('casePrice'), expected) };
   line.doubt('CASE_PRICE_DIFFERS', 'casePrice', values);
   const isNear = Math.abs(casePrice / expected - 1) <= highestDiscount;
   const code = isNear ? 'TWO_PRICES:NEAR' : 'TWO_PRICES';

@@ -25,6 +25,15 @@ describe('A case price with a discount', () => {
     expect(await remarks(list(name), untaxed)).toEqual(['2 TAKEN CASE_PRICE_DIFFERS']);
   });
 
+  it.each([
+    ['1.50;16.50', '18.00'],
+    ['1,55;16,50', '18,60'],
+    ['150;1650', '1800'],
+  ])('is compared with a sum that is written like %s', async (prices, expected) => {
+    const { rows } = await read(['Name;Unit price;Case price', `Soap (12);${prices}`], untaxed);
+    expect(rows[0]?.remarks).toMatchObject([{ values: { expected } }]);
+  });
+
   it('raises a question if the name and the prices both give a usual case', async () => {
     expect(await remarks(list('Tea 12 x 2 g', '30.00'), untaxed)).toContain('CASE_SIZE:10 or 12');
   });

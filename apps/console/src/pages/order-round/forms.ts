@@ -8,6 +8,7 @@ import { mergeSentBasket } from './basket/merge-sent.query';
 import { forgetUnsaved } from './basket/unsaved';
 import { dropRemovedPlaces } from './places/edit';
 import { dropPricesOfCrates } from './extras/form';
+import { requireChangedList } from './prices/changed-list.query';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
 import { followCorrectedPrice } from './staff/price-correction';
@@ -38,7 +39,7 @@ export const orderRoundForms = [
   defineForm('moveRoundBasket', { unguarded: 'takesStep' }),
   defineForm('openOrderRound', { unguarded: 'addsEntry' }),
   defineForm('placeRoundOrder', { unguarded: 'confirmsShown' }),
-  defineForm('proposePriceChange', { questions: [askAboutArticlePrices] }),
+  defineForm('proposePriceChange', { checks: [requireChangedList], questions: [askAboutArticlePrices] }),
   defineForm('proposeSupplyTerms'),
   defineForm('recordPhoneOrder', { merge: mergeSentBasket }),
   defineForm('recordRoundEmpties', {

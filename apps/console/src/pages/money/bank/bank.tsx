@@ -11,6 +11,7 @@ import { loadMatches, partiesByName } from './bank.query';
 import { Comparison } from './comparison';
 import { loadComparison, readAccountAndBalance } from './comparison.query';
 import { Payments } from './payments';
+import { skipIfForeign } from './row';
 import { listTills } from '../till';
 
 /**
@@ -50,7 +51,7 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
         book={book}
         till={till}
         balance={typedBalance}
-        list={{ ...list, rows }}
+        list={{ ...list, rows: rows.map((row) => skipIfForeign(visit, row)) }}
         parties={await partiesByName(visit)}
       />
       {comparison && (

@@ -38,9 +38,7 @@ function classifyMatch(match: Match): (typeof groups)[number] {
   return isFee ? 'FEE' : 'OUT';
 }
 
-/** A payment in another currency offers no choice. */
-const needsChoice = (match: Match, { currency }: Book): boolean =>
-  ['CHOOSE', 'UNKNOWN'].includes(classifyMatch(match)) && match.amount.currency === currency;
+const needsChoice = (match: Match): boolean => ['CHOOSE', 'UNKNOWN'].includes(classifyMatch(match));
 
 interface Props {
   readonly book: Book;
@@ -124,7 +122,7 @@ export function Payments({ book, till, balance, list, parties }: Props) {
   // The button counts the rows that need no choice, unless they are on several pages.
   const readyRows = isOnePage ? rowsToImport.filter((row) => isReady(visit, row)) : [];
   const hasRowsToChoose = rowsToImport.length > readyRows.length + (countByGroup.ENTERED ?? 0);
-  const openCount = rowsToImport.filter(({ value }) => needsChoice(value, book)).length;
+  const openCount = rowsToImport.filter(({ value }) => needsChoice(value)).length;
   const total = calculateNetTotal(readyRows);
   const buttonKeyEnding = chooseButtonText(readyRows.length, hasRowsToChoose);
   // A row without a payment is sorted into the first group.

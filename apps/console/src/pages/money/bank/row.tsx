@@ -8,7 +8,7 @@
 // A "match" is a payment with the party and the open bills ("items") that the API found for it. Its `certainty` is
 // SURE, CHOOSE if the person has to choose, UNKNOWN if nothing fits, or ENTERED if the payment is recorded already.
 import { ifSet, orThrow } from '@jointly/kernel';
-import { rowText } from '@jointly/tables';
+import { rowText, type ListRow } from '@jointly/tables';
 import type { TableColumns } from '../../../components';
 import type { TakenRow } from '../../../parts/lists/list-preview';
 import { isAboveZero } from '../../../parts/money/amounts';
@@ -29,6 +29,14 @@ type Row = TakenRow<Match>;
 const canBeEntered = ({ who }: MemberVisit, { certainty, amount, items }: Match): boolean =>
   certainty !== 'ENTERED' &&
   [amount, ...items.map(({ open }) => open)].every(({ currency }) => currency === who.association?.currency);
+
+/** Moves a payment in another currency to the rows that are not imported. */
+export function skipIfForeign(visit: MemberVisit, row: ListRow<Match>): ListRow<Match> {
+  const { value: match } = row;
+  if (!match || match.certainty === 'ENTERED' || canBeEntered(visit, match)) return row;
+  const amount = `${visit.format.exact(match.amount)} ${match.amount.currency}`;
+  return { ...row, status: 'SKIPPED', value: undefined, remarks: [{ code: 'FOREIGN_PAYMENT', values: { amount } }] };
+}
 
 /** Whether the row is entered without a choice: a sure match or a fee, if nothing about it is in doubt. */
 export function isReady(visit: MemberVisit, row: Row): boolean {
@@ -72,7 +80,6 @@ function Party({ book, row }: { readonly book: Book; readonly row: Row }) {
   const { t, form } = visit;
   const { value: match } = row;
   if (match.certainty === 'ENTERED') return <Recorded row={row} />;
-  if (!canBeEntered(visit, match)) return <>{t('money.bank.isForeign')}</>;
   const name = `each.payments.${match.index}.`;
   const payment = encodePayment(row, visit, book);
   const asksForName = (match.certainty !== 'SURE' || isOnlyRemembered(match)) && !match.isFee;

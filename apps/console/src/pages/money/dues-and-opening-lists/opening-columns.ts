@@ -5,7 +5,7 @@
 // - `table.columns` has the indexes of the columns for each meaning.
 // - `table.proposed` has, for each meaning, the columns whose heading only hints at it.
 // - `table.chosen` has the columns whose meaning the person has chosen.
-import { difference, mapValues, memoize, omit, pickBy, range, uniq } from 'es-toolkit';
+import { difference, intersection, mapValues, memoize, omit, pickBy, range, uniq } from 'es-toolkit';
 import { readListHeadings } from '@jointly/languages';
 import { cellMeans, wordsOf, writtenDay, writtenFigure, type Columns, type ListTable } from '@jointly/tables';
 
@@ -62,17 +62,23 @@ function hasOnlyMarks(table: Table, column: number): boolean {
 export const isPaidMark = (text: string): boolean =>
   /^(?:[x1✓✔√]|ok)$/i.test(text) || cellMeans(text, 'yes') || saysPaid(text) || Boolean(writtenDay(text));
 
+const instalmentWords = /\b(?:install?ment|tranche|plazo|termijn|parcela|rata|\d rate|rate \d)\b/;
+
 /** Gives "Paid amount" and "Total received" the meaning `paid`, and "Amount not paid" the meaning `balance`. */
 function withPaidColumns(table: Table): Columns<Meaning> {
   const withFigures = listSearchedColumns(table).filter(
     (column) => !table.chosen.has(column) && table.hasMostly(column, isFigure),
   );
-  const paid = withFigures.filter(
+  const payments = withFigures.filter(
     (column) =>
       mentionsPayment(table.headingOf(column)) &&
       !namesCount(table.headingOf(column)) &&
       !table.columns.document?.includes(column),
   );
+  const instalments = withFigures.filter((column) => instalmentWords.test(wordsOf(table.headingOf(column))));
+  // An instalment may also be one that is due. It counts only among several columns, about which the person is asked.
+  const withInstalments = uniq([...payments, ...intersection(instalments, listUnusedColumns(table))]);
+  const paid = table.columns.amount && withInstalments.length > 1 ? withInstalments : payments;
   const balance = withFigures.filter(
     (column) => table.columns.amount?.includes(column) && mentions(table.headingOf(column), 'balance'),
   );

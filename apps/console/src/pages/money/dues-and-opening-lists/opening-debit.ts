@@ -1,7 +1,8 @@
 // Reduces the amounts in a row of an opening list to one "debit": 100 if the party owes 100, and -100 if it is owed 100.
 import { Decimal } from 'decimal.js';
-import { currencyDigits, orThrow } from '@jointly/kernel';
+import { currencyDigits } from '@jointly/kernel';
 import {
+  columnName,
   figureReader,
   namesMeasure,
   namesOtherCurrency,
@@ -33,20 +34,21 @@ function readSide(text: string): 1 | -1 | undefined {
  */
 function createAmountReader(table: ListTable<Meaning>, { currency, language }: Known) {
   const decimals = currencyDigits(currency);
-  const readFigure = figureReader(table.cells(...amountColumns), decimals, language, table.report);
-  return (line: Line, meaning: Meaning, sign: number): Decimal => {
-    if (isBlank(line.text(meaning))) return new Decimal(0);
-    const figure = readFigure(line.cell(meaning));
+  const indexes = amountColumns.flatMap((meaning) => table.columns[meaning] ?? []);
+  const readFigure = figureReader(table.cells(...indexes), decimals, language, table.report);
+  return (line: Line, meaning: Meaning, sign: number, column = table.columns[meaning]?.[0]): Decimal => {
+    if (column === undefined || isBlank(line.text(column))) return new Decimal(0);
+    const figure = readFigure(line.cell(column));
     // A number in a workbook can be a sum such as 0.30000000000000004, so it is rounded to the currency's decimals. A
     // text with too many decimals is refused below.
-    const isNumber = typeof line.cell(meaning) === 'number';
+    const isNumber = typeof line.cell(column) === 'number';
     const unsignedAmount = new Decimal(figure?.value ?? 0).toDecimalPlaces(isNumber ? decimals : 20);
     // A currency can be named beside the figure, in the heading, or in a column of its own.
-    const heading = table.headingOf(orThrow(table.columns[meaning]?.[0], 'the column of an amount'));
+    const heading = table.headingOf(column);
     const surroundingWords = `${figure?.words} ${heading} ${line.text('currency').toUpperCase()}`;
     const hasTooManyDecimals = unsignedAmount.decimalPlaces() > decimals;
     if (!figure || hasTooManyDecimals || namesOtherCurrency(surroundingWords, currency))
-      throw line.refuse('NO_BOOK_AMOUNT', meaning, { currency });
+      throw line.refuse('NO_BOOK_AMOUNT', column, { currency });
     const sideText = line.text('side');
     const isSideUnreadable = !isBlank(sideText) && readSide(sideText) === undefined;
     if (isSideUnreadable) throw line.refuse('NO_SIDE', 'side');
@@ -57,7 +59,7 @@ function createAmountReader(table: ListTable<Meaning>, { currency, language }: K
     const hasNote =
       mentionsPayment(figure.words) || (/\p{L}{5}/u.test(figure.words) && !namesMeasure(figure.words, { currency }));
     const hasUncheckedMinus = meaning === 'paid' && figure.isNegative && !table.columns.balance;
-    if (hasNote || hasUncheckedMinus) line.doubt('CHECK_DEBT', meaning);
+    if (hasNote || hasUncheckedMinus) line.doubt('CHECK_DEBT', column);
     return unsignedAmount.times(figure.isNegative ? -sign : sign);
   };
 }
@@ -72,6 +74,19 @@ const mayBeEitherSide = (table: ListTable<Meaning>): boolean =>
 /** A lone column "Credit" beside billed amounts can have the payments. */
 const mayCreditPayments = (table: ListTable<Meaning>): boolean =>
   !table.columns.receivable && !table.columns.paid && readSide(table.headingFor('payable')) !== undefined;
+
+/** Several columns of payments can be instalments. One of them can also be their total, or be for another year. */
+function choosePaidColumns(line: Line): readonly number[] {
+  const { table } = line;
+  const columns = (table.columns.paid ?? []).toSorted((left, right) => left - right);
+  if (columns.length < 2) return columns;
+  const labels = Object.fromEntries(
+    columns.map((column) => [`label.${columnName(column)}`, table.headingOf(column) || columnName(column)]),
+  );
+  const values = { ...labels, text: Object.values(labels).join(', ') };
+  const answer = table.report.require('PAYMENTS', ['ALL', ...columns.map(columnName)], values);
+  return columns.filter((column) => answer === 'ALL' || answer === columnName(column));
+}
 
 /** Takes a payment off a debit, unless the person says that the list has done so. */
 function afterPayment(line: Line, meaning: Meaning, debit: Decimal, paid: Decimal): Decimal {
@@ -93,6 +108,9 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
   const readAmount = createAmountReader(table, known);
   const { columns } = table;
 
+  const readPaid = (line: Line, sign: number): Decimal =>
+    Decimal.sum(0, ...choosePaidColumns(line).map((column) => readAmount(line, 'paid', sign, column)));
+
   function readWithSides(line: Line, isSupplier: boolean): Decimal {
     const isOwedByMember =
       !isSupplier && mayBeEitherSide(table) && line.ask('WHO_OWES', ['MEMBER', 'WE'], 'payable') === 'MEMBER';
@@ -106,7 +124,7 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     }
     const sign = debit.lt(0) || (debit.isZero() && isSupplier) ? owedToParty : owedByParty;
     const billed = readAmount(line, 'amount', sign);
-    const paid = readAmount(line, 'paid', -sign);
+    const paid = readPaid(line, -sign);
     if (billed.isZero()) return afterPayment(line, payable.isZero() ? 'receivable' : 'payable', debit, paid);
     if (billed.plus(paid).abs().eq(debit.abs()) && !mayCreditPayments(table)) return debit;
     throw line.refuse('TWO_AMOUNTS', 'amount');
@@ -117,7 +135,7 @@ export function createDebitReader(table: ListTable<Meaning>, known: Known) {
     if (has('receivable') || has('payable')) return readWithSides(line, isSupplier);
     const sign = isSupplier ? owedToParty : owedByParty;
     const billed = readAmount(line, 'amount', sign);
-    const paid = readAmount(line, 'paid', -sign);
+    const paid = readPaid(line, -sign);
     if (!columns.amount)
       return afterPayment(line, columns.balance ? 'balance' : 'paid', readAmount(line, 'balance', sign), paid);
     if (!columns.balance) return billed.plus(paid);

@@ -46,6 +46,7 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   // Lists are read in a worker, which loads this module from its built file.
   file: join(__dirname, 'opening-rows.js'),
   meanings,
+  several: ['paid'],
   countsOnce: amountColumns,
   needs: [
     ['name', 'memberNumber'],

@@ -40,6 +40,11 @@ describe('A treasurer’s list of debts', () => {
     ['Name;Due;Paid|Elm;120;90', 'PAID_TAKEN_OFF', 'YES', '120'],
     ['Name;Opening balance;Paid|Elm;120;90', 'PAID_TAKEN_OFF', 'NO', '30'],
     ['Nom;À payer;Payé|Elm;120;90', 'PAID_TAKEN_OFF', 'NO', '30'],
+    ['Nom;Cotisation;Versement 1;Versement 2|Elm;120;50;40|Oak;120;;20', 'PAYMENTS', 'ALL', '30|100'],
+    ['Name;Dues;Payment 1;Payment 2|Elm;120;50;50', 'PAYMENTS', 'ALL', '20'],
+    ['Name;Dues;Paid;2nd instalment|Elm;120;50;40', 'PAYMENTS', 'ALL', '30'],
+    ['Mitglied;Beitrag;1. Rate;2. Rate|Elm;120;50;40,50', 'PAYMENTS', 'ALL', '29.5'],
+    ['Name;Dues;Payment 1;Payment 2;Total paid|Elm;120;50;40;90', 'PAYMENTS', 'E', '30'],
   ])('%s waits for the question %s', async (list, question, answer, result) => {
     expect((await read(list)).split('|')[0]).toBe(question);
     expect(await read(list, { [question]: answer })).toBe(result);
@@ -64,10 +69,10 @@ describe('A treasurer’s list of debts', () => {
     expect(await read(list)).toBe(result);
   });
 
-  it.each([
-    ['Nom;Cotisation;Versement 1;Versement 2|Elm;120;50;40', { 'COLUMN:paid': 'C' }, '70 CHECK_DEBT'],
-    ['Name;Dues;Payment no|Elm;120;17', { 'COLUMN:balance': 'B' }, '120'],
-  ])('%s with the choice %j gives %s', async (list, answers, result) => {
-    expect(await read(list, answers)).toBe(result);
-  });
+  it.each([['Name;Dues;Payment no|Elm;120;17', { 'COLUMN:balance': 'B' }, '120']])(
+    '%s with the choice %j gives %s',
+    async (list, answers, result) => {
+      expect(await read(list, answers)).toBe(result);
+    },
+  );
 });
