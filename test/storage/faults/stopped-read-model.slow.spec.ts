@@ -1,6 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { readModels } from '@jointly/read-models';
+import { fieldsIn, parse } from '../../console/driver/dom';
+import { readField } from '../../console/frame/guard-faults';
 import { Client, eventually } from '../../support/harness/client';
 import { withCode, type Browsing } from '../../support/harness/sign-in';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
@@ -118,6 +120,16 @@ test('A read model that throws at an event is reported, stops for that associati
     const form = new URLSearchParams({ do: 'registerSupplier', idempotencyKey: 'oil-mill-form', name: 'Oil Mill' });
     expect((await open('/no_directory/home', form)).status).toBe(303);
     expect(await (await open('/no_directory/home')).text()).toContain(notice);
+  });
+
+  await step('a form that edits old values is refused', async () => {
+    const open = await signIn('no_directory');
+    const path = '/no_directory/people/settings';
+    const page = parse(await (await open(path)).text());
+    const form = [...page.querySelectorAll('main form')].find((shown) => readField(shown, 'firstValues'))!;
+    const fields = new URLSearchParams();
+    for (const { name, value } of fieldsIn(form)) fields.append(name, value);
+    expect(await (await open(path, fields)).text()).toContain('could undo a later change');
   });
 
   await step('only the export of an affected association lacks its figures', async () => {

@@ -3,8 +3,9 @@ import { isEqual, unionWith } from 'es-toolkit';
 import { unclear } from '../texts/typed';
 import { keepOthersChanges, type Compared, type RenderPage } from './changed-meanwhile';
 import type { FormDeclaration } from './define-form';
+import { firstValuesField, subjectField } from './first-values';
 import { readText } from './form-text';
-import { checkPremises } from './premises';
+import { checkPremises, premisesField } from './premises';
 import { answerOnce } from './resent';
 import { findDeclaration, sendForm, type Outcome, type Sender } from './send-form';
 import { askAboutRepeat, identifySending, readSentBefore, writeSentCookie } from './sent-before';
@@ -65,6 +66,11 @@ async function mergeAndSend(
     ? await declaration.merge(sentForm, member)
     : await keepOthersChanges(sentForm, member, render, declaration.isOfferedWhileAllowed);
   const reasons = unionWith(comparison.reasons, await checkPremises(sentForm, member, render), isEqual);
+  // A stopped read model gives the same old values again, so the comparison can't have found a later change.
+  const wasCompared =
+    declaration.merge ?? [firstValuesField, subjectField, premisesField].some((name) => sentForm.has(name));
+  if (wasCompared && member.answers?.areIncomplete)
+    return { form: sentForm, reasons: [unclear('VALUES_OUTDATED', {})] };
   if (reasons.length > 0) return { ...comparison, reasons };
   const { form } = comparison;
   const sending = identifySending(form, member);
