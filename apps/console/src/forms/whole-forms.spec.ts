@@ -89,7 +89,14 @@ it.each([
   'A grant payment in an imported statement (mobile money: %s) is recorded in the account %s',
   async (isMessage, through) => {
     const items = [{ id: 'grant_1', party: null, action: { title: 'Fair' }, open: etb('500.00') }];
-    const row = { day: '2026-02-01', text: 'Ministry', reference: 'Ministry', direction: 'IN', certainty: 'SURE' };
+    const row = {
+      day: '2026-02-01',
+      text: 'Ministry',
+      reference: 'Ministry',
+      direction: 'IN',
+      certainty: 'SURE',
+      doubts: [],
+    };
     const none = { nodes: [], pageInfo: noMore };
     const bankRows = [{ ...row, amount: etb('500.00'), items }];
     const form = new FormData();

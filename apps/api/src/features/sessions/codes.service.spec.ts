@@ -31,7 +31,7 @@ describe('people who guess sign-in codes', () => {
       time: { now: () => instant('2026-03-01T00:00:00Z') },
       models: {
         acrossAssociations: { associationIds: async () => [reop] },
-        of: (association: string) => ({ association, load, directory: { association: async () => ({}) } }),
+        lastGoodOf: (association: string) => ({ association, load, directory: { association: async () => ({}) } }),
       },
       executor: { execute: async () => ({}) },
     } as never;

@@ -23,7 +23,15 @@ describe('The purpose of a bill', () => {
       ...{ id: invoiceNumber, party: { name: 'Mill' }, open: amount },
       ...{ action: { title: 'Seed' }, invoiceNumber },
     }));
-    const row = { day: '2026-02-01', text: 'X', reference: 'X', direction: 'IN', certainty: 'CHOOSE', notRead: [] };
+    const row = {
+      day: '2026-02-01',
+      text: 'X',
+      reference: 'X',
+      direction: 'IN',
+      certainty: 'CHOOSE',
+      doubts: [],
+      notRead: [],
+    };
     const bankRows = [{ ...row, party: null, amount, items }];
     const answer = () => ({ bankRows, enterprises: { nodes: [], pageInfo: noMore } });
     const html = await shown(visitBy(['TREASURER'], answer, { form }), 'money', 'bank');
