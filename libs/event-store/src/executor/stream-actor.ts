@@ -15,6 +15,7 @@ import type { FoldedStream } from './states/folded-stream';
 import { Contended } from './request';
 import { PendingState, type EventParts } from './pending-state';
 import { chooseReader, findRequiredPosition } from './states/reader-as-of';
+import { WritingTurn } from './writing-turn';
 
 /** Something to decide on a stream. Its answer is final when the batch with its events is on disk. */
 export interface Task<Answer> {
@@ -68,6 +69,7 @@ const longestPauseMs = 1_000;
 export class StreamActor {
   private queue: QueuedTask[] = [];
   private running = false;
+  private readonly turn = new WritingTurn();
 
   constructor(
     readonly folded: FoldedStream,
@@ -101,6 +103,8 @@ export class StreamActor {
     // The calling code goes on first, so that tasks which it submits at the same moment join the batch.
     await Promise.resolve();
     while (this.queue.length > 0) {
+      const pauseMs = this.store.soleWriter ? 0 : this.turn.remainingPause(performance.now());
+      if (pauseMs > 0) await sleep(pauseMs);
       await this.runBatch(this.queue.splice(0, maxTasksPerBatch));
       this.folded.saveSnapshotIfDue();
     }
@@ -110,6 +114,7 @@ export class StreamActor {
 
   /** Reads, decides and appends a batch. If reading or deciding fails, each task is tried separately. */
   private async runBatch(batch: QueuedTask[]): Promise<void> {
+    const beganAt = performance.now();
     // 1. Read the new events of this stream first, and then the streams that the tasks look up. Other servers may have
     // written to this stream. With this order, our events never rely on older lookups than their events did.
     try {
@@ -137,6 +142,7 @@ export class StreamActor {
     // 3. Append all events at once, and answer.
     try {
       const appended = pending.events.length > 0 ? await this.append(pending) : undefined;
+      if (appended) this.turn.wrote(beganAt, performance.now());
       for (const { queued: queuedTask, answer } of decidedTasks) queuedTask.resolve({ answer, appended });
     } catch (error) {
       return this.handleFailedAppend(batch, error);

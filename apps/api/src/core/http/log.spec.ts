@@ -1,3 +1,4 @@
+import { Overloaded } from '@jointly/event-store';
 import { ProjectionBehind } from '@jointly/projections';
 import { createLogger, nestLogger } from './log';
 
@@ -39,4 +40,10 @@ it('ProjectionBehind is not logged as an error, but an unexpected TypeError is',
   log.error(new ProjectionBehind('accounts', 3, 250));
   log.error(new TypeError('Broken'));
   expect(lines).toEqual([expect.stringContaining('"stack":"TypeError: Broken')]);
+});
+
+it('an overload is logged as a warning, since the client repeats its request', () => {
+  const lines: string[] = [];
+  nestLogger(createLogger('info', { write: (line) => void lines.push(line) })).error(new Overloaded(50));
+  expect(lines).toEqual([expect.stringContaining('"level":40')]);
 });

@@ -1,7 +1,7 @@
 import type { LoggerService } from '@nestjs/common';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { pino, type DestinationStream, type Logger } from 'pino';
-import { isBehind } from './fault';
+import { isBehind, readKnown } from './fault';
 
 /** Names of fields that are removed from every log line. */
 const secrets = ['authorization', 'token', 'bearer', 'password', 'masterKey', 'idempotencyKey'];
@@ -53,12 +53,13 @@ export function logResponses(server: FastifyInstance): void {
   });
 }
 
-/** Makes Nest write to the same log. It reports all that a resolver throws, but a late read model is no failure. */
+/** Makes Nest write to the same log. It reports all that a resolver throws, but a delay or an overload is no failure. */
 export const nestLogger = (log: Logger): LoggerService => ({
   log: (message: unknown, ...context: unknown[]) => log.debug({ context: context.at(-1) }, String(message)),
   warn: (message: unknown, ...context: unknown[]) => log.warn({ context: context.at(-1) }, String(message)),
   error(error: unknown, ...context: unknown[]) {
     if (isBehind(error)) log.debug(String(error));
+    else if (error instanceof Error && readKnown(error)?.code === 'OVERLOADED') log.warn(String(error));
     else log.error({ err: error, context: context.at(-1) }, String(error));
   },
 });
