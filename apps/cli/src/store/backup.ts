@@ -65,7 +65,7 @@ async function copyBids(from: string, to: string, { keepsPresent = false } = {})
 /** Checks whether the log or a backup is as it was written. */
 export async function verify(backup: string | undefined, { dataDir, eventStoreUrl }: LogOptions): Promise<void> {
   const directory = backup ?? logDirectory(dataDir, eventStoreUrl);
-  await catchUp(directory, eventStoreUrl);
+  if (backup === undefined) await catchUp(directory, eventStoreUrl);
   const events = await withPages('Reading every event', async (onPages) => verifyLog(directory, onPages));
   console.log(`${directory} has ${events} events. All are unchanged and in order.`);
   if (backup !== undefined) {

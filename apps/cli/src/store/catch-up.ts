@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DatabaseInspection, LogLocked, openSqliteFeed, type EventFeed, type Position } from '@jointly/event-store';
 import { isInstallation } from '../audit/owner';
 import { withProgress } from '../with-progress';
-import { embedded, openLog } from './places';
+import { embedded, openOnDatabase } from './places';
 
 const maxStandstillMs = 15_000;
 
@@ -38,7 +38,7 @@ async function advanceTo(end: Position, directory: string, url: string): Promise
   if ((await withCopy(directory, (copy) => copy.head())) >= end) return;
   const dataDir = dirname(resolve(directory));
   if (!isInstallation(dataDir)) throw new Error('It is behind the database. Use the data directory of a server.');
-  const log = await openLog(url, dataDir).catch((error: unknown) => {
+  const log = await openOnDatabase(url, dataDir, { keepsCopy: true }).catch((error: unknown) => {
     if (error instanceof LogLocked) return undefined;
     throw error;
   });

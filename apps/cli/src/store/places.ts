@@ -5,6 +5,7 @@ import {
   openSqliteFeed,
   type EventFeed,
   type EventStore,
+  type EventStoreDbOptions,
 } from '@jointly/event-store';
 import type { ClockKind, KeyRecords } from '@jointly/kernel';
 import { openSharedKeys, type SharedKeys } from '@jointly/privacy';
@@ -33,18 +34,26 @@ export async function openLog(
   clock?: ClockKind,
   masterKey = masterKeySetting(),
 ): Promise<HeldLog> {
+  if (url !== embedded) return openOnDatabase(url, dataDir, { clock }, masterKey);
   const directory = logDirectory(dataDir, url);
-  if (url !== embedded) {
-    let keys!: SharedKeys;
-    // `isNew` is false even if the log is created here: it is then the copy of an older log, whose keys must exist.
-    const place = { directory: keyDirectory(dataDir), masterKey, isNew: false };
-    const openKeys = async (records: KeyRecords) => (keys = await openSharedKeys(records, place));
-    const store = await openEventStoreDb({ url, directory, clock, openKeys, onMended: console.error });
-    return { store, feed: store, keys, close: () => store.close().then(() => keys.store.close()) };
-  }
   const store = await openSqliteEventStore({ directory, clock });
   const feed = openSqliteFeed(directory);
   return { store, feed, close: () => feed.close().then(() => store.close()) };
+}
+
+export async function openOnDatabase(
+  url: string,
+  dataDir: string,
+  options: Pick<EventStoreDbOptions, 'clock' | 'keepsCopy'>,
+  masterKey = masterKeySetting(),
+): Promise<HeldLog> {
+  const directory = logDirectory(dataDir, url);
+  let keys!: SharedKeys;
+  // `isNew` is false even if the log is created here: it is then the copy of an older log, whose keys must exist.
+  const place = { directory: keyDirectory(dataDir), masterKey, isNew: false };
+  const openKeys = async (records: KeyRecords) => (keys = await openSharedKeys(records, place));
+  const store = await openEventStoreDb({ url, directory, openKeys, onMended: console.error, ...options });
+  return { store, feed: store, keys, close: () => store.close().then(() => keys.store.close()) };
 }
 
 /**

@@ -277,7 +277,7 @@ export async function openEventStoreDb(requestedOptions: EventStoreDbOptions): P
       eventAt: (position) => retryCall(options, () => client.ask('eventAt', position)),
     });
     const check = (): Promise<boolean> => retryCall(options, () => client.ask('check', directory));
-    await prepareCopy(directory, identity, check, options.onMended);
+    await prepareCopy(directory, identity, check, options);
     client.follow(directory, identity.logId);
     const head = await readFirstHead(client, options);
     // This runs in the background, since other servers may take long to agree on new event types.

@@ -13,6 +13,8 @@ export interface EventStoreDbOptions {
   readonly clock?: ClockKind | undefined;
   /** Whether a log must exist, so that a missing one is not replaced by a new one. */
   readonly mustExist?: boolean;
+  /** Whether opening fails if the copy differs from the server. Otherwise the copy is moved aside and made again. */
+  readonly keepsCopy?: boolean;
   /**
    * Whether the server was restored from a backup. Earlier positions are then invalid, and the log has to record it.
    */
@@ -74,6 +76,7 @@ export const defaults = {
   typesPatience: 10_000,
   restored: false,
   mustExist: false,
+  keepsCopy: false,
   openKeys: () => Promise.resolve({ take: () => undefined }),
   beforeCopy: () => Promise.resolve(),
   onStatus: () => undefined,

@@ -5,7 +5,6 @@ import {
   type EventFeed,
   type EventStore,
   type EventStoreDbLog,
-  type LogStatus,
 } from '@jointly/event-store';
 import { openKeys, type Keys } from '@jointly/privacy';
 import type { Logger } from 'pino';
@@ -13,6 +12,7 @@ import { embeddedLog, type InstallationSettings } from '../settings';
 import { registry } from '../catalogue';
 import type { FirstData } from './first-data';
 import { openSharedLog } from './shared-log';
+import { statusLogger } from './status-logger';
 
 export interface OpenLog {
   readonly store: EventStore;
@@ -75,16 +75,3 @@ export async function openLog(
 const eventTypes = registry
   .all()
   .flatMap(({ type, version }) => Array.from({ length: version }, (_, index) => `${type}.v${index + 1}`));
-
-/** Writes to the server's output when the log, or its copy, stops or continues, and why. */
-function statusLogger(log: Logger): (status: LogStatus) => void {
-  let lastState: LogStatus['state'] = 'running';
-  return ({ state, error }) => {
-    if (state === lastState) return;
-    const wasFailing = lastState === 'retrying' || lastState === 'stopped';
-    if (state === 'stopped') log.error({ error }, 'the event log has stopped');
-    if (state === 'retrying') log.warn({ error }, 'the event log is unavailable');
-    if (state === 'running' && wasFailing) log.warn('the event log is available again');
-    lastState = state;
-  };
-}

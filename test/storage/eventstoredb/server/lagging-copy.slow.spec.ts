@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jointly } from '../../../support/harness/command-line';
 import { SpawnedServer } from '../../../support/harness/spawned-server';
 import { found, type Village } from '../../../support/scenes/village';
+import { treeIn } from '../adapter/copies';
 import { Nodes, until } from '../nodes';
 import { startStandIn, type StandIn } from '../stand-in/stand-in';
 
@@ -87,7 +88,32 @@ describe('On a copy of the log that lags', () => {
     const elsewhere = await startStandIn();
     await (await nodes.open(elsewhere)).close();
     await expectWarning(elsewhere.url, 'another log');
+    elsewhere.faults.hanging = true;
+    await expectWarning(elsewhere.url, 'Start the nodes');
     elsewhere.stop();
     await expectWarning(elsewhere.url, 'Start the nodes');
+  });
+
+  it('`store verify` leaves a backup of the copy as it is', async () => {
+    const backup = nodes.newDirectory();
+    cpSync(lagging, backup, { recursive: true });
+    const copy = join(backup, 'log-copy');
+    const tree = treeIn(copy);
+    await register('Dryer');
+    expect((await run(`store verify ${copy}`)).out).toContain('All are unchanged');
+    expect(treeIn(copy)).toEqual(tree);
+  });
+
+  it('an export leaves the copy as it is if the database lacks one of its earlier events', async () => {
+    const { supplierId } = await register('Lost');
+    const lostIndex = standIn.log.records.findLastIndex(({ stream }) => stream.includes(supplierId));
+    await register('Last in the copy');
+    await run('store verify');
+    await register('Only in the database');
+    standIn.log.records.splice(lostIndex, 1);
+    const { out, err } = await exportWith(standIn.url);
+    expect(readdirSync(join(lagging, 'log-copy')).join()).not.toContain('before-');
+    expect(out).toContain(supplierId);
+    expect(err).toContain('differs from the database');
   });
 });

@@ -4,7 +4,8 @@ import { LogMissing } from '../../errors';
 import type { LogIdentity } from '../../port';
 import { removeDatabase } from '../../sqlite/disposable';
 import { logPath, openForReading, prepareLog } from '../../sqlite/log-file';
-import { NotACopy } from '../errors';
+import { CopyDamaged, NotACopy } from '../errors';
+import type { EventStoreDbOptions } from '../options';
 
 /**
  * The table that distinguishes a copy from a real log. It holds the position up to which the server's log has been
@@ -17,14 +18,13 @@ const checkpointTable = 'checkpoint';
  * old it is. The copy is moved aside if it belongs to another log, was made before the log was last restored, or lacks
  * an event. Only an empty copy is deleted, since a copy may be the last place that has its events.
  * @param matchesServer tells whether the last events of the existing copy are those of the server
- * @param onMoved told when a copy is moved aside
- * @throws NotACopy, the errors of `matchesServer`
+ * @throws NotACopy, CopyDamaged, the errors of `matchesServer`
  */
 export async function prepareCopy(
   directory: string,
   identity: LogIdentity,
   matchesServer: () => Promise<boolean>,
-  onMoved: (why: string) => void,
+  { keepsCopy, onMended }: Required<Pick<EventStoreDbOptions, 'keepsCopy' | 'onMended'>>,
 ): Promise<void> {
   const copy = inspectCopy(directory);
   const isOfThisLog =
@@ -32,9 +32,10 @@ export async function prepareCopy(
   if (copy?.hasEvents) {
     const isUsable = isOfThisLog && (await matchesServer());
     if (!isUsable) {
+      if (keepsCopy) throw new CopyDamaged('it differs from the database');
       const newFolder = moveAside(directory);
       const advice = isOfThisLog ? ` ${staleReadModelsAdvice}` : '';
-      onMoved(`${rebuildNotice} The former copy is kept in ${newFolder}.${advice}`);
+      onMended(`${rebuildNotice} The former copy is kept in ${newFolder}.${advice}`);
     }
   } else {
     removeDatabase(logPath(directory));

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Position } from '../../port';
 import type { Connection } from '../client/connection';
 import { isOurs, requirePosition, type Recorded } from '../client/wire-event';
@@ -21,7 +22,8 @@ export class RecentEvents {
     const newest = await this.connection.readAt(position);
     if (!newest) return undefined;
     const [keptNewest] = this.events;
-    const isSameEnd = keptNewest?.id === newest.id && requirePosition(keptNewest) === position;
+    // The id is not enough: a command that is repeated after a restore gives its event the same id.
+    const isSameEnd = isDeepStrictEqual(keptNewest, newest);
     // Each attempt has a list of its own, since an abandoned read may still deliver events.
     // It continues at an event of ours, since a scavenge may have removed any other.
     const oldestOfOurs = this.events.findLastIndex(({ streamId }) => isOurs(streamId));

@@ -3,7 +3,7 @@ import type { ClockKind } from '@jointly/kernel';
 import { v5 as uuidV5 } from 'uuid';
 import type { LogIdentity } from '../../port';
 import type { Connection } from '../client/connection';
-import { ForeignEvent } from '../errors';
+import { CallFailed, ForeignEvent } from '../errors';
 import type { Recorded } from '../client/wire-event';
 
 /**
@@ -34,7 +34,9 @@ export async function identify(connection: Connection, clock: ClockKind | undefi
   await connection.appendEvents(identityStream, streamMustBeNew, [
     { id, contentType: 'application/json', type: createdType, data, metadata: {} },
   ]);
-  return readIdentity(connection);
+  const identity = await readIdentity(connection);
+  if (!identity) throw new CallFailed('a read of the identity', 'another server is still writing it');
+  return identity;
 }
 
 /**

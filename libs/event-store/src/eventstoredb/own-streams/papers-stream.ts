@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Connection } from '../client/connection';
+import { CallFailed } from '../errors';
 
 /**
  * Papers, such as photos and PDFs, are kept in a folder or a bucket that all servers must share. A file with a unique
@@ -16,5 +17,7 @@ export async function markOfPapers(connection: Connection, proposed?: string): P
     await connection.appendEvents(papersStream, -1, [{ id: randomUUID(), contentType: 'application/json', ...event }]);
   }
   const [first] = await connection.readStream(papersStream, 0, 1);
+  if (proposed !== undefined && !first)
+    throw new CallFailed('a read of the mark of papers', 'another server is still writing it');
   return (first?.data as { readonly name: string } | undefined)?.name;
 }
