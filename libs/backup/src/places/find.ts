@@ -99,11 +99,12 @@ async function findNewest(place: Place, dataDir?: string): Promise<FoundBackup> 
   const chosen = chooseLatest(backups, record, log?.hasAssociation === false);
   if (chosen) return { place, ...chosen };
   const choices = newestOfEach(backups).map(({ name, size }) => {
-    const origin =
-      log && isBackupOf(log.logId, name) ? 'the data that is here now' : 'lost data, or another installation';
-    return `  ${name} (${Math.ceil(size / 1_000)} kB): ${origin}`;
+    const choice = `${name} (${Math.ceil(size / 1_000)} kB)`;
+    if (!log) return choice;
+    const origin = isBackupOf(log.logId, name) ? 'the data that is here now' : 'lost data, or another installation';
+    return `${choice}: ${origin}`;
   });
   throw new BackupFailed(
-    `${place.shown} has backups of several installations. Repeat the command with the name of a backup. The newest of each are:\n${choices.join('\n')}`,
+    `${place.shown} has backups of several installations. Repeat the command with the name of a backup. The newest of each are ${choices.join('; ')}.`,
   );
 }
