@@ -1,4 +1,5 @@
 import { zipObject } from 'es-toolkit';
+import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, moveClock } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest, step } from '../../support/harness/story';
@@ -96,21 +97,12 @@ test('A joint sale goes from its opening to the members’ payout, using only th
   await step('is paid by the buyer, shared out, and paid to its members', async () => {
     const { cashier, treasurer, verifier } = staff;
     await moveClock(server, '2026-03-02T08:00:00Z');
+    // The account learns what the buyer owes a moment after the sale does.
+    await caughtUp(server);
     await cashier.goto(`${server.url}/village/money/bank`);
     await cashier.getByLabel('Paste').fill('2 March 2026\t2400\tSEED UNION');
     await cashier.getByRole('button', { name: 'Preview' }).click();
     await confirmColumns(cashier);
-    // The account learns what the buyer owes a moment after the sale does.
-    const isSure = cashier.getByRole('button', { name: 'Enter 1' });
-    await eventually(
-      () =>
-        cashier
-          .getByRole('button', { name: /preview$/i })
-          .first()
-          .click()
-          .then(() => isSure.count()),
-      (count) => count > 0,
-    );
     await send(cashier, 'Enter 1 payment');
     await treasurer.goto(`${server.url}/village/money/confirm`);
     await send(treasurer, 'Approve selected');
