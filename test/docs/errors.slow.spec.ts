@@ -9,8 +9,9 @@ const documented = codesIn(page);
 
 describe('docs/reference/errors.md', () => {
   it('explains every code that the product can answer with, and no other', () => {
-    // Only pages show this one. The API answers INVALID_INPUT.
-    const codes = errorCodes(root, ['apps/api/src', 'libs']).filter((code) => code !== 'NOT_A_PHONE');
+    // Only the forms of pages have these.
+    const formCodes = ['NOT_A_PHONE', 'FILE_EMPTY'];
+    const codes = errorCodes(root, ['apps/api/src', 'libs']).filter((code) => !formCodes.includes(code));
     // Nothing answers with this one any more. It stays in the schema for released programs.
     expect([...new Set(documented)].sort()).toEqual([...codes, 'NOT_TURNED_DOWN'].sort());
   });
