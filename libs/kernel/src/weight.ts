@@ -1,5 +1,3 @@
-import { sumBy } from 'es-toolkit';
-
 // Estimates how much memory the state of a stream takes. Caches of states are limited by this weight.
 
 const bytesPerObject = 24;
@@ -9,8 +7,13 @@ const bytesPerField = 8;
 function estimateBytes(value: unknown): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 0;
-  const parts: readonly unknown[] = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
-  return bytesPerObject + sumBy(parts, (part) => bytesPerField + estimateBytes(part));
+  let bytes = bytesPerObject;
+  if (Array.isArray(value) || value instanceof Map || value instanceof Set) {
+    for (const part of value) bytes += bytesPerField + estimateBytes(part);
+  } else {
+    for (const part of Object.values(value)) bytes += bytesPerField + estimateBytes(part);
+  }
+  return bytes;
 }
 
 /** The weight of a stream's state at a revision. */

@@ -3,6 +3,7 @@ import { bytesToHex, concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { NamedError } from '../named-error';
 import { Decimal } from './decimal';
 import { money, type Money } from './money';
+import { orThrow } from './or-throw';
 
 /** One party to a sharing: its id, and the weight that its part is measured by (a quantity, or 1 for equal parts). */
 export interface Share {
@@ -55,7 +56,8 @@ export function allocateQuantity(
   if (!total.isFinite() || total.decimalPlaces() > decimals)
     throw new InvalidShares(`${total.toFixed()} can't be shared in units of ${decimals} decimals.`);
   const parts = apportion(toWholeUnits(total, decimals), shares, tie);
-  return mapValues(parts, (units) => new Decimal(units.toString()).times(new Decimal(10).pow(-decimals)));
+  const unit = new Decimal(10).pow(-decimals);
+  return mapValues(parts, (units) => unit.times(units.toString()));
 }
 
 function apportion(total: bigint, shares: readonly Share[], tie: TieBreak): Map<string, bigint> {
@@ -68,11 +70,10 @@ function apportion(total: bigint, shares: readonly Share[], tie: TieBreak): Map<
   const quotas = [...weights].map(([id, weight]) => {
     // The exact quota is this product divided by `totalWeight`. It is split into a whole number and a remainder.
     const product = units * weight;
-    return { id, floor: product / totalWeight, remainder: product % totalWeight, rank: calculateTieRank(tie, id) };
+    return { id, floor: product / totalWeight, remainder: product % totalWeight };
   });
   const leftoverUnits = units - sumBigInts(quotas.map(({ floor }) => floor));
-  const byRemainder = quotas.toSorted((a, b) => compare(b.remainder, a.remainder) || compare(a.rank, b.rank));
-  const quotasToRoundUp = new Set(byRemainder.slice(0, Number(leftoverUnits)));
+  const quotasToRoundUp = new Set(pickLargestRemainders(quotas, Number(leftoverUnits), tie));
 
   const parts = new Map<string, bigint>();
   for (const quota of quotas) {
@@ -80,6 +81,24 @@ function apportion(total: bigint, shares: readonly Share[], tie: TieBreak): Map<
     parts.set(quota.id, sign * part);
   }
   return parts;
+}
+
+interface Quota {
+  readonly id: string;
+  readonly remainder: bigint;
+}
+
+/** Hashing is slow. So ranks are only calculated for equal remainders of which some are picked and some are not. */
+function pickLargestRemainders(quotas: readonly Quota[], count: number, tie: TieBreak): Quota[] {
+  const byRemainder = quotas.toSorted((a, b) => compare(b.remainder, a.remainder));
+  const largestLeftOut = orThrow(byRemainder[count], 'a quota that is rounded down').remainder;
+  const larger = byRemainder.filter(({ remainder }) => remainder > largestLeftOut);
+  if (larger.length === count) return larger;
+  const tied = byRemainder
+    .filter(({ remainder }) => remainder === largestLeftOut)
+    .map((quota) => ({ quota, rank: calculateTieRank(tie, quota.id) }))
+    .toSorted((a, b) => compare(a.rank, b.rank));
+  return [...larger, ...tied.map(({ quota }) => quota)].slice(0, count);
 }
 
 /** The weights as whole numbers of one common unit, so that quotas and remainders are exact. */

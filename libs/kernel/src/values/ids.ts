@@ -43,8 +43,18 @@ export function streamId(category: string, association: AssociationId, id: strin
   return stream as StreamId;
 }
 
+type StreamParts = { readonly category: string; readonly association: AssociationId; readonly id: string };
+
+/** The folds of one event ask for the same stream many times. */
+let lastParsed: { readonly stream: string; readonly parts: StreamParts } | undefined;
+
 /** The parts of a stream's name. @throws RangeError when the text is no stream name */
-export function parseStreamId(stream: string): { category: string; association: AssociationId; id: string } {
+export function parseStreamId(stream: string): StreamParts {
+  if (!lastParsed || lastParsed.stream !== stream) lastParsed = { stream, parts: splitStreamId(stream) };
+  return lastParsed.parts;
+}
+
+function splitStreamId(stream: string): StreamParts {
   const match = streamPattern.exec(stream);
   const category = match?.[1];
   const association = match?.[2];

@@ -80,7 +80,10 @@ export function parseMoney(amount: string, currency: Currency): Money {
 /** 125050 minor units of ETB → "1250.50". */
 export const formatMoney = ({ minor, currency }: Money): string => {
   const digits = currencyDigits(currency);
-  return new Decimal(minor).div(10 ** digits).toFixed(digits);
+  // An average may have a fraction of a minor unit, which is rounded.
+  if (digits === 0 || !Number.isSafeInteger(minor)) return new Decimal(minor).div(10 ** digits).toFixed(digits);
+  const figures = String(Math.abs(minor)).padStart(digits + 1, '0');
+  return `${minor < 0 ? '-' : ''}${figures.slice(0, -digits)}.${figures.slice(-digits)}`;
 };
 
 /** An exact decimal amount in major units, rounded half away from zero to the currency's minor unit. */

@@ -3,7 +3,10 @@ import { mapValues, sumBy } from 'es-toolkit';
 import { orThrow, type AssociationId } from '@jointly/kernel';
 import type { PreparedEvent } from './incoming';
 import type { AnyProjection, StreamStates } from '../projection';
-import { createTableWriter, type Place, type TableWriter } from './table-writers';
+import { DocumentRows } from './document-rows';
+import { DocumentWriter } from './document-writer';
+import { RowWriter } from './row-writer';
+import type { Place, TableWriter } from './table-writer';
 import type { Changed, Writers } from '../tables';
 
 const noStates: StreamStates = { before: undefined, after: undefined };
@@ -11,6 +14,7 @@ const noStates: StreamStates = { before: undefined, after: undefined };
 /** Folds events into the tables of one projection's file. Changed documents stay in memory until `flush`. */
 export class Folding {
   private readonly tables: Readonly<Record<string, TableWriter>>;
+  private readonly writers: readonly TableWriter[];
   /** The association and number of the current event. The writers share this object, and store it with each change. */
   private readonly place: Place = { association: '' as AssociationId, sequence: 0 };
   /** The categories of the streams that the projection folds. */
@@ -22,7 +26,12 @@ export class Folding {
     database: Database,
     private readonly projection: AnyProjection,
   ) {
-    this.tables = mapValues(projection.tables, (table, name) => createTableWriter(database, name, table, this.place));
+    this.tables = mapValues(projection.tables, (table, name) =>
+      table.kind === 'documents'
+        ? new DocumentWriter<object>(new DocumentRows(database, name, table), this.place)
+        : new RowWriter(database, name, table, this.place),
+    );
+    this.writers = Object.values(this.tables);
     this.foldedCategories = new Set(projection.categories);
     this.categoriesWithStates = new Set(projection.aggregates?.map(({ category }) => category));
   }
@@ -50,7 +59,7 @@ export class Folding {
     return sumBy(this.writers, (writer) => writer.waitingCount);
   }
 
-  /** Writes the waiting documents. Must be called inside a transaction. */
+  /** Writes the waiting documents and rows. Must be called inside a transaction. */
   flush(): void {
     this.updateAllTotals();
     for (const writer of this.writers) writer.flush();
@@ -74,9 +83,5 @@ export class Folding {
         this.place.sequence = changed.sequence;
         (updateTotals as (changed: Changed<object>, tables: unknown) => void)(changed, this.tables);
       }
-  }
-
-  private get writers(): readonly TableWriter[] {
-    return Object.values(this.tables);
   }
 }

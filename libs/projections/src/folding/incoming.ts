@@ -39,7 +39,7 @@ interface Folded {
   /** The aggregate could not fold an event of this stream, so that its state is unknown from there on. */
   readonly error?: unknown;
   /** An estimate of the memory that the state takes, by which the cache limits its size. */
-  readonly weight?: StateWeight;
+  readonly weight?: StateWeight | undefined;
 }
 
 /** Upcasts a batch of events and folds the states of their aggregates, once for all projections. */
@@ -62,7 +62,11 @@ export class Preparation {
     const preparedEvents = batch.events.map((stored) => this.prepareEvent(stored, states));
     for (const [stream, folded] of states) {
       const weight = updatedWeight(folded.weight, folded.revision, folded.state);
-      this.cachedStates.set(stream, { ...folded, weight }, weight.bytes);
+      this.cachedStates.set(
+        stream,
+        { revision: folded.revision, state: folded.state, error: folded.error, weight },
+        weight.bytes,
+      );
     }
     return preparedEvents;
   }
@@ -74,8 +78,9 @@ export class Preparation {
   private async statesBefore(events: readonly SequencedEvent[]): Promise<Map<StreamId, Folded>> {
     const states = new Map<StreamId, Folded>();
     for (const { stream, revision } of events) {
+      if (states.has(stream)) continue;
       const aggregate = this.aggregates.get(categoryOf(stream));
-      if (!aggregate || states.has(stream)) continue;
+      if (!aggregate) continue;
       const cached = this.cachedStates.get(stream);
       const revisionBefore = revision - 1;
       const folded = cached?.revision === revisionBefore ? cached : await this.read(aggregate, stream, revisionBefore);
@@ -114,7 +119,14 @@ export class Preparation {
     const before = orThrow(states.get(stored.stream), 'the state of a stream before its event');
     const after = error ? { ...before, error } : this.evolve(aggregate, before, () => event);
     states.set(stored.stream, after);
-    return { event, category, error, states: { before: before.state, after: after.state }, stateError: after.error };
+    // Each projection looks the category up. That is fastest with the very string that the aggregate has.
+    return {
+      event,
+      category: aggregate.category,
+      error,
+      states: { before: before.state, after: after.state },
+      stateError: after.error,
+    };
   }
 
   /**
@@ -126,7 +138,7 @@ export class Preparation {
     try {
       const upcastEvent = readEvent();
       const state = compactedIfDue(aggregate, aggregate.evolve(folded.state, upcastEvent), upcastEvent);
-      return { ...folded, revision: upcastEvent.revision, state };
+      return { revision: upcastEvent.revision, state, error: undefined, weight: folded.weight };
     } catch (error) {
       return { ...folded, error };
     }

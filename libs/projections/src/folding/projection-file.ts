@@ -47,7 +47,7 @@ const checkpointTable = `
 /** The SQLite file of a projection. A projector keeps it up to date, and its content can always be folded again. */
 export class ProjectionFile {
   private readonly folding: Folding;
-  private readonly moveCheckpoint;
+  private readonly writeBatch;
 
   private constructor(
     private readonly database: Database,
@@ -55,7 +55,12 @@ export class ProjectionFile {
     private readonly projection: AnyProjection,
   ) {
     this.folding = new Folding(database, projection);
-    this.moveCheckpoint = prepareCheckpointMove(database);
+    const moveCheckpoint = prepareCheckpointMove(database);
+    this.writeBatch = database.transaction((from: Position, to: Checkpoint, events: readonly PreparedEvent[]) => {
+      if (!moveCheckpoint(from, to)) throw new OwnershipLost(projection.name, from);
+      this.folding.fold(events);
+      this.folding.flush();
+    });
   }
 
   /** Opens the file so that others can read it while it is written. It is created if it is missing or damaged. */
@@ -106,13 +111,7 @@ export class ProjectionFile {
    */
   commit(from: Position, to: Checkpoint, events: readonly PreparedEvent[]): void {
     try {
-      this.database
-        .transaction(() => {
-          if (!this.moveCheckpoint(from, to)) throw new OwnershipLost(this.projection.name, from);
-          this.folding.fold(events);
-          this.folding.flush();
-        })
-        .immediate();
+      this.writeBatch.immediate(from, to, events);
     } catch (error) {
       this.folding.afterRollback();
       throw error;

@@ -33,6 +33,7 @@ export class Projector {
   private caughtUp = false;
   private hasIndexes = false;
   private readonly stops = new Map<AssociationId, Stop>();
+  private readonly categories: ReadonlySet<string>;
   private readonly isNewFile: boolean;
   /** The position at which a new file is complete. */
   private end: Position = 0n;
@@ -51,6 +52,7 @@ export class Projector {
   ) {
     this.savedCheckpoint = file.checkpoint;
     this.checkpoint = this.savedCheckpoint;
+    this.categories = new Set(projection.categories);
     this.isNewFile = this.position === 0n;
     for (const stop of file.stops) this.stops.set(stop.association, stop);
   }
@@ -103,7 +105,8 @@ export class Projector {
     signal: AbortSignal,
   ): Promise<void> {
     if (!this.running) return;
-    const newEvents = events.filter(({ event }) => event.position > this.position);
+    const firstNew = events.findIndex(({ event }) => event.position > this.position);
+    const newEvents = firstNew < 0 ? [] : events.slice(firstNew);
     try {
       if (!this.hasIndexes) await this.prepareIndexes(batch.through, signal);
       if (batch.through > this.position) await this.advance(newEvents, batch.through, signal);
@@ -127,9 +130,10 @@ export class Projector {
 
   /** Moves the checkpoint past a batch. The file is only written if the projection folds one of the batch's events. */
   private async advance(events: readonly PreparedEvent[], through: Position, signal: AbortSignal): Promise<void> {
-    const nextCheckpoint = { ...this.checkpoint, ...checkpointAt(through, events) };
+    const nextCheckpoint =
+      events.length > 0 ? checkpointAt(through, events) : { ...this.checkpoint, position: through };
     const ownEvents = events.filter(
-      ({ category, event }) => this.projection.categories.includes(category) && !this.stops.has(event.association),
+      ({ category, event }) => this.categories.has(category) && !this.stops.has(event.association),
     );
     try {
       if (ownEvents.length > 0) await this.commit(ownEvents, nextCheckpoint, signal);
