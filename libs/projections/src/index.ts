@@ -1,6 +1,7 @@
 // Folds the log into read models, and reads them.
 export * from './running/count-events';
 export * from './errors';
+export { eventLists, eventsPerBlock, type EventLists } from './event-lists';
 export * from './projection';
 export { projectionPath } from './folding/projection-file';
 export * from './reading/open-read-model';

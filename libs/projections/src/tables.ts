@@ -1,4 +1,5 @@
 import type { AssociationId } from '@jointly/kernel';
+import type { EventLists, EventListTable } from './event-lists';
 
 /** The values that a column can hold. */
 export type SqlValue = string | number | null;
@@ -114,9 +115,11 @@ export type Writers<Tables> = {
     __document?: infer Document extends object;
   }
     ? Documents<Document>
-    : Tables[Name] extends { kind: 'rows'; __row?: infer Row }
-      ? Rows<Row>
-      : never;
+    : Tables[Name] extends EventListTable
+      ? EventLists
+      : Tables[Name] extends { kind: 'rows'; __row?: infer Row }
+        ? Rows<Row>
+        : never;
 };
 
 type Place = { association: string; sequence: number };
@@ -140,6 +143,8 @@ export const listColumns = (table: AnyTable): string[] =>
 /** Returns the statement that creates a table. Columns have no type, so that SQLite stores each value unchanged. */
 export function tableDdl(name: string, table: AnyTable): string {
   const columns = listColumns(table).map((column) => (column === 'key' ? 'key PRIMARY KEY' : quote(column)));
+  if ('isEventLists' in table)
+    return `CREATE TABLE ${quote(name)} (${columns.join(', ')}, PRIMARY KEY (association, id, sequence)) WITHOUT ROWID;`;
   return `CREATE TABLE ${quote(name)} (${columns.join(', ')});`;
 }
 

@@ -5,6 +5,7 @@ import type { PreparedEvent } from './incoming';
 import type { AnyProjection, StreamStates } from '../projection';
 import { DocumentRows } from './document-rows';
 import { DocumentWriter } from './document-writer';
+import { EventListWriter } from './event-list-writer';
 import { RowWriter } from './row-writer';
 import type { Place, TableWriter } from './table-writer';
 import type { Changed, Writers } from '../tables';
@@ -26,11 +27,11 @@ export class Folding {
     database: Database,
     private readonly projection: AnyProjection,
   ) {
-    this.tables = mapValues(projection.tables, (table, name) =>
-      table.kind === 'documents'
-        ? new DocumentWriter<object>(new DocumentRows(database, name, table), this.place)
-        : new RowWriter(database, name, table, this.place),
-    );
+    this.tables = mapValues(projection.tables, (table, name): TableWriter => {
+      if ('isEventLists' in table) return new EventListWriter(database, name, this.place);
+      if (table.kind === 'rows') return new RowWriter(database, name, table, this.place);
+      return new DocumentWriter<object>(new DocumentRows(database, name, table), this.place);
+    });
     this.writers = Object.values(this.tables);
     this.foldedCategories = new Set(projection.categories);
     this.categoriesWithStates = new Set(projection.aggregates?.map(({ category }) => category));

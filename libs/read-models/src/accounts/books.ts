@@ -14,13 +14,29 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: Account
   // A date in a closed year moves to the first open day. `belongsAt` then keeps the original date.
   const { datedAt, belongsAt } = moveToOpenYear(getAccountingDate(event), event, tables);
   const day = localDay(datedAt, tables);
-  const entry = { book, at, datedAt, belongsAt, day, kind: classifyItem(data), itemId, actionId: action?.id ?? null };
+  const kind = classifyItem(data);
+  const actionId = action?.id ?? null;
+  const { currency } = amount;
   const originalId = undoes === undefined ? null : findOriginalId(undoes, tables);
   const isOfAction = lines.some(({ account }) => account.startsWith('action:'));
-  for (const line of lines) {
+  for (const { account, minor } of lines) {
     // Money that a joint action puts into the reserve is the fee for that joint action.
-    const fee = isOfAction && line.account === 'reserve' ? line.minor : 0;
-    const row = { ...entry, ...line, originalId, currency: amount.currency, fee };
+    const fee = isOfAction && account === 'reserve' ? minor : 0;
+    const row = {
+      book,
+      account,
+      at,
+      datedAt,
+      belongsAt,
+      day,
+      kind,
+      itemId,
+      originalId,
+      actionId,
+      minor,
+      currency,
+      fee,
+    };
     tables.entries.append(row);
     addToTotals(row, tables);
   }

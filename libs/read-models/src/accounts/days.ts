@@ -12,10 +12,15 @@ export function noteTimeZone(event: Recorded<AssociationEvent>, { timeZones }: A
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
+/** The postings of one billing or one list of payments mostly have the same date. */
+let latest = { at: '', timeZone: '', day: '' };
+
 /** The day, such as "2026-12-31". */
 export function localDay(at: Instant, { timeZones }: AccountTables): string {
   const { timeZone } = timeZones.getOrThrow(wholeAssociation);
+  if (latest.at === at && latest.timeZone === timeZone) return latest.day;
   // Swedish writes days as ISO 8601 does.
   const format = getOrAdd(formats, timeZone, () => new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short' }));
-  return format.format(Date.parse(at));
+  latest = { at, timeZone, day: format.format(Date.parse(at)) };
+  return latest.day;
 }

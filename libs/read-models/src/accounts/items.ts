@@ -1,13 +1,13 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided. An item is a debt, a payment,
 // a write-off or a transfer. An item that a person enters has no effect until it is posted, and may be rejected
 // instead.
-import { dateOpenAmounts, getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
+import { getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { dataWithSealPlaces } from '../documents';
+import { withSealPlaces } from '../documents';
 import { isWriteOff, type ItemDocument } from './documents';
 import { describeMovement } from './movements';
-import { createOpenLedger } from './open-ledger';
+import { noteOpenChanges } from './open-ledger';
 import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
 import { classifyItem, describeOwnBusiness } from './item-kind';
@@ -30,12 +30,6 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     partyId: party.id,
     bookId,
     actionId: action?.id ?? null,
-    ...describeOwnBusiness(event.data),
-    ...describeMovement(event, tables),
-    // The other parts of joint actions, such as joint runs, are not shown.
-    ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
-    ...ifSet({ payerId: payer?.id, aboveLimit }),
-    ...(payer?.kind === 'BOOK' && { payingBook: payer.id }),
     disputeId: null,
     undoesId: undoes ?? null,
     settlesId: null,
@@ -49,7 +43,6 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     settledAt: null,
     lapsedAt: null,
     dueAt: takesItemBack ? null : (dueAt ?? null),
-    ...(foreignAmount && { foreignAmount, worth: Math.abs(amount.minor) }),
     paidAt: evensOutDifference ? null : (paidAt ?? null),
     datedAt: getAccountingDate(event),
     belongsAt: null,
@@ -63,31 +56,42 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     enteredById: null,
     decidedById: null,
     since: event.sequence,
+    // Fields that follow a spread are added one by one, which is slow. So all spreads come last.
     ...changedBy(event),
+    ...describeOwnBusiness(event.data),
+    ...describeMovement(event, tables),
+    // The other parts of joint actions, such as joint runs, are not shown.
+    ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
+    ...ifSet({ payerId: payer?.id, aboveLimit }),
+    ...(payer?.kind === 'BOOK' && { payingBook: payer.id }),
+    ...(foreignAmount && { foreignAmount, worth: Math.abs(amount.minor) }),
   };
 }
 
 /** Stores an item that one person has entered. It has no effect until it is posted. */
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
   const { itemId, meantFor = null, alsoFor = [], takesUp, countsFrom, replaces } = event.data;
-  const { reference = null, reason = null, evidence, correctedFrom } = dataWithSealPlaces(event);
+  const { reference = null, reason = null, evidence, correctedFrom } = event.data;
   // A correction inherits the evidence of the entry that it replaces, unless that entry was another party's.
-  // Its own evidence is spread later, and so wins.
   const replacesOtherPartysEntry = event.data.movedFrom !== undefined;
   const inheritedEvidence =
     replaces && !replacesOtherPartysEntry ? tables.items.getOrThrow(replaces).evidence : undefined;
-  tables.items.put(itemId, {
-    ...newItem(event, tables),
+  const entry: Partial<ItemDocument> = {
     status: 'ENTERED',
     enteredById: event.metadata.actor,
     settlesId: meantFor,
     furtherBillIds: alsoFor,
-    ...ifSet({ takesUp, countedAt: countsFrom, replacesId: replaces }),
-    ...ifSet({ evidence: inheritedEvidence }),
-    reference,
-    reason,
-    ...ifSet({ evidence, correctedFrom }),
-  });
+    reference: withSealPlaces(reference, event),
+    reason: withSealPlaces(reason, event),
+    ...ifSet({
+      takesUp,
+      countedAt: countsFrom,
+      replacesId: replaces,
+      evidence: withSealPlaces(evidence, event) ?? inheritedEvidence,
+      correctedFrom: withSealPlaces(correctedFrom, event),
+    }),
+  };
+  tables.items.put(itemId, Object.assign(newItem(event, tables), entry));
   if (replaces) tables.items.update(replaces, { correctionId: itemId });
 }
 
@@ -100,9 +104,9 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   const changesBalances = lines.length > 0;
   const dates = changesBalances ? moveToOpenYear(date, event, tables) : { datedAt: date };
   const item: ItemDocument = enteredItem
-    ? { ...enteredItem, status: 'POSTED', decidedById: event.metadata.actor }
+    ? { ...enteredItem, status: 'POSTED', decidedById: event.metadata.actor, recordedAt: event.recordedAt }
     : newItem(event, tables);
-  tables.items.put(itemId, { ...item, ...dates, recordedAt: event.recordedAt });
+  tables.items.put(itemId, Object.assign(item, dates));
   // If the item evens out a small difference or an exchange difference, this is the payment that it came with.
   const paymentId = paymentOfDifference(itemId);
   if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);
@@ -135,18 +139,20 @@ export function updateOpenAmounts(
 ): void {
   const { data, occurredAt } = event;
   // This records the changes by their accounting dates. It needs the old open amounts, so it comes first.
-  dateOpenAmounts(event, createOpenLedger(event, tables));
+  noteOpenChanges(event, tables);
   const paidAt = 'paidAt' in data ? data.paidAt : undefined;
   const happenedAt = paidAt ?? occurredAt;
   for (const { itemId, open: unmatchedMinor, lost: writtenOffMinor = 0, dueAt } of data.standing) {
-    const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatchedMinor;
-    tables.items.update(itemId, (item) => ({
+    const item = tables.items.getOrThrow(itemId);
+    const open = isWriteOff(item) ? 0 : unmatchedMinor;
+    tables.items.put(itemId, {
+      ...item,
       open: money(open, item.open.currency),
       writtenOff: money(writtenOffMinor, item.open.currency),
       dueAt: dueAt ?? null,
-      ...changedBy(event),
       settledAt: open > 0 ? null : (item.settledAt ?? happenedAt),
-    }));
+      ...changedBy(event),
+    });
   }
 }
 

@@ -23,9 +23,10 @@ export function describeMovement(event: EventOfType<'ItemEntered' | 'ItemPosted'
   // A positive amount leaves the account `against`, and goes to the account `to` if there is one. A payment that names
   // no account goes through the bank.
   const sourceAccount = against ?? (kind === 'PAYMENT' ? 'bank' : '');
-  const changes = { [sourceAccount]: -amount.minor, [targetAccount]: amount.minor };
-  const moneyChanges = Object.entries(changes).filter(([account]) => isMoneyAccount(account));
+  const moved: Record<string, number> = {};
+  if (isMoneyAccount(sourceAccount)) moved[sourceAccount] = -amount.minor;
+  if (isMoneyAccount(targetAccount)) moved[targetAccount] = amount.minor;
   const isOwnBill = kind === 'OBLIGATION' && !action && !undoes;
-  if (moneyChanges.length === 0 && !isOwnBill) return undefined;
-  return { day: localDay(getAccountingDate(event), tables), moved: Object.fromEntries(moneyChanges) };
+  if (Object.keys(moved).length === 0 && !isOwnBill) return undefined;
+  return { day: localDay(getAccountingDate(event), tables), moved };
 }

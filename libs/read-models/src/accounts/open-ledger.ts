@@ -1,23 +1,37 @@
-import type { MatchingEvent, OpenLedger } from '@jointly/domain';
-import { isWriteOff } from './documents';
+import { dateOpenAmounts, type DatedItem, type MatchingEvent } from '@jointly/domain';
+import { addTo, getOrAdd, type Instant } from '@jointly/kernel';
+import { isWriteOff, type ItemDocument } from './documents';
 import type { AccountTables } from './tables';
 import { moveToOpenYear } from './years/closings';
 
-/** Stores in `openChanges` how the event changes open amounts, so that they can be read for any past date. */
-export function createOpenLedger(event: MatchingEvent, tables: AccountTables): OpenLedger {
+function toDatedItem(item: ItemDocument): DatedItem {
+  const { id, actionId, open, openedAt, matchDates } = item;
+  const ownDate = item.belongsAt ?? item.datedAt;
+  const datedItem = { id, actionId, isWriteOff: isWriteOff(item), openMinor: open.minor, ownDate, openedAt };
+  return matchDates ? { matchDates, ...datedItem } : datedItem;
+}
+
+/**
+ * Stores in `openChanges` how the event changes open amounts, so that they can be read for any past date. The changes
+ * of one item on one date share a row.
+ */
+export function noteOpenChanges(event: MatchingEvent, tables: AccountTables): void {
+  const changes = new Map<string, Map<Instant, number>>();
+  dateOpenAmounts(event, {
+    getItem: (id) => toDatedItem(tables.items.getOrThrow(id)),
+    updateItem: (id, dates) => tables.items.update(id, dates),
+    addChange(item, minor, date) {
+      const minorByDate = getOrAdd(changes, item, () => new Map<Instant, number>());
+      addTo(minorByDate, date, minor);
+    },
+  });
   const { book = null, standing } = event.data;
   const dueDates = new Map(standing.map(({ itemId, dueAt }) => [itemId, dueAt]));
-  return {
-    getItem(id) {
-      const item = tables.items.getOrThrow(id);
-      const { actionId, open, openedAt, matchDates } = item;
-      const dates = { ownDate: item.belongsAt ?? item.datedAt, openedAt, ...(matchDates && { matchDates }) };
-      return { id, actionId, isWriteOff: isWriteOff(item), openMinor: open.minor, ...dates };
-    },
-    updateItem: (id, dates) => tables.items.update(id, dates),
-    addChange(item, minor, datedAt) {
-      const dates = { at: event.occurredAt, dueAt: dueDates.get(item) ?? null };
-      tables.openChanges.append({ book, item, minor, ...dates, ...moveToOpenYear(datedAt, event, tables) });
-    },
-  };
+  for (const [item, minorByDate] of changes) {
+    const dueAt = dueDates.get(item) ?? null;
+    for (const [date, minor] of minorByDate) {
+      const { datedAt, belongsAt } = moveToOpenYear(date, event, tables);
+      tables.openChanges.append({ book, item, at: event.occurredAt, datedAt, belongsAt, minor, dueAt });
+    }
+  }
 }

@@ -43,7 +43,8 @@ const consequences = new Set([
  * Whether the event reverses an entry because a correction replaces that entry. The id of such a reversal ends in "_0".
  * No other event reports the reversal, so a history must not hide it.
  */
-const reversesReplacedEntry = ({ data }: RecordedEvent): boolean => /^item_[^_]+_0$/.test(data['itemId'] as string);
+const reversesReplacedEntry = ({ data: { itemId } }: RecordedEvent): boolean =>
+  typeof itemId === 'string' && /^item_[^_]+_0$/.test(itemId);
 
 export function isBookkeeping(event: RecordedEvent): boolean {
   if (reversesReplacedEntry(event) || isLinkFromCommandLine(event)) return false;

@@ -1,6 +1,6 @@
 // Finds the papers in an event of any type.
 import { joinInput } from '@jointly/domain';
-import { isSealed, type JsonValue, type SealedField, type JsonObject } from '@jointly/kernel';
+import { type JsonValue, type SealedField, type JsonObject } from '@jointly/kernel';
 
 interface Paper {
   readonly uri: SealedField;
@@ -10,13 +10,20 @@ interface Paper {
 /** The papers that the data of an event cites, at any depth. */
 export function findCitedPapers(data: JsonValue | undefined): Paper[] {
   const papers: Paper[] = [];
-  const search = (value: JsonValue | undefined): void => {
-    if (typeof value !== 'object' || value === null || isSealed(value)) return;
-    if ('personalValues' in value) search(joinInput(value['said'] as JsonObject, value));
-    else if ('sha256' in value && 'uri' in value) papers.push(value as unknown as Paper);
-    else Object.values(value).forEach(search);
-  };
-  search(data);
+  collectPapers(data, papers);
+  return papers;
+}
+
+function collectPapers(value: JsonValue | undefined, papers: Paper[]): void {
+  if (typeof value !== 'object' || value === null) return;
+  if (Array.isArray(value)) {
+    for (const entry of value as JsonValue[]) collectPapers(entry, papers);
+    return;
+  }
+  const fields = value as JsonObject;
+  if (fields['personalValues'] !== undefined) collectPapers(joinInput(fields['said'] as JsonObject, fields), papers);
+  else if (fields['sha256'] === undefined || fields['uri'] === undefined)
+    for (const name in fields) collectPapers(fields[name], papers);
   // The input of a waiting command has only the hash of a paper. The address is sealed beside that input.
-  return papers.filter(({ uri }) => uri !== null);
+  else if (fields['uri'] !== null) papers.push(fields as unknown as Paper);
 }

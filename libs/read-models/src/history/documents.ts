@@ -33,12 +33,12 @@ export const historyEntryShape = defineDocument('HistoryEntry', 'An event of the
 export type HistoryEntry = DocumentOf<typeof historyEntryShape> & { readonly since: number };
 
 /**
- * An id that an event contains: its own id, the id of the event that caused it, the id of a thing or person that it is
- * about, the hash of a paper that it cites, or the id of something that needs a second person.
+ * An id that an event contains: the id of the event that caused it, the hash of a paper that it cites, or the id of
+ * something that needs a second person.
  */
 export interface Mention {
   readonly id: string;
-  readonly as: 'EVENT' | 'CAUSE' | 'THING' | 'PAPER' | DecisionStep;
+  readonly as: 'CAUSE' | 'PAPER' | DecisionStep;
 }
 
 /** What an event does to something that needs a second person. */
@@ -46,6 +46,7 @@ export type DecisionStep = ReturnType<typeof listDecisionSteps>[number]['as'];
 
 /** What a history can be filtered by. There is one row for each event. */
 export interface EventRow {
+  readonly id: string;
   readonly type: string;
   readonly topic: EventTopic;
   /** The id of the thing in whose stream it is. */

@@ -6,6 +6,7 @@ import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import { allOf, jsonList, type Reader } from '../reader';
 import type { DecisionStep, TitledDocument } from './documents';
 import type { history } from './projection';
+import { selectEventsAbout } from './subjects';
 import type { EventTopic } from './topics';
 
 export interface EventFilter {
@@ -86,10 +87,9 @@ export class EventQueries {
 
   private matching(filter: EventFilter) {
     const { about, owner, forMember, hasPaper, start, end, late } = filter;
-    const mentioned = (id: string) => this.reader.from('mentions', { id, as: 'THING' }).select('sequence');
     const conditions = [
       buildSharedConditions(filter),
-      about && sql`sequence IN ${mentioned(about)}`,
+      about && sql`sequence IN ${selectEventsAbout(this.reader, about)}`,
       forMember !== undefined && sql`(enterprise IS NULL OR enterprise = ${forMember})`,
       hasPaper && sql`"hasPaper" = 1`,
       start && sql`at >= ${start}`,

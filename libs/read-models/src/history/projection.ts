@@ -1,6 +1,14 @@
 import { listDecisionSteps, actingCategories, associationStream, titledStream } from '@jointly/domain';
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
-import { defineProjection, documents, rows, type Documents, type Recorded } from '@jointly/projections';
+import {
+  defineProjection,
+  documents,
+  eventLists,
+  rows,
+  type Documents,
+  type EventLists,
+  type Recorded,
+} from '@jointly/projections';
 import { listed } from '../documents';
 import { isBookkeeping } from './bookkeeping';
 import { findCitedPapers } from './decisions';
@@ -14,14 +22,16 @@ import { chooseListedTopic, topicOf } from './topics';
  */
 export const history = defineProjection({
   name: 'history',
-  foldVersion: 8,
+  foldVersion: 9,
   categories: actingCategories,
   tables: {
+    subjects: eventLists(),
     mentions: rows<Mention>({ columns: ['id', 'as'], indexes: [['association', 'id', 'as', 'sequence']] }),
     events: rows<EventRow>({
-      columns: ['type', 'topic', 'owner', 'actor', 'enterprise', 'at', 'hasPaper', 'isBookkeeping'],
+      columns: ['id', 'type', 'topic', 'owner', 'actor', 'enterprise', 'at', 'hasPaper', 'isBookkeeping'],
       indexes: [
         ['association', 'sequence'],
+        ['association', 'id'],
         ['association', 'owner', 'sequence'],
         ['association', 'topic', 'sequence'],
       ],
@@ -36,20 +46,20 @@ export const history = defineProjection({
       indexes: [['association', 'id', 'sequence']],
     }),
   },
-  fold(event: Recorded, { mentions, events, eventCounts, titled, texts }) {
-    const { eventId, metadata } = event;
-    mentions.append({ id: eventId, as: 'EVENT' });
+  fold(event: Recorded, { subjects, mentions, events, eventCounts, titled, texts }) {
+    const { metadata } = event;
     // If no event led to the command, the command itself is the cause.
     if (metadata.causationId !== metadata.commandId) mentions.append({ id: metadata.causationId, as: 'CAUSE' });
-    for (const id of findSubjects(event)) mentions.append({ id, as: 'THING' });
-    const papers = new Set(findCitedPapers(event.data).map(({ sha256 }) => sha256));
-    for (const id of papers) mentions.append({ id, as: 'PAPER' });
+    const papers = findCitedPapers(event.data);
+    if (papers.length > 0)
+      for (const id of new Set(papers.map(({ sha256 }) => sha256))) mentions.append({ id, as: 'PAPER' });
     for (const step of listDecisionSteps(event)) mentions.append(step);
-    const row = toRow(event, papers.size > 0);
+    const row = toRow(event, papers.length > 0);
     events.append(row);
+    noteSubjects(event, row.owner, subjects);
     countEvent(row, eventCounts);
     noteTitle(event, titled);
-    for (const text of listTextVersions(event)) texts.append(text);
+    for (const text of listTextVersions(event, row.owner)) texts.append(text);
   },
 });
 
@@ -58,6 +68,7 @@ function toRow(event: Recorded, hasPaper: boolean): EventRow {
   const { enterpriseId } = data;
   const enterprise = typeof enterpriseId === 'string' ? enterpriseId : null;
   return {
+    id: event.eventId,
     type,
     topic: chooseListedTopic(event),
     owner: parseStreamId(stream).id,
@@ -70,18 +81,19 @@ function toRow(event: Recorded, hasPaper: boolean): EventRow {
 }
 
 function countEvent({ type, topic, actor, isBookkeeping }: EventRow, counts: Documents<EventCount>): void {
-  const id = [actor, type, topic, `${isBookkeeping}`];
+  const id = `${actor}/${type}/${topic}/${isBookkeeping}`;
   counts.put(id, { type, topic, actor, isBookkeeping, count: (counts.get(id)?.count ?? 0) + 1 });
 }
 
 /** Stores the title of a joint action, a cluster or the like, from its first event or from a correction. */
 function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   const { association, type, stream, revision, data, sequence: since, recordedAt: openedAt } = event;
-  // The stream of a recorded action begins with its proposal, which has the title in `said`.
-  const title = data['title'] ?? data['name'] ?? (data['said'] as JsonObject | undefined)?.['title'];
   const isFirstEvent = revision === 0;
   const setsTitle = isFirstEvent || type === 'TitleCorrected' || type === 'JointActionRecorded';
-  if (!setsTitle || typeof title !== 'string') return;
+  if (!setsTitle) return;
+  // The stream of a recorded action begins with its proposal, which has the title in `said`.
+  const title = data['title'] ?? data['name'] ?? (data['said'] as JsonObject | undefined)?.['title'];
+  if (typeof title !== 'string') return;
   const { id } = parseStreamId(stream);
   // `titledStream` returns a stream only for the kinds of thing that have titles. Names of people are not stored.
   const isTitledThing = titledStream({ association, data: { id } }) === stream;
@@ -91,34 +103,32 @@ function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
 }
 
 /**
- * Collects the ids of everything and everybody that an event is about. They are in the name of its stream, in its
+ * Lists an event under everything and everybody that it is about. Their ids are in the name of its stream, in its
  * metadata, and in every field whose name ends in `Id` or `Ids`.
  */
-function findSubjects({ association, stream, data, metadata: { actor, onBehalfOf } }: Recorded): Set<string> {
-  const ids = new Set<string>();
-  const add = (id: JsonValue | undefined): void => {
-    if (typeof id === 'string') ids.add(id);
-  };
-  const addIdFields = (part: JsonValue): void => {
-    if (typeof part !== 'object' || Array.isArray(part)) return;
-    const fields = part as JsonObject;
-    for (const field in fields) {
-      if (idFieldName.test(field)) asList(fields[field]).forEach(add);
-    }
-  };
-
+function noteSubjects({ association, stream, data, metadata }: Recorded, owner: string, subjects: EventLists): void {
   const { party, action } = data as { readonly party?: JsonObject; readonly action?: JsonObject };
-  for (const id of [parseStreamId(stream).id, actor, onBehalfOf, party?.['id'], action?.['id']]) add(id);
-  addIdFields(data);
+  for (const id of [owner, metadata.actor, metadata.onBehalfOf, party?.['id'], action?.['id']]) noteId(id, subjects);
+  noteIdFields(data, subjects);
   // The entries of lists, such as the lines of a batch, have ids too.
-  for (const value of Object.values(data)) {
-    if (Array.isArray(value)) value.forEach(addIdFields);
+  for (const field in data) {
+    const value = data[field];
+    if (Array.isArray(value)) for (const entry of value as JsonValue[]) noteIdFields(entry, subjects);
   }
-  if (stream === associationStream(association)) add(association);
-  return ids;
+  if (stream.startsWith('association-') && stream === associationStream(association)) subjects.add(association);
 }
 
-const idFieldName = /Ids?$/;
+function noteIdFields(part: JsonValue, subjects: EventLists): void {
+  if (typeof part !== 'object' || Array.isArray(part)) return;
+  const fields = part as JsonObject;
+  for (const field in fields) {
+    if (!field.endsWith('Id') && !field.endsWith('Ids')) continue;
+    const value = fields[field];
+    if (Array.isArray(value)) for (const id of value) noteId(id, subjects);
+    else noteId(value, subjects);
+  }
+}
 
-const asList = (value: JsonValue | undefined): readonly (JsonValue | undefined)[] =>
-  Array.isArray(value) ? (value as JsonValue[]) : [value];
+function noteId(id: unknown, subjects: EventLists): void {
+  if (typeof id === 'string') subjects.add(id);
+}

@@ -1,12 +1,12 @@
-// Finds the events about a thing or a person. The table `mentions` has a row for each id that an event contains. Its
-// column `as` gives the role of that id. An event's number in the log is its `sequence`.
+// Finds the events that contain an id. An event's number in the log is its `sequence`.
 import { sql } from 'kysely';
 import type { Listed } from '../documents';
 import { EventQueries } from './event-queries';
-import { readPage, type Page, type PageRequest } from '../paging';
-import type { Reader } from '../reader';
+import type { Page, PageRequest } from '../paging';
+import { jsonList, type Reader } from '../reader';
 import type { Mention } from './documents';
 import type { history } from './projection';
+import { readEventsAbout, selectEventsAbout, selectEventsNear } from './subjects';
 import { TextQueries } from './text-queries';
 
 export class HistoryQueries {
@@ -18,11 +18,9 @@ export class HistoryQueries {
     this.texts = new TextQueries(reader);
   }
 
-  /** The events about a thing or a person (`THING` means both), in the order in which they were recorded. */
+  /** The events about a thing or a person, in the order in which they were recorded. */
   about(id: string, page: PageRequest): Promise<Page<Listed>> {
-    return readPage(this.reader.from('mentions', { as: 'THING', id }).select('sequence as since'), page, {
-      by: 'sequence',
-    });
+    return readEventsAbout(this.reader, id, page);
   }
 
   /** The distinct types of the events about a thing or a person. Events in the stream of `exceptOwner` are skipped. */
@@ -31,7 +29,7 @@ export class HistoryQueries {
       .from('events')
       .select('type')
       .distinct()
-      .where('sequence', 'in', this.sequencesAbout(id))
+      .where('sequence', 'in', selectEventsAbout(this.reader, id))
       .where('owner', '!=', exceptOwner)
       .execute();
     return rows.map(({ type }) => String(type));
@@ -39,22 +37,20 @@ export class HistoryQueries {
 
   /** The number of the last event about a thing or a person. */
   async lastAbout(id: string): Promise<number | null> {
-    const last = await this.sequencesAbout(id).orderBy('sequence', 'desc').limit(1).executeTakeFirst();
-    return last?.sequence ?? null;
+    const { entries } = await this.about(id, { first: 1, backward: true });
+    return entries[0]?.since ?? null;
   }
 
   /** The numbers of the first 200 events about both a thing and a person. */
   async eventsAboutBoth(subjectId: string, personId: string): Promise<number[]> {
-    const rows = await this.sequencesAbout(personId).intersect(this.sequencesAbout(subjectId)).limit(200).execute();
-    return rows.map(({ sequence }) => sequence);
+    const rows = await this.aboutBoth(subjectId, personId).orderBy('since').limit(200).execute();
+    return rows.map(({ since }) => since);
   }
 
   /** Whether some event is about both of these ids. Events that are also about the id `notAbout` don't count. */
   async hasEventAbout([firstId, secondId]: readonly [string, string], notAbout = '') {
-    const isAlsoAbout = (id: string) =>
-      sql<boolean>`EXISTS (SELECT 1 FROM ${this.sequencesAbout(id)} AS also WHERE also.sequence = mentions.sequence)`;
-    const rows = await this.sequencesAbout(secondId)
-      .where(sql<boolean>`${isAlsoAbout(firstId)} AND NOT ${isAlsoAbout(notAbout)}`)
+    const rows = await this.aboutBoth(firstId, secondId)
+      .except(selectEventsAbout(this.reader, notAbout))
       .limit(1)
       .execute();
     return rows.length > 0;
@@ -62,20 +58,26 @@ export class HistoryQueries {
 
   /**
    * Returns the numbers of the events that contain one of these ids, the earliest first.
-   * @param as the role of the id, such as the event's own id, its cause or its subject
+   * @param as the role of the id, such as the event's own id or its cause
    */
-  async mentions(as: Mention['as'], ids: readonly string[], after = 0, most = 1_000) {
+  async mentions(as: 'EVENT' | Mention['as'], ids: readonly string[], most = 1_000) {
     if (ids.length === 0) return [];
+    if (as === 'EVENT') return this.eventsWithIds(ids).limit(most).execute();
     return this.reader
       .from('mentions', { as, id: ids })
       .select(['id', 'sequence'])
-      .where('sequence', '>', after)
       .orderBy('sequence')
       .limit(most)
       .execute();
   }
 
-  private sequencesAbout(id: string) {
-    return this.reader.from('mentions', { as: 'THING', id }).select('sequence');
+  private eventsWithIds(ids: readonly string[]) {
+    const events = this.reader.from('events').where('id', 'in', jsonList(ids));
+    // The plus sign keeps SQLite from choosing the index of `sequence`.
+    return events.select(['id', 'sequence']).orderBy(sql`+sequence`);
+  }
+
+  private aboutBoth(firstId: string, secondId: string) {
+    return selectEventsNear(this.reader, firstId, secondId).intersect(selectEventsNear(this.reader, secondId, firstId));
   }
 }

@@ -1,6 +1,6 @@
 // Keeps every version of the titles and other texts that can be edited.
 import { codeInReference, titledStream, type EditedText, type TitleEvent } from '@jointly/domain';
-import { parseStreamId, type Instant, type JsonObject } from '@jointly/kernel';
+import type { Instant, JsonObject } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 
 /** One version of a text. */
@@ -47,7 +47,7 @@ function openingTexts({ title, name, item, purpose, salesRule, sector, territory
 function findEnteredTexts(
   { association, stream, revision, type, data }: Recorded,
   owner: string,
-): { subjectId: string; texts: object } {
+): { subjectId: string; texts: object | undefined } {
   if (type === 'CategorySet' || type === 'BankAccountSet') {
     return { subjectId: categoryKey(owner, data['account'] as string), texts: { TITLE: data['name'] ?? null } };
   }
@@ -60,19 +60,21 @@ function findEnteredTexts(
   const isFirstEvent = revision === 0;
   // `titledStream` returns a stream only for the kinds of thing that have titles, such as joint actions.
   const opensTitledThing = isFirstEvent && titledStream({ association, data: { id: owner } }) === stream;
-  return { subjectId: owner, texts: opensTitledThing ? openingTexts(data) : {} };
+  return { subjectId: owner, texts: opensTitledThing ? openingTexts(data) : undefined };
 }
 
-export function listTextVersions(event: Recorded): TextRow[] {
-  const { id, category } = parseStreamId(event.stream);
-  const commonFields = { owner: category === 'association' ? event.association : id, at: event.recordedAt };
+/** @param streamId the id in the name of the event's stream */
+export function listTextVersions(event: Recorded, streamId: string): TextRow[] {
+  const owner = event.stream.startsWith('association-') ? event.association : streamId;
+  const commonFields = { owner, at: event.recordedAt };
   if (event.type === 'TitleCorrected' || event.type === 'TextEdited') {
     const { data } = event as Recorded<TitleEvent>;
     const edit = { ...commonFields, formerText: data.formerText ?? null, isEdit: 1 } as const;
     if ('title' in data) return [{ ...edit, id: data.subjectId, edited: 'TITLE', text: data.title }];
     return [{ ...edit, id: data.partId ?? data.subjectId, edited: data.edited, text: data.text }];
   }
-  const { subjectId, texts } = findEnteredTexts(event, commonFields.owner);
+  const { subjectId, texts } = findEnteredTexts(event, owner);
+  if (!texts) return [];
   const rows: TextRow[] = [];
   for (const [edited, text] of Object.entries(texts) as [EditedText, string | null | undefined][]) {
     if (text !== undefined) rows.push({ ...commonFields, id: subjectId, edited, text, formerText: null, isEdit: 0 });

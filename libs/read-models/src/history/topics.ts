@@ -56,8 +56,9 @@ const topicByRecordedKind: Readonly<Record<string, EventTopic>> = {
 };
 
 export function topicOf(stream: StreamId): EventTopic {
-  const { category, id } = parseStreamId(stream);
-  if (category === 'recordedAction') return topicByRecordedKind[id.split('_')[1] ?? ''] ?? 'OTHER';
+  const category = stream.slice(0, stream.indexOf('-'));
+  if (category === 'recordedAction')
+    return topicByRecordedKind[parseStreamId(stream).id.split('_')[1] ?? ''] ?? 'OTHER';
   return topicByCategory.get(category) ?? 'OTHER';
 }
 

@@ -8,12 +8,12 @@ import type { InvoiceTables } from './tables';
  * updated too. Otherwise it takes the stored dates when it gets its number.
  */
 export function noteDueDate({ itemId, undoes, continues, amount, dueAt }: Posting, tables: InvoiceTables): void {
+  if (undoes !== undefined || !dueAt) return;
   const billId = wholeBillId(itemId);
   const isFirstPart = billId === itemId;
   // `continues` names the earlier item whose due date this part keeps.
   const isKeptDate = isFirstPart && continues !== undefined;
   const isIncrease = !isFirstPart && !continues && tables.dueDates.get(billId) !== undefined;
-  if (undoes !== undefined || !dueAt) return;
   if (!isKeptDate && !isIncrease) return;
 
   const dates = isKeptDate ? { dueAt } : { ...tables.dueDates.get(billId), increase: { amount, dueAt } };

@@ -41,7 +41,8 @@ function findKey({ stream, data }: Recorded): string {
 }
 
 export function updateParty(event: Recorded, { parties }: InvoiceTables): void {
-  const { category } = parseStreamId(event.stream);
+  const category = event.stream.slice(0, event.stream.indexOf('-'));
+  if (!partyCategories.includes(category)) return;
   // A supplier's name changes by the same events as an enterprise's.
   const change = changes[`${category === 'supplier' ? 'enterprise' : category} ${event.type}`];
   if (!change) return;

@@ -48,12 +48,12 @@ export function toUnissuedInvoice(
   const origin = findOrigin(bill, event, tables);
   const toMoney = (minor: number) => money(minor, bill.total.currency);
   return {
+    id: memberInvoiceId(billingId, bill.enterpriseId),
     ...content,
     ...origin,
-    id: memberInvoiceId(billingId, bill.enterpriseId),
     kind: chooseKind(bill.total),
     bookId: bookIdOf(origin.actionId),
-    lines: lines.map(({ minor, ...line }) => ({ ...line, amount: toMoney(minor) })),
+    lines: lines.map(({ minor, ...line }) => Object.assign(line, { amount: toMoney(minor) })),
     taxes: taxes.map(({ rate, net, tax }) => ({ rate, net: toMoney(net), tax: toMoney(tax) })),
     since: event.sequence,
   };

@@ -103,10 +103,9 @@ const maxEvents = 10;
 
 /** Returns the data of the first event that names both the part and its whole. */
 async function findFirstEventData({ id, field, follows }: PartRequest, models: ReadModels) {
-  const startOfLog = 0;
-  const mentions = await models.history.mentions('THING', [id], startOfLog, maxEvents);
-  const candidates = mentions.map(({ sequence }) => {
-    const { data } = eventAt(sequence, models).event;
+  const { entries } = await models.history.about(id, { first: maxEvents });
+  const candidates = entries.map(({ since }) => {
+    const { data } = eventAt(since, models).event;
     // Events name the joint action of a funding together with its kind.
     const { action } = data as { readonly action?: { readonly id: string } };
     return { ...data, ...ifSet({ actionId: action?.id }) };

@@ -35,9 +35,8 @@ export const mayCite = defineQuery({
   waitsFor: [history],
   latest: true,
   async answer(_viewer, { person, sha256 }: { person: PersonId; sha256: string }, models): Promise<boolean> {
-    const startOfLog = 0;
     const maxMentions = 1;
-    const [firstMention] = await models.history.mentions('PAPER', [sha256], startOfLog, maxMentions);
+    const [firstMention] = await models.history.mentions('PAPER', [sha256], maxMentions);
     if (!firstMention) return true;
     const { stream, metadata } = eventAt(firstMention.sequence, models).event;
     if (metadata.actor === person || (await hasHadPaper(person, sha256, models))) return true;

@@ -65,9 +65,8 @@ const maxHandlers = 20;
  */
 async function findHandlers(lineId: string, models: ReadModels): Promise<PersonId[]> {
   const people = new Set<PersonId>();
-  const afterSequence = 0;
-  // `mentions` finds the numbers of events: of those about a thing ('THING'), or of those with given ids ('EVENT').
-  let mentions = await models.history.mentions('THING', [lineId], afterSequence, maxEventsAboutLine);
+  const { entries } = await models.history.about(lineId, { first: maxEventsAboutLine });
+  let mentions = entries.map(({ since }) => ({ sequence: since }));
   for (let steps = 0; steps < maxStepsToCause && mentions.length > 0; steps++) {
     const recordings = mentions.flatMap(({ sequence }) => {
       const { data, metadata } = eventAt(sequence, models).event;

@@ -17,7 +17,7 @@ export interface DatedItem {
 }
 
 /** Where the items and the changes of their open amounts are kept: in a read model, or in an auditor's replay. */
-export interface OpenLedger {
+interface OpenLedger {
   getItem(id: string): DatedItem;
   updateItem(id: string, dates: Partial<Pick<DatedItem, 'openedAt' | 'matchDates'>>): void;
   addChange(id: string, minor: number, datedAt: Instant): void;

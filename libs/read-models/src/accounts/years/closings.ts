@@ -12,9 +12,10 @@ import type { BookYears, Closing } from './documents';
 
 export const noYears: BookYears = { book: null, closings: [], proposed: null, waiting: null, numbers: {} };
 
+const isStanding = ({ reopenedAt }: Closing): boolean => reopenedAt === null;
+
 /** The closings that were not reopened. Their years follow each other without gaps. */
-export const standingClosings = ({ closings }: BookYears): Closing[] =>
-  closings.filter(({ reopenedAt }) => reopenedAt === null);
+export const standingClosings = ({ closings }: BookYears): Closing[] => closings.filter(isStanding);
 
 /** An event in a book. Without `book`, it is the association's own. */
 interface BookEvent {
@@ -26,7 +27,7 @@ interface BookEvent {
  * `belongsAt` is then the original date, and is otherwise null.
  */
 export function moveToOpenYear(date: Instant, { data }: BookEvent, { years }: AccountTables) {
-  const lastClosing = standingClosings(years.get(data.book ?? associationBook) ?? noYears).at(-1);
+  const lastClosing = years.get(data.book ?? associationBook)?.closings.findLast(isStanding);
   const openFrom = lastClosing?.endsAt ?? date;
   return { datedAt: latest(date, openFrom), belongsAt: date < openFrom ? date : null };
 }
