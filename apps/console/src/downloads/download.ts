@@ -27,7 +27,8 @@ function writeCsvCell(cell: SheetCell, decimalMark: string): string {
   // Spreadsheets of all countries read a day in the order of ISO 8601.
   if (typeof cell === 'object' && cell)
     return 'day' in cell ? cell.day.replace('T', ' ') : cell.amount.replace('.', decimalMark);
-  const text = (cell ?? '').replace(formulaStart, "'$&");
+  if (!cell) return '';
+  const text = formulaStart.test(cell) ? `'${cell}` : cell;
   const needsQuotes = /[",;\r\n]/.test(text);
   return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -1,8 +1,8 @@
 // Writes an Excel workbook with one sheet, piece by piece. It is written by hand, because the libraries for this
 // either lack formats, or buffer all that the browser has not downloaded yet.
 // A workbook is a ZIP archive of XML files, which are called parts.
-import { constants, deflateRawSync } from 'node:zlib';
-import { Zip, ZipPassThrough } from 'fflate';
+import { constants, crc32, deflateRawSync } from 'node:zlib';
+import { Zip, type AsyncFlateStreamHandler, type ZipInputFile } from 'fflate';
 import { days, getOrAdd } from '@jointly/kernel';
 import type { Batches, SheetCell, SheetRow } from './sheet';
 
@@ -78,9 +78,13 @@ class Styles {
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
+const mayNeedEscapes = /[&<>\uFFFE\uFFFF\p{Cc}]/u;
+
 /** Escapes text for XML. It leaves out the control characters, except tabs and line breaks, as XML forbids most. */
 const escapeText = (text: string): string =>
-  text.replace(/[&<>\uFFFE\uFFFF]|[^\P{Cc}\t\n\r]/gu, (character) => entities[character] ?? '');
+  mayNeedEscapes.test(text)
+    ? text.replace(/[&<>\uFFFE\uFFFF]|[^\P{Cc}\t\n\r]/gu, (character) => entities[character] ?? '')
+    : text;
 
 const textCell = (reference: string, text: string, style = 0): string =>
   `<c r="${reference}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escapeText(text)}</t></is></c>`;
@@ -132,14 +136,23 @@ async function* writeSheet(head: readonly string[], batches: Batches<SheetRow>, 
   for await (const rows of batches) yield rows.map(writeRow).join('');
 }
 
-/** A file in a ZIP archive. Node's zlib compresses it, which is faster than fflate. */
-class DeflatedPart extends ZipPassThrough {
+/** A file in a ZIP archive. Node's zlib compresses it and computes its checksum, which is faster than fflate. */
+class DeflatedPart implements ZipInputFile {
   /** 8 is the ZIP format's number for DEFLATE. */
-  override compression = 8;
+  readonly compression = 8;
+  size = 0;
+  crc = 0;
+  /** The archive sets this when the part is added. */
+  ondata?: AsyncFlateStreamHandler;
 
-  protected override process(piece: Uint8Array, isLast: boolean): void {
+  constructor(readonly filename: string) {}
+
+  push(piece: Uint8Array, isLast = false): void {
+    this.size += piece.length;
+    // An empty buffer would reset the checksum in some versions of Node.js.
+    if (piece.length > 0) this.crc = crc32(piece, this.crc);
     const finishFlush = isLast ? constants.Z_FINISH : constants.Z_SYNC_FLUSH;
-    this.ondata(null, deflateRawSync(piece, { level: 3, finishFlush }), isLast);
+    this.ondata?.(null, deflateRawSync(piece, { level: 3, finishFlush }), isLast);
   }
 }
 

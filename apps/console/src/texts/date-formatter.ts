@@ -1,4 +1,4 @@
-import { memoize } from 'es-toolkit';
+import { memoize, once } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 import { days } from '@jointly/kernel';
 import { writtenDay } from '@jointly/tables';
@@ -144,12 +144,15 @@ export class DateFormatter {
     return this.field(this.daysAfter(this.now, count));
   }
 
+  // The Swedish format gives "2026-02-09 17:00". Temporal would take ten times as long, and a downloaded file can have
+  // thousands of moments.
+  private readonly timeFieldFormat = once(() =>
+    cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone, dateStyle: 'short', timeStyle: 'short' }),
+  );
+
   /** Writes the value of a field for a date and a time, such as "2026-02-09T17:00". */
   timeField(at: string): string {
-    // The Swedish format gives "2026-02-09 17:00". Temporal would take ten times as long, and a downloaded file can
-    // have thousands of moments.
-    const options = { timeZone: this.timeZone, dateStyle: 'short', timeStyle: 'short' } as const;
-    const swedishText = cachedFormat(Intl.DateTimeFormat, 'sv-SE', options).format(new Date(at));
+    const swedishText = this.timeFieldFormat().format(Date.parse(at));
     // The padding gives a year before 1000 its four digits.
     return swedishText.replace(' ', 'T').padStart('0001-01-01T00:00'.length, '0');
   }

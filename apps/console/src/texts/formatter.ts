@@ -1,5 +1,5 @@
 import { Decimal } from 'decimal.js';
-import { escapeRegExp } from 'es-toolkit';
+import { escapeRegExp, memoize } from 'es-toolkit';
 import { currencyDigits, getOrAdd, isCurrency, orThrow, withUnit } from '@jointly/kernel';
 import type { Refusal, Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
@@ -71,8 +71,13 @@ export class Formatter extends DateFormatter {
   money({ amount, currency }: Money): string {
     const currencyDecimals = isCurrency(currency) ? currencyDigits(currency) : 0;
     const minimumFractionDigits = Math.max(countDecimals(amount), currencyDecimals);
-    return `${this.number(amount, { minimumFractionDigits })} ${currency}`;
+    return `${this.moneyFormat(minimumFractionDigits).format(amount as unknown as number)} ${currency}`;
   }
+
+  /** Finding a format by its options takes longer than using it, and a download has thousands of amounts. */
+  private readonly moneyFormat = memoize((minimumFractionDigits: number) =>
+    cachedFormat(Intl.NumberFormat, this.language, { maximumFractionDigits: 6, minimumFractionDigits }),
+  );
 
   /** Writes an amount without decimals. Callers round a price up, and a saving down. */
   whole({ amount }: Money, roundingMode: 'ceil' | 'floor'): string {

@@ -93,6 +93,7 @@ export function listChanges(before: Values, after: Values, schemas: Schemas): Fi
  * of rows, only the first row is converted.
  */
 export function listValues(field: string, value: unknown, schemas: Schemas): TypedValue[] {
+  if (!Array.isArray(value) && !isGroup(value)) return toTypedValues(field, value, schemas[field]);
   const [firstRow = []] = splitIntoRows({ [field]: value }, schemas).flatMap(([, rows]) => rows);
   return firstRow;
 }
@@ -131,16 +132,18 @@ const isReference = (value: unknown): value is { readonly id: string } =>
 const isGroup = (value: unknown): value is Values =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isReference(value) && !findObjectType(value);
 
-/** The objects that are single values, by the sorted names of their fields. */
-const typeByFieldNames: Readonly<Record<string, ValueType>> = {
-  'currency,minor': 'MONEY',
-  'amount,currency': 'UNIT_PRICE',
-  'unit,value': 'QUANTITY',
-};
+/** The objects that are single values, with the names of their only two fields. */
+const objectTypes = [
+  { type: 'MONEY', fields: ['currency', 'minor'] },
+  { type: 'UNIT_PRICE', fields: ['amount', 'currency'] },
+  { type: 'QUANTITY', fields: ['unit', 'value'] },
+] as const;
 
 function findObjectType(value: object): ValueType | undefined {
   if (isSealed(value) || value instanceof EntryDetail) return 'TEXT';
-  return typeByFieldNames[Object.keys(value).sort().join()];
+  const names = Object.keys(value);
+  if (names.length !== 2) return undefined;
+  return objectTypes.find(({ fields }) => fields.every((field) => names.includes(field)))?.type;
 }
 
 const instantPattern = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;

@@ -15,6 +15,7 @@ import {
 } from '@jointly/domain';
 import {
   formatFigure,
+  getOrAdd,
   isSealed,
   LogRestored,
   orThrow,
@@ -47,15 +48,19 @@ export interface Surroundings {
 export function writeSentence(event: RecordedEvent, surroundings: Surroundings) {
   const t = translatorFor('en');
   const usedValues: TypedValue[] = [];
-  const readContent = memoize((source: RecordedEvent) => listContent(source, surroundings));
-  // A text can ask for the same value several times. `memoize` adds the value to `usedValues` only once.
-  const writeValue = memoize((name: string) => {
-    const values = findValues(name, event, surroundings, readContent);
+  const { proposal } = surroundings;
+  const events = proposal && proposal !== event ? [event, proposal] : [event];
+  const sources = events.map((source): Source => ({ event: source }));
+  const writeValue = (name: string): string => {
+    const values = findValues(name, sources, surroundings);
+    if (values.length === 0) return '';
     usedValues.push(...values);
-    const shownValues = values.map(({ value }) => value ?? t('event.erased'));
-    return shownValues.map((value) => formatFigure(value as never)).join(', ');
-  });
-  return { summary: t.event(event.type, writeValue), values: usedValues };
+    return values.map(({ value }) => formatFigure((value ?? t('event.erased')) as never)).join(', ');
+  };
+  // A text can ask for the same value several times. It is added to `usedValues` only once.
+  const written = new Map<string, string>();
+  const summary = t.event(event.type, (name) => getOrAdd(written, name, () => writeValue(name)));
+  return { summary, values: usedValues };
 }
 
 /** The English sentence, for places that don't show who recorded the event beside it. */
@@ -66,46 +71,60 @@ export function describeEvent(event: RecordedEvent, surroundings: Surroundings):
   return `${summary} Recorded by ${name}.`;
 }
 
-/**
- * Finds the values for one placeholder of a sentence, in the event or else in its proposal. The placeholder is a path:
- * "scope_end" leads into an object, and "lines_0" and "lines_length" into a list. "has_undoes" asks if a field is set.
- */
-function findValues(
-  field: string,
-  event: RecordedEvent,
-  { nameOf, open, proposal }: Surroundings,
-  readContent: (source: RecordedEvent) => object,
-): TypedValue[] {
-  const path = field.replace(/^has_/, '').split('_');
-  const readValue = (candidate: RecordedEvent) => followPath(readContent(candidate), path);
-  const source = [event, proposal].find((candidate) => candidate && readValue(candidate) !== undefined);
-  if (!source) return [];
+/** An event that supplies values. What follows from its fields is worked out when it is first asked. */
+interface Source {
+  readonly event: RecordedEvent;
+  derived?: object;
+}
 
-  const asksIfSet = field.startsWith('has_');
-  const rawValue = asksIfSet ? true : readValue(source);
-  const schemas = orThrow(eventSchemas.get(source.type), 'the schema of an event');
-  const lastName = orThrow(path.at(-1), 'the name of a field');
-  return listValues(field, rawValue, schemas).flatMap((typedValue) => {
-    // A text that was erased is left out. A name that was erased stays, as null.
-    const text = isSealed(typedValue.value)
-      ? (open?.(lastName, typedValue.value, source) ?? undefined)
-      : typedValue.value;
-    const value = typedValue.type === 'REFERENCE' ? nameOf(text as string) : text;
-    return value === undefined ? [] : { ...typedValue, value };
-  });
+/**
+ * A placeholder is a path: "scope_end" leads into an object, and "lines_0" and "lines_length" into a list. "has_undoes"
+ * asks if a field is set. All sentences together have only a few hundred placeholders.
+ */
+const parsePlaceholder = memoize((placeholder: string) => {
+  const [name = '', ...innerPath] = placeholder.replace(/^has_/, '').split('_');
+  return { name, innerPath, lastName: innerPath.at(-1) ?? name, asksIfSet: placeholder.startsWith('has_') };
+});
+
+/** Finds the values for one placeholder of a sentence, in the first source that has it. */
+function findValues(field: string, sources: readonly Source[], surroundings: Surroundings): TypedValue[] {
+  const { name, innerPath, lastName, asksIfSet } = parsePlaceholder(field);
+  for (const source of sources) {
+    const rawValue = followPath(readField(name, source, surroundings), innerPath);
+    if (rawValue === undefined) continue;
+    const schemas = orThrow(eventSchemas.get(source.event.type), 'the schema of an event');
+    return listValues(field, asksIfSet ? true : rawValue, schemas)
+      .map((typedValue) => toReadable(typedValue, lastName, source.event, surroundings))
+      .filter(({ value }) => value !== undefined);
+  }
+  return [];
+}
+
+/** Opens a sealed text, and replaces an id by its name. An erased text becomes undefined, and an erased name null. */
+function toReadable(
+  { field, type, value }: TypedValue,
+  name: string,
+  event: RecordedEvent,
+  { nameOf, open }: Surroundings,
+): TypedValue {
+  const text = isSealed(value) ? (open?.(name, value, event) ?? undefined) : value;
+  return { field, type, value: type === 'REFERENCE' ? nameOf(text as string) : text };
 }
 
 /** Returns undefined if any step of the path is missing. */
-function followPath(content: object, path: readonly string[]): unknown {
-  let value: unknown = content;
+function followPath(start: unknown, path: readonly string[]): unknown {
+  let value = start;
   for (const name of path) value = (value as Record<string, unknown> | null | undefined)?.[name];
   return value;
 }
 
-/** The fields of an event, and what follows from them. */
-function listContent(event: RecordedEvent, surroundings: Surroundings): object {
-  const { actor } = event.metadata;
-  return { ...event.data, actor: actor === systemActor ? 'Jointly' : actor, ...deriveFields(event, surroundings) };
+/** Reads what follows from an event's fields, its actor, or else one of its fields. */
+function readField(name: string, source: Source, surroundings: Surroundings): unknown {
+  const { data, metadata } = source.event;
+  source.derived ??= deriveFields(source.event, surroundings);
+  if (name in source.derived) return (source.derived as Record<string, unknown>)[name];
+  if (name !== 'actor') return data[name];
+  return metadata.actor === systemActor ? 'Jointly' : metadata.actor;
 }
 
 /** An entry has the names of its bank accounts. A posting has none, so its sentence says only "the bank". */
@@ -126,10 +145,10 @@ function deriveFields({ type, stream, data, metadata }: RecordedEvent, { associa
     const item = data as EventOfType<typeof type>['data'];
     const { amount } = item;
     return {
-      ...describeOwnBusiness(item),
       item: classifyItem(item),
       amount: absoluteAmount(amount),
       isDebit: amount.minor > 0,
+      ...describeOwnBusiness(item),
       ...describeBanks(item),
     };
   }

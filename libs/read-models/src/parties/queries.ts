@@ -2,7 +2,8 @@ import { sortBy } from 'es-toolkit';
 import type { PersonId } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { wholeList, type Page, type PageRequest } from '../paging';
-import type { Reader, Columns } from '../reader';
+import { jsonList, type Reader, type Columns } from '../reader';
+import { parseFields, selectFields } from '../some-fields';
 import { parseShared } from '../documents';
 import type { ClusterDocument, FirmReportDocument, TrainingDocument } from './cluster-documents';
 import type {
@@ -67,6 +68,17 @@ export class DirectoryQueries {
 
   suppliersById(ids: readonly string[]): Promise<SupplierDocument[]> {
     return this.reader.byIds('suppliers', ids);
+  }
+
+  /** Reads only the sealed names, and leaves out the ids that do not exist. */
+  async namesById(table: 'enterprises' | 'persons' | 'suppliers', ids: readonly string[]) {
+    if (ids.length === 0) return [];
+    const rows = await this.reader
+      .fromKeys(table)
+      .where('key', 'in', jsonList(ids.map((id) => this.reader.key(id))))
+      .select(selectFields(['id', 'name']).as('fields'))
+      .execute();
+    return rows.map(({ fields }) => parseFields<Pick<PersonDocument, 'id' | 'name'>>(['id', 'name'], fields));
   }
 
   personsById(ids: readonly string[]): Promise<PersonDocument[]> {

@@ -33,12 +33,12 @@ function markLapsedNotice({ paymentNotice: notice }: ItemDocument, now: Instant)
 export async function itemAt(now: Instant, models: ReadModels): Promise<(item: ItemDocument) => Item> {
   const dueClock = await models.accounts.dueClock(now);
   return (item) => ({
-    ...item,
-    ...openInForeignCurrency(item),
-    ...markLapsedNotice(item, now),
     standing: standingAt(item, dueClock),
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? makePaymentReference(item.id) : null,
     isPrepayment: isPrepayment(item.id),
+    ...item,
+    ...openInForeignCurrency(item),
+    ...markLapsedNotice(item, now),
   });
 }
 

@@ -36,7 +36,7 @@ const models = {
         }),
       ),
   },
-  directory: { enterprisesById: none, personsById: none, suppliersById: none },
+  directory: { namesById: none },
 } as unknown as ReadModels;
 
 const linksOfSecond = async (scope: object) => {

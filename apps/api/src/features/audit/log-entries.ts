@@ -9,7 +9,6 @@ import { allEvents, associationStream, isWithin, type ActiveAssociation, type Ty
 import type { ReadModels } from '@jointly/installation';
 import {
   EventRegistry,
-  indexBy,
   orThrow,
   readLeafBody,
   sealedAt,
@@ -95,28 +94,44 @@ export async function loadLogEntries(
     uniqBy([...events, ...stepEvents], ({ sequence }) => sequence),
     log,
   );
-  return mapAsync(eventsWithSteps, async ({ sequence, event, steps, change }) => {
-    const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
+  return mapAsync(eventsWithSteps, async (decided) => {
+    const { sequence, event, steps } = decided;
     const next = () => findEventByNumber(sequence + 1, models);
-    const { summary, values } = writeSentence(withProposerAsActor(event, change), {
-      ...surroundings,
-      proposal: proposals[0],
-      next,
-    });
     // An event that follows from a deadline names itself as its cause, so only earlier events count.
     const cause = causes.find((mention) => mention.id === event.metadata.causationId && mention.sequence < sequence);
-    // `Object.assign` keeps the costly getters of `describeContent` uncalled. A spread would call them.
-    return Object.assign(describeContent(event, surroundings), {
-      sequence,
-      since: sequence,
-      summary,
-      values: showValues(values, showAsText, labelOf),
-      ...(await findCountedAmounts(event, steps, models)),
-      decisions: listShownSteps(sequence, steps, change).map(describeStep),
-      papers: listPapers([event, ...proposals]),
-      causedBy: cause?.sequence ?? null,
-    });
+    // `Object.assign` keeps the getters of `EntryDetails`. A spread would lose them.
+    return Object.assign(
+      new EntryDetails(event, surroundings),
+      describeContent(decided, surroundings, next),
+      await findCountedAmounts(event, steps, models),
+      { causedBy: cause?.sequence ?? null },
+    );
   });
+}
+
+function describeContent(
+  { sequence, event, steps, change }: Awaited<ReturnType<typeof loadDecisions>>[number],
+  surroundings: LoadedSurroundings,
+  next: () => RecordedEvent | undefined,
+) {
+  const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
+  const toldEvent = withProposerAsActor(event, change);
+  const { summary, values } = writeSentence(toldEvent, { proposal: proposals[0], next, ...surroundings });
+  return {
+    sequence,
+    since: sequence,
+    type: event.type,
+    topic: chooseListedTopic(event),
+    summary,
+    values: showValues(values, showAsText, labelOf),
+    amount: findAmount(event),
+    within: findWithin(event, surroundings),
+    recordedAt: event.recordedAt,
+    happenedAt: happenedAt(event),
+    recordedById: personWhoActed(event),
+    decisions: listShownSteps(sequence, steps, change).map(describeStep),
+    papers: listPapers([event, ...proposals]),
+  };
 }
 
 function showAsText({ value }: TypedValue) {
@@ -147,29 +162,39 @@ const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACC
 
 const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
 
-function describeContent(event: RecordedEvent, surroundings: Awaited<ReturnType<typeof loadSurroundings>>) {
-  const { names, open, association } = surroundings;
-  // The joint action or cluster that the event belongs to.
+type LoadedSurroundings = Awaited<ReturnType<typeof loadSurroundings>>;
+
+/** The joint action or cluster that the event belongs to. */
+function findWithin(event: RecordedEvent, { names }: LoadedSurroundings) {
   const id = listPermitIds(event).findLast((candidateId) => names.has(candidateId) && !isPartyId(candidateId));
-  return {
-    type: event.type,
-    topic: chooseListedTopic(event),
-    amount: findAmount(event),
-    within: id === undefined ? null : { id, name: names.get(id) ?? null },
-    recordedAt: event.recordedAt,
-    happenedAt: happenedAt(event),
-    recordedById: personWhoActed(event),
-    reliedOn: listAuthority(event),
-    // These two fields take most of the work, and lists don't ask for them. So they are getters.
-    get details() {
-      const currency = findAmount(event)?.currency ?? association.currency;
-      const fields = withAmounts(listEventFields(event).slice(0, maxDetails), currency);
-      return shownFields(fields, names, (field, sealed) => open(field, sealed, event));
-    },
-    get detailCount(): number {
-      return this.details.length + Math.max(0, listEventFields(event).length - maxDetails);
-    },
-  };
+  return id === undefined ? null : { id, name: names.get(id) ?? null };
+}
+
+/**
+ * The fields that take most of the work, and that lists don't ask for. They are getters of a class, since those of a
+ * plain object keep their event in memory until the next full garbage collection.
+ */
+class EntryDetails {
+  constructor(
+    private readonly event: RecordedEvent,
+    private readonly surroundings: LoadedSurroundings,
+  ) {}
+
+  get details() {
+    const { event } = this;
+    const { names, open, association } = this.surroundings;
+    const currency = findAmount(event)?.currency ?? association.currency;
+    const fields = withAmounts(listEventFields(event).slice(0, maxDetails), currency);
+    return shownFields(fields, names, (field, sealed) => open(field, sealed, event));
+  }
+
+  get detailCount(): number {
+    return this.details.length + Math.max(0, listEventFields(this.event).length - maxDetails);
+  }
+
+  get reliedOn(): string[] {
+    return listAuthority(this.event);
+  }
 }
 
 /** Lists the streams from which the actor's right to act was read, each with its revision at that time. */
@@ -197,7 +222,8 @@ async function loadDecisions(events: readonly NumberedEvent[], loadedEvents: Loa
     return steps.map(({ as, sequence }) => ({ as, sequence, event: loadedEvents.get(sequence) }));
   };
   return events.map((numberedEvent, index) => ({
-    ...numberedEvent,
+    sequence: numberedEvent.sequence,
+    event: numberedEvent.event,
     steps: listSteps(numberedEvent),
     change: listSteps(approvals[index]),
   }));
@@ -230,12 +256,11 @@ const describeStep = ({ as, sequence, event }: Step) => ({
 
 /** Earlier releases left the address in a waiting correction of an offer unsealed. Its approval cites the paper again. */
 function listPapers(events: readonly RecordedEvent[]) {
-  const papers = events
-    .filter((event) => !isConfidential(event))
-    .flatMap((event) =>
-      findCitedPapers(event.data)
-        .filter(({ uri }) => isSealed(uri))
-        .map(({ uri, sha256 }) => ({ uri: sealedAt(uri, event), sha256 })),
-    );
-  return [...indexBy(papers, 'sha256').values()];
+  const papers = new Map<string, LogEntry['papers'][number]>();
+  for (const event of events) {
+    if (isConfidential(event)) continue;
+    for (const { uri, sha256 } of findCitedPapers(event.data))
+      if (isSealed(uri)) papers.set(sha256, { uri: sealedAt(uri, event), sha256 });
+  }
+  return [...papers.values()];
 }

@@ -1,7 +1,8 @@
 // Finds the names of the people, parties and joint actions that some data refers to.
-import { filterAsync, uniq } from 'es-toolkit';
+import { filterAsync } from 'es-toolkit';
 import type { VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
+import { isSealed } from '@jointly/kernel';
 import type { TitledDocument } from '@jointly/read-models';
 import { isFull } from '../../core/rights/inspect';
 import { isOpenedBy } from '../../core/rights/permit';
@@ -22,15 +23,31 @@ export const keepPermitted = (titled: readonly TitledDocument[], scope: VisibleS
 /** Matches anything that looks like an id: a lower-case prefix, "_" and the rest, as in "enterprise_4f2a". */
 const idPattern = /\b[a-z]+_[\w-]+/g;
 
+/** Collects the texts and the names of fields that may contain an id, at any depth. */
+function collectTexts(data: unknown, texts: Set<string>): void {
+  if (typeof data === 'string') {
+    if (data.includes('_')) texts.add(data);
+  } else if (Array.isArray(data)) {
+    for (const entry of data) collectTexts(entry, texts);
+  } else if (typeof data === 'object' && !isSealed(data)) {
+    for (const name in data) {
+      collectTexts(name, texts);
+      collectTexts((data as Record<string, unknown>)[name], texts);
+    }
+  }
+}
+
 /** The names of all ids that occur anywhere in `data`. */
 export async function loadNames(data: unknown, scope: VisibleScope, models: ReadModels) {
   const { directory, history } = models;
-  const ids = uniq(JSON.stringify(data).match(idPattern) ?? []);
+  const texts = new Set<string>();
+  collectTexts(data, texts);
+  const ids = [...new Set([...texts].join(' ').match(idPattern))];
   const startingWith = (prefix: string) => ids.filter((id) => id.startsWith(prefix));
   const parties = await Promise.all([
-    directory.enterprisesById(startingWith('enterprise_')),
-    directory.personsById(startingWith('person_')),
-    directory.suppliersById(startingWith('supplier_')),
+    directory.namesById('enterprises', startingWith('enterprise_')),
+    directory.namesById('persons', startingWith('person_')),
+    directory.namesById('suppliers', startingWith('supplier_')),
   ]);
   const titled = await keepPermitted(await history.events.titledById(ids), scope, models);
   return new Map<string, string | null>([

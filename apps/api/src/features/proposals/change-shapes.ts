@@ -75,13 +75,16 @@ type ToContent = (value: TypedValue) => ValueContent | undefined;
  * Converts values into the API's type `ChangeValue`. A figure or a time is passed on as it is. Any other value gets its
  * text from `toContent`, and is left out if `toContent` returns undefined.
  */
-export const showValues = (values: readonly TypedValue[], toContent: ToContent, toLabel = fieldLabel): ChangeValue[] =>
-  values.flatMap((typedValue) => {
+export function showValues(values: readonly TypedValue[], toContent: ToContent, toLabel = fieldLabel): ChangeValue[] {
+  const shownValues: object[] = [];
+  for (const typedValue of values) {
     const { field, type, value, text } = typedValue;
     const valueField = fieldOfType[type];
-    const content = valueField ? { [valueField]: value, text } : toContent(typedValue);
-    return content ? [{ field, label: toLabel(field), type, ...content } as ChangeValue] : [];
-  });
+    const content = valueField ? { text, [valueField]: value } : toContent(typedValue);
+    if (content) shownValues.push({ field, label: toLabel(field), type, ...content });
+  }
+  return shownValues as ChangeValue[];
+}
 
 /** Converts changes into the API's type `ProposalChange`. A change that has no value to show is left out. */
 export function showChanges(

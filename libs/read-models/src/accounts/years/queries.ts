@@ -176,8 +176,12 @@ export class YearQueries {
       .groupBy(byDay ? ['day', 'sequence'] : ['sequence']);
     const sorted = { by: ['day'], rows: this.entries().selectAll() };
     const rows = await readPage(postings, page, { by: 'sequence', ...(byDay && { sorted }) });
-    return mapPage(rows, ({ lines, currency, ...posting }) => ({
-      ...posting,
+    return mapPage(rows, ({ since, itemId, at, datedAt, belongsAt, lines, currency }) => ({
+      since,
+      itemId,
+      at,
+      datedAt,
+      belongsAt,
       lines: withFeeLines(JSON.parse(lines) as Line[]).map(([account, minor]) => ({
         account,
         amount: money(minor, currency),

@@ -142,7 +142,7 @@ export function getEntryWords(visit: MemberVisit, { item, lines }: Entry) {
   const name = nameTaxTransfer(visit, item) ?? entryName(visit.t, { kind: item.kind, item });
   return {
     title: joinWithCommas(name, party && visit.format.name(party)),
-    details: joinWithCommas(billFor(visit, { ...item, action }), ...getTexts(item)),
+    details: joinWithCommas(billFor(visit, { action, ...item }), ...getTexts(item)),
   };
 }
 
