@@ -3,11 +3,12 @@ import {
   currencyDigits,
   Decimal,
   InvalidMoney,
-  roundMoney,
+  money,
   type Currency,
   type Money,
   type Quantity,
 } from '@jointly/kernel';
+import { roundedProduct } from './decimal-texts';
 import { currencySchema } from './schemas';
 
 /**
@@ -52,7 +53,7 @@ export const priceTimes = (price: UnitPrice, quantity: Decimal): Decimal => new 
 
 /** price × quantity in minor units, exact. */
 export const exactAmount = (price: UnitPrice, quantity: Quantity): Decimal =>
-  priceTimes(price, new Decimal(quantity.value)).times(new Decimal(10).pow(currencyDigits(price.currency)));
+  priceTimes(price, new Decimal(quantity.value)).times(10 ** currencyDigits(price.currency));
 
 /** price × quantity, rounded down to the minor unit, so that rounding never raises a member's maximum. */
 export const amountRoundedDown = (price: UnitPrice, quantity: Quantity): Decimal =>
@@ -60,4 +61,4 @@ export const amountRoundedDown = (price: UnitPrice, quantity: Quantity): Decimal
 
 /** price × quantity, rounded to the minor unit. */
 export const amountAt = (price: UnitPrice, quantity: Quantity): Money =>
-  roundMoney(priceTimes(price, new Decimal(quantity.value)), price.currency);
+  money(roundedProduct(10 ** currencyDigits(price.currency), price.amount, quantity.value), price.currency);

@@ -3,8 +3,9 @@
 // A sale bills its buyer in the same way, with `buyerId`.
 // A "billing" is one round of invoices to the members of a joint action.
 import { Type, type Static } from '@sinclair/typebox';
-import { sortBy, sumBy } from 'es-toolkit';
+import { sumBy } from 'es-toolkit';
 import {
+  addTo,
   Decimal,
   described,
   enumSchema,
@@ -12,7 +13,6 @@ import {
   moneySchema,
   optional,
   partId,
-  groupBy,
   sumMinor,
   type Currency,
   type DomainEvent,
@@ -28,7 +28,7 @@ import {
   positiveIntegerSchema,
   textSchema,
 } from '../framework/schemas';
-import { roundedPart } from '../parts/tax';
+import { roundedProduct } from '../framework/decimal-texts';
 
 /** The categories of the streams whose events can bill members. */
 export const billingCategories = ['bulkPurchase', 'orderRound', 'sharedAsset'];
@@ -115,15 +115,14 @@ export type TaxedAmount = Pick<BilledLine, 'minor' | 'taxRate'>;
 
 /** The tax on these lines. It is rounded once for each rate, halves away from zero. The lowest rate comes first. */
 export function computeTaxes(lines: readonly TaxedAmount[]): BilledTax[] {
-  const taxedLines = lines.filter((line): line is Required<TaxedAmount> => line.taxRate !== undefined);
+  const netByWrittenRate = new Map<string, number>();
+  for (const { taxRate, minor } of lines) if (taxRate !== undefined) addTo(netByWrittenRate, taxRate, minor);
   // "0.2" and "0.20" are the same rate.
-  const linesByRate = groupBy(taxedLines, ({ taxRate }) => new Decimal(taxRate).toFixed());
-  const taxes = [...linesByRate].map(([rate, linesAtRate]) => {
-    const net = sumMinor(linesAtRate);
-    // Adding zero turns -0 into 0.
-    return { rate, net, tax: roundedPart(net, rate).toNumber() + 0 };
-  });
-  return sortBy(taxes, [({ rate }) => Number(rate)]);
+  const netByRate = new Map<string, number>();
+  for (const [rate, net] of netByWrittenRate) addTo(netByRate, new Decimal(rate).toFixed(), net);
+  // Adding zero turns -0 into 0.
+  const taxes = [...netByRate].map(([rate, net]) => ({ rate, net, tax: roundedProduct(net, rate) + 0 }));
+  return taxes.sort((first, second) => Number(first.rate) - Number(second.rate));
 }
 
 export const taxOnLines = (lines: readonly TaxedAmount[]): number => sumBy(computeTaxes(lines), ({ tax }) => tax);

@@ -54,7 +54,7 @@ export function computePosting(
   const draft = new Draft(withPostedItem(before, item), itemId);
   const originalId = undoes === undefined ? undefined : findOriginalItemId(before.items, undoes);
 
-  const regains = regainsPayments({ ...item, minor: item.amount.minor });
+  const regains = regainsPayments({ minor: item.amount.minor, ...item });
   if (regains) settleAsBefore(draft, originalId ?? itemId, now);
   else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
   if (newBill) returnUnneededCredit(draft, newBill);

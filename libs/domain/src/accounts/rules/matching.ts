@@ -64,7 +64,9 @@ function isOfSameAction({ debit, credit }: Pair): boolean {
  * Matches open credits with open debts. Deposits and advances come first, and only settle items of their joint action.
  */
 export function matchOpenItems(draft: Draft): void {
-  const [boundPairs, freePairs] = partition(matchablePairs(draft), hasBoundItem);
+  const pairs = matchablePairs(draft);
+  if (pairs.length === 0) return;
+  const [boundPairs, freePairs] = partition(pairs, hasBoundItem);
   for (const { debit, credit } of boundPairs.filter(isOfSameAction)) draft.match(debit.itemId, credit.itemId);
   // This leaves out credit that is reserved for payments to the party that still wait for confirmation. A payer's money
   // needs no such limit, since it is matched only with payments back to the payer.
@@ -81,7 +83,9 @@ export function matchOpenItems(draft: Draft): void {
  */
 function matchablePairs({ account, by: postedId }: Draft): Pair[] {
   const isDebitOnHold = (item: Item) => item.minor > 0 && isOnHold(account.items, item);
-  const matchableItems = openItems(account).filter((item) => item.kind !== 'WRITE_OFF' && !isDebitOnHold(item));
+  const items = openItems(account);
+  if (!items.some(({ minor }) => minor < 0)) return [];
+  const matchableItems = items.filter((item) => item.kind !== 'WRITE_OFF' && !isDebitOnHold(item));
   const itemsByDate = Seq(matchableItems)
     .sortBy((item) => currentDueDate(account.items, item) ?? item.paidAt)
     .toArray();

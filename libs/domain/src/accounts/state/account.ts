@@ -6,7 +6,6 @@
 // (above zero for a debt of the party), `left` is the part that was not reversed, and `open` is the part of `left` that
 // is not matched. An item that is `bound` is an advance or a deposit, and is matched only within its joint action.
 import { Map, OrderedMap, Set } from 'immutable';
-import { omit } from 'es-toolkit';
 import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
@@ -110,11 +109,20 @@ export function openAccount(
 }
 
 /** Adds an item with all changes of its posting. */
-export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
-  const item = omit(posting, ['party', 'book', 'lines', 'takings', 'byDispute']);
+export function withPosting(before: OpenAccount, posting: Posting): OpenAccount {
+  const {
+    matches,
+    standing,
+    party: _party,
+    book: _book,
+    lines: _lines,
+    takings: _takings,
+    byDispute: _byDispute,
+    ...item
+  } = posting;
   // An item remembers the earlier matches that its posting changed. A bill that is issued again does not:
   // it only takes back its own payments, so lowering it must not return these payments to other bills.
-  const isIssuedAgain = regainsPayments({ ...item, minor: item.amount.minor });
+  const isIssuedAgain = matches.length > 0 && regainsPayments({ minor: item.amount.minor, ...item });
   const changedEarlierMatches = isIssuedAgain ? [] : matches.filter(({ by }) => by !== item.itemId);
   return withEffects(withPostedItem(before, item, changedEarlierMatches), { matches, standing }, item.itemId);
 }
@@ -131,7 +139,7 @@ export function withEffects(before: OpenAccount, { matches, standing }: Effects,
     const isNewDueDate = dueAt !== undefined && currentDueDate(items, item) !== dueAt;
     if (isNewDueDate) items = items.set(itemId, { ...item, dues: [...item.dues, { by: postedId ?? itemId, dueAt }] });
   }
-  return { ...account, items };
+  return items === account.items ? account : { ...account, items };
 }
 
 /**

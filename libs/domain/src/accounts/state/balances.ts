@@ -39,7 +39,7 @@ export function freeCredit(account: OpenAccount, payer?: Party): number {
   const isWaitingPayout = ({ kind, amount, bound, undoes, ...item }: Entered): boolean =>
     kind === 'PAYMENT' && amount.minor > 0 && !bound && undoes === undefined && hasSamePayer(item);
   const waitingPayouts = account.entered.filter(isWaitingPayout);
-  const credit = sumOpen(account, ({ minor, bound, ...item }) => minor < 0 && !bound && hasSamePayer(item));
+  const credit = sumOpen(account, (item) => item.minor < 0 && !item.bound && hasSamePayer(item));
   // A payout in another currency has `settledAmount`, which is in the account's currency.
   const reservedCredit = sumBy(
     [...waitingPayouts.values()],

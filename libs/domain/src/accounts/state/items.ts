@@ -1,5 +1,4 @@
 // The items of an account, and the ways to find them. Old items may be packed (compressed); see `packing.ts`.
-import { sortBy } from 'es-toolkit';
 import { orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, NewItem } from '../events';
@@ -82,7 +81,7 @@ export const itemIndexes = {
   reserve: ({ against, to }) => (against === 'reserve' || to === 'reserve' ? reserveKey : undefined),
 } satisfies Record<string, Index<Item>>;
 
-export const inPostingOrder = (items: Item[]): Item[] => sortBy(items, ['nth']);
+export const inPostingOrder = (items: Item[]): Item[] => items.toSorted((first, second) => first.nth - second.nth);
 
 /** This unpacks every item, which is slow for a long account. Prefer one of the searches below. */
 export const allItems = (items: Items): Item[] => inPostingOrder(allValues(items));

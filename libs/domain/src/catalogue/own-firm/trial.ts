@@ -99,8 +99,8 @@ export class Trial {
     if (type === PostObligation.type) this.obligations.push(data as unknown as Obligation);
     const definition = billingCommands.get(type);
     if (!definition) return;
-    // Repricing the other baskets of a round posts nothing, and can take hundreds of appends.
-    if (cause.type === 'BasketRepriced') return;
+    // Repricing a round's other baskets or allotting its other articles posts nothing, and can take many appends.
+    if (cause.type === 'BasketRepriced' || cause.type === 'ArticleAllotted') return;
     const id = triedId(cause.eventId, index) as CommandId;
     const origin = { actor: systemActor, cause, correlationId: id, causationId: cause.eventId };
     const command = { type, association, id, now, occurredAt: now, data, ...origin };

@@ -1,7 +1,7 @@
 // The state of an order round. Members fill baskets, which become one order with a supplier. The goods are allotted to
 // the baskets, handed out and billed. A "paper" is a supplier's invoice or credit note. Quantities are decimal text,
 // and amounts without a currency are in minor units.
-import { omit, sortBy } from 'es-toolkit';
+import { omit } from 'es-toolkit';
 import { withWaiver, type Waivers } from '../../accounts/rules/waiver';
 import type { Map, OrderedMap } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
@@ -172,21 +172,20 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
 }
 export type RoundState = Round | Absent;
 
+const byNumber = (first: Basket, second: Basket): number => first.number - second.number;
+
 /** The baskets that count, in the order of their numbers. */
 export const listCountingBaskets = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>
-  sortBy([...baskets.values()].filter(isInOrder), ['number']);
+  [...baskets.values()].filter(isInOrder).sort(byNumber);
 
 /**
  * The baskets that count, and those of the members that only take leftovers or return empties, in the order of their
  * numbers.
  */
 export const listTakerBaskets = ({ baskets, handOuts, empties }: Round): Basket[] =>
-  sortBy(
-    [...baskets.values()].filter(
-      (basket) => handOuts.has(basket.enterpriseId) || empties?.has(basket.enterpriseId) || isInOrder(basket),
-    ),
-    ['number'],
-  );
+  [...baskets.values()]
+    .filter((basket) => handOuts.has(basket.enterpriseId) || empties?.has(basket.enterpriseId) || isInOrder(basket))
+    .sort(byNumber);
 
 export const isInOrder = (basket: Basket | undefined): basket is Basket =>
   basket !== undefined && basket.lines.length > 0 && !basket.leftOut;

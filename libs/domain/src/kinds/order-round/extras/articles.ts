@@ -19,13 +19,13 @@ export function asArticle(extra: Extra, currency: Currency): Article {
 const addExtras = (round: WithExtras, listedArticles: Articles, isWanted: (extra: Extra) => boolean): Articles =>
   listedArticles.merge(round.extras?.filter(isWanted).map((extra) => asArticle(extra, round.currency)) ?? []);
 
-const cachedByRoundAndList = oncePerState((round: WithExtras) =>
-  oncePerState((listedArticles: Articles) => addExtras(round, listedArticles, () => true)),
+const cachedByExtrasAndList = oncePerState((extras: NonNullable<Round['extras']>, currency: Currency) =>
+  oncePerState((listedArticles: Articles) => addExtras({ extras, currency }, listedArticles, () => true)),
 );
 
 /** Returns the articles of the price list, followed by the round's extras. The result is cached until either changes. */
-export const withExtras = (round: WithExtras, listedArticles: Articles): Articles =>
-  cachedByRoundAndList(round)(listedArticles);
+export const withExtras = ({ extras, currency }: WithExtras, listedArticles: Articles): Articles =>
+  extras ? cachedByExtrasAndList(extras, currency)(listedArticles) : listedArticles;
 
 /** Returns all articles that members can take or return in a round. */
 export const getRoundArticles = (round: Round, known: PriceListLookups): Articles =>

@@ -12,6 +12,7 @@ import {
   type Currency,
   type Refusal,
 } from '@jointly/kernel';
+import { roundedProduct } from '../../../framework/decimal-texts';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { listSchema, nonEmptyListSchema, objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../joint-action/amounts';
@@ -19,7 +20,6 @@ import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
 import { unitPriceSchema, type UnitPrice } from '../../../framework/price';
 import { tierSchema } from '../../../parts/tiers';
 import { refusal } from '../refusals';
-import { fitsMillionths, millionths } from './millionths';
 
 export const articleCodeSchema = described(textSchema(40), 'The article’s code in the price list.');
 
@@ -73,14 +73,9 @@ export const listPriceOf = ({ tiers }: Article): UnitPrice =>
 /** Price × quantity in minor units, halves rounded away from zero. */
 export function minorAt({ amount, currency }: UnitPrice, quantity: Decimal | string): number {
   const minorInUnit = 10 ** currencyDigits(currency);
-  if (!fitsMillionths(amount) || !fitsMillionths(quantity))
-    return new Decimal(amount).times(quantity).times(minorInUnit).round().toNumber();
-  // Both factors are in millionths, so their product is in trillionths. Adding half of the divisor rounds it.
-  const product = millionths(amount) * millionths(quantity) * BigInt(minorInUnit);
-  return Number((product + trillion / 2n) / trillion);
+  if (typeof quantity === 'string') return roundedProduct(minorInUnit, amount, quantity);
+  return new Decimal(amount).times(quantity).times(minorInUnit).round().toNumber();
 }
-
-const trillion = 10n ** 12n;
 
 /**
  * Refuses an amount that is above a hundredth of the largest allowed amount. The amount is one part of a sum, such as a

@@ -4,6 +4,8 @@ import { Type, type Static } from '@sinclair/typebox';
 import { Map, OrderedMap } from 'immutable';
 import {
   accept,
+  indexBy,
+  oncePerState,
   defineCommand,
   defineEvent,
   described,
@@ -74,6 +76,9 @@ export type PriceListState = SupplierPriceList | Absent;
 export type PriceListLookups = { readonly priceList: StreamState<PriceListState> };
 
 export const articlesOf = ({ priceList }: PriceListLookups): Articles => requireExisting(priceList.state).articles;
+
+/** The same articles in a plain map. It finds one several times as fast, which counts for the lines of all bills. */
+export const indexArticles = oncePerState((articles: Articles) => indexBy(articles.values(), 'code'));
 
 const articlesSoFar = (state: PriceListState): Articles => (state.status === 'ABSENT' ? OrderedMap() : state.articles);
 

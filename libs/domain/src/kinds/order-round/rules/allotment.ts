@@ -1,6 +1,6 @@
 // Shares each article among the baskets: after the order, after the receipt, and when goods come late. The result is
 // the plan of who gets what. A step is the smallest quantity in which an article can be ordered, such as 0.5 kg.
-import { allocateQuantity, Decimal, orThrow, sumDecimalsBy } from '@jointly/kernel';
+import { allocateQuantity, Decimal, getOrAdd, orThrow, sumDecimalsBy } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { takeItemsForOneAppend } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
@@ -58,7 +58,10 @@ const requirePart = (parts: readonly Decimal[], index: number): Decimal =>
 /** Shares steps by what members want. What is left is shared by how much more each of them accepts. */
 function allotSteps(round: Round, article: Article, claims: readonly Claim[], available: Decimal): BasketSteps[] {
   const { code, step } = article;
-  const countSteps = (quantity: string) => new Decimal(cutToLimit(article, quantity)).divToInt(step);
+  // Hundreds of baskets state the same few quantities.
+  const stepsByQuantity = new Map<string, Decimal>();
+  const countSteps = (quantity: string) =>
+    getOrAdd(stepsByQuantity, quantity, () => new Decimal(cutToLimit(article, quantity)).divToInt(step));
   const wantedSteps = claims.map(({ basket, quantity }) => ({ basket, steps: countSteps(quantity) }));
   const acceptedOnTop = claims.map(({ basket, quantity, most }) => ({
     basket,
@@ -86,6 +89,9 @@ function allot(round: Round, article: Article, claims: readonly Claim[]): Allotm
   const realQuantity = allottedSteps.times(received).div(availableSteps);
   const heaviestAccepted = heaviestFor(article, allottedSteps.times(step));
   const total = Decimal.min(realQuantity, heaviestAccepted);
+  const stepSize = new Decimal(step);
+  const hasExactSteps = total.eq(allottedSteps.times(stepSize)) && stepSize.decimalPlaces() <= unitDecimals;
+  if (hasExactSteps) return parts.map(({ basket, steps }) => ({ basket, quantity: steps.times(stepSize) }));
   const quantities = allocateQuantity(
     total.toDecimalPlaces(unitDecimals, Decimal.ROUND_DOWN),
     toShares(round, parts),

@@ -13,13 +13,17 @@ const buildLineKey = ({ kind, code, name, taxRate }: BilledLine): string =>
   kind === 'OTHER' || kind === 'RELIEF' ? `${kind} ${taxRate} ${name}` : `${kind} ${code}`;
 
 /**
- * Adds up lines with the same key, so that a correction can tell all lines apart. Lines of zero are left out, except
- * for goods.
+ * Adds up lines with the same key, so that a correction can tell all lines apart. Lines of zero are left out. Goods
+ * come first and stay as they are, since a bill has each article once.
  */
-export const mergeBilledLines = (lines: readonly BilledLine[]): BilledLine[] =>
-  [...groupBy(lines, buildLineKey).values()]
+export function mergeBilledLines(lines: readonly BilledLine[]): BilledLine[] {
+  const goods = lines.filter(({ kind }) => kind === 'GOODS');
+  const charges = lines.filter(({ kind }) => kind !== 'GOODS');
+  const mergedCharges = [...groupBy(charges, buildLineKey).values()]
     .map((group) => ({ ...orThrow(group[0], 'the first line of a group'), minor: sumMinor(group) }))
-    .filter(({ kind, minor }) => minor !== 0 || kind === 'GOODS');
+    .filter(({ minor }) => minor !== 0);
+  return goods.concat(mergedCharges);
+}
 
 const isSame = (billedLine: BilledLine, rightLine: BilledLine): boolean =>
   billedLine.name === rightLine.name &&
@@ -29,6 +33,13 @@ const isSame = (billedLine: BilledLine, rightLine: BilledLine): boolean =>
   billedLine.freeQuantity === rightLine.freeQuantity &&
   billedLine.unitPrice === rightLine.unitPrice &&
   billedLine.taxRate === rightLine.taxRate;
+
+const haveSameLines = (earlierLines: readonly BilledLine[], rightLines: readonly BilledLine[]): boolean =>
+  earlierLines.length === rightLines.length &&
+  earlierLines.every((line, index) => {
+    const rightLine = rightLines[index];
+    return rightLine?.kind === line.kind && rightLine.code === line.code && isSame(line, rightLine);
+  });
 
 const indexLines = (lines: readonly BilledLine[]) => new Map(lines.map((line) => [buildLineKey(line), line]));
 
@@ -46,6 +57,7 @@ export function correctingLines(
   rightLines: readonly BilledLine[],
 ): readonly BilledLine[] {
   if (earlierLines.length === 0) return rightLines;
+  if (haveSameLines(earlierLines, rightLines)) return [];
   const before = indexLines(earlierLines);
   const after = indexLines(rightLines);
   return uniq([...before.keys(), ...after.keys()]).flatMap((key) => {

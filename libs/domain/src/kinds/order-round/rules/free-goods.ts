@@ -25,8 +25,17 @@ function shareArticle(round: Round, { article, ...free }: FreeGoods): Map<Enterp
   return new Map(parts.map(({ member, number }) => [member, quantities.get(tieIdOf(number))]));
 }
 
-const shareFreeGoods = oncePerState((round: Round) => round.receipt?.free?.map((free) => shareArticle(round, free)));
+type Plan = NonNullable<ReturnType<typeof findPaidPlan>>;
+
+/** The parts depend on the free goods, the plan and the baskets' places. Billing a member changes none of them. */
+const shareOnce = oncePerState((free: FreeGoods) =>
+  oncePerState((_plan: Plan) => oncePerState((_baskets: Round['baskets'], round: Round) => shareArticle(round, free))),
+);
 
 /** The member's part of an article's free goods. Undefined if there are none, or it has no part in the article. */
-export const findFreePart = (round: Round, member: EnterpriseId, article: string): Decimal | undefined =>
-  round.receipt?.free?.has(article) ? shareFreeGoods(round)?.get(article)?.get(member) : undefined;
+export function findFreePart(round: Round, member: EnterpriseId, article: string): Decimal | undefined {
+  const free = round.receipt?.free?.get(article);
+  if (!free) return undefined;
+  const plan = findPaidPlan(round, article);
+  return plan && shareOnce(free)(plan)(round.baskets, round).get(member);
+}

@@ -3,6 +3,7 @@
 import { sumBy } from 'es-toolkit';
 import {
   Decimal,
+  getOrAdd,
   groupBy,
   ifSet,
   indexBy,
@@ -12,6 +13,7 @@ import {
   sumMinor,
   type Money,
 } from '@jointly/kernel';
+import { isAtMost } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { UnitPrice } from '../../../framework/price';
 import { sumWithTax } from '../../../invoices/content';
@@ -229,8 +231,7 @@ export function linesByArticle({ lines }: Invoiced): Map<string, InvoicedLine> {
   return new Map([...groups].map(([code, group]) => [code, mergeAtAveragePrice(group)]));
 }
 
-export const isHigherPrice = (price: UnitPrice, limit: UnitPrice): boolean =>
-  new Decimal(price.amount).gt(limit.amount);
+export const isHigherPrice = (price: UnitPrice, limit: UnitPrice): boolean => !isAtMost(price.amount, limit.amount);
 
 /**
  * Returns a function that finds what members pay for an article: the invoiced price, but at most the list price, with
@@ -238,10 +239,12 @@ export const isHigherPrice = (price: UnitPrice, limit: UnitPrice): boolean =>
  */
 export function createMemberPriceLookup(round: Round): (article: Article) => Omit<InvoicedLine, 'quantity'> {
   const invoiced = linesByArticle(combineInvoices(...papersBeforeReturns(round).values()));
-  return (article) => {
+  const findPrice = (article: Article): InvoicedLine => {
     const line = invoiced.get(article.code);
     const listPrice = listPriceOf(article);
     if (!line) return agreedLine(round, article);
     return isHigherPrice(line.unitPrice, listPrice) ? { ...line, unitPrice: listPrice } : line;
   };
+  const prices = new Map<Article, InvoicedLine>();
+  return (article) => getOrAdd(prices, article, () => findPrice(article));
 }

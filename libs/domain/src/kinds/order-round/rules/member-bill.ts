@@ -1,12 +1,12 @@
 // Calculates what one member pays in a round, and what it saves over buying alone. Amounts are in minor units.
 import { Decimal, ifSet, sumMinor } from '@jointly/kernel';
+import { roundedProduct } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { describeQuantityParts, taxOnLines, type BilledLine } from '../../../invoices/content';
-import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { isDepositOnly, sharesCharges } from '../extras/articles';
 import { minorAt, type Article } from '../price-list/article';
-import type { Articles } from '../price-list/price-list';
+import { indexArticles, type Articles } from '../price-list/price-list';
 import type { Basket, MemberBill, Round } from '../state';
 import { listTakenQuantities, getChargedQuantity, getKeptQuantity, withoutFreePart } from './quantities';
 import { mergeBilledLines, reverseBilledLine } from './correction';
@@ -23,11 +23,12 @@ export type GoodsLine = BilledLine & { readonly code: string; readonly quantity:
 /** Returns a function that prices the goods that a member takes. It finds the invoiced prices once for all members. */
 export function createBasketPricer(round: Round, articles: Articles): (basket: Basket) => GoodsLine[] {
   const findPrice = createMemberPriceLookup(round);
+  const articlesByCode = indexArticles(articles);
   return (basket) => {
     const lines: GoodsLine[] = [];
     for (const [code, quantity] of listTakenQuantities(round, basket)) {
       if (quantity === '0') continue;
-      const article = getOrThrow(articles, code);
+      const article = getOrThrow(articlesByCode, code);
       const { name, unit } = article;
       const { unitPrice, taxRate } = findPrice(article);
       const minor = minorAt(unitPrice, withoutFreePart(round, basket.enterpriseId, code, quantity));
@@ -45,8 +46,17 @@ export const keepDeliveredGoods = (round: Round, goods: readonly GoodsLine[]): G
 function buildDepositLines(article: Article, quantity: string, kind: 'DEPOSIT' | 'EMPTIES'): BilledLine[] {
   const { code, name, unit, deposit } = article;
   if (!deposit) return [];
-  const line = { kind, code, name, quantity, unit, unitPrice: deposit.amount };
-  return depositAmounts(article, quantity).map((amount) => ({ ...line, ...amount }));
+  const unitPrice = deposit.amount;
+  return depositAmounts(article, quantity).map(({ minor, taxRate }) => ({
+    kind,
+    code,
+    name,
+    quantity,
+    unit,
+    unitPrice,
+    minor,
+    taxRate,
+  }));
 }
 
 /** Builds the negative lines that pay back the deposits on the empties that the member returned. */
@@ -66,14 +76,18 @@ interface MemberCharges {
 }
 
 /** The association's fee is a percentage of goods, freight and shared lines. */
-const calculateFee = (round: Round, base: number): number => roundedPart(Math.max(0, base), round.fee).toNumber();
+const calculateFee = (round: Round, base: number): number => roundedProduct(Math.max(0, base), round.fee);
 
 /** Lists all that the member is charged, before a relief and returned empties. */
 function listChargedLines(round: Round, articles: Articles, charges: MemberCharges, fee: number): BilledLine[] {
   const { goodsLines, freight, sharedLines } = charges;
+  const articlesByCode = indexArticles(articles);
+  const depositLines = goodsLines
+    .filter(({ code }) => articlesByCode.get(code)?.deposit)
+    .flatMap(({ code, quantity }) => buildDepositLines(getOrThrow(articlesByCode, code), quantity, 'DEPOSIT'));
   return [
     ...goodsLines,
-    ...goodsLines.flatMap(({ code, quantity }) => buildDepositLines(getOrThrow(articles, code), quantity, 'DEPOSIT')),
+    ...depositLines,
     { kind: 'FREIGHT', minor: freight, taxRate: round.terms.freightTaxRate },
     ...sharedLines,
     { kind: 'FEE', minor: fee, ...ifSet({ taxRate: round.salesTax }) },
@@ -81,8 +95,9 @@ function listChargedLines(round: Round, articles: Articles, charges: MemberCharg
 }
 
 /** Takes the goods that went back off a member's lines, and states what is free. */
-function listKeptGoods(round: Round, { enterpriseId }: Basket, goods: readonly GoodsLine[]): GoodsLine[] {
+function listKeptGoods(round: Round, { enterpriseId }: Basket, goods: readonly GoodsLine[]): readonly GoodsLine[] {
   const returns = listReturnsOf(round, enterpriseId);
+  if (returns.length === 0 && !round.receipt?.free) return goods;
   const returnedCodes = new Set(returns.map(({ article }) => article));
   return goods.flatMap((line) => {
     if (!returnedCodes.has(line.code) && !round.receipt?.free?.has(line.code)) return line;
@@ -148,9 +163,18 @@ export function calculateMemberBill(
   return { lines: isRegisteredForTax ? lines : withTaxAsCost(lines, tax), sums };
 }
 
+function withoutTaxRate(line: BilledLine): BilledLine {
+  const { kind, code, name, quantity, unit, unitPrice, minor } = line;
+  // Nearly all lines are for an article. To name their fields is much faster than to copy all but one.
+  const isPlainArticle = code && name && quantity && unit && unitPrice && !line.freeQuantity && !line.returnedQuantity;
+  if (isPlainArticle) return { kind, code, name, quantity, unit, unitPrice, minor };
+  const { taxRate: _taxRate, ...untaxedLine } = line;
+  return untaxedLine;
+}
+
 /** An association that is not registered for tax must not state any, so it passes the supplier's tax on as a cost. */
 function withTaxAsCost(lines: readonly BilledLine[], tax: number): BilledLine[] {
-  const untaxedLines = lines.map(({ taxRate: _taxRate, ...line }) => line);
+  const untaxedLines = lines.map(withoutTaxRate);
   return mergeBilledLines([...untaxedLines, { kind: 'SUPPLIER_TAX', minor: tax }]);
 }
 
@@ -168,10 +192,11 @@ function calculateSaving(round: Round, articles: Articles, goods: readonly Goods
 
 /** Adds up the goods that have a proven price alone: what they cost in the round (`covered`), and `alone`. */
 export function compareGoods({ unprovenArticles = [] }: Round, articles: Articles, goods: readonly GoodsLine[]) {
+  const articlesByCode = indexArticles(articles);
   let covered = 0;
   let alone = 0;
   for (const { code, quantity, minor } of goods) {
-    const priceAlone = articles.get(code)?.priceAlone;
+    const priceAlone = articlesByCode.get(code)?.priceAlone;
     if (!priceAlone || unprovenArticles.includes(code)) continue;
     covered += minor;
     alone += minorAt(priceAlone, quantity);

@@ -1,7 +1,8 @@
 // Calculates the order that follows from the members' baskets, and the most that a basket can cost. The supplier sells
 // whole cases. Each line of a basket has the quantity that the member wants, and the `most` that it accepts to help
 // fill a case. Plain numbers are amounts in minor units.
-import { Decimal, money, orThrow, sumMinor, type Money } from '@jointly/kernel';
+import { Decimal, getOrAdd, money, orThrow, sumMinor, type Money } from '@jointly/kernel';
+import { sumDecimalTexts } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
@@ -9,7 +10,7 @@ import { unitPriceAt } from '../../../parts/tiers';
 import type { SupplyTerms } from '../agreement/events';
 import type { BasketLine, OrderLine } from '../events/ordering';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
-import type { Articles } from '../price-list/price-list';
+import { indexArticles, type Articles } from '../price-list/price-list';
 import { listCountingBaskets, type Round } from '../state';
 import type { RoundData } from '../events';
 import { cutToLimits } from './article-limits';
@@ -21,14 +22,14 @@ export interface ArticleDemand {
 }
 
 export function sumArticleDemands(round: Pick<Round, 'baskets'>): Map<string, ArticleDemand> {
-  const demands = new Map<string, ArticleDemand>();
-  const none = { wanted: new Decimal(0), accepted: new Decimal(0) };
+  const linesByCode = new Map<string, BasketLine[]>();
   for (const { lines } of listCountingBaskets(round))
-    for (const { article, quantity, most = quantity } of lines) {
-      const { wanted, accepted } = demands.get(article) ?? none;
-      demands.set(article, { wanted: wanted.plus(quantity), accepted: accepted.plus(most) });
-    }
-  return demands;
+    for (const line of lines) getOrAdd(linesByCode, line.article, () => []).push(line);
+  const sumLines = (lines: readonly BasketLine[]): ArticleDemand => ({
+    wanted: sumDecimalTexts(lines.map(({ quantity }) => quantity)),
+    accepted: sumDecimalTexts(lines.map(({ quantity, most = quantity }) => most)),
+  });
+  return new Map([...linesByCode].map(([code, lines]) => [code, sumLines(lines)]));
 }
 
 /** The whole cases within an article's limit. With cases of 4, a limit of 10 allows 8. */
@@ -69,7 +70,7 @@ export const depositAmounts = (
 ) => (deposit ? [{ minor: minorAt(deposit, quantity), taxRate: depositTaxRate }] : []);
 
 export const depositsOn = (articles: Articles, lines: readonly Pick<OrderLine, 'article' | 'quantity'>[]) =>
-  lines.flatMap(({ article, quantity }) => depositAmounts(getOrThrow(articles, article), quantity));
+  lines.flatMap(({ article, quantity }) => depositAmounts(getOrThrow(indexArticles(articles), article), quantity));
 
 export type OrderFigures = Readonly<Omit<RoundData<'RoundOrderPlaced'>, 'roundId' | 'agreementId'>>;
 
@@ -125,7 +126,7 @@ export function priceOrderQuantities(
 
 const atListPrices = (articles: Articles, lines: readonly BasketLine[]) =>
   lines.map(({ article: code, quantity }) => {
-    const article = getOrThrow(articles, code);
+    const article = getOrThrow(indexArticles(articles), code);
     return { minor: minorAt(listPriceOf(article), quantity), taxRate: article.taxRate };
   });
 

@@ -1,7 +1,8 @@
 // How much of an article was ordered and has arrived, and how much of it each member gets. The order is first
 // "allotted" to the members. If other quantities arrive, an article is shared again ("replanned"). A hand-out then
 // records what a member really took, where that differs from this plan.
-import { Decimal, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, getOrAdd, type EnterpriseId } from '@jointly/kernel';
+import { sumDecimalTexts } from '../../../framework/decimal-texts';
 import { findStockCode } from '../extras/articles';
 import type { Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
@@ -38,7 +39,8 @@ export const getTakenQuantity = (round: Round, member: EnterpriseId, article: st
 
 /** What a member takes of each article: its plan, except where a hand-out states another quantity. */
 export function listTakenQuantities(round: Round, { enterpriseId, lines }: Basket): Map<string, string> {
-  const takenByCode = new Map(lines.map(({ article }) => [article, plannedFor(round, enterpriseId, article)]));
+  const takenByCode = new Map<string, string>();
+  for (const { article } of lines) takenByCode.set(article, plannedFor(round, enterpriseId, article));
   const handedOut = round.handOuts.get(enterpriseId)?.sortBy((_line, article) => article) ?? [];
   for (const [article, { quantity }] of handedOut) takenByCode.set(article, quantity);
   return takenByCode;
@@ -49,15 +51,16 @@ export function listTakenQuantities(round: Round, { enterpriseId, lines }: Baske
  * leftovers that went back to the supplier, since nobody can take them any more.
  */
 export function sumTakenQuantities(round: Round): Map<string, Decimal> {
-  const sums = new Map<string, Decimal>();
+  const quantitiesByCode = new Map<string, string[]>();
+  const count = (code: string, quantity: string) => getOrAdd(quantitiesByCode, code, () => []).push(quantity);
   for (const basket of listTakerBaskets(round))
     for (const [article, quantity] of listTakenQuantities(round, basket)) {
-      const countedCodes = new Set([article, findStockCode(round, article)]);
-      for (const code of countedCodes) sums.set(code, new Decimal(quantity).plus(sums.get(code) ?? 0));
+      count(article, quantity);
+      const stockCode = findStockCode(round, article);
+      if (stockCode !== article) count(stockCode, quantity);
     }
-  for (const { article, quantity } of listReturnsOf(round, undefined))
-    sums.set(article, Decimal.sum(quantity, sums.get(article) ?? 0));
-  return sums;
+  for (const { article, quantity } of listReturnsOf(round, undefined)) count(article, quantity);
+  return new Map([...quantitiesByCode].map(([code, quantities]) => [code, sumDecimalTexts(quantities)]));
 }
 
 /** What arrived of an article, without free goods. */
@@ -67,11 +70,15 @@ export const getPayableQuantity = (round: WithGoods, article: string): string =>
     Decimal.sub(getReceivedQuantity(round, article), round.receipt?.free?.get(article)?.quantity ?? 0),
   ).toFixed();
 
-/** What a member took of an article and did not give back. */
-export function getKeptQuantity(round: Round, member: EnterpriseId, article: string): string {
-  const returned = countReturned(listReturnsOf(round, member), article);
-  return Decimal.max(0, Decimal.sub(getTakenQuantity(round, member, article), returned)).toFixed();
+function withoutReturned(round: Round, member: EnterpriseId, article: string, quantity: string): string {
+  const returns = listReturnsOf(round, member);
+  if (returns.length === 0) return quantity;
+  return Decimal.max(0, Decimal.sub(quantity, countReturned(returns, article))).toFixed();
 }
+
+/** What a member took of an article and did not give back. */
+export const getKeptQuantity = (round: Round, member: EnterpriseId, article: string): string =>
+  withoutReturned(round, member, article, getTakenQuantity(round, member, article));
 
 /** The quantity that a member pays for when it takes `taken`. That has the same share of free goods as its plan. */
 export function withoutFreePart(round: Round, member: EnterpriseId, article: string, taken: string): string {
@@ -89,7 +96,7 @@ export function withoutFreePart(round: Round, member: EnterpriseId, article: str
 /** The quantity that a member pays for: what it took, without free goods and those that went back. */
 export function getChargedQuantity(round: Round, member: EnterpriseId, article: string): string {
   const paid = withoutFreePart(round, member, article, getTakenQuantity(round, member, article));
-  return Decimal.max(0, Decimal.sub(paid, countReturned(listReturnsOf(round, member), article))).toFixed();
+  return withoutReturned(round, member, article, paid);
 }
 
 export const listKeptQuantities = (round: Round, basket: Basket): [string, string][] =>

@@ -2,9 +2,10 @@
 // the deposits. A supplier's surcharge or a higher rate of tax can take a bill above that limit. The association then
 // takes the excess off the bill as a "relief", and bears it. Amounts are in minor units.
 import { allocate, Decimal, groupBy, money, sumMinor } from '@jointly/kernel';
+import { isAtMost } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
-import type { Articles } from '../price-list/price-list';
+import { indexArticles, type Articles } from '../price-list/price-list';
 import type { Basket, Round } from '../state';
 import { cutToLimit } from './article-limits';
 import { highestAmounts } from './order';
@@ -26,11 +27,11 @@ function findTotalThatStays({ bills, extras }: Round, { enterpriseId }: Basket):
 function createExcessMeter(round: Round, articles: Articles, basket: Basket, chargedLines: readonly BilledLine[]) {
   const acceptedQuantities = listAcceptedQuantities(basket);
   for (const [code, quantity] of acceptedQuantities)
-    acceptedQuantities.set(code, cutToLimit(getOrThrow(articles, code), quantity));
+    acceptedQuantities.set(code, cutToLimit(getOrThrow(indexArticles(articles), code), quantity));
   // The limit grows by the goods that the member takes beyond it.
   for (const { kind, code = '', quantity = '0' } of chargedLines)
-    if (kind === 'GOODS')
-      acceptedQuantities.set(code, Decimal.max(quantity, acceptedQuantities.get(code) ?? 0).toFixed());
+    if (kind === 'GOODS' && isAtMost(acceptedQuantities.get(code) ?? '0', quantity))
+      acceptedQuantities.set(code, quantity);
   const mostQuantities = [...acceptedQuantities].map(([article, quantity]) => ({ article, quantity }));
   const hasSharedCharges = chargedLines.some(({ kind }) => kind === 'OTHER');
   const totalThatStays = hasSharedCharges ? 0 : findTotalThatStays(round, basket);
@@ -52,7 +53,7 @@ const findCauses = (articles: Articles, chargedLines: readonly BilledLine[]): Bi
   chargedLines.filter(({ kind, code = '', minor, taxRate }) => {
     if (minor <= 0) return false;
     if (kind === 'OTHER') return true;
-    return kind === 'GOODS' && taxRate !== getOrThrow(articles, code).taxRate;
+    return kind === 'GOODS' && taxRate !== getOrThrow(indexArticles(articles), code).taxRate;
   });
 
 /**

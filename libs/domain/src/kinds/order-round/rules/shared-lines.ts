@@ -6,7 +6,7 @@ import { getOrThrow } from '../../../framework/get-or-throw';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
 import { listPriceOf, minorAt } from '../price-list/article';
-import type { Articles } from '../price-list/price-list';
+import { indexArticles, type Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
 import { listSharedLines, papersBeforeReturns, type Invoiced } from './invoice';
 import type { GoodsLine } from './member-bill';
@@ -27,7 +27,7 @@ function createGoodsPicker(invoice: Invoiced): (goods: readonly GoodsLine[]) => 
 }
 
 const sumAtListPrices = (goods: readonly GoodsLine[], articles: Articles): number =>
-  sumBy(goods, ({ code, quantity }) => minorAt(listPriceOf(getOrThrow(articles, code)), quantity));
+  sumBy(goods, ({ code, quantity }) => minorAt(listPriceOf(getOrThrow(indexArticles(articles), code)), quantity));
 
 /** Finds the weights that an earlier billing gave this invoice, or a voided one with the same supplier and articles. */
 function findEarlierWeights({ billing, voidedSharings = [] }: Round, invoiceId: string, invoice: SupplierInvoice) {

@@ -2,7 +2,9 @@
 // no slip. They are billed all the same, but marked as "unsigned".
 import { sumBy } from 'es-toolkit';
 import { Decimal, indexBy, orThrow, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
+import { isAtMost } from '../../../framework/decimal-texts';
 import { getOrThrow } from '../../../framework/get-or-throw';
+import type { BilledLine } from '../../../invoices/content';
 import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
@@ -10,6 +12,8 @@ import { isInOrder, type Basket, type MemberBill, type Round } from '../state';
 import { plannedFor, getTakenQuantity } from './quantities';
 import { heaviestFor } from './weighing';
 import { findFreePart } from './free-goods';
+
+const zero = new Decimal(0);
 
 /** Lists the most that a basket accepts of each article. A basket that is not in the order accepts nothing. */
 export function listAcceptedQuantities(basket: Basket | undefined): Map<string, string> {
@@ -24,7 +28,7 @@ export function createUnsignedMeter(
 ): (article: string, quantity: string) => Decimal {
   const acceptedQuantities = listAcceptedQuantities(round.baskets.get(member));
   return (article, quantity) => {
-    if (quantity === acceptedQuantities.get(article)) return new Decimal(0);
+    if (isAtMost(quantity, acceptedQuantities.get(article) ?? '0')) return zero;
     const { quantity: handedOut = '0', unsigned = '0' } = round.handOuts.get(member)?.get(article) ?? {};
     const agreedAtHandOut = new Decimal(handedOut).minus(unsigned);
     const withFreeGoods = Decimal.sum(acceptedQuantities.get(article) ?? 0, findFreePart(round, member, article) ?? 0);
@@ -94,6 +98,9 @@ export function unsignedAmount(
   { lines, sums }: Pick<MemberBill, 'lines' | 'sums'>,
 ): number {
   const measureUnsigned = createUnsignedMeter(round, member);
+  const hasUnsignedPart = ({ code, quantity = '0' }: BilledLine) =>
+    code !== undefined && !measureUnsigned(code, quantity).isZero();
+  if (!lines.some(hasUnsignedPart)) return 0;
   const grossValues = lines.flatMap((line) => {
     const { code, minor } = line;
     if (code === undefined || minor <= 0) return [];

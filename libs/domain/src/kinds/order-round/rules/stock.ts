@@ -2,7 +2,8 @@
 // has proved. Results set the two against each other across rounds. Amounts are in minor units, and include tax unless
 // the association is registered for it.
 import { sumBy, union } from 'es-toolkit';
-import { Decimal, groupBy, sumDecimalsBy, sumMinor } from '@jointly/kernel';
+import { Decimal, getOrAdd, sumMinor } from '@jointly/kernel';
+import { sumDecimalTexts } from '../../../framework/decimal-texts';
 import { sumWithTax, type BilledLine } from '../../../invoices/content';
 import { baselineClass } from '../../../joint-action/baseline';
 import type { Sums } from '../events/billing';
@@ -18,6 +19,7 @@ const sumInBooks = ({ salesTax }: Round, amounts: readonly { minor: number; taxR
 
 /** Adds up a bill's lines of these kinds for goods that did not come with this round's delivery. */
 function sumFromShelf(round: Round, { lines }: MemberBill, ...kinds: BilledLine['kind'][]): number {
+  if (!round.extras) return 0;
   const amounts = lines.flatMap(({ kind, code = '', minor }) => {
     const extra = round.extras?.get(code);
     if (!extra || sharesCharges(round, code) || !kinds.includes(kind)) return [];
@@ -51,11 +53,13 @@ export function describeUncompared(round: Round, bill: MemberBill, compared: num
 /** The cost of the goods that arrived, and that no member took at the round's own prices. */
 function calculateLeftovers(round: Round, bills: readonly MemberBill[]): number {
   const invoiced = linesByArticle(combineRecordedInvoices(round));
-  const goodsLines = bills.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'));
-  const takenByCode = groupBy(goodsLines, ({ code = '' }) => code);
+  const takenByCode = new Map<string, string[]>();
+  for (const { lines } of bills)
+    for (const { kind, code = '', quantity = '0' } of lines)
+      if (kind === 'GOODS') getOrAdd(takenByCode, code, () => []).push(quantity);
   const codes = union([...invoiced.keys()], [...(round.order?.lines.keys() ?? [])]);
   const amounts = codes.flatMap((code) => {
-    const taken = sumDecimalsBy(takenByCode.get(code) ?? [], ({ quantity = '0' }) => quantity);
+    const taken = sumDecimalTexts(takenByCode.get(code) ?? []);
     const rest = new Decimal(getReceivedQuantity(round, code))
       .minus(taken)
       .minus(countReturned(listReturns(round), code));
