@@ -42,7 +42,7 @@ describe('an overloaded server', () => {
   });
 });
 
-/** The most requests that are started in one turn of the event loop, if each of 50 takes so many milliseconds. */
+/** The most requests that are started in one turn of the event loop, if each of 100 takes so many milliseconds. */
 async function mostInOneTurn(durationMs: number): Promise<number> {
   const server = fastify();
   let now = 0;
@@ -61,7 +61,7 @@ async function mostInOneTurn(durationMs: number): Promise<number> {
     if (!isOver) setImmediate(newTurn);
   };
   newTurn();
-  await Promise.all(Array.from({ length: 50 }, () => server.inject('/work')));
+  await Promise.all(Array.from({ length: 100 }, () => server.inject('/work')));
   isOver = true;
   await server.close();
   return most;
@@ -70,9 +70,27 @@ async function mostInOneTurn(durationMs: number): Promise<number> {
 describe('a busy server', () => {
   it.each([
     [0, 32],
-    [4, 3],
+    [4, 5],
     [50, 1],
   ])('starts requests of %d ms in groups of at most %d for each turn of the event loop', async (durationMs, most) => {
     expect(await mostInOneTurn(durationMs)).toBe(most);
+  });
+
+  it('lets the requests of a batch take their steps together, in batches that grow while they are quick', async () => {
+    const server = fastify();
+    const batches: number[] = [];
+    let atFirstStep = 0;
+    takeInTurn(server, () => 0);
+    server.get('/work', async () => {
+      atFirstStep++;
+      await Promise.resolve();
+      if (atFirstStep > 0) batches.push(atFirstStep);
+      atFirstStep = 0;
+      return 'done';
+    });
+    await server.ready();
+    await Promise.all(Array.from({ length: 60 }, () => server.inject('/work')));
+    await server.close();
+    expect(batches).toEqual([1, 4, 16, 32, 7]);
   });
 });

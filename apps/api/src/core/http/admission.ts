@@ -1,5 +1,6 @@
 // Queues incoming requests and starts them in small batches, one batch in each turn of the event loop. This keeps the
 // server responsive in a rush, and lets it refuse requests when it is overloaded.
+import { clamp } from 'es-toolkit';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { Fault } from './fault';
 import { sendFault } from './respond';
@@ -10,8 +11,16 @@ const maxWaitMs = 5_000;
 /** A turn starts at most this many requests. Their commands are written to the log in one commit. */
 const maxRequestsInTurn = 32;
 
-/** A turn starts no request after this many milliseconds. */
-const turnMs = 10;
+/** A turn starts as many requests as are expected to take this many milliseconds. */
+const turnMs = 20;
+
+/** A few quick requests say little about the next ones, so a batch is at most this many times as large as the last. */
+const maxGrowth = 4;
+
+function chooseBatchSize(lastSize: number, tookMs: number): number {
+  const growth = Math.min(turnMs / tookMs, maxGrowth);
+  return clamp(Math.floor(lastSize * growth), 1, maxRequestsInTurn);
+}
 
 /** Health and metrics are always answered, above all on an overloaded server. */
 const isForOperators = ({ routeOptions: { url = '' } }: FastifyRequest): boolean =>
@@ -25,37 +34,36 @@ interface WaitingRequest {
 
 /**
  * Adds the hook that queues requests. Without the queue, a thousand requests that arrive together would all be answered
- * before anything else happens. With only one request in each turn, each command would need a commit of its own. A
- * request that has waited too long is refused as OVERLOADED.
+ * before anything else happens. A request that has waited too long is refused as OVERLOADED.
+ *
+ * The requests of a batch start together, and so take each of their steps together. Commands on one stream then share
+ * an append, the code of a step stays in the processor's cache, and the answers leave at once.
  */
 export function takeInTurn(server: FastifyInstance, now: () => number = () => performance.now()): void {
   const queue: WaitingRequest[] = [];
   let isTurnPlanned = false;
-  let turnEndsAt = 0;
+  let batchSize = 1;
+  let lastBatch = { size: 0, beganAt: 0 };
 
   const refuseOverdue = (): void => {
     while (queue[0] && now() - queue[0].since > maxWaitMs) queue.shift()?.refuse();
   };
-  const startNext = (): void => {
-    refuseOverdue();
-    queue.shift()?.start();
-  };
   const beginTurn = (): void => {
-    turnEndsAt = now() + turnMs;
-    startNext();
+    refuseOverdue();
+    const batch = queue.splice(0, batchSize);
+    lastBatch = { size: batch.length, beganAt: now() };
+    for (const { start } of batch) start();
   };
-  const continueTurn = (): void => {
-    if (now() < turnEndsAt) startNext();
+  const endTurn = (): void => {
+    batchSize = chooseBatchSize(lastBatch.size, now() - lastBatch.beganAt);
+    planTurn();
   };
-  // Each request is started in a callback of its own. So its synchronous work is done before the next callback reads
-  // the time.
   const planTurn = (): void => {
     isTurnPlanned = queue.length > 0;
     if (!isTurnPlanned) return;
-    const requestsInTurn = Math.min(queue.length, maxRequestsInTurn);
     setImmediate(beginTurn);
-    for (let step = 1; step < requestsInTurn; step++) setImmediate(continueTurn);
-    setImmediate(planTurn);
+    // Before a second callback runs, the batch has done all that it can do without waiting.
+    setImmediate(endTurn);
   };
 
   server.addHook('onRequest', (request, reply, done) => {
