@@ -42,6 +42,12 @@ it('The counts of events and their actors agree with the events themselves', asy
   });
 });
 
+it('A search of all events reads them in the order in which they are stored', async () => {
+  const story = new PurchaseStory().open();
+  const outlines = await lookAt(story, ({ history }) => history.events.outlines({}));
+  expect(outlines.map(({ sequence }) => sequence)).toEqual(story.world.log.map((_, index) => index + 1));
+});
+
 it('An event is found by its id', async () => {
   const story = new PurchaseStory().open();
   const { eventId } = story.events.at(-1)!;

@@ -22,7 +22,7 @@ import { chooseListedTopic, topicOf } from './topics';
  */
 export const history = defineProjection({
   name: 'history',
-  foldVersion: 9,
+  foldVersion: 10,
   categories: actingCategories,
   tables: {
     subjects: eventLists(),
@@ -31,7 +31,8 @@ export const history = defineProjection({
       columns: ['id', 'type', 'topic', 'owner', 'actor', 'enterprise', 'at', 'hasPaper', 'isBookkeeping'],
       indexes: [
         ['association', 'sequence'],
-        ['association', 'id'],
+        // With only two columns, SQLite would choose this index to read all events, and would jump about the table.
+        ['association', 'id', 'sequence'],
         ['association', 'owner', 'sequence'],
         ['association', 'topic', 'sequence'],
       ],
