@@ -104,8 +104,11 @@ export function valuesBy<Value>(map: PackableMap<Value>, index: Index<Value>, te
     .filter((pack) => pack.mayHave(textHash))
     .map((pack) => pack.open());
   const keys = new Set<string>();
-  for (const entries of [unpackedOf(map), ...openedPacks])
-    for (const [key, value] of entries) if (index(value) === text) keys.add(key);
+  const noteKey = (value: Value, key: string): void => {
+    if (index(value) === text) keys.add(key);
+  };
+  unpackedOf(map).forEach(noteKey);
+  for (const entries of openedPacks) entries.forEach(noteKey);
   // A pack may hold an outdated value for a key. So the current value of each key is read and checked again.
   return [...keys].map((key): Value => getOrThrow(map, key)).filter((value) => index(value) === text);
 }

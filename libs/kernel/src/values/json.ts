@@ -33,19 +33,40 @@ const misleadingText: readonly (readonly [RegExp, why: string])[] = [
  * @throws NotCanonical with the path of the first value that breaks a rule
  */
 export function canonicalJson(value: unknown, path = '$'): string {
+  try {
+    return canonicalValue(value);
+  } catch (error) {
+    throw placedUnder(path, error);
+  }
+}
+
+/** A path is only put together for a value that is refused, from the inside out. */
+const placedUnder = (step: string, error: unknown): unknown =>
+  error instanceof NotCanonical ? new NotCanonical(step + error.path, error.why) : error;
+
+function canonicalValue(value: unknown): string {
   switch (typeof value) {
     case 'string':
-      return canonicalString(value, path);
+      return canonicalString(value, '');
     case 'number':
-      if (!Number.isSafeInteger(value)) throw new NotCanonical(path, `${value} is not a safe integer`);
+      if (!Number.isSafeInteger(value)) throw new NotCanonical('', `${value} is not a safe integer`);
       return Object.is(value, -0) ? '0' : String(value);
     case 'boolean':
       return value ? 'true' : 'false';
     case 'object':
       if (value === null) return 'null';
-      return Array.isArray(value) ? canonicalArray(value, path) : canonicalObject(value, path);
+      return Array.isArray(value) ? canonicalArray(value) : canonicalObject(value);
     default:
-      throw new NotCanonical(path, `${typeof value} has no JSON form`);
+      throw new NotCanonical('', `${typeof value} has no JSON form`);
+  }
+}
+
+/** @param place the index in a list, or the key in an object */
+function canonicalPart(value: unknown, place: number | string): string {
+  try {
+    return canonicalValue(value);
+  } catch (error) {
+    throw placedUnder(typeof place === 'number' ? `[${place}]` : `.${place}`, error);
   }
 }
 
@@ -82,23 +103,23 @@ function canonicalString(value: string, path: string): string {
   return JSON.stringify(value);
 }
 
-function canonicalArray(values: readonly unknown[], path: string): string {
+function canonicalArray(values: readonly unknown[]): string {
   let json = '[';
-  for (let i = 0; i < values.length; i++) json += (i > 0 ? ',' : '') + canonicalJson(values[i], `${path}[${i}]`);
+  for (let i = 0; i < values.length; i++) json += (i > 0 ? ',' : '') + canonicalPart(values[i], i);
   return `${json}]`;
 }
 
-function canonicalObject(value: object, path: string): string {
+function canonicalObject(value: object): string {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null)
-    throw new NotCanonical(path, `only plain objects and lists have a JSON form, and this is a ${describeType(value)}`);
+    throw new NotCanonical('', `only plain objects and lists have a JSON form, and this is a ${describeType(value)}`);
   const record = value as Record<string, unknown>;
   // UTF-16 code unit order, which is what JavaScript's default sort gives and RFC 8785 asks for.
   let json = '{';
   let isFirst = true;
   for (const key of Object.keys(record).sort()) {
-    const keyJson = canonicalString(key, `${path} (key)`);
-    const valueJson = canonicalJson(record[key], `${path}.${key}`);
+    const keyJson = canonicalString(key, ' (key)');
+    const valueJson = canonicalPart(record[key], key);
     json += `${isFirst ? '' : ','}${keyJson}:${valueJson}`;
     isFirst = false;
   }

@@ -42,9 +42,15 @@ interface Folded {
   readonly weight?: StateWeight | undefined;
 }
 
+/** The states in use are weighed and moved to the cache after this many events. */
+const cacheEveryEvents = 2_000;
+
 /** Upcasts a batch of events and folds the states of their aggregates, once for all projections. */
 export class Preparation {
   private readonly cachedStates = new StateCache<Folded>();
+  /** The states of the latest events' streams. The cache could drop one in the middle of a batch. */
+  private readonly statesInUse = new Map<StreamId, Folded>();
+  private eventsSinceCaching = 0;
   private readonly aggregates: ReadonlyMap<string, AnyAggregate>;
 
   /** @param snapshots avoid reading a long stream from its beginning; a rebuild works without them */
@@ -57,36 +63,35 @@ export class Preparation {
     this.aggregates = indexBy(aggregates, 'category');
   }
 
+  /** Each batch must follow the one before without a gap. */
   async prepare(batch: FeedBatch): Promise<PreparedEvent[]> {
-    const states = await this.statesBefore(batch.events);
-    const preparedEvents = batch.events.map((stored) => this.prepareEvent(stored, states));
-    for (const [stream, folded] of states) {
-      const weight = updatedWeight(folded.weight, folded.revision, folded.state);
-      this.cachedStates.set(
-        stream,
-        { revision: folded.revision, state: folded.state, error: folded.error, weight },
-        weight.bytes,
-      );
-    }
+    await this.loadStatesBefore(batch.events);
+    const preparedEvents = batch.events.map((stored) => this.prepareEvent(stored));
+    this.eventsSinceCaching += batch.events.length;
+    if (this.eventsSinceCaching >= cacheEveryEvents) this.cacheStates();
     return preparedEvents;
   }
 
-  /**
-   * The states of the streams before the batch. They are collected first, since the cache could drop one in the middle
-   * of the batch.
-   */
-  private async statesBefore(events: readonly SequencedEvent[]): Promise<Map<StreamId, Folded>> {
-    const states = new Map<StreamId, Folded>();
+  private cacheStates(): void {
+    for (const [stream, { revision, state, error, weight: lastWeight }] of this.statesInUse) {
+      const weight = updatedWeight(lastWeight, revision, state);
+      this.cachedStates.set(stream, { revision, state, error, weight }, weight.bytes);
+    }
+    this.statesInUse.clear();
+    this.eventsSinceCaching = 0;
+  }
+
+  private async loadStatesBefore(events: readonly SequencedEvent[]): Promise<void> {
     for (const { stream, revision } of events) {
-      if (states.has(stream)) continue;
+      if (this.statesInUse.has(stream)) continue;
       const aggregate = this.aggregates.get(categoryOf(stream));
       if (!aggregate) continue;
       const cached = this.cachedStates.get(stream);
       const revisionBefore = revision - 1;
       const folded = cached?.revision === revisionBefore ? cached : await this.read(aggregate, stream, revisionBefore);
-      states.set(stream, folded);
+      this.cachedStates.delete(stream);
+      this.statesInUse.set(stream, folded);
     }
-    return states;
   }
 
   /** Reads and folds a stream up to the revision `to`. */
@@ -105,7 +110,7 @@ export class Preparation {
     return { revision: -1, state: aggregate.initial };
   }
 
-  private prepareEvent(stored: SequencedEvent, states: Map<StreamId, Folded>): PreparedEvent {
+  private prepareEvent(stored: SequencedEvent): PreparedEvent {
     const category = categoryOf(stored.stream);
     const aggregate = this.aggregates.get(category);
     let event: Recorded = stored;
@@ -116,9 +121,9 @@ export class Preparation {
       error = unknownEvent;
     }
     if (!aggregate) return { event, category, error };
-    const before = orThrow(states.get(stored.stream), 'the state of a stream before its event');
+    const before = orThrow(this.statesInUse.get(stored.stream), 'the state of a stream before its event');
     const after = error ? { ...before, error } : this.evolve(aggregate, before, () => event);
-    states.set(stored.stream, after);
+    this.statesInUse.set(stored.stream, after);
     // Each projection looks the category up. That is fastest with the very string that the aggregate has.
     return {
       event,

@@ -19,9 +19,9 @@ export interface Checkpoint {
 }
 
 /** Returns the checkpoint after a batch that has these events and covers the log up to `through`. */
-export function checkpointAt(through: Position, events: readonly PreparedEvent[]): Checkpoint {
+export function checkpointAfter(before: Checkpoint, events: readonly PreparedEvent[], through: Position): Checkpoint {
   const last = events.at(-1)?.event;
-  if (!last) return { position: through };
+  if (!last) return { ...before, position: through };
   return { position: through, lastEvent: { position: last.position, id: last.eventId } };
 }
 
@@ -47,7 +47,7 @@ const checkpointTable = `
 /** The SQLite file of a projection. A projector keeps it up to date, and its content can always be folded again. */
 export class ProjectionFile {
   private readonly folding: Folding;
-  private readonly writeBatch;
+  private readonly moveCheckpoint;
 
   private constructor(
     private readonly database: Database,
@@ -55,12 +55,7 @@ export class ProjectionFile {
     private readonly projection: AnyProjection,
   ) {
     this.folding = new Folding(database, projection);
-    const moveCheckpoint = prepareCheckpointMove(database);
-    this.writeBatch = database.transaction((from: Position, to: Checkpoint, events: readonly PreparedEvent[]) => {
-      if (!moveCheckpoint(from, to)) throw new OwnershipLost(projection.name, from);
-      this.folding.fold(events);
-      this.folding.flush();
-    });
+    this.moveCheckpoint = prepareCheckpointMove(database);
   }
 
   /** Opens the file so that others can read it while it is written. It is created if it is missing or damaged. */
@@ -103,34 +98,42 @@ export class ProjectionFile {
     return { logId: log_id, restoreEpoch: restore_epoch };
   }
 
+  /** Whether events are folded that are not committed yet. */
+  get isAhead(): boolean {
+    return this.database.inTransaction;
+  }
+
+  /** Folds events that the next `commit` writes. If it throws, all events since the last commit are taken back. */
+  foldAhead(events: readonly PreparedEvent[]): void {
+    this.inTransaction(() => this.folding.fold(events));
+  }
+
   /**
-   * Writes the changes of `events` and the new checkpoint in one transaction. The transaction first moves the
-   * checkpoint, which fails unless it is still at `from`. So of two projectors only one can continue, and no event is
-   * ever folded twice.
+   * Writes what was folded ahead, the changes of `events` and the new checkpoint in one transaction. Moving the
+   * checkpoint fails unless it is still at `from`. So of two projectors only one can continue, and no event ever counts
+   * twice.
    * @throws OwnershipLost, SqliteError, and the errors of the fold; nothing is written then
    */
   commit(from: Position, to: Checkpoint, events: readonly PreparedEvent[]): void {
-    try {
-      this.writeBatch.immediate(from, to, events);
-    } catch (error) {
-      this.folding.afterRollback();
-      throw error;
-    }
+    this.inTransaction(() => {
+      if (!this.moveCheckpoint(from, to)) throw new OwnershipLost(this.projection.name, from);
+      this.folding.fold(events);
+      this.folding.flush();
+      this.database.exec('COMMIT');
+    });
     this.folding.afterCommit();
   }
 
   /** Tries to fold the events, and writes nothing. */
   canFold(events: readonly PreparedEvent[]): boolean {
     try {
-      this.database.exec('BEGIN IMMEDIATE');
-      this.folding.fold(events);
+      this.foldAhead(events);
       this.folding.flush();
       return true;
     } catch {
       return false;
     } finally {
-      if (this.database.inTransaction) this.database.exec('ROLLBACK');
-      this.folding.afterRollback();
+      this.rollBack();
     }
   }
 
@@ -160,6 +163,22 @@ export class ProjectionFile {
 
   close(): void {
     this.database.close();
+  }
+
+  /** Works in the open transaction or in a new one, which is rolled back if the work fails. */
+  private inTransaction(work: () => void): void {
+    try {
+      if (!this.isAhead) this.database.exec('BEGIN IMMEDIATE');
+      work();
+    } catch (error) {
+      this.rollBack();
+      throw error;
+    }
+  }
+
+  private rollBack(): void {
+    this.folding.afterRollback();
+    if (this.isAhead) this.database.exec('ROLLBACK');
   }
 
   /** Only a stop leaves a gap. After any other fault, folding goes on from the checkpoint. */

@@ -5,7 +5,7 @@ import { Draft } from './draft';
 import { Preparation } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
 import {
-  checkpointAt,
+  checkpointAfter,
   ProjectionFile,
   projectionPath,
   replaceDatabase,
@@ -100,7 +100,7 @@ async function foldToHead(drafts: readonly Draft[], options: RebuildOptions): Pr
   for await (const batch of feed.subscribe({ after: 0n, signal: stopping.signal, batchSize })) {
     const events = await preparation.prepare(batch);
     for (const draft of drafts) draft.fold(events);
-    checkpoint = { ...checkpoint, ...checkpointAt(batch.through, events) };
+    checkpoint = checkpointAfter(checkpoint, events, batch.through);
     onProgress?.({ position: batch.through, head });
     if (batch.through >= head) stopping.abort();
   }

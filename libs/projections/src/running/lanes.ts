@@ -1,19 +1,16 @@
 // Runs projectors over the feed. A lane is one subscription to the feed, shared by a group of projectors. Projectors
 // that are far behind, such as those whose file is made again, get a second lane so that they don't hold up the others.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { FeedBatch, Position } from '@jointly/event-store';
 import { withoutGaps } from './count-events';
-import { Preparation } from '../folding/incoming';
+import { defaultBatchSize, Lane, listRunningPositions, type Batch } from './lane';
 import type { Projector } from './projector';
 import type { ProjectionOptions } from './run-options';
 
 export interface LaneOptions extends Omit<ProjectionOptions, 'onProgress'> {
   readonly signal: AbortSignal;
   /** Called after each batch. */
-  readonly onBatch: (batch: FeedBatch) => Promise<void>;
+  readonly onBatch: (batch: Batch) => Promise<void>;
 }
-
-const defaultBatchSize = 2_000;
 
 /** A projector that is at most this many batches behind the others holds them up for only a moment. */
 const nearBatches = 5;
@@ -75,47 +72,24 @@ async function catchUpBeside(
 
 /** The lane of the projectors that are up to date. It follows the feed until it is aborted. */
 async function keepUp(projectors: readonly Projector[], options: LaneOptions, until: AbortSignal): Promise<void> {
-  const { batches, preparation } = openLane(projectors, options, until);
-  for await (const batch of batches) {
-    const startedAt = performance.now();
-    const events = await preparation.prepare(batch);
-    for (const projector of projectors) await projector.apply(batch, events, options.signal);
-    const workedMs = performance.now() - startedAt;
+  const lane = new Lane(projectors, options);
+  for await (const batch of lane.foldBatches(until)) {
+    await lane.commit(batch);
+    const workedMs = performance.now() - batch.startedAt;
     await options.onBatch(batch);
     // Timers and messages, such as the order to stop, need a turn while a long log is read.
-    const pause = batch.caughtUp ? options.rest?.take(workedMs, batch.events.length) : nextTurn();
+    const pause = batch.caughtUp ? options.rest?.take(workedMs, batch.eventCount) : nextTurn();
     await pause;
   }
 }
 
 /** The lane of the late projectors, which ends at the end of the log. The other lane gets a turn before each commit. */
 async function catchUp(projectors: readonly Projector[], options: LaneOptions, until: AbortSignal): Promise<void> {
-  const { batches, preparation } = openLane(projectors, options, until);
-  for await (const batch of batches) {
-    const events = await preparation.prepare(batch);
-    for (const projector of projectors) {
-      await nextTurn();
-      await projector.apply(batch, events, options.signal);
-    }
+  const lane = new Lane(projectors, options);
+  for await (const batch of lane.foldBatches(until)) {
+    await lane.commit(batch, nextTurn);
     await options.onBatch(batch);
     if (batch.caughtUp || !projectors.some(({ running }) => running)) return;
     await nextTurn();
   }
-}
-
-/** Subscribes to the feed where the rearmost projector stands. `preparation` upcasts each batch once for the lane. */
-function openLane(projectors: readonly Projector[], options: LaneOptions, signal: AbortSignal) {
-  const { feed, registry, snapshots, batchSize = defaultBatchSize } = options;
-  const aggregates = projectors.flatMap(({ projection }) => projection.aggregates ?? []);
-  const after = listRunningPositions(projectors).reduce((a, b) => (a < b ? a : b));
-  return {
-    batches: feed.subscribe({ after, signal, batchSize }),
-    preparation: new Preparation(feed, registry, aggregates, snapshots),
-  };
-}
-
-/** The positions of the running projectors, or of all if none runs. Nothing is read for one that has stopped. */
-function listRunningPositions(projectors: readonly Projector[]): Position[] {
-  const running = projectors.filter((projector) => projector.running);
-  return (running.length > 0 ? running : projectors).map(({ position }) => position);
 }

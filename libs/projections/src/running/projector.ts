@@ -11,8 +11,9 @@ import { orThrow, type AssociationId } from '@jointly/kernel';
 import { beingMadeAgain, describeThrown, LogBehindReadModel, OwnershipLost, ReadModelDamaged } from '../errors';
 import type { PreparedEvent } from '../folding/incoming';
 import type { AnyProjection } from '../projection';
-import { checkpointAt, type Checkpoint, type ProjectionFile } from '../folding/projection-file';
+import { checkpointAfter, type Checkpoint, type ProjectionFile } from '../folding/projection-file';
 import type { Stop } from '../folding/stops';
+import { whyLogIsBehind } from './log-behind';
 
 export interface ProjectionProgress extends Status {
   readonly projection: string;
@@ -30,6 +31,8 @@ export class Projector {
   private checkpoint: Checkpoint;
   /** The checkpoint in the file. It may be behind if the projection had nothing to fold since. */
   private savedCheckpoint: Checkpoint;
+  /** How far the current batch is folded. None of it is committed yet. */
+  private ahead: Checkpoint | 'failed' | undefined;
   private caughtUp = false;
   private hasIndexes = false;
   private readonly stops = new Map<AssociationId, Stop>();
@@ -95,8 +98,41 @@ export class Projector {
     if (why) throw new LogBehindReadModel(this.projection.name, why);
   }
 
+  /** Folds a slice of a batch, and leaves the file's transaction open. */
+  foldAhead(events: readonly PreparedEvent[], through: Position): void {
+    if (!this.running || this.ahead === 'failed' || through <= this.position) return;
+    const reached = this.ahead ?? this.checkpoint;
+    const newEvents = this.selectNew(events);
+    try {
+      if (reached.position === 0n && this.areIndexesDeferred(through)) this.file.dropIndexes();
+      const ownEvents = this.selectOwn(newEvents);
+      if (ownEvents.length > 0) this.file.foldAhead(ownEvents);
+      this.ahead = checkpointAfter(reached, newEvents, through);
+    } catch {
+      this.ahead = 'failed';
+    }
+  }
+
   /**
-   * Folds the events of the batch that it has not folded yet.
+   * Commits the slices of a batch. The file is only written if the projection has folded one of their events.
+   * @returns false if anything has failed. Nothing is written then, and `apply` must get the batch's events again.
+   */
+  commitAhead(): boolean {
+    const reached = this.ahead ?? this.checkpoint;
+    this.ahead = undefined;
+    if (reached === 'failed') return false;
+    try {
+      if (this.file.isAhead) this.save(reached, []);
+    } catch {
+      return false;
+    }
+    this.checkpoint = reached;
+    return true;
+  }
+
+  /**
+   * Completes a batch: adds the indexes that are due, and folds the events that are not committed yet. It waits for a
+   * disk that is at fault, and stops an association at an event that can't be folded.
    * @throws ReadModelDamaged
    */
   async apply(
@@ -105,11 +141,9 @@ export class Projector {
     signal: AbortSignal,
   ): Promise<void> {
     if (!this.running) return;
-    const firstNew = events.findIndex(({ event }) => event.position > this.position);
-    const newEvents = firstNew < 0 ? [] : events.slice(firstNew);
     try {
       if (!this.hasIndexes) await this.prepareIndexes(batch.through, signal);
-      if (batch.through > this.position) await this.advance(newEvents, batch.through, signal);
+      if (batch.through > this.position) await this.advance(this.selectNew(events), batch.through, signal);
       this.caughtUp ||= batch.caughtUp;
     } catch (error) {
       if (signal.aborted) throw error;
@@ -123,20 +157,24 @@ export class Projector {
    * cost more than to read the events of that second again after a crash.
    */
   saveCheckpoint(): void {
-    if (!this.running || this.savedCheckpoint === this.checkpoint) return;
-    this.file.commit(this.savedCheckpoint.position, this.checkpoint, []);
-    this.savedCheckpoint = this.checkpoint;
+    if (this.running && !this.file.isAhead && this.savedCheckpoint !== this.checkpoint) this.save(this.checkpoint, []);
+  }
+
+  private selectNew(events: readonly PreparedEvent[]): readonly PreparedEvent[] {
+    const firstNew = events.findIndex(({ event }) => event.position > this.position);
+    return firstNew < 0 ? [] : events.slice(firstNew);
+  }
+
+  private selectOwn(events: readonly PreparedEvent[]): PreparedEvent[] {
+    return events.filter(({ category, event }) => this.categories.has(category) && !this.stops.has(event.association));
   }
 
   /** Moves the checkpoint past a batch. The file is only written if the projection folds one of the batch's events. */
   private async advance(events: readonly PreparedEvent[], through: Position, signal: AbortSignal): Promise<void> {
-    const nextCheckpoint =
-      events.length > 0 ? checkpointAt(through, events) : { ...this.checkpoint, position: through };
-    const ownEvents = events.filter(
-      ({ category, event }) => this.categories.has(category) && !this.stops.has(event.association),
-    );
+    const nextCheckpoint = checkpointAfter(this.checkpoint, events, through);
+    const ownEvents = this.selectOwn(events);
     try {
-      if (ownEvents.length > 0) await this.commit(ownEvents, nextCheckpoint, signal);
+      if (ownEvents.length > 0) await this.write(() => this.save(nextCheckpoint, ownEvents), signal);
     } catch (error) {
       if (signal.aborted || isDamage(error) || error instanceof OwnershipLost) throw error;
       await this.narrowDown(ownEvents, error, signal);
@@ -171,23 +209,19 @@ export class Projector {
    * without them until the batch that reaches `end`.
    */
   private async prepareIndexes(through: Position, signal: AbortSignal): Promise<void> {
-    const areDeferred = this.defersIndexes && through < this.end;
-    if (areDeferred) {
-      if (this.position === 0n) await this.write(() => this.file.dropIndexes(), signal);
-      return;
-    }
+    if (this.areIndexesDeferred(through)) return;
     // Each call adds one index, and returns false when none is missing. Other work gets a turn between two.
     while (await this.write(() => this.file.addMissingIndex(), signal)) await nextTurn();
     this.hasIndexes = true;
   }
 
-  private async commit(
-    events: readonly PreparedEvent[],
-    nextCheckpoint: Checkpoint,
-    signal: AbortSignal,
-  ): Promise<void> {
-    await this.write(() => this.file.commit(this.savedCheckpoint.position, nextCheckpoint, events), signal);
-    this.savedCheckpoint = nextCheckpoint;
+  private areIndexesDeferred(through: Position): boolean {
+    return this.defersIndexes && through < this.end;
+  }
+
+  private save(checkpoint: Checkpoint, events: readonly PreparedEvent[]): void {
+    this.file.commit(this.savedCheckpoint.position, checkpoint, events);
+    this.savedCheckpoint = checkpoint;
   }
 
   // Writes to the file, and repeats this while the disk is at fault. All files of a directory are on one disk, so the
@@ -214,28 +248,4 @@ export class Projector {
       // The fault could not be stored in the file. The status reports it anyway.
     }
   }
-}
-
-/** Added where the log has not been told of a restore. Only EventStoreDB can be restored without Jointly. */
-const afterUnannouncedRestore =
-  'If EventStoreDB was restored from a backup, first stop every server and run `jointly store restored` on one of them';
-
-const afterMove =
-  'If the log was moved, its old place lacks all that was recorded since. Do not go on until JOINTLY_EVENT_STORE_URL names the new place';
-
-async function whyLogIsBehind(
-  feed: EventFeed,
-  foldedFrom: ProjectionFile['foldedFrom'],
-  { position, lastEvent }: Checkpoint,
-): Promise<string | undefined> {
-  const { logId, restoreEpoch } = feed.identity;
-  if (foldedFrom.logId !== logId)
-    return `it belongs to the log ${foldedFrom.logId}, and this is ${logId}. ${afterMove}`;
-  if (foldedFrom.restoreEpoch !== restoreEpoch) return 'the log was restored from a backup since';
-  const head = await feed.head();
-  if (position > head)
-    return `it has reached position ${position}, and the log ends at ${head}. ${afterUnannouncedRestore}`;
-  if (lastEvent && (await feed.eventAt(lastEvent.position)) !== lastEvent.id)
-    return `at position ${lastEvent.position} the log now holds another event. ${afterUnannouncedRestore}`;
-  return undefined;
 }
