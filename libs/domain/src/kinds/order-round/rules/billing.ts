@@ -1,12 +1,13 @@
 // Bills all members of a round, and calculates the cost that is left to the association. A round can be billed again
 // after a correction. Amounts without a currency are in minor units.
 import { mapValues, sumBy } from 'es-toolkit';
-import { money, type EnterpriseId } from '@jointly/kernel';
+import { indexBy, money, type EnterpriseId } from '@jointly/kernel';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
 import { listTakerBaskets, type Round } from '../state';
+import { keepCalculatedBills } from './calculated-bills';
 import { correctingLines } from './correction';
 import { calculateFreightWeights, shareFreight } from './freight';
 import {
@@ -98,6 +99,7 @@ function calculateBilling(round: Round, articles: Articles, reserve: number): Om
   const membersWithChanges = bills
     .filter(({ enterpriseId, lines }) => listCorrections(round, enterpriseId, lines).length > 0)
     .map((bill) => ({ enterpriseId: bill.enterpriseId, freight: bill.sums.freight }));
+  keepCalculatedBills({ members: membersWithChanges }, { articles, bills: indexBy(bills, 'enterpriseId') });
 
   const { supplierTotal, awaited, borne } = calculateAssociationCost(round, articles, sums);
   const alreadyPaidFromReserve = Math.max(0, lastBilling?.fromReserve.minor ?? 0);

@@ -1,12 +1,13 @@
 // Builds the invoices and credit notes that members get in a billing. One append to the log has a limited size, so a
 // large round records them in several batches. The round can't change until all of them are recorded.
-import { ifSet, type EnterpriseId } from '@jointly/kernel';
+import { ifSet, oncePerState, orThrow, type EnterpriseId } from '@jointly/kernel';
 import { invoiceTotal } from '../../../invoices/content';
 import { takeItemsForOneAppend } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
 import type { Articles } from '../price-list/price-list';
 import { requireBasket, requireReceipt, type BilledRound } from '../required-parts';
 import type { MemberBill } from '../state';
+import { findCalculatedBills } from './calculated-bills';
 import { correctingLines, correctingTaxes } from './correction';
 import { combineRecordedInvoices } from './invoice';
 import { createBasketPricer, calculateMemberBill, keepDeliveredGoods } from './member-bill';
@@ -16,11 +17,13 @@ import { unsignedAmount } from './slips';
 
 type MemberBilled = RoundData<'RoundMemberBilled'>;
 
+const hasDeposits = oncePerState((articles: Articles) => articles.some(({ deposit }) => deposit !== undefined));
+
 /** Lists the members that still wait for their document, as many as fit in one append. */
 function listNextBatch(round: BilledRound, articles: Articles) {
   const { members, done } = round.billing;
   // A deposit has a line of its own.
-  const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
+  const linesPerArticle = hasDeposits(articles) ? 2 : 1;
   const freeLineCount = combineRecordedInvoices(round).freeLines.length;
   // The callback estimates how many lines a member's document has at most.
   return takeItemsForOneAppend(members.slice(done), ({ enterpriseId: member }) => {
@@ -68,22 +71,33 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
   };
 }
 
+type BillLookup = (member: EnterpriseId, freight: number) => Recipient['bill'];
+
+function createBillLookup(round: BilledRound, articles: Articles): BillLookup {
+  const bills = findCalculatedBills(round.billing, articles);
+  if (bills) return (member) => orThrow(bills.get(member), 'the bill of a member');
+  const priceBasket = createBasketPricer(round, articles);
+  const shareLines = createLineSharer(round, articles, round.billing.invoiceWeights);
+  return (member, freight) => {
+    const basket = requireBasket(round, member);
+    const goodsLines = priceBasket(basket);
+    const sharedLines = shareLines(basket.number, keepDeliveredGoods(round, goodsLines));
+    return calculateMemberBill(round, articles, basket, { goodsLines, freight, sharedLines });
+  };
+}
+
 /**
  * Builds the events for the next batch of members. The last batch ends with `RoundBillingFinished`. In any other batch,
  * the last event has the flag `goesOn`.
  */
 export function memberBillEvents(round: BilledRound, articles: Articles): RoundEvent[] {
-  const { members, done, invoiceWeights } = round.billing;
-  const priceBasket = createBasketPricer(round, articles);
-  const shareLines = createLineSharer(round, articles, invoiceWeights);
+  const { members, done } = round.billing;
+  const findBill = createBillLookup(round, articles);
   const batch = listNextBatch(round, articles);
   const isLastBatch = done + batch.length === members.length;
 
   const events = batch.map(({ enterpriseId, freight }, index): RoundEvent => {
-    const basket = requireBasket(round, enterpriseId);
-    const goodsLines = priceBasket(basket);
-    const sharedLines = shareLines(basket.number, keepDeliveredGoods(round, goodsLines));
-    const bill = calculateMemberBill(round, articles, basket, { goodsLines, freight, sharedLines });
+    const bill = findBill(enterpriseId, freight);
     const endsBatch = index === batch.length - 1;
     const document = buildDocument(round, articles, { enterpriseId, bill, isLastOfBilling: endsBatch && isLastBatch });
     return { type: 'RoundMemberBilled', data: endsBatch && !isLastBatch ? { ...document, goesOn: true } : document };
