@@ -127,6 +127,9 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
     log,
     path: inDataDir('processes.db'),
     waitForReadModels,
+    // Read models that have stopped or are far behind must not hold up the books.
+    keepPaceWithReadModels: (position) =>
+      projections.status.waitFor(readModelNames, position, maxPaceMs).catch(() => undefined),
     listening,
   });
   const firstDataSharing = shareFirstData({
@@ -200,6 +203,9 @@ const papersNotShared =
  * many deadlines pass at once.
  */
 const maxMoveMs = 60_000;
+
+/** The longest wait for the read models between two portions of a command's consequences. */
+const maxPaceMs = 250;
 
 interface ExecutorParts {
   readonly store: EventStore;

@@ -11,6 +11,7 @@ import {
   ProcessDatabase,
   startProcesses,
   Timers,
+  type AwaitReadModels,
 } from '@jointly/processes';
 import type { Logger } from 'pino';
 import { aggregates, registry } from './catalogue';
@@ -35,6 +36,7 @@ interface ProcessParts {
   readonly path: string;
   /** Resolves when the read models contain everything that is in the log by now. */
   readonly waitForReadModels: () => Promise<void>;
+  readonly keepPaceWithReadModels: AwaitReadModels;
   /** Resolves when the server accepts requests. The processes begin to read only then, or at once if it is absent. */
   readonly listening: Promise<void> | undefined;
 }
@@ -50,6 +52,7 @@ export async function runProcesses({
   log,
   path,
   waitForReadModels,
+  keepPaceWithReadModels,
   listening,
 }: ProcessParts) {
   const database = new ProcessDatabase(path);
@@ -64,7 +67,12 @@ export async function runProcesses({
     onFault: ({ stream, name }, err) => log.error({ err, stream, deadline: name }, 'a deadline could not be recorded'),
   });
   /** Automatic commands that follow from events, across streams. */
-  const consequences = new Consequences(allProcesses, (request) => executor.execute(request), feed);
+  const consequences = new Consequences(
+    allProcesses,
+    (request) => executor.execute(request),
+    feed,
+    keepPaceWithReadModels,
+  );
   const processes = await startProcesses({
     feed,
     registry,

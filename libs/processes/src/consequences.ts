@@ -4,14 +4,13 @@ import { LRUCache } from 'lru-cache';
 import type { CommandRequest, Outcome, Position, StreamReader } from '@jointly/event-store';
 import type { RecordedEvent } from '@jointly/kernel';
 import { isLeaving, leaving } from './leaving';
+import { Portions, type AwaitReadModels, type Execute } from './portions';
 import { createManagerProcess, type Process, type ProcessManager } from './process';
 import type { ProcessDatabase } from './process-database';
 import type { RunningProcesses } from './run';
 
 /** The milliseconds that an answer waits for the consequences of its command. Slower ones continue without it. */
 const maxWaitMs = 2_000;
-
-type Execute = (request: CommandRequest) => Promise<Outcome>;
 
 /** Whether a command may follow from one of these events. */
 export const hasConsequences = (events: readonly RecordedEvent[], managers: readonly ProcessManager[]): boolean =>
@@ -24,12 +23,16 @@ export const hasConsequences = (events: readonly RecordedEvent[], managers: read
 export class Consequences {
   /** The log position of the last consequence, by correlation id. */
   private readonly lastPositions = new LRUCache<string, Position>({ max: 10_000 });
+  private readonly portions: Portions;
 
   constructor(
     private readonly managers: readonly ProcessManager[],
-    private readonly execute: Execute,
+    execute: Execute,
     private readonly log: StreamReader,
-  ) {}
+    awaitReadModels?: AwaitReadModels,
+  ) {
+    this.portions = new Portions(execute, awaitReadModels);
+  }
 
   /** The processes that carry out consequences, to be run with all others. */
   get processes(): Process[] {
@@ -63,7 +66,7 @@ export class Consequences {
 
   /** Executes a command that follows from an event, and notes its log position for the answer that waits. */
   private async carryOut(request: CommandRequest): Promise<Outcome> {
-    const outcome = await this.execute(request);
+    const outcome = await this.portions.execute(request);
     const { correlationId } = request;
     if (correlationId === undefined) return outcome;
     this.lastPositions.set(correlationId, latest(outcome.position, this.lastPositions.get(correlationId)));

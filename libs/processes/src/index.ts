@@ -8,3 +8,4 @@ export { createManagerProcess, type Process, type ProcessManager } from './proce
 export { ProcessDatabase } from './process-database';
 export { startProcesses, type RunningProcesses } from './run';
 export { Timers, type TimersOptions } from './timers';
+export type { AwaitReadModels } from './portions';
