@@ -75,7 +75,8 @@ function createFastify({ log, bodyLimit, behindProxy = false }: ServerParts): Fa
     // The address of a calendar feed is long, since it contains its encrypted grant.
     routerOptions: { maxParamLength: 2_000 },
     // Values are not converted to the expected type, so a number is not accepted as a query.
-    ajv: { customOptions: { coerceTypes: false } },
+    // The only schemas are those of Mercurius. To validate them, each start would have to compile JSON Schema itself.
+    ajv: { customOptions: { coerceTypes: false, validateSchema: false } },
   }) as unknown as FastifyInstance;
   // Fastify accepts plain text by default. Without this parser, it answers 415.
   http.removeContentTypeParser('text/plain');

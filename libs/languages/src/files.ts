@@ -44,3 +44,25 @@ export function readLanguageFile(language: string): Texts {
     throw new Error(`${file} can’t be read. It has to be valid JSON in UTF-8.`, { cause });
   }
 }
+
+const names = new Map<string, string>();
+
+/** The language's name in itself, such as "Français". Every page names all languages, so their files are not parsed. */
+export function languageName(language: string): string {
+  const name = names.get(language) ?? (readOwnName(language) || findStandardName(language));
+  names.set(language, name);
+  return name;
+}
+
+/** Matches the entry "language.name", and captures its text with the quotation marks. */
+const nameEntry = /"language\.name"\s*:\s*("(?:[^"\\]|\\.)*")/;
+
+function readOwnName(language: string): string | undefined {
+  // Decoding the whole file as UTF-8 would take most of the time, so only the name is decoded.
+  const quotedName = nameEntry.exec(readFileSync(join(folder, `${language}.json`), 'latin1'))?.[1];
+  return quotedName && (JSON.parse(Buffer.from(quotedName, 'latin1').toString()) as string);
+}
+
+/** `Intl` gives the tag itself for a language whose name it does not know. */
+const findStandardName = (language: string): string =>
+  new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;

@@ -22,8 +22,6 @@ export interface Translate {
   (key: Key, values?: Values): string;
   /** The name of the language's file, such as "fr". */
   readonly language: string;
-  /** The language's name in itself, such as "Français". */
-  readonly languageName: string;
   /** Decides how figures and dates are written, such as "fr-FR". */
   readonly locale: string;
   readonly direction: Direction;
@@ -71,10 +69,6 @@ export function translatorFor(tag: string | null | undefined): Translate {
   return translator;
 }
 
-/** `Intl` gives the tag itself for a language whose name it does not know. */
-const nameLanguage = (language: string): string =>
-  new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;
-
 /** Writes the sentence of an event. The values are a proxy, so that only those that the text names are worked out. */
 function writeEvent(t: Translate['optional'], type: string, valueOf: (name: string) => string): string {
   // This handles the tag `<t>`, whose content is the key of another text.
@@ -95,7 +89,6 @@ function createTranslator(language: string): Translate {
   const t = (key: string, values?: Values) => format(key, values) as string;
   return Object.assign((key: Key, values?: Values) => t(key, values), {
     language,
-    languageName: ownMessages.text('language.name') ?? nameLanguage(language),
     locale: ownMessages.locale,
     direction: findWritingDirection(ownMessages.locale),
     rich: format as Translate['rich'],

@@ -1,7 +1,7 @@
 // The language in which a person reads the pages. Their messages are written in the same language.
 import { randomUUID } from 'node:crypto';
 import type { Server } from '@jointly/console-contract';
-import { languageTags, translatorFor } from '@jointly/languages';
+import { languageName, languageTags, translatorFor } from '@jointly/languages';
 import { unavailableBy } from '../api/unavailable';
 import { redirectTo } from '../forms/sent-to';
 import { Formatter } from '../texts/formatter';
@@ -13,7 +13,7 @@ const secondsPerYear = 31_536_000;
 
 /** Returns each language's own name by its tag, such as "Français" for `fr`. */
 export const languageNames = (): Record<string, string> =>
-  Object.fromEntries(languageTags().map((tag) => [tag, translatorFor(tag).languageName]));
+  Object.fromEntries(languageTags().map((tag) => [tag, languageName(tag)]));
 
 /**
  * Returns the field `language` for the mutation `chooseMessages`: "es-MX" gives `{ language: 'es' }`. The mutation

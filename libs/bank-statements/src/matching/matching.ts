@@ -2,8 +2,7 @@
 // an amount that a member or a supplier (a "party") still owes or is owed. `OpenItems` keeps track of what is left of
 // each item, since every sure match uses some of it up.
 import { isSubset, partition, uniq } from 'es-toolkit';
-import { findPaymentReferences } from '@jointly/domain';
-import { groupBy, idsOf, orThrow } from '@jointly/kernel';
+import { findPaymentReferences, groupBy, idsOf, orThrow } from '@jointly/kernel';
 import type { Bill, Known, OpenItem } from './known-data';
 import type { BankRow } from '../list';
 import { OpenItems } from './open-items';

@@ -17,7 +17,7 @@ export {
   wholeBillId,
 } from './state/item-ids';
 export { FreeAdvances } from './commands/free-advances';
-export { makePaymentReference, findPaymentReferences } from './rules/payment-reference';
+export { makePaymentReference } from './rules/payment-reference';
 export { EnterExpense, EnterIncome, EnterIncomeOrExpense } from './commands/own-entries';
 export { PostObligation } from './commands/post-obligation';
 export { EnterTransfer } from './commands/enter-transfer';

@@ -3,9 +3,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, flatMapAsync, uniq } from 'es-toolkit';
 import { partyFinderAmong, significantWords, type KnownParty } from '@jointly/bank-statements';
-import { findPaymentReferences, makePaymentReference } from '@jointly/domain';
+import { makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { groupBy } from '@jointly/kernel';
+import { findPaymentReferences, groupBy } from '@jointly/kernel';
 import type { CheckedPayment } from '@jointly/read-models';
 import { loadKnownParties } from '../accounts/known-for-rows';
 

@@ -1,6 +1,6 @@
 // What surrounds the pages of an association: its name, the navigation, and the person's own menu.
 // A consortium keeps its own accounts, which are called its book. `visit.book` is the consortium that a page is about.
-import { languageTags, translatorFor } from '@jointly/languages';
+import { languageName, languageTags } from '@jointly/languages';
 import {
   hasRoleOrOffice,
   isViewer,
@@ -50,7 +50,7 @@ export function Languages() {
     .filter((tag) => tag !== visit.t.language)
     .map((tag) => (
       <a href={withParameter(visit, 'language', tag)} lang={tag} hreflang={tag}>
-        {translatorFor(tag).languageName}
+        {languageName(tag)}
       </a>
     ));
 }
@@ -65,7 +65,7 @@ export function LanguageButtons({ without }: { readonly without?: string }) {
     .filter((tag) => tag !== without)
     .map((tag) => (
       <form method="post" action={withParameter(visit, 'language', tag)}>
-        <button lang={tag}>{translatorFor(tag).languageName}</button>
+        <button lang={tag}>{languageName(tag)}</button>
       </form>
     ));
 }

@@ -1,6 +1,16 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
 import { omit, uniq } from 'es-toolkit';
-import { accept, ifSet, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
+import {
+  findPaymentReferences,
+  accept,
+  ifSet,
+  money,
+  moneySchema,
+  named,
+  optional,
+  described,
+  enumSchema,
+} from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, listSchema, nameSchema, objectSchema } from '../../framework/schemas';
@@ -9,7 +19,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { moneyPlaceSchema } from '../chart';
 import { ItemEntered } from '../events';
 import { fieldsFromNotices } from '../notices/taking-up';
-import { findPaymentReferences, makePaymentReference } from '../rules/payment-reference';
+import { makePaymentReference } from '../rules/payment-reference';
 import { findItem, type AccountState, type Item } from '../state/account';
 import { billsOfDebt } from '../state/debts';
 import { allItems } from '../state/items';

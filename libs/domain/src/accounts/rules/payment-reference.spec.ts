@@ -1,4 +1,5 @@
-import { makePaymentReference, findPaymentReferences } from './payment-reference';
+import { findPaymentReferences } from '@jointly/kernel';
+import { makePaymentReference } from './payment-reference';
 
 const ids = Array.from({ length: 2_000 }, (_, index) => `charge_${index}`);
 

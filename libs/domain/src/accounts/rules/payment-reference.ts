@@ -1,17 +1,11 @@
 // Makes the references by which payments are found on a bank's list.
-import { uniq } from 'es-toolkit';
-import { partId } from '@jointly/kernel';
+import { partId, writePaymentReference } from '@jointly/kernel';
 
 /**
  * References begin with 4 to 9, since spreadsheets drop a leading zero, and dates such as 20270118 begin with 0 to 3.
  */
 const lowestNumber = 4_000_000;
 const numberCount = 10_000_000 - lowestNumber;
-
-/** A reference has seven digits and a check digit. */
-const referenceLength = 8;
-
-const formatReference = (digits: string): string => `${digits.slice(0, 4)} ${digits.slice(4)}`;
 
 /**
  * The reference that a payer enters for this bill, such as "4512 3397". It has digits only, which are easy to type on a
@@ -20,44 +14,5 @@ const formatReference = (digits: string): string => `${digits.slice(0, 4)} ${dig
 export function makePaymentReference(itemId: string): string {
   // `partId` hashes the id. The reference is for the whole bill, so no part is named. The hash becomes 7 digits.
   const hash = Number.parseInt(partId('reference', itemId, '').slice(-12), 16);
-  const digits = String(lowestNumber + (hash % numberCount));
-  return formatReference(`${digits}${checkDigit(digits)}`);
-}
-
-/** The check digit of ISO 7064, MOD 11,10. It reveals every wrong digit, and nearly always two swapped ones. */
-function checkDigit(digits: string): number {
-  let product = 10;
-  for (const digit of digits) {
-    const sum = (product + Number(digit)) % 10 || 10;
-    product = (sum * 2) % 11;
-  }
-  return (11 - product) % 10;
-}
-
-/** Matches letters O that touch a digit and are no part of a word. */
-const lettersForZero = /(?<=\d)o+(?!\p{L})|(?<!\p{L})o+(?=\d)/giu;
-
-/** Matches a run of digits, or a word. */
-const digitsOrWord = /\d+|\p{L}+/gu;
-
-/** Joins the leading groups of digits, until a word follows or the result would be longer than a reference. */
-function joinLeadingDigits(groups: readonly string[]): string {
-  let digits = '';
-  for (const group of groups) {
-    if (!/\d/.test(group) || digits.length + group.length > referenceLength) break;
-    digits += group;
-  }
-  return digits;
-}
-
-const isReference = (digits: string): boolean =>
-  digits.length === referenceLength && Number(digits.at(-1)) === checkDigit(digits.slice(0, -1));
-
-/** Finds all payment references in a text, however it spaces them, and writes them as `makePaymentReference` does. */
-export function findPaymentReferences(text: string): string[] {
-  // Some people type the letter O for a zero, or full-width digits.
-  const normalizedText = text.normalize('NFKC').replace(lettersForZero, (letters) => '0'.repeat(letters.length));
-  const groups = normalizedText.match(digitsOrWord) ?? [];
-  const candidates = groups.map((_group, start) => joinLeadingDigits(groups.slice(start, start + referenceLength)));
-  return uniq(candidates.filter(isReference).map(formatReference));
+  return writePaymentReference(String(lowestNumber + (hash % numberCount)));
 }
