@@ -52,22 +52,24 @@ export interface SharedSources {
   readonly signingKey: KeyObject;
   /** The plain text of a sealed value, such as a name or a reason. Null once it was erased. */
   name(sealed: SealedAt | null): string | null;
+  /** Like `name`, for a caller that reads thousands of values once. */
+  uncachedName(sealed: SealedAt | null): string | null;
 }
+
+const textOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
 
 /** Opens read-only connections to the read models, which the projections must have created before. */
 export function openReadModels(
   directory: string,
-  { opener, ...parts }: Omit<SharedSources, 'name'> & { readonly opener: Opener },
+  { opener, ...parts }: Omit<SharedSources, 'name' | 'uncachedName'> & { readonly opener: Opener },
 ): AllReadModels {
   // The status is passed twice, as it has two jobs. It says how far the read models are. It is also told of damaged
   // files, so that they are made again.
   const files = openFiles(directory, parts.status, parts.status);
   const sharedSources: SharedSources = {
     ...parts,
-    name(sealed) {
-      const plainText = sealed && opener.openText(sealed.field, sealed.place);
-      return typeof plainText === 'string' ? plainText : null;
-    },
+    name: (sealed) => sealed && textOrNull(opener.openText(sealed.field, sealed.place)),
+    uncachedName: (sealed) => sealed && textOrNull(opener.open(sealed.field, sealed.place)),
   };
   const answers = new AnswerCache(parts.status);
   const bind = (association: AssociationId): ReadModels => ({

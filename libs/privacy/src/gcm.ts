@@ -17,7 +17,7 @@ export function encrypt(key: KeyObject, nonce: Buffer, plaintext: Buffer, additi
 }
 
 /** @throws Error when the key, nonce, ciphertext or additional data differ from those of the encryption */
-export function decrypt(key: KeyObject, nonce: Buffer, ciphertext: Buffer, additional: string): Buffer {
+export function decrypt(key: KeyObject | Buffer, nonce: Buffer, ciphertext: Buffer, additional: string): Buffer {
   const end = ciphertext.length - tagBytes;
   const decipher = createDecipheriv(algorithm, key, nonce, { authTagLength: tagBytes });
   decipher.setAAD(Buffer.from(additional));

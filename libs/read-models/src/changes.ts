@@ -1,9 +1,9 @@
 // The search keeps something in memory about each account item and invoice. These queries tell it which of them have
 // changed since it last asked. A bookmark records how far it has read.
 import { sql } from 'kysely';
-import type { accounts } from './accounts';
-import type { memberInvoices } from './invoices';
-import type { Reader } from './reader';
+import type { accounts, ItemDocument } from './accounts';
+import type { MemberInvoiceDocument, memberInvoices } from './invoices';
+import type { Fields, Reader } from './reader';
 
 /** How far a table was read. */
 export interface Bookmark {
@@ -60,6 +60,28 @@ function rewindIfYearsChanged(bookmark: Bookmark, lastChangeOfYears: number): Bo
   return { ...bookmark, since: 0, sequence, years: lastChangeOfYears };
 }
 
+const searchedItemFields = [
+  'id',
+  'kind',
+  'partyId',
+  'bookId',
+  'datedAt',
+  'paidAt',
+  'since',
+  'undoesId',
+  'reference',
+  'reason',
+  'purpose',
+  'invoiceNumber',
+  'amount',
+  'originalAmount',
+  'foreignAmount',
+] as const;
+
+export type SearchedItem = Fields<ItemDocument, (typeof searchedItemFields)[number]> & {
+  readonly paymentReference: string | null;
+};
+
 export class ItemChanges {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
@@ -75,7 +97,26 @@ export class ItemChanges {
     const rows = await items.select(columns).orderBy('since').execute();
     return toChanges(rows, 'ENTERED', this.reader.key(''), start);
   }
+
+  read(ids: readonly string[]): Promise<SearchedItem[]> {
+    return this.reader.fieldsByIds('items', ids, searchedItemFields, ['paymentReference']);
+  }
 }
+
+const searchedInvoiceFields = [
+  'id',
+  'enterpriseId',
+  'actionKind',
+  'actionId',
+  'bookId',
+  'issuedAt',
+  'since',
+  'number',
+  'paymentReference',
+  'total',
+] as const;
+
+export type SearchedInvoice = Fields<MemberInvoiceDocument, (typeof searchedInvoiceFields)[number]>;
 
 export class InvoiceChanges {
   constructor(private readonly reader: Reader<typeof memberInvoices>) {}
@@ -85,5 +126,11 @@ export class InvoiceChanges {
     const invoices = this.reader.from('invoices').where(isNewOrWaiting(bookmark, 'UNISSUED'));
     const rows = await invoices.select(columns).orderBy('since').execute();
     return toChanges(rows, 'UNISSUED', this.reader.key(''), bookmark);
+  }
+
+  /** Leaves out the invoices that have no number yet. */
+  async read(ids: readonly string[]): Promise<SearchedInvoice[]> {
+    const invoices = await this.reader.fieldsByIds<SearchedInvoice>('invoices', ids, searchedInvoiceFields);
+    return invoices.filter(({ number }) => number !== null);
   }
 }

@@ -4,7 +4,7 @@ export * from './batches';
 export * from './bulk-purchase';
 export * from './campaign';
 export * from './recorded-action';
-export { firstBookmark, type Bookmark } from './changes';
+export { firstBookmark, type Bookmark, type SearchedInvoice, type SearchedItem } from './changes';
 export * from './consortium';
 export * from './parties';
 export * from './facts';

@@ -62,5 +62,8 @@ export function newDataKey(): DataKey {
  * Returns the id of a key, which is its hash. So the id beside a ciphertext fits one key only. AES-GCM alone does not
  * guarantee that only one key can decrypt a ciphertext.
  */
-export const keyIdOf = (secret: KeyObject): string =>
-  createHash('sha256').update('jointly/1/key-id').update(secret.export()).digest('base64url');
+export const keyIdOf = (secret: KeyObject | Buffer): string =>
+  createHash('sha256')
+    .update('jointly/1/key-id')
+    .update('export' in secret ? secret.export() : secret)
+    .digest('base64url');

@@ -48,12 +48,24 @@ export function sealValue(value: JsonValue, sealing: Sealing, nonce = newNonce()
  * @param key the key of this one field, as `fieldKey` derives it
  * @throws BrokenSeal
  */
-export function openField(field: SealedField, key: KeyObject, place: SealPlace): JsonValue {
+export const openField = (field: SealedField, key: KeyObject, place: SealPlace): JsonValue =>
+  openBoundField(field, key, place, boundTo(field, place));
+
+/**
+ * Decrypts a sealed field with the key of its subject. This is faster than `fieldKey` followed by `openField`.
+ * @throws BrokenSeal
+ */
+export function openWithSubjectKey(field: SealedField, secret: KeyObject, place: SealPlace): JsonValue {
+  const binding = boundTo(field, place);
+  return openBoundField(field, deriveKeyBytes(secret, binding), place, binding);
+}
+
+function openBoundField(field: SealedField, key: KeyObject | Buffer, place: SealPlace, binding: string): JsonValue {
   if (keyIdOf(key) !== field.fieldKeyId) throw new BrokenSeal(field, place);
   try {
     const nonce = Buffer.from(field.nonce, 'base64url');
     const ciphertext = Buffer.from(field.ciphertext, 'base64url');
-    return JSON.parse(unpad(decrypt(key, nonce, ciphertext, boundTo(field, place))).toString()) as JsonValue;
+    return JSON.parse(unpad(decrypt(key, nonce, ciphertext, binding)).toString()) as JsonValue;
   } catch {
     throw new BrokenSeal(field, place);
   }
@@ -66,11 +78,10 @@ type Header = Pick<SealedField, 'v' | 'keyId' | 'path' | 'schemaVersion'>;
  * anything else about that person.
  */
 export const fieldKey = (field: Header, secret: KeyObject, place: SealPlace): KeyObject =>
-  createSecretKey(
-    createHmac('sha256', secret)
-      .update(`jointly/1/field${boundTo(field, place)}`)
-      .digest(),
-  );
+  createSecretKey(deriveKeyBytes(secret, boundTo(field, place)));
+
+const deriveKeyBytes = (secret: KeyObject, binding: string): Buffer =>
+  createHmac('sha256', secret).update(`jointly/1/field${binding}`).digest();
 
 /**
  * The text that binds a ciphertext to its header and its event. It must never change, or stored fields can't be opened.

@@ -12,7 +12,7 @@ import {
   type Sealer,
   type SealPlace,
 } from '@jointly/kernel';
-import { fieldKey, openField, sealValue } from './envelope';
+import { fieldKey, openWithSubjectKey, sealValue } from './envelope';
 import { UnknownKey, type DataKey, type KeyStore } from '../keys/key-store';
 import { sealPlan } from './seal-plan';
 import { hmac, type Secrets } from '../keys/secrets';
@@ -85,18 +85,17 @@ export function createSealer(
 }
 
 function createOpener(findKey: FindKey): Opener {
-  const keyTo = (field: SealedField, place: SealPlace): KeyObject | undefined => {
-    const key = findKey(field.keyId);
-    return key === 'destroyed' ? undefined : fieldKey(field, key.secret, place);
-  };
   // Caches decrypted texts by their subject's key. Once a key is destroyed, `findKey` does not return it, so its cached
   // texts can't be reached.
   const openedTexts = new WeakMap<DataKey, Map<string, string>>();
   return {
-    keyTo,
+    keyTo(field, place) {
+      const key = findKey(field.keyId);
+      return key === 'destroyed' ? undefined : fieldKey(field, key.secret, place);
+    },
     open(field, place) {
-      const key = keyTo(field, place);
-      return key ? openField(field, key, place) : erased;
+      const key = findKey(field.keyId);
+      return key === 'destroyed' ? erased : openWithSubjectKey(field, key.secret, place);
     },
     openText(field, place) {
       const key = findKey(field.keyId);
@@ -106,7 +105,7 @@ function createOpener(findKey: FindKey): Opener {
       const cacheKey = [...Object.values(field), place.stream, place.eventId].join(' ');
       const cachedText = texts.get(cacheKey);
       if (cachedText !== undefined) return cachedText;
-      const text = openField(field, fieldKey(field, key.secret, place), place);
+      const text = openWithSubjectKey(field, key.secret, place);
       if (typeof text !== 'string')
         throw new TypeError(`The sealed value ${field.path} of event ${place.eventId} is not a text.`);
       if (texts.size < maxCachedTexts) {

@@ -47,13 +47,17 @@ function normalizeEthiopic(letter: string): string {
 }
 
 /** A name without what people leave out when they search: case, accents, apostrophes, hyphens and blanks. */
-export const plain = (text: string): string =>
-  text
+export function plain(text: string): string {
+  // Most references and numbers have no letter that needs to be replaced.
+  const isAscii = /^[ -~]*$/.test(text);
+  if (isAscii) return text.toLowerCase().replace(/[^a-z0-9]/g, '');
+  return text
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[łøæœßđðþı]/g, (letter) => orThrow(plainLetters[letter], 'the replacement of a letter'))
     .replace(/[\u1200-\u1357]/g, normalizeEthiopic)
     .replace(/[^\p{L}\p{N}]/gu, '');
+}
 
 /** Whether the name contains the searched text. */
 export const matchesSearch = (search: string | null | undefined, name: string | null): boolean =>

@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { idSchema } from '@jointly/domain';
 import { described, enumSchema } from '@jointly/kernel';
-import { defineDocument, type ItemDocument } from '@jointly/read-models';
+import { defineDocument, type SearchedItem } from '@jointly/read-models';
 
 /** The groups of hits with their descriptions, in the order in which hits are listed. */
 const groups = {
@@ -39,7 +39,7 @@ export interface Hit extends Static<typeof hitShape> {
 }
 
 /** Returns the group in which a search lists an account item. An OPENING item is an opening balance. */
-export function groupOfItem({ kind, paidAt, partyId, invoiceNumber }: ItemDocument): Group {
+export function groupOfItem({ kind, paidAt, partyId, invoiceNumber }: SearchedItem): Group {
   if (paidAt && kind !== 'OPENING') return 'PAYMENTS';
   const isFromSupplier = kind === 'INVOICE' || (invoiceNumber !== null && partyId.startsWith('supplier_'));
   return isFromSupplier ? 'SUPPLIER_INVOICES' : 'OTHER_ITEMS';

@@ -4,7 +4,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, compact } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
-import { makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { Instant } from '@jointly/kernel';
 import {
@@ -12,8 +11,8 @@ import {
   firstBookmark,
   memberInvoices,
   type Bookmark,
-  type ItemDocument,
-  type MemberInvoiceDocument,
+  type SearchedItem,
+  type SearchedInvoice,
 } from '@jointly/read-models';
 import { groupOfItem, type Group } from './hits';
 import { toFindable, type Findable } from './terms';
@@ -31,15 +30,15 @@ export interface MoneyEntry extends Findable {
   readonly since: number;
 }
 
-function fromItem(item: ItemDocument, models: ReadModels): MoneyEntry {
-  const { id, partyId, bookId, datedAt, since, reference, reason, purpose, invoiceNumber, inFavourOf } = item;
-  const findable = toFindable({
-    names: [models.name(reference), models.name(reason), purpose],
+function fromItem(item: SearchedItem, models: ReadModels): MoneyEntry {
+  const { id, partyId, bookId, datedAt, since, reference, reason, purpose, invoiceNumber, paymentReference } = item;
+  const { texts, keys } = toFindable({
+    names: [models.uncachedName(reference), models.uncachedName(reason), purpose],
     numbers: [invoiceNumber],
-    codes: [inFavourOf === 'ASSOCIATION' ? makePaymentReference(id) : null],
+    codes: [paymentReference],
     amounts: [item.amount.minor === 0 ? null : item.amount, item.originalAmount, item.foreignAmount],
   });
-  return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, ...findable };
+  return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, texts, keys };
 }
 
 /**
@@ -47,14 +46,14 @@ function fromItem(item: ItemDocument, models: ReadModels): MoneyEntry {
  */
 async function readItems(ids: readonly string[], models: ReadModels): Promise<MoneyEntry[]> {
   if (ids.length === 0) return [];
-  const items = await models.accounts.itemsById(ids);
+  const items = await models.itemChanges.read(ids);
   const undoneEntries = await readItems(compact(items.map(({ undoesId }) => undoesId)), models);
   return [...items.map((item) => fromItem(item, models)), ...undoneEntries];
 }
 
-function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
+function fromInvoice(invoice: SearchedInvoice): MoneyEntry {
   const { id, enterpriseId, actionId, issuedAt, since, number, paymentReference, total } = invoice;
-  const findable = toFindable({ numbers: [number], codes: [paymentReference], amounts: [total] });
+  const { texts, keys } = toFindable({ numbers: [number], codes: [paymentReference], amounts: [total] });
   return {
     id,
     group: 'MEMBER_INVOICES',
@@ -62,7 +61,8 @@ function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
     placeId: invoice.actionKind === 'dues' ? invoice.bookId : actionId,
     datedAt: issuedAt,
     since,
-    ...findable,
+    texts,
+    keys,
   };
 }
 
@@ -74,7 +74,7 @@ interface Source {
 }
 
 /** After reading this many documents, an update pauses so that the server can answer other requests. */
-const documentsAtOnce = 100;
+const documentsAtOnce = 400;
 
 /** The entries of one association, without regard to any viewer's rights. */
 class MoneyIndex {
@@ -86,7 +86,7 @@ class MoneyIndex {
     models: ReadModels,
     readonly version: string,
   ) {
-    const readInvoices: Source['read'] = async (ids) => (await models.memberInvoices.byIds(ids)).map(fromInvoice);
+    const readInvoices: Source['read'] = async (ids) => (await models.invoiceChanges.read(ids)).map(fromInvoice);
     this.sources = [
       { changes: models.itemChanges, read: (ids) => readItems(ids, models), bookmark: firstBookmark },
       { changes: models.invoiceChanges, read: readInvoices, bookmark: firstBookmark },
