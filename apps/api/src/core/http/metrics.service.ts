@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { once } from 'es-toolkit';
 import type { FastifyInstance } from 'fastify';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { partsOf, Health } from '@jointly/installation';
@@ -12,10 +13,17 @@ declare module 'fastify' {
   }
 }
 
+/** These collectors can't be stopped, so all servers of a process share them. Otherwise they would keep each server in memory. */
+const getProcessMetrics = once(() => {
+  const registry = new Registry();
+  collectDefaultMetrics({ register: registry });
+  return registry;
+});
+
 /** The content of /metrics: the process, HTTP, commands by outcome, and the health of each part. */
 @Injectable()
 export class Metrics {
-  readonly registry = new Registry();
+  readonly registry = Registry.merge([getProcessMetrics()]);
   private readonly requests = new Histogram({
     name: 'jointly_http_request_duration_seconds',
     help: 'Time to answer, by route and status.',
@@ -42,9 +50,7 @@ export class Metrics {
   );
   private readonly heap = this.gauge('jointly_heap_bytes', 'Bytes in use on the heap of each thread.', 'thread');
 
-  constructor(private readonly health: Health) {
-    collectDefaultMetrics({ register: this.registry });
-  }
+  constructor(private readonly health: Health) {}
 
   /** All metrics as text for Prometheus, with the current health of each part. */
   async read(): Promise<string> {
