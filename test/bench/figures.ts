@@ -30,12 +30,14 @@ export interface Cost {
 export interface Bench {
   /** It takes long, as on a million events, so it runs only if it is asked for by its whole name. */
   readonly onRequest?: boolean;
+  /** It measures the checkout of `--beside` itself, in the same rounds. Otherwise, that checkout's own bench runs first. */
+  readonly measuresBeside?: boolean;
   /** A size at which it ends soon. CI runs it at this size, to see that it still works. */
   readonly tinySize: number;
   /**
    * Everything it measures, interleaved so that a noisy minute falls on both sides.
    * @param part a word that chooses some of its figures
-   * @param beside the folder of another built checkout, which `peers` measures in the same rounds
+   * @param beside the folder of another built checkout
    */
   run(size?: number, part?: string, beside?: string): Promise<readonly (Figure | Cost)[]>;
 }

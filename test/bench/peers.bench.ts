@@ -199,6 +199,7 @@ async function compareAll(chosen: readonly Request[], started: readonly (Peer & 
 
 /** The same requests to a plain program with NestJS and PostgreSQL, see `servers/plain.ts`. */
 export const bench: Bench = {
+  measuresBeside: true,
   tinySize: 64,
   async run(enterprises = counts.enterprises, part = '', beside): Promise<readonly Figure[]> {
     counts.enterprises = enterprises;

@@ -3,11 +3,12 @@ import { readdirSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { compareRow, runBeside } from './beside';
 import { median, type Bench, type Cost, type Figure } from './figures';
 
 // One bench after another, each in its own process, so that none inherits another's heap or warmed-up code.
 // `npm run bench -- round` runs those whose name contains "round". A number after it is the size, and a word is the
-// part to run, for benches that have them. `--beside FOLDER` makes `peers` measure another built checkout too.
+// part to run, for benches that have them. `--beside FOLDER` measures another built checkout too.
 // `--tiny` runs each bench once at a tiny size.
 const suffix = '.bench.js';
 const { values: options, positionals: words } = parseArgs({
@@ -24,9 +25,12 @@ async function runOne(name: string, [asked, ...more]: readonly string[]): Promis
   const part = more.find((word) => Number.isNaN(Number(word)));
   if (bench.onRequest && asked !== name && !options.tiny)
     console.log(`| ${name}: only with \`npm run bench -- ${name}\` | | | | | |`);
-  else
+  else {
+    const theirRows = options.beside && !bench.measuresBeside ? runBeside(options.beside, name, words) : [];
     for (const figure of await bench.run(size, part, options.beside))
-      console.log('used' in figure ? costRow(figure) : row(figure));
+      console.log(compareRow('used' in figure ? costRow(figure) : row(figure), theirRows));
+    if (theirRows.some(Boolean)) console.log(`\nFurther rows of ${options.beside}:\n${theirRows.join('\n')}`);
+  }
   process.exit(0);
 }
 
