@@ -24,6 +24,7 @@ const project = (displayName, config) => ({
 module.exports = {
   globalSetup: '<rootDir>/test/support/jest/prepare.cjs',
   globalTeardown: '<rootDir>/test/support/jest/remove-files.cjs',
+  testSequencer: '<rootDir>/test/support/jest/longest-first.cjs',
   // Long enough for a whole story on a slow machine: no test measures time.
   testTimeout: 1_200_000,
   // More than there are cores on a small machine: many wait for servers and clocks rather than for a processor.
