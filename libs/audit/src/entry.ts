@@ -14,36 +14,48 @@ import { hashHidden, hashLeaf, leafParts } from '@jointly/merkle';
 import { InvalidCheckpoint } from './proofs/checkpoint';
 
 /** An event in its association's sequence, or only its place if the event is hidden. */
-export interface Entry {
+export interface ParsedEntry {
   readonly sequence: number;
   /** `[place, content]` in canonical JSON, or `[place, hash of content]` if the event is hidden. */
   readonly body: string;
   /** The parsed body. */
   readonly read: ParsedBody;
-  /** The hash of the event in its association's hash tree. */
-  readonly leaf: Buffer;
   readonly place: EventPlace;
   /** Absent if the event is hidden. */
   readonly event?: StoredEvent;
 }
 
+export interface Entry extends ParsedEntry {
+  /** The hash of the event in its association's hash tree. */
+  readonly leaf: Buffer;
+}
+
 type ParsedBody = readonly [place: EventPlace & { readonly v: number }, rest: EventContent | string];
 
 /**
- * Parses the stored text of an event, hidden or not, and computes its leaf.
+ * Parses the stored text of an event, hidden or not.
  * @param read the parsed body, if the caller has it
  * @throws UnknownEventFormat, SyntaxError
  */
-export function parseLogEntry(sequence: number, body: string, read = JSON.parse(body) as ParsedBody): Entry {
+export function parseEntry(sequence: number, body: string, read = JSON.parse(body) as ParsedBody): ParsedEntry {
   const [place, content] = read;
   if (place.v !== formatVersion) throw new UnknownEventFormat(place, place.v);
   const isHidden = typeof content === 'string';
-  if (!isHidden) return { sequence, body, read, leaf: hashLeaf(body), place, event: joinEventParts(place, content) };
+  if (isHidden) return { sequence, body, read, place };
+  return { sequence, body, read, place, event: joinEventParts(place, content) };
+}
+
+/** Like `parseEntry`, and also computes the event's leaf. */
+export function parseLogEntry(sequence: number, body: string, read?: ParsedBody): Entry {
+  const entry = parseEntry(sequence, body, read);
+  return Object.assign(entry, { leaf: hashEntry(entry) });
+}
+
+function hashEntry({ body, read: [, content] }: ParsedEntry): Buffer {
+  if (typeof content !== 'string') return hashLeaf(body);
   // The text of the place is the body between its opening bracket and the last comma.
   const placeText = body.slice(1, body.lastIndexOf(','));
-  const contentHash = Buffer.from(content, 'base64url');
-  const leaf = hashHidden(placeText, contentHash);
-  return { sequence, body, read, leaf, place };
+  return hashHidden(placeText, Buffer.from(content, 'base64url'));
 }
 
 /** Turns an error of reading a damaged event into a message for the report. Any other error is thrown again. */

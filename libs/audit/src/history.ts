@@ -11,7 +11,7 @@ import {
   type StreamId,
   type StreamState,
 } from '@jointly/kernel';
-import type { Entry } from './entry';
+import type { ParsedEntry } from './entry';
 
 const aggregates = indexBy(allAggregates, 'category');
 export const findAggregate = (stream: StreamId): AnyAggregate | undefined =>
@@ -71,7 +71,7 @@ export class History {
    * Prepares the entry's stream for `add`, and returns whether the entry can be added. If the entry is hidden, or an
    * earlier event of its stream is missing, the stream is marked as hidden.
    */
-  admit(entry: Entry): entry is Required<Entry> {
+  admit(entry: ParsedEntry): entry is Required<ParsedEntry> {
     const { stream, revision } = entry.place;
     const isShown = entry.event !== undefined;
     const openingState = this.carriedOver.get(stream);

@@ -1,5 +1,5 @@
 import type { Finding } from './checks/check';
-import type { Entry } from './entry';
+import type { Entry, ParsedEntry } from './entry';
 import type { ShownFigure } from './figures/figures';
 import type { OpenedName } from './opened-name';
 import type { Checkpoint } from './proofs/checkpoint';
@@ -18,3 +18,6 @@ export type AuditInput =
   | ShownFigure
   /** Something unreadable in the place of an event. */
   | ({ readonly is: 'unreadable' } & Finding);
+
+/** An input for readers that need no leaves. */
+export type ParsedInput = AuditInput | { readonly is: 'event'; readonly entry: ParsedEntry; readonly fault?: string };

@@ -60,6 +60,9 @@ export function isShownUnder(scope: VisibleScope, event: Pick<StoredEvent, 'stre
   return isAlwaysShown(stream) || (isOfNamedActions(event, scope) && isWithin(period, recordedAt));
 }
 
+export const isInScope = (event: StoredEvent, scope: VisibleScope): boolean =>
+  isShownUnder(scope, event) || isCoveredLate(event, scope);
+
 /** Hides an entry unless the permit shows it. A hidden entry keeps only its stream, its revision and its time. */
 export const limitToScope = (entry: Entry, scope: VisibleScope): Entry =>
-  !entry.event || isShownUnder(scope, entry.event) || isCoveredLate(entry.event, scope) ? entry : hideEntry(entry);
+  !entry.event || isInScope(entry.event, scope) ? entry : hideEntry(entry);

@@ -9,7 +9,7 @@ import { FoldInParts, folds, idOfPart, kindOfAction, resultLines, standingKey } 
 import type { Obligation, ReliabilityState } from '@jointly/indicators';
 import { addTo, getOrAdd, ifSet, parseStreamId } from '@jointly/kernel';
 import type { ActionRef, ResultFact, StreamId } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import type { ParsedEntry } from '../entry';
 import { History } from '../history';
 import { countEvent, type Counted } from './facts';
 import { isInPeriod } from './figures';
@@ -54,12 +54,13 @@ export class CarryOver {
   constructor(private readonly start: Opening['start']) {}
 
   /** Takes one event. The caller passes all events in order, from the log's first one to the period's last one. */
-  take(entry: Required<Entry>): void {
+  take(entry: Required<ParsedEntry>): Counted {
     this.timeZone = findTimeZone(entry.event) ?? this.timeZone;
     const countedEvent = countEvent(entry, this.history, this.timeZone);
     const isOfPeriod = isWithin(ifSet({ start: this.start }), entry.place.recordedAt);
     if (isOfPeriod) this.takeOfPeriod(countedEvent);
     else this.takeEarlier(countedEvent);
+    return countedEvent;
   }
 
   /** Returns the opening values other than the balances. It is called after the last event. */
@@ -106,8 +107,9 @@ export class CarryOver {
     // Only the streams that results follow from get an opening state.
     if (!carriedCategories.has(parseStreamId(event.stream).category)) return;
     const createCarried = (): CarriedStream => ({ revision: event.revision - 1, state: before, named: new Set() });
-    const { named: namedIds } = getOrAdd(this.streams, event.stream, createCarried);
-    if (!event.stream.startsWith('account-')) return;
+    const { revision, named: namedIds } = getOrAdd(this.streams, event.stream, createCarried);
+    const isEarlierAccount = revision >= 0 && event.stream.startsWith('account-');
+    if (!isEarlierAccount) return;
     // Every word in the event's data is taken for an id, so that no item that it names is missed.
     const words = JSON.stringify(event.data).match(/[\w-]+/g) ?? [];
     for (const word of words) namedIds.add(word);

@@ -9,6 +9,7 @@ import type { Entry } from '../entry';
 import { isOfParties } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
 import type { AuditInput } from '../input';
+import type { Effects } from './effects';
 import { isShown, type Counted } from './facts';
 import { compareFigures, type ComparedFigure } from './figures';
 import { isUnchanged, periodFigure, readPeriod, type ShownPeriod } from './line';
@@ -58,6 +59,17 @@ export class PeriodCheck {
     if (input.is !== 'event' || !this.period) return undefined;
     if (input.entry.place.association !== this.period.association) return undefined;
     return this.takeEntry(input.entry, this.period);
+  }
+
+  /** Takes the place of `take` on a server, which has folded all events that its figures include. */
+  takeEffects(effects: Effects): void {
+    if (!this.period) return;
+    const { association, opening, replay } = this.period;
+    this.lastSequence = opening.sequence;
+    replay.takeEffects(effects);
+    if (!effects.contradiction) return;
+    const { sequence, stream, why } = effects.contradiction;
+    this.remarks.push({ association, sequence, stream, says: describeContradiction(why) });
   }
 
   /** `period` is absent without opening values. If the events end early, it has the figures of that moment. */
@@ -116,7 +128,7 @@ export class PeriodCheck {
     try {
       return replay.take(entry);
     } catch (error) {
-      addFault(`it contradicts the opening values: ${(error as Error).message}`);
+      addFault(describeContradiction((error as Error).message));
       return undefined;
     }
   }
@@ -156,6 +168,8 @@ function areBalanced(balances: Opening['balances']): boolean {
   const doSuppliersAddUp = sumMatching(/^supplier_/) === sumMatching(/^SUPPLIERS$/);
   return doGroupsAddUp && doMembersAddUp && doSuppliersAddUp;
 }
+
+const describeContradiction = (why: string): string => `it contradicts the opening values: ${why}`;
 
 const unreadableFault = (error: unknown): Remark =>
   fault(`the opening values can’t be read: ${(error as Error).message}`);

@@ -2,7 +2,7 @@
 // streams that these facts follow from are folded.
 import { duesKind, translateToStoredFacts, translateToResultFacts } from '@jointly/domain';
 import { parseStreamId, type Fact, type RecordedEvent, type ResultFact } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import type { ParsedEntry } from '../entry';
 import type { History } from '../history';
 import { carriedCategories } from './opening';
 
@@ -30,7 +30,7 @@ const isCounted = (fact: Fact): fact is FactOfMember =>
  * have to be among an export's opening values, and would reveal statements and ballots from before the period.
  * @throws if the state of its stream is unknown, or the event is impossible in it
  */
-export function countEvent(entry: Required<Entry>, history: History, timeZone: string): Counted {
+export function countEvent(entry: Required<ParsedEntry>, history: History, timeZone: string): Counted {
   const event = history.upcast(entry.event);
   const { category } = parseStreamId(event.stream);
   const emptyState = {};
@@ -55,4 +55,4 @@ export function countEvent(entry: Required<Entry>, history: History, timeZone: s
 }
 
 /** Whether the export shows the event's content, and not only its place. */
-export const isShown = (entry: Entry): entry is Required<Entry> => entry.event !== undefined;
+export const isShown = (entry: ParsedEntry): entry is Required<ParsedEntry> => entry.event !== undefined;

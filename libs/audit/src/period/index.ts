@@ -4,4 +4,4 @@ export { groupBalances, isOfParty, type ComparedFigure } from './figures';
 export type { Counted } from './facts';
 export { postedLines } from './opening';
 export { periodFigure } from './line';
-export { recomputePeriod, type PeriodSource } from './server';
+export { recomputePeriod, shownPeriod, type PeriodSource } from './server';

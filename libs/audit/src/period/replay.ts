@@ -1,10 +1,11 @@
 // Computes the figures of a period by the formulas of the server. It starts from the opening values, which an export
 // has in place of the earlier events, and adds the period's events one by one.
-import { entersResults, type AccountEvent, type OpenAccount } from '@jointly/domain';
+import type { EntryLine } from '@jointly/domain';
 import { FoldInParts, folds, resultLines } from '@jointly/indicators';
-import { addTo, instant, latest, type Instant, type RecordedEvent, type ResultFact } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import { addTo, instant, latest, type Instant, type ResultFact } from '@jointly/kernel';
+import type { ParsedEntry } from '../entry';
 import { History } from '../history';
+import { findMisstatedBill, type Effects } from './effects';
 import { countEvent, type Counted } from './facts';
 import { balanceKeys, periodFigures, type PeriodFigures } from './figures';
 import { openedStates, postedLines, type Opening } from './opening';
@@ -26,19 +27,21 @@ export class PeriodReplay {
   }
 
   /** Adds an event, and returns what it means for the figures. @throws if the event contradicts the opening values */
-  take(entry: Required<Entry>): Counted {
+  take(entry: Required<ParsedEntry>): Counted {
     this.now = latest(this.now, entry.place.recordedAt);
-    const currentEvent = this.history.upcast(entry.event);
-    for (const { account, minor } of postedLines(currentEvent))
-      for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
+    this.post(postedLines(this.history.upcast(entry.event)));
     const countedEvent = countEvent(entry, this.history, this.opening.timeZone);
-    this.results.push(...countedEvent.results);
-    for (const fact of countedEvent.facts) {
-      if ('obligation' in fact) this.obligations.take(fact);
-      else this.memberships.take(fact);
-    }
-    requireRecordedBills(countedEvent);
+    this.addFacts(countedEvent);
+    const misstatedBill = findMisstatedBill(countedEvent);
+    if (misstatedBill) throw new RangeError(misstatedBill);
     return countedEvent;
+  }
+
+  /** Adds an event that the caller has folded. */
+  takeEffects(effects: Effects): void {
+    this.now = latest(this.now, effects.recordedAt);
+    this.post(effects.lines);
+    this.addFacts(effects);
   }
 
   /** @param asOf the time at which commitments are judged */
@@ -50,21 +53,16 @@ export class PeriodReplay {
     const sources = { balances: Object.fromEntries(this.balances), lines, memberships: this.memberships.state };
     return periodFigures(sources, { ...this.opening, asOf });
   }
-}
 
-/**
- * Throws if the replay leaves another amount of a bill open than the event states. A posting lists the open amount of
- * each affected bill in `standing`. So a wrong amount in the opening values is found when that bill is paid.
- */
-function requireRecordedBills({ event, after }: Counted): void {
-  const { type, data } = event as RecordedEvent<AccountEvent>;
-  if (type !== 'ItemPosted') return;
-  for (const { itemId, action, open } of data.standing) {
-    const item = (after as OpenAccount).items.get(itemId);
-    if (!item) continue;
-    const itemWithAction = action ? { ...item, action } : item;
-    const countsForResults = entersResults(itemWithAction);
-    if (countsForResults && item.open !== open)
-      throw new RangeError(`it leaves ${open} minor units of ${itemId} open, and they leave ${item.open}`);
+  private post(lines: readonly EntryLine[]): void {
+    for (const { account, minor } of lines) for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
+  }
+
+  private addFacts({ facts, results }: Pick<Counted, 'facts' | 'results'>): void {
+    this.results.push(...results);
+    for (const fact of facts) {
+      if ('obligation' in fact) this.obligations.take(fact);
+      else this.memberships.take(fact);
+    }
   }
 }

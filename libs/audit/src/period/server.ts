@@ -5,12 +5,13 @@ import { balancesOfYear } from '@jointly/domain';
 import type { MembershipState, ResultLine } from '@jointly/indicators';
 import { instant, later, latest } from '@jointly/kernel';
 import type { AssociationId, Currency, Instant, Money } from '@jointly/kernel';
-import { parseLogEntry, type Entry } from '../entry';
-import { limitToScope, type VisibleScope } from '../exports/scope';
+import { parseEntry, type ParsedEntry } from '../entry';
+import { isShownUnder, type VisibleScope } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
 import { CarryOver } from './carry-over';
 import { PeriodCheck } from './check';
-import { isShown } from './facts';
+import { extractEffects, type Effects } from './effects';
+import { isShown, type Counted } from './facts';
 import { groupBalances, periodFigures } from './figures';
 import { periodLine } from './line';
 import { postedLines } from './opening';
@@ -22,7 +23,7 @@ type Dated<Answer> = Answer & { readonly sequence: number };
 export interface PeriodSource {
   readonly association: AssociationId;
   readonly log: {
-    rows(association: AssociationId, from: number, to: number): Iterable<Pick<Entry, 'sequence' | 'body'>>;
+    rows(association: AssociationId, from: number, to: number): Iterable<Pick<ParsedEntry, 'sequence' | 'body'>>;
   };
   readonly indicators: { time(): Promise<Dated<object>>; memberships(upTo: number): Promise<MembershipState> };
   readonly results: { lines(scope: object, indicatorTime: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };
@@ -48,18 +49,20 @@ export async function* entriesUpTo(
   { association, log }: LogSource,
   pause?: Pause,
   first = 1,
-): AsyncGenerator<Entry> {
+): AsyncGenerator<ParsedEntry> {
   for (const { sequence, body } of log.rows(association, first, last)) {
-    yield parseLogEntry(sequence, body);
+    yield parseEntry(sequence, body);
     if (sequence % eventsAtOnce === 0) await pause?.();
   }
 }
+
+type OnEvent = (sequence: number, countedEvent: Counted) => void;
 
 /**
  * Collects the opening values from the log. It reads to the end of the period, but no further than the read models of
  * indicators and accounts have come. `sequence` and `asOf` of the result say where it stopped.
  */
-async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pause) {
+async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pause, onEvent?: OnEvent) {
   const indicatorTime = await source.indicators.time();
   const books = await source.accounts.books();
   const carryOver = new CarryOver(start ?? null);
@@ -74,7 +77,8 @@ async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pau
     const isMissingFromBooks = sequence > books.sequence && postedLines(entry.event).length > 0;
     if (isMissingFromBooks) break;
     if (entry.event.type === 'AssociationFounded') progress.currency = entry.event.data['currency'] as Currency;
-    carryOver.take(entry);
+    const countedEvent = carryOver.take(entry);
+    onEvent?.(sequence, countedEvent);
     progress.sequence = sequence;
     progress.asOf = latest(progress.asOf, place.recordedAt);
   }
@@ -82,8 +86,8 @@ async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pau
 }
 
 /** Builds the export's line with the opening values, from the log, and the server's figures, from its read models. */
-async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause) {
-  const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause);
+async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause, onEvent?: OnEvent) {
+  const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause, onEvent);
   const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, currency };
   const { balances: balancesBeforePeriod } = carryOver;
   /** Groups balances as a statement does. The income and expenses from before the period become one sum. */
@@ -113,13 +117,22 @@ export async function shownPeriod(source: PeriodSource, scope: VisibleScope, pau
   return sequence > 0 ? [line] : [];
 }
 
-/** Does on the server what `verify` does with the export of a period. Undefined if it ends before the founding. */
+/**
+ * Gives on the server what `verify` gives for the export of a period. Undefined if it ends before the founding.
+ * The opening values are known only after the period's last event, so the events' effects are kept until then.
+ */
 export async function recomputePeriod(source: PeriodSource, period: Period, pause?: Pause) {
-  const { sequence, line } = await readPeriodLine(source, period, pause);
+  const allEffects: Effects[] = [];
+  const keepEffects: OnEvent = (sequence, countedEvent) => {
+    if (isShownUnder(period, countedEvent.event)) allEffects.push(extractEffects(sequence, countedEvent));
+  };
+  const { sequence, line } = await readPeriodLine(source, period, pause, keepEffects);
   if (sequence === 0) return undefined;
   const check = new PeriodCheck();
   check.take(line);
-  for await (const entry of entriesUpTo(sequence, source, pause))
-    check.take({ is: 'event', entry: limitToScope(entry, period) });
+  for (const [index, effects] of allEffects.entries()) {
+    check.takeEffects(effects);
+    if (index % eventsAtOnce === 0) await pause?.();
+  }
   return check.result();
 }

@@ -4,7 +4,7 @@
 import { associationStream, bookOf, coversYear, findFinancialYear, getAccountingDate } from '@jointly/domain';
 import { isWithin, listDecisionSteps, type ActiveAssociation, type YearsState } from '@jointly/domain';
 import { daysAfter, daysBefore, ifSet, latest, parseStreamId, type Instant, type RecordedEvent } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import type { ParsedEntry } from '../entry';
 import { isOfParties, type LateEvent } from '../exports/scope';
 import { History } from '../history';
 import { isShown } from '../period/facts';
@@ -61,7 +61,7 @@ export class LateEntries {
     return this.selected;
   }
 
-  private take(entry: Required<Entry>): void {
+  private take(entry: Required<ParsedEntry>): void {
     const { event, results } = this.reader.take(entry);
     const changes = results.map((fact) => this.dates.take(fact));
     if (event.stream.startsWith('association-')) this.history.add(event);

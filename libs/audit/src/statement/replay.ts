@@ -1,7 +1,7 @@
 import { associationBook, bookOf, type AccountEvent } from '@jointly/domain';
 import { addUpResults, linesOfFacts, type ResultLine } from '@jointly/indicators';
 import { getOrAdd, type RecordedEvent, type ResultFact } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import type { ParsedEntry } from '../entry';
 import { isShown } from '../period/facts';
 import type { Opening } from '../period/opening';
 import { readBookId, ReplayedBook } from './book';
@@ -29,7 +29,7 @@ export class StatementReplay {
     return this.reader.givenEventCount;
   }
 
-  take(entry: Entry): void {
+  take(entry: ParsedEntry): void {
     if (!isShown(entry)) return;
     const eventResults = this.reader.take(entry);
     const { event, results } = eventResults;

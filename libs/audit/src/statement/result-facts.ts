@@ -1,6 +1,6 @@
 import { duesKind, translateToResultFacts } from '@jointly/domain';
 import { parseStreamId, type RecordedEvent, type ResultFact } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import type { ParsedEntry } from '../entry';
 import { History } from '../history';
 import type { Counted } from '../period/facts';
 import { carriedCategories, openedStates, type Opening } from '../period/opening';
@@ -24,7 +24,7 @@ export class ResultFactReader {
   }
 
   /** @throws if the event is impossible after those before it */
-  take(entry: Required<Entry>): EventResults {
+  take(entry: Required<ParsedEntry>): EventResults {
     const event = this.history.upcast(entry.event);
     const { category } = parseStreamId(event.stream);
     if (category === 'dispute') return translate({}, event, {});

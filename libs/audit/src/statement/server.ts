@@ -1,5 +1,5 @@
 // What a server does with its whole log: it recomputes a statement for a page, and prepares statements for an export.
-import { limitToScope, type VisibleScope } from '../exports/scope';
+import { isInScope, type VisibleScope } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
 import { readPeriod } from '../period/line';
 import type { Opening } from '../period/opening';
@@ -35,7 +35,7 @@ async function addGivenSums(source: LogSource, { scope, statements, pause }: Exp
   for await (const entry of entriesUpTo(statements.at(-1)?.sequence ?? 0, source, pause)) {
     titles.take({ is: 'event', entry });
     ofAllEvents.take(entry);
-    ofShownEvents.take(limitToScope(entry, scope));
+    if (entry.event && isInScope(entry.event, scope)) ofShownEvents.take(entry);
     const statement = statements.find(({ sequence }) => sequence === entry.sequence);
     if (!statement) continue;
     completed.push({

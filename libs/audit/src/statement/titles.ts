@@ -3,7 +3,7 @@ import { attempt } from 'es-toolkit';
 import { associationBook } from '@jointly/domain';
 import { parseStreamId, type StoredEvent } from '@jointly/kernel';
 import type { ShownFigure } from '../figures/figures';
-import type { AuditInput } from '../input';
+import type { ParsedInput } from '../input';
 import { statementsFigure, type ShownStatement } from './export-line';
 import { sectionNames, type ComparedLine, type RecomputedStatement } from './lines';
 import type { SignedStatement } from './signed';
@@ -13,7 +13,7 @@ export class StatementTitles {
   private readonly titles = new Map<string, string>();
   private readonly titlesByClosing = new Map<number, ReadonlyMap<string, string>>();
 
-  take(input: AuditInput): void {
+  take(input: ParsedInput): void {
     // The checks report a line that can't be read.
     attempt(() => {
       if (input.is === 'shown') this.takeGiven(input);

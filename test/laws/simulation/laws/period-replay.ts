@@ -1,10 +1,17 @@
 // Law 9. An auditor who sees only the events of a period, and its opening values, gets the server's figures.
-import { parseLogEntry, recomputePeriod, type PeriodSource } from '@jointly/audit';
+import {
+  limitToScope,
+  parseLogEntry,
+  PeriodCheck,
+  recomputePeriod,
+  shownPeriod,
+  type PeriodSource,
+} from '@jointly/audit';
 import { testAssociation, type World } from '@jointly/domain/testing';
 import { registry } from '@jointly/installation';
 import { later, leafBody, type Instant } from '@jointly/kernel';
 import { AccountQueries, accounts, facts } from '@jointly/read-models';
-import { range, uniq } from 'es-toolkit';
+import { isEqual, range, uniq } from 'es-toolkit';
 import { createFigureQueries, withReadModels } from '../figures';
 import { requireThat, type Law } from './law';
 
@@ -26,6 +33,14 @@ function chooseCuts({ log }: World, seed: number): Instant[] {
   return range(seed % step, times.length, step).flatMap((index) => times.slice(index, index + 1));
 }
 
+async function replayAsAuditor(source: PeriodSource, scope: { readonly start: Instant; readonly end: Instant }) {
+  const check = new PeriodCheck();
+  for (const line of await shownPeriod(source, scope)) check.take(line);
+  for (const { sequence, body } of source.log.rows(testAssociation, 1, check.opening?.sequence ?? 0))
+    check.take({ is: 'event', entry: limitToScope(parseLogEntry(sequence, body), scope) });
+  return check.result();
+}
+
 export const periodReplay: Law = {
   title: 'Law 9, an auditor of a period gets the same',
   isSlow: true,
@@ -36,9 +51,14 @@ export const periodReplay: Law = {
       const cuts = chooseCuts(world, history.seed);
       for (const [index, start] of cuts.entries()) {
         const end = cuts[index + 2] ?? later(world.now, 1);
-        const { period, remarks = [] } = (await recomputePeriod(source, { start, end })) ?? {};
+        const { period, remarks } = await replayAsAuditor(source, { start, end });
         const faults = remarks.map(({ sequence, says }) => `\n  event ${sequence}: ${says}`);
         requireThat(period !== undefined && faults.length === 0, `From ${start} until ${end}:${faults.join('')}`);
+        const onServer = await recomputePeriod(source, { start, end });
+        requireThat(
+          isEqual(onServer, { period, remarks }),
+          `From ${start} until ${end}, the server recomputes other figures.`,
+        );
       }
     }),
 };
