@@ -9,6 +9,8 @@ const entries = [
   'libs/event-store/src/sqlite/writer.worker.ts',
   'libs/installation/src/projections.worker.ts',
   'apps/console/src/respond.tsx',
+  'apps/cli/src/main.ts',
+  'apps/cli/src/audit/rules.worker.ts',
 ];
 
 const { values, positionals } = parseArgs({ options: { 'no-bundle': { type: 'boolean' } }, allowPositionals: true });

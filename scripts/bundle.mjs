@@ -1,5 +1,5 @@
-// Joins the sources of the server, of its threads and of the pages into one file each, together with the packages that
-// they need. Otherwise, Node would have to find, read and compile some 2,700 small files at every start.
+// Joins the sources of the server, the command line, their threads and the pages into one file each, together with the
+// packages that they need. Otherwise, Node would have to find, read and compile some 2,700 small files at every start.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join, parse, posix, relative, resolve } from 'node:path';
@@ -136,8 +136,9 @@ async function joinSources(entry) {
 
 /** Replaces the compiled file of a source by one that loads its bundle, unless it does so already. */
 export async function bundle(entry) {
+  const compiled = readFileSync(outputOf(entry), 'utf8');
   // The pattern finds the bundle's file name in the loader that is written below.
-  const currentBundle = /\.loadBundle\(.*\/([\w.]+)'/.exec(readFileSync(outputOf(entry), 'utf8'))?.[1];
+  const currentBundle = /\.loadBundle\(.*\/([\w.]+)'/.exec(compiled)?.[1];
   if (currentBundle && existsSync(join(bundleFolder, currentBundle))) return;
   const code = await joinSources(entry);
   const name = `${parse(entry).name}.${createHash('sha256').update(code).digest('hex').slice(0, 12)}.js`;
@@ -145,5 +146,9 @@ export async function bundle(entry) {
   writeFileSync(join(bundleFolder, name), code);
   const root = posix.relative(posix.dirname(`dist/${entry}`), '.');
   const loader = `require('${root}/dist/libs/installation/src/load-bundle.js')`;
-  writeFileSync(outputOf(entry), `${loader}.loadBundle(require.resolve('${root}/${bundleFolder}/${name}'), module);\n`);
+  const hashbang = /^#!.*\n/.exec(compiled)?.[0] ?? '';
+  writeFileSync(
+    outputOf(entry),
+    `${hashbang}${loader}.loadBundle(require.resolve('${root}/${bundleFolder}/${name}'), module);\n`,
+  );
 }

@@ -117,7 +117,7 @@ describe('The code matches the published test vectors of the log format for', ()
     const names: string[] = [];
     for await (const evidence of readExport(vectors.export)) {
       if (evidence.is === 'opened') names.push(evidence.name);
-      await verification.take(evidence);
+      verification.take(evidence);
     }
     expect(verification.verdict()).toMatchObject({ faults: [], associations: [{ events: 2, hidden: 1 }] });
     expect(names).toEqual(['Almaz Bekele']);

@@ -46,7 +46,7 @@ async function checkLog(chosen: Chosen, onProgress: (share: number) => void): Pr
   const verification = new Verification(allChecks(), kept, key);
   const namedHashes = new Set<string>();
   for await (const input of readExport(readTrimmedLines(chosen.log, onProgress))) {
-    await verification.take(input);
+    verification.take(input);
     for (const hash of listNamedPapers(input)) namedHashes.add(hash);
   }
   const verdict = verification.verdict();

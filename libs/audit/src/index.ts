@@ -14,6 +14,7 @@ export * from './papers';
 export * from './period';
 export * from './proofs/proof';
 export * from './exports/scope';
+export * from './rules-apart';
 export * from './statement';
 export * from './stored-log';
 export type * from './input';

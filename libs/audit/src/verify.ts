@@ -3,16 +3,18 @@
 import { pick } from 'es-toolkit';
 import type { AssociationId, Instant } from '@jointly/kernel';
 import { associationBook } from '@jointly/domain';
-import type { Check, Finding, Remark } from './checks/check';
+import type { Check, Finding } from './checks/check';
 import { hasOtherId, readCheckpoint, type Kept } from './proofs/checkpoint';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures/figures';
+import { Findings, maxListed } from './findings';
 import type { AuditInput } from './input';
-import { isAmount, PeriodCheck, periodFigure, type RecomputedPeriod } from './period';
+import { isAmount, PeriodCheck, type RecomputedPeriod } from './period';
 import { UntrustedNote, type NoteKey } from './proofs/note';
 import { Roots } from './proofs/roots';
+import type { RulesResult } from './rules-apart';
+import { checkEntry, checkFigure, isForChecks } from './run-checks';
 import { StatementCheck } from './statement/check';
-import { statementsFigure } from './statement/export-line';
 import type { RecomputedStatement } from './statement/lines';
 
 export type { Finding };
@@ -53,24 +55,19 @@ export interface Verdict {
   readonly statements?: readonly RecomputedStatement[];
 }
 
-/** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
-const maxListed = 20;
-
 type EventCounts = Omit<Verified, 'association' | 'root' | 'confirmed'>;
 
 /** Verifies a log or an export from its first event to its last, without keeping events in memory. */
 export class Verification {
   private readonly roots: Roots;
   private readonly seen = new Map<AssociationId, EventCounts>();
-  private readonly faults: Finding[] = [];
-  private readonly remarks: Finding[] = [];
+  private readonly findings = new Findings();
   /** The sequence number of each association's first changed event. */
   private readonly firstChangedSequences = new Map<AssociationId, number>();
   private readonly otherLogIds = new Set<string>();
   private readonly period = new PeriodCheck();
   private readonly statements = new StatementCheck();
-  private faultsInAll = 0;
-  private comparedFigureCount = 0;
+  private shownFigureCount = 0;
 
   /**
    * @param kept the checkpoints that somebody kept from earlier days
@@ -84,48 +81,36 @@ export class Verification {
     this.roots = new Roots(kept);
   }
 
-  async take(input: AuditInput): Promise<void> {
+  take(input: AuditInput): void {
+    this.findings.beginNextInput();
     this.period.take(input);
     this.statements.take(input, this.period.opening);
-    if (input.is === 'checkpoint') return this.compareCheckpoint(input);
-    if (input.is === 'unreadable') return this.addFault(input);
     // A decrypted name needs no check here. Its key was checked when the name was read.
-    if (input.is === 'opened') return;
-    if (input.is === 'shown') {
-      // The figures of a period and of statements have checks of their own.
-      if (input.figure !== periodFigure && input.figure !== statementsFigure) this.compareFigure(input);
-      return;
-    }
-    const { entry, fault } = input;
-    const wasChanged = fault !== undefined;
-    this.roots.add(entry);
-    this.count(entry);
-    const { association, stream } = entry.place;
-    const location = { association, sequence: entry.sequence, stream };
-    if (wasChanged) {
-      this.addRemark(location, { says: fault });
-      const firstChangedSoFar = this.firstChangedSequences.get(association) ?? Infinity;
-      this.firstChangedSequences.set(association, Math.min(entry.sequence, firstChangedSoFar));
-      for (const check of this.checks) check.changed?.(entry.place);
-    }
-    // The content of a changed event can't be trusted, so only the checks of its place in the log run.
-    const checks = wasChanged ? this.checks.filter(({ ofPlace }) => ofPlace) : this.checks;
-    for (const check of checks) for (const remark of await check(entry)) this.addRemark(location, remark);
+    if (input.is === 'event') this.takeEvent(input.entry, input.fault);
+    if (input.is === 'checkpoint') this.compareCheckpoint(input);
+    if (input.is === 'unreadable') this.findings.addFault(input);
+    if (input.is === 'shown' && isForChecks(input)) this.compareFigure(input);
   }
 
-  verdict(): Verdict {
+  /** @param ofRules the result of `RulesApart`, if it got the same inputs */
+  verdict(ofRules?: RulesResult): Verdict {
+    if (ofRules) this.findings.merge(ofRules.found);
     for (const { association, sequence } of this.roots.unsigned())
-      this.addFault({ association, sequence, says: 'no checkpoint covers it: the end of this export is missing' });
-    for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? []))
-      this.addRemark(finding, finding, Infinity);
+      this.findings.addFault({
+        association,
+        sequence,
+        says: 'no checkpoint covers it: the end of this export is missing',
+      });
+    const foundAtEnd = [...(ofRules?.atEnd ?? []), ...this.checks.flatMap((check) => check.atEnd?.() ?? [])];
+    for (const finding of foundAtEnd) this.findings.addRemark(finding, finding, Infinity);
     const { period, remarks: periodRemarks } = this.period.result();
     const { statements, remarks: statementRemarks } = this.statements.result();
     for (const remark of [...periodRemarks, ...statementRemarks]) {
       const location = pick(remark, ['association', 'sequence', 'stream']);
-      this.addRemark(location, remark);
+      this.findings.addRemark(location, remark);
     }
-    const { faults, faultsInAll, remarks } = this;
-    const figures = this.comparedFigureCount + (period?.figures.length ?? 0);
+    const { faults, faultsInAll, remarks, uncomparedFigureCount } = this.findings;
+    const figures = this.shownFigureCount - uncomparedFigureCount + (period?.figures.length ?? 0);
     const associations = [...this.seen].map(([association, seen]) => ({
       association,
       ...seen,
@@ -135,9 +120,9 @@ export class Verification {
     const otherLogIdsField = this.otherLogIds.size > 0 && { otherLogIds: [...this.otherLogIds] };
     return {
       associations,
-      faults,
+      faults: faults.map(({ finding }) => finding),
       faultsInAll,
-      remarks,
+      remarks: remarks.map(({ finding }) => finding),
       unmet: this.roots.unmet(),
       figures,
       ...otherLogIdsField,
@@ -154,13 +139,23 @@ export class Verification {
     return areAllUnchanged ? coveredCount : 0;
   }
 
+  private takeEvent(entry: Entry, fault: string | undefined): void {
+    this.roots.add(entry);
+    this.count(entry);
+    if (fault === undefined) return checkEntry(this.checks, entry, this.findings);
+    const { association, stream } = entry.place;
+    this.findings.addFault({ association, sequence: entry.sequence, stream, says: fault });
+    const firstChangedSoFar = this.firstChangedSequences.get(association) ?? Infinity;
+    this.firstChangedSequences.set(association, Math.min(entry.sequence, firstChangedSoFar));
+    for (const check of this.checks) check.changed?.(entry.place);
+    // The content of a changed event can't be trusted, so only the checks of its place in the log run.
+    const checksOfPlace = this.checks.filter(({ ofPlace }) => ofPlace);
+    checkEntry(checksOfPlace, entry, this.findings);
+  }
+
   private compareFigure(figure: ShownFigure): void {
-    const { association, sequence } = figure;
-    const remarks = this.checks.flatMap((check) => check.shown?.(figure) ?? []);
-    // A harmless remark says that the figure could not be compared.
-    const wasCompared = !remarks.some(({ harmless }) => harmless);
-    if (wasCompared) this.comparedFigureCount++;
-    for (const remark of remarks) this.addRemark({ association, sequence }, remark);
+    this.shownFigureCount++;
+    checkFigure(this.checks, figure, this.findings);
   }
 
   private compareCheckpoint({ checkpoint, note }: Extract<AuditInput, { is: 'checkpoint' }>): void {
@@ -169,14 +164,14 @@ export class Verification {
       if (note !== undefined && this.key) this.checkSignature(note, this.key);
     } catch (error) {
       if (!(error instanceof UntrustedNote)) throw error;
-      this.addFault({
+      this.findings.addFault({
         association,
         sequence: size,
         says: `the checkpoint after it can’t be trusted: ${error.message}`,
       });
     }
     const contradiction = this.roots.contradiction(checkpoint);
-    if (contradiction) this.addFault({ association, sequence: contradiction.from, says: contradiction.says });
+    if (contradiction) this.findings.addFault({ association, sequence: contradiction.from, says: contradiction.says });
   }
 
   /** @throws UntrustedNote */
@@ -188,18 +183,6 @@ export class Verification {
   private count({ event, place: { association, recordedAt } }: Entry): void {
     const { events, hidden, first } = this.seen.get(association) ?? { events: 0, hidden: 0, first: recordedAt };
     this.seen.set(association, { events: events + 1, hidden: hidden + (event ? 0 : 1), first, last: recordedAt });
-  }
-
-  /** Adds a remark of a check, as a fault unless it is harmless. */
-  private addRemark(location: Omit<Finding, 'says'>, remark: Remark, mostRemarks = maxListed): void {
-    const finding = pick({ ...location, ...remark }, ['association', 'sequence', 'stream', 'says']);
-    if (!remark.harmless) this.addFault(finding);
-    else if (this.remarks.length < mostRemarks) this.remarks.push(finding);
-  }
-
-  private addFault({ association, sequence, stream, says }: Finding): void {
-    this.faultsInAll++;
-    if (this.faults.length < maxListed) this.faults.push({ association, sequence, ...(stream && { stream }), says });
   }
 }
 

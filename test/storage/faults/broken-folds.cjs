@@ -14,14 +14,16 @@ function breakFolds() {
   }
 }
 
-/** The thread's bundle has read models of its own, so its source runs instead. */
-function runWithoutBundle() {
+/** A bundle has read models of its own, so its source runs instead. */
+function runWithoutBundle(source) {
   const loader = require.resolve('../../../dist/libs/installation/src/load-bundle.js');
-  const { code } = require('@swc/core').transformFileSync('libs/installation/src/projections.worker.ts');
+  const { code } = require('@swc/core').transformFileSync(source);
   require(loader);
   require.cache[loader].exports = { loadBundle: (_file, entry) => entry._compile(code, entry.filename) };
 }
 
 const isFoldingThread = Boolean(workerData?.readDirectory);
-if (isFoldingThread) runWithoutBundle();
-if (isFoldingThread || (isMainThread && process.argv[1].includes('apps/cli'))) breakFolds();
+const isCommandLine = isMainThread && process.argv[1].includes('apps/cli');
+if (isFoldingThread) runWithoutBundle('libs/installation/src/projections.worker.ts');
+if (isCommandLine) runWithoutBundle('apps/cli/src/main.ts');
+if (isFoldingThread || isCommandLine) breakFolds();

@@ -5,7 +5,6 @@ import { existsSync, statSync } from 'node:fs';
 import {
   checkEvent,
   checkGrowth,
-  allChecks,
   formatNoteKey,
   hasOtherId,
   keyUnderId,
@@ -16,7 +15,7 @@ import {
   selectReportedPeriod,
   StatementTitles,
   UntrustedNote,
-  Verification,
+  type AuditInput,
   type Finding,
   type Kept,
   type NoteKey,
@@ -27,9 +26,9 @@ import { ifSet, platform } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 import { Papers } from './papers';
 import { periodInWords } from './period';
-import { openSource } from './source';
 import { statementsInWords } from './statement';
 import { readTextOrFile, readArgument } from './read-argument';
+import { reachVerdict } from './verdict';
 
 interface Options {
   readonly key?: string;
@@ -54,18 +53,14 @@ export async function verify(path: string, options: Options): Promise<void> {
     return console.log(proofLines.join('\n'));
   }
   const keptCheckpoints = checkpoint.map((text) => readArgument(() => keptCheckpoint(text, key)));
-  const source = await openSource(path);
-  const isExport = statSync(path).isFile();
-  // Only an export also contains figures that the server showed, which can be compared.
-  const verification = new Verification(allChecks(isExport, permit), keptCheckpoints, key);
   const papers = new Papers();
   const titles = new StatementTitles();
-  for await (const input of source('Verifying')) {
-    await verification.take(input);
+  const onInput = (input: AuditInput) => {
     titles.take(input);
     if (folder !== undefined) papers.take(input);
-  }
-  const verdict = verification.verdict();
+  };
+  const verdict = await reachVerdict(path, { kept: keptCheckpoints, key, auditor: permit, onInput });
+  const isExport = statSync(path).isFile();
   if (verdict.associations.length === 0)
     throw new Failure(`There is no event in ${path}. It is empty, or is no export.`);
   const papersInFolder = folder === undefined ? undefined : await papers.in(folder);

@@ -43,7 +43,9 @@ export class Causes {
   }
 
   private awaitConsequences(event: RecordedEvent): void {
-    for (const consequence of allProcesses.flatMap(({ react }) => react(event))) {
+    const consequences = [];
+    for (const { react } of allProcesses) for (const consequence of react(event)) consequences.push(consequence);
+    for (const consequence of consequences) {
       const stream = accountCommands.get(consequence.type)?.stream(consequence as Command);
       const key = `${event.eventId} ${consequence.type} ${stream}`;
       if (stream) this.awaited.set(key, (this.awaited.get(key) ?? 0) + 1);

@@ -1,6 +1,6 @@
 // What all checks of a log have in common.
 import type { AssociationId, DomainEvent, EventPlace, RecordedEvent } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import type { ParsedEntry } from '../entry';
 import type { ShownFigure } from '../figures/figures';
 
 /** A fault or a remark, with the event that it is about. */
@@ -23,7 +23,7 @@ export interface Remark extends Partial<Finding> {
 
 /** Checks one event after another, in the order of each association's sequence. */
 export interface Check {
-  (entry: Entry): readonly Remark[] | Promise<readonly Remark[]>;
+  (entry: ParsedEntry): readonly Remark[];
   /**
    * True if the check looks only at an event's place (its stream, revision and time), and not at its content. Such a
    * check also runs for events whose content was tampered with.

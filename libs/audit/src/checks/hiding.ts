@@ -5,7 +5,7 @@
 import { sortBy } from 'es-toolkit';
 import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
 import { getOrAdd, ifSet, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
-import type { Entry } from '../entry';
+import type { ParsedEntry } from '../entry';
 import { History } from '../history';
 import { listPermitIds, isOfParties, isShownUnder } from '../exports/scope';
 import type { Check, Finding } from './check';
@@ -51,7 +51,7 @@ class ExportedAssociation {
 
   constructor(private readonly association: AssociationId) {}
 
-  take({ sequence, event, place: { stream, recordedAt } }: Entry): void {
+  take({ sequence, event, place: { stream, recordedAt } }: ParsedEntry): void {
     this.end = recordedAt;
     if (event && stream === associationStream(this.association)) this.fold(event);
     if (!event) {
@@ -99,7 +99,7 @@ class ExportedAssociation {
     }));
   }
 
-  private fold(event: NonNullable<Entry['event']>): void {
+  private fold(event: NonNullable<ParsedEntry['event']>): void {
     try {
       this.history.add(this.history.upcast(event));
     } catch {

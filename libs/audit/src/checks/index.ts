@@ -23,3 +23,6 @@ export const allChecks = (hasServerFigures = true, auditor?: string): readonly C
   rules(hasServerFigures),
   hiding(auditor),
 ];
+
+/** All checks but the one that `RulesApart` runs. */
+export const checksBesideRules = (auditor?: string): readonly Check[] => [...integrity(), hiding(auditor)];

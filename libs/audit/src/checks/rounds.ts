@@ -2,9 +2,11 @@
 // members for the order, and again when it arrives. Each member is then billed for what it took.
 import { sumBy } from 'es-toolkit';
 import {
+  fitsMillionths,
   getOrThrow,
   heaviestFor,
   listPriceOf,
+  millionths,
   minorAt,
   getKeptQuantity,
   withExtras,
@@ -14,7 +16,7 @@ import {
   type RoundEvent,
   type SupplierPriceList,
 } from '@jointly/domain';
-import { addTo, Decimal, orThrow, parseStreamId, sumDecimalsBy, sumMinor, type RecordedEvent } from '@jointly/kernel';
+import { addTo, Decimal, orThrow, parseStreamId, sumMinor, type RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 /**
@@ -24,6 +26,17 @@ import type { Invariant } from './check';
 function findUnitDecimals(articles: Articles | undefined, code: string): number {
   const decimalsIfUnknown = 1;
   return articles?.get(code)?.unitDecimals ?? decimalsIfUnknown;
+}
+
+/** Whether the quantities together exceed a limit, with the margin of weighed goods. */
+function areAboveLimit(quantities: readonly string[], unitDecimals: number, limit = '0'): boolean {
+  // Nearly all quantities need no margin, which whole numbers show much sooner than `Decimal`.
+  if (fitsMillionths(limit) && quantities.every(fitsMillionths)) {
+    const total = quantities.reduce((sum, quantity) => sum + millionths(quantity), 0n);
+    if (total <= millionths(limit)) return false;
+  }
+  const maximum = heaviestFor({ unitDecimals }, limit).toDecimalPlaces(unitDecimals, Decimal.ROUND_UP);
+  return maximum.lt(Decimal.sum(0, ...quantities));
 }
 
 /**
@@ -37,17 +50,15 @@ function allotmentFaults(
 ): string[] {
   // Nothing is weighed yet at the time of the order.
   const unitDecimals = stage === 'ORDER' ? 0 : findUnitDecimals(articles, article);
-  const calculateMaximum = (quantity = '0') =>
-    heaviestFor({ unitDecimals }, quantity).toDecimalPlaces(unitDecimals, Decimal.ROUND_UP);
   const excessiveShares = shares.filter(({ enterpriseId, quantity }) => {
     const line = baskets.get(enterpriseId)?.lines.find((basketLine) => basketLine.article === article);
     // `most` is the largest quantity that the member accepts to help fill a case.
     const acceptedQuantity = line?.most ?? line?.quantity;
-    return calculateMaximum(acceptedQuantity).lt(quantity);
+    return areAboveLimit([quantity], unitDecimals, acceptedQuantity);
   });
-  const allottedQuantity = sumDecimalsBy(shares, ({ quantity }) => quantity);
+  const allottedQuantities = shares.map(({ quantity }) => quantity);
   const orderedQuantity = order?.lines.get(article)?.quantity;
-  const isAboveOrder = calculateMaximum(orderedQuantity).lt(allottedQuantity);
+  const isAboveOrder = areAboveLimit(allottedQuantities, unitDecimals, orderedQuantity);
   return [
     ...excessiveShares.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),
     ...(isAboveOrder ? [`more of ${article} is allotted than was ordered`] : []),

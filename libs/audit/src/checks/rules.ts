@@ -51,10 +51,9 @@ export function rules(hasServerFigures: boolean): Check {
         const resultFacts = translateToResultFacts(before, currentEvent, after);
         associationFigures.take(currentEvent, indicatorFacts, resultFacts);
       }
-      for (const [ruleText, findViolations] of allInvariants) {
-        const violations = findViolations(currentEvent as never, after as never);
-        remarks.push(...violations.map((violation) => fault(`${violation}, but ${ruleText}`)));
-      }
+      for (const [ruleText, findViolations] of allInvariants)
+        for (const violation of findViolations(currentEvent as never, after as never))
+          remarks.push(fault(`${violation}, but ${ruleText}`));
     } catch (error) {
       history.hide(place.stream);
       remarks.push(fault(`it is impossible after the events before it: ${(error as Error).message}`));

@@ -23,7 +23,9 @@ const checkStepPairs = (
   judge: (firstActor: string | undefined, actor: string, firstType: string) => string | undefined,
 ): Invariant => {
   const firstActors = new Map<string, string>();
+  const stepTypes = new Set(steps.flatMap(([firstType, secondType]) => [firstType, secondType]));
   return ({ type, data, metadata: { actor } }) => {
+    if (!stepTypes.has(type)) return [];
     const stepKey = (firstType: string, idField: string): string => `${firstType} ${data[idField] as string}`;
     const faults: string[] = [];
     for (const [firstType, secondType, idField] of steps) {
@@ -81,12 +83,14 @@ function approvedByAnotherPerson(): Invariant {
   };
 }
 
+const asList = <Item>(value: Item | readonly Item[]) => (Array.isArray(value) ? value : [value]) as readonly Item[];
+
 /** What the event approves: the id of a proposal, or `{ partly: id }` if more people have to approve it. */
 function listApprovals(event: RecordedEvent) {
   // Each of the two is one approval or a list of them.
   const approvalsOfProposals = lookUp(allProposals.approved, event) ?? [];
   const approvalsOfSignedPapers = confirmedPaperCommandId(event) ?? [];
-  return [approvalsOfProposals, approvalsOfSignedPapers].flat();
+  return [...asList(approvalsOfProposals), ...asList(approvalsOfSignedPapers)];
 }
 
 /** Lists the ids of the proposals that this event approves, alone or as one of several people who have to. */
@@ -120,7 +124,7 @@ function listEndedProposals(event: RecordedEvent): readonly string[] {
   const approvals = listNetworkChangeIds(event) ?? listApprovals(event);
   const lapsedIds = lookUp(allProposals.lapsed, event) ?? [];
   // A partial approval is an object and no id, and does not end its proposal.
-  return [approvals, lapsedIds].flat().filter((ending): ending is string => typeof ending === 'string');
+  return [...approvals, ...asList(lapsedIds)].filter((ending): ending is string => typeof ending === 'string');
 }
 
 /** Checks that the first step of each pair was taken before the second. A known price comes before its baseline. */

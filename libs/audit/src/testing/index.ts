@@ -1,2 +1,2 @@
 // A played purchase as a log, for specs outside this library.
-export { checkpointed, checkpointOf, entriesOf, purchase } from './story-log';
+export { checkpointed, checkpointOf, entriesOf, exported, key, purchase, verified } from './story-log';

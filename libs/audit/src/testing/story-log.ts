@@ -97,6 +97,6 @@ export async function verified(
   auditor?: string,
 ): Promise<Verdict> {
   const verification = new Verification(allChecks(true, auditor), kept, key);
-  for await (const evidence of readExport(lines)) await verification.take(evidence);
+  for await (const evidence of readExport(lines)) verification.take(evidence);
   return verification.verdict();
 }

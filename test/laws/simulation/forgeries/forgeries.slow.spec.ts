@@ -37,8 +37,8 @@ function readReleasedLog(release: Release): Entry[] {
 }
 
 describe('The verifier', () => {
-  it.each(Object.entries(stories))('has no remark on the honest story "%s"', async (_name, play) => {
-    expect(await listRemarksOfAudit(play().log)).toEqual([]);
+  it.each(Object.entries(stories))('has no remark on the honest story "%s"', (_name, play) => {
+    expect(listRemarksOfAudit(play().log)).toEqual([]);
   });
 
   it('finds a fault in every type of command if its actor or its metadata is forged', () => {

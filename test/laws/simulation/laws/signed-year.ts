@@ -64,10 +64,10 @@ function exportYears(world: World) {
 
 type Export = Awaited<ReturnType<typeof exportYears>>[number];
 
-async function requireRecomputed({ scope, inputs, statementCount }: Export): Promise<void> {
+function requireRecomputed({ scope, inputs, statementCount }: Export): void {
   // Only the check of the rules has `shown`. The log has no permit, which the check of hidden events would need.
   const verification = new Verification(scope.end ? allChecks(false).filter((check) => 'shown' in check) : []);
-  for (const input of inputs) await verification.take(input);
+  for (const input of inputs) verification.take(input);
   const { statements = [], faults } = verification.verdict();
   const lines = statements.flatMap((statement) => statement.lines);
   const subject = `Until ${scope.end ?? 'now'}`;
@@ -114,7 +114,7 @@ export const signedYear: Law = {
     for (const endsAt of [yearEndsAt, secondYearEndsAt])
       closed.step('the year is closed', () => closeBooks(closed, endsAt), Date.parse(endsAt) / 1000);
     for (const exported of await exportYears(closed.world)) {
-      await requireRecomputed(exported);
+      requireRecomputed(exported);
       requireNextYearHidden(exported);
     }
   },

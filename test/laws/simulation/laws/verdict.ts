@@ -6,12 +6,12 @@ import type { RecordedEvent } from '@jointly/kernel';
 import { requireThat, type Law } from './law';
 
 /** Verifies a log with sealed personal data, and returns its faults and notes. */
-export async function listRemarksOfAudit(log: readonly RecordedEvent[]): Promise<string[]> {
+export function listRemarksOfAudit(log: readonly RecordedEvent[]): string[] {
   const entries = entriesOf(log);
   // Law 8 compares the server's figures.
   const verification = new Verification(allChecks(false));
-  for (const entry of entries) await verification.take({ is: 'event', entry });
-  await verification.take(checkpointed(checkpointOf(entries)));
+  for (const entry of entries) verification.take({ is: 'event', entry });
+  verification.take(checkpointed(checkpointOf(entries)));
   const { faults, remarks } = verification.verdict();
   return [...faults, ...remarks].map(({ sequence, says }) => {
     const event = log[sequence - 1];
@@ -22,7 +22,7 @@ export async function listRemarksOfAudit(log: readonly RecordedEvent[]): Promise
 export const verdict: Law = {
   title: 'Law 10, the verdict is right',
   async check({ play }) {
-    const remarks = await listRemarksOfAudit(play.world.log);
+    const remarks = listRemarksOfAudit(play.world.log);
     requireThat(remarks.length === 0, remarks.join('\n'));
   },
 };

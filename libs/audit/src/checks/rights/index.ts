@@ -8,7 +8,7 @@ import {
   type RecordedEvent,
   type StoredEvent,
 } from '@jointly/kernel';
-import type { Entry } from '../../entry';
+import type { ParsedEntry } from '../../entry';
 import type { History } from '../../history';
 import { fault, harmless, type Finding, type Remark } from '../check';
 import { withFormerInterests } from '../former-interests';
@@ -45,7 +45,7 @@ export class Rights {
   }
 
   /** Judges the previous command, unless the entry belongs to it. The history must not have the entry yet. */
-  judgeBefore({ place, event }: Entry): (Finding & Remark)[] {
+  judgeBefore({ place, event }: ParsedEntry): (Finding & Remark)[] {
     const group = this.openGroups.get(place.association);
     return !group || (event && continues(group, event)) ? [] : this.close(group);
   }
@@ -61,7 +61,7 @@ export class Rights {
   }
 
   /** Forgets the latest command if a changed event may be part of it. */
-  dropOpenCommand({ association, stream }: Entry['place']): void {
+  dropOpenCommand({ association, stream }: ParsedEntry['place']): void {
     if (this.openGroups.get(association)?.events[0].stream === stream) this.openGroups.delete(association);
   }
 
@@ -99,7 +99,7 @@ export class Rights {
     if (lacksIds) this.noteOlderServer(group);
     const hasFormerRights = !lacksIds && !readSentInput(event.metadata);
     try {
-      return this.judgeCommand({ ...group, definition, hasFormerRights });
+      return this.judgeCommand({ definition, hasFormerRights, ...group });
     } catch (error) {
       return uncheckable((error as Error).message);
     }

@@ -2,25 +2,42 @@
 // events and their stream. What the events state counts even if the metadata leaves it out.
 import { partition, pickBy } from 'es-toolkit';
 import { associationBook, bookOf, erasedText, joinInput } from '@jointly/domain';
-import { checkOf, isIdOrFlag, isSealed, parseStreamId, readSentInput, type JsonObject } from '@jointly/kernel';
+import { checkOf, isIdOrFlag, isSealed, parseStreamId, readSentInput } from '@jointly/kernel';
+import type { JsonObject, RecordedEvent } from '@jointly/kernel';
 import { storesCommand, type LoggedCommand } from './logged-command';
 import { findStatedValue } from './renamed-fields';
 
-/** Yields what the events say about a field, the likeliest value first. */
-function* listStatedValues(command: LoggedCommand, field: string): Generator {
-  const { definition, events } = command;
-  const stored = events.find((event) => storesCommand(event) && event.data['command'] === definition.type)?.data;
-  if (stored) {
-    const value = (stored['said'] as JsonObject)[field] ?? joinInput({}, stored)[field];
-    if (value !== undefined) yield value;
-    return;
+/** What a command's events say about the fields of its input. */
+class StatedInput {
+  /** The data of the event that stores the command, if it has to wait. */
+  private readonly stored: JsonObject | undefined;
+  /** The event that is likeliest to have a field comes first. */
+  private readonly events: readonly RecordedEvent[];
+
+  constructor(private readonly command: LoggedCommand) {
+    const { definition, events } = command;
+    this.stored = events.find((event) => storesCommand(event) && event.data['command'] === definition.type)?.data;
+    // A command first ends the proposals that it replaces. Those events name other things than its input does.
+    const [endings, mainEvents] = partition(events, ({ type }) => /(TurnedDown|Rejected|Voided|Withdrawn)$/.test(type));
+    const isRejection = definition.findProposer !== undefined;
+    this.events = isRejection ? events : [...mainEvents, ...endings];
   }
-  // A command first ends the proposals that it replaces. Those events name other things than its input does.
-  const [endings, mainEvents] = partition(events, ({ type }) => /(TurnedDown|Rejected|Voided|Withdrawn)$/.test(type));
-  const isRejection = definition.findProposer !== undefined;
-  for (const { data } of isRejection ? events : [...mainEvents, ...endings]) {
-    const value = findStatedValue(command, field, data);
-    if (value !== undefined) yield value;
+
+  findLikeliest(field: string): unknown {
+    const { stored } = this;
+    if (stored) return (stored['said'] as JsonObject)[field] ?? joinInput({}, stored)[field];
+    for (const { data } of this.events) {
+      const value = findStatedValue(this.command, field, data);
+      if (value !== undefined) return value;
+    }
+    return undefined;
+  }
+
+  listAll(field: string): unknown[] {
+    const values = this.stored
+      ? [this.findLikeliest(field)]
+      : this.events.map(({ data }) => findStatedValue(this.command, field, data));
+    return values.filter((value) => value !== undefined);
   }
 }
 
@@ -55,9 +72,10 @@ export function rebuildInput(command: LoggedCommand): JsonObject {
     ...(!sent && findLookedUpIds(command)),
     book: findBookOfStream(command),
   };
+  const stated = new StatedInput(command);
   const input: Record<string, unknown> = {};
   for (const [field, schema] of Object.entries(properties)) {
-    const [statedValue] = listStatedValues(command, field);
+    const statedValue = stated.findLikeliest(field);
     const value = typeof statedValue === 'boolean' ? statedValue : (sent?.[field] ?? statedValue ?? fallbacks[field]);
     const isWithheld = value === undefined && Boolean(schema['isPersonal']) && required.includes(field);
     if (isWithheld || isSealed(value)) input[field] = erasedText;
@@ -69,10 +87,11 @@ export function rebuildInput(command: LoggedCommand): JsonObject {
 /** Finds a recorded id or flag that the command can't have had. */
 export function findContradictedField(command: LoggedCommand): string | undefined {
   const sentFields = Object.entries(readSentInput(command.events[0].metadata) ?? {});
+  const stated = new StatedInput(command);
   const contradiction = sentFields.find(([field, value]) => {
     const schema = command.definition.input.properties[field];
     if (!schema || !isIdOrFlag(schema) || !checkOf(schema).Check(value)) return true;
-    const statedValues = [...listStatedValues(command, field)];
+    const statedValues = stated.listAll(field);
     // A decision may change a flag. The rules then get the flag of the events.
     if (typeof value === 'boolean') return false;
     if (statedValues.length > 0) return !statedValues.includes(value);

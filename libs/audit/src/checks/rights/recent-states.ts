@@ -7,25 +7,27 @@ import type { LoadStream } from './replay';
 /** At least this many of the latest events are remembered. */
 const generationSize = 2_000;
 
-type ReplacedStates = Map<string, { readonly before: StreamState; readonly replacedAt: Instant }>;
+type ReplacedStates = { readonly before: StreamState; readonly replacedAt: Instant }[];
 
 export class RecentStates {
-  private newer: ReplacedStates = new Map();
-  private older: ReplacedStates = new Map();
+  private newer: ReplacedStates = [];
+  private older: ReplacedStates = [];
 
   constructor(private readonly history: History) {}
 
   /** Keeps the state that this event is about to replace. */
-  keepBefore({ stream, revision, recordedAt }: RecordedEvent): void {
-    if (this.newer.size === generationSize) [this.older, this.newer] = [this.newer, new Map()];
-    this.newer.set(`${stream} ${revision - 1}`, { before: this.history.at(stream), replacedAt: recordedAt });
+  keepBefore({ stream, recordedAt }: RecordedEvent): void {
+    if (this.newer.length === generationSize) [this.older, this.newer] = [this.newer, []];
+    this.newer.push({ before: this.history.at(stream), replacedAt: recordedAt });
   }
 
   /** Lists the states that the event's command read, and that were replaced just before it was recorded. */
   listOutdatedReads({ metadata, recordedAt }: RecordedEvent): StreamState[] {
+    const replacedStates = [...this.older, ...this.newer];
     return metadata.authority.flatMap(({ stream, revision }) => {
-      const key = `${stream} ${revision}`;
-      const replaced = this.newer.get(key) ?? this.older.get(key);
+      const replaced = replacedStates.findLast(
+        ({ before }) => before.revision === revision && before.stream === stream,
+      );
       return replaced && recordedAt <= later(replaced.replacedAt, clockTolerance) ? [replaced.before] : [];
     });
   }

@@ -49,12 +49,13 @@ export function findRefusalsOfSender(command: LoggedCommand, replay: Replay) {
   const { definition } = command;
   const rules = [...definition.policies, ...listServerRules(command), ...listWaitingRules(command)];
   const results = rules.map((rule) => replay.run(rule));
-  const answers = results.flatMap(({ answer }) => (answer === undefined || answer === unknownAnswer ? [] : [answer]));
+  const answers = results.filter((answer) => answer !== undefined && answer !== unknownAnswer);
   const refusals = answers.filter(isRefusalOfSender);
   if (replay.command.actor === systemActor) return { refusals, isComplete: true };
-  const isComplete = !results.some(({ answer, readsActor }) => readsActor && answer === unknownAnswer);
+  const isComplete = !rules.some((rule, index) => results[index] === unknownAnswer && replay.readsActor(rule));
+  if (!answers.some(lacksSubject)) return { refusals, isComplete };
   // Without the recorded ids, the rule may have looked for the wrong thing.
   return areAllIdsRecorded(command, replay)
     ? { refusals: [...refusals, ...answers.filter(lacksSubject)], isComplete }
-    : { refusals, isComplete: isComplete && !answers.some(lacksSubject) };
+    : { refusals, isComplete: false };
 }

@@ -2,7 +2,7 @@
 // Reading either throws, so that only the rules that need it are skipped.
 import { mapValues, pick } from 'es-toolkit';
 import { withAssociation } from '@jointly/domain';
-import { LookupsMissing, parseStreamId, unlessLookupsAreMissing, withFurther } from '@jointly/kernel';
+import { LookupsMissing, parseStreamId, withFurther } from '@jointly/kernel';
 import type { Command, JsonObject, Policy, Refusal, StreamId, StreamState } from '@jointly/kernel';
 import type { LoggedCommand } from './logged-command';
 
@@ -15,11 +15,7 @@ const notInLog = new Error('The log does not have this value.');
 
 export const unknownAnswer = Symbol('unknown answer');
 
-interface RuleResult {
-  readonly answer: Refusal | undefined | typeof unknownAnswer;
-  /** Whether the rule looked at who sent the command. */
-  readonly readsActor: boolean;
-}
+type RuleAnswer = Refusal | undefined | typeof unknownAnswer;
 
 /** A rule can also fail on input that the events state in another form, so every error counts as a missing answer. */
 function attempt<Answer>(ask: () => Answer): Answer | typeof unknownAnswer {
@@ -54,36 +50,54 @@ export class Replay {
   ) {
     const [{ association, stream, recordedAt: now, occurredAt, metadata }] = logged.events;
     const origin = pick(metadata, ['actor', 'signInBy', 'onBehalfOf', 'correlationId', 'causationId']);
-    const envelope = { ...origin, type: logged.definition.type, association, id: metadata.commandId, now, occurredAt };
+    const { type } = logged.definition;
     this.input = { ...input };
-    this.command = { ...envelope, data: this.completeInput(throwNotInLog) } as Command;
+    const knownData = this.completeInput(throwNotInLog);
+    this.command = {
+      type,
+      association,
+      id: metadata.commandId,
+      now,
+      occurredAt,
+      data: knownData,
+      ...origin,
+    } as Command;
     // Not every event repeats the id of its stream.
     const data = this.completeInput((field) => (this.input[field] = parseStreamId(stream).id));
     this.stream = attempt(() => logged.definition.stream({ ...this.command, data }));
     this.known = this.lookUp();
   }
 
-  run(rule: Rule): RuleResult {
-    let readsActor = false;
+  run(rule: Rule, command = this.command): RuleAnswer {
+    for (;;) {
+      try {
+        return rule(command, this.logged.state, this.known);
+      } catch (error) {
+        if (!(error instanceof LookupsMissing)) return unknownAnswer;
+        const furtherStates = error.streams.map((stream) => this.load(stream));
+        this.known = withFurther(this.known, furtherStates);
+      }
+    }
+  }
+
+  /** Whether the rule looks at who sent the command. */
+  readsActor(rule: Rule): boolean {
+    let wasRead = false;
     const { actor } = this.command;
-    const command = {
+    this.run(rule, {
       ...this.command,
       get actor() {
-        readsActor = true;
+        wasRead = true;
         return actor;
       },
-    };
-    for (;;) {
-      const answer = attempt(() => unlessLookupsAreMissing(() => rule(command, this.logged.state, this.known)));
-      if (!(answer instanceof LookupsMissing)) return { answer, readsActor };
-      const furtherStates = answer.streams.map((stream) => this.loadLazily(stream));
-      this.known = withFurther(this.known, furtherStates);
-    }
+    });
+    return wasRead;
   }
 
   /** Returns the input, in which `fill` gives the value of each required field that is missing. */
   private completeInput(fill: (field: string) => unknown): JsonObject {
     const { required = [] } = this.logged.definition.input;
+    if (required.every((field) => field in this.input)) return this.input as JsonObject;
     return withFallback(this.input, (field) => (required.includes(field) ? fill(field) : undefined)) as JsonObject;
   }
 
@@ -98,21 +112,24 @@ export class Replay {
       ...(namedByInput === unknownAnswer ? withAssociation({ association, data: this.input }) : namedByInput),
       ...(namedByState === unknownAnswer ? {} : namedByState),
     };
-    return mapValues(streams as Record<string, StreamId>, (stream) => this.loadLazily(stream));
+    return mapValues(streams as Record<string, StreamId>, (stream) => this.load(stream));
   }
 
-  private loadLazily(stream: StreamId): StreamState {
+  /** A hidden stream throws only when a rule reads it. */
+  private load(stream: StreamId): StreamState {
     const { events, state } = this.logged;
     if (stream === events[0].stream) return { stream, revision: events[0].revision - 1, state };
-    const load = () => this.loadStream(stream);
-    return {
-      stream,
-      get revision() {
-        return load().revision;
-      },
-      get state() {
-        return load().state;
-      },
-    };
+    const loaded = attempt(() => this.loadStream(stream));
+    return loaded === unknownAnswer ? createHiddenState(stream) : loaded;
   }
 }
+
+const createHiddenState = (stream: StreamId): StreamState => ({
+  stream,
+  get revision() {
+    return throwNotInLog();
+  },
+  get state() {
+    return throwNotInLog();
+  },
+});

@@ -35,6 +35,7 @@ export { listBasketChanges, listComparedListIds, type Lists } from './newer-pric
 export { linesAwaitingYes } from './newer-prices/state';
 export { keepsFreight, buildListChange, takingRefusal, termsAfter } from './newer-prices/taking';
 export * from './price-list/article';
+export { fitsMillionths, millionths } from './price-list/millionths';
 export { hasPriceAlone } from './price-list/corrected-price';
 export * from './price-list/price-list';
 export { refusal as roundRefusal } from './refusals';

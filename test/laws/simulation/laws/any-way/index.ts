@@ -58,7 +58,7 @@ export async function requireSameByEachWay(papers: Case, isPaid: boolean): Promi
   for (const [name, way] of Object.entries(listOtherWays(isPaid))) {
     if (!way[papers.kind]) continue;
     const play = finish(enter(way, papers), isPaid);
-    requireSame(`The audit ${name}`, { remarks: await listRemarksOfAudit(play.world.log) }, { remarks: [] }, play);
+    requireSame(`The audit ${name}`, { remarks: listRemarksOfAudit(play.world.log) }, { remarks: [] }, play);
     requireSame(`The figures ${name}, against the long way`, await readFigures(play), expected, play);
   }
 }

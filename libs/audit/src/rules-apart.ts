@@ -1,0 +1,56 @@
+// The check of the rules takes more than half of a verification, so a caller may run it in another thread. The caller
+// turns each input into a message for `RulesApart`, and passes the result to the verdict of all other checks.
+import type { EventPlace } from '@jointly/kernel';
+import type { Check, Finding, Remark } from './checks/check';
+import { rules } from './checks/rules';
+import { parseEntry, type ParsedEntry } from './entry';
+import type { ShownFigure } from './figures/figures';
+import { Findings, type FoundSoFar } from './findings';
+import type { AuditInput } from './input';
+import { checkEntry, checkFigure, isForChecks } from './run-checks';
+
+/** An event is sent as text, which is quicker to parse again than its objects are to copy. */
+export type RulesMessage =
+  | { readonly is: 'event'; readonly sequence: number; readonly body: string }
+  | { readonly is: 'changed'; readonly place: EventPlace }
+  | { readonly is: 'skipped' }
+  | ShownFigure;
+
+export interface RulesResult {
+  readonly found: FoundSoFar;
+  readonly atEnd: readonly (Finding & Remark)[];
+}
+
+export function toRulesMessage(input: AuditInput): RulesMessage {
+  if (input.is === 'shown' && isForChecks(input)) return input;
+  if (input.is !== 'event') return { is: 'skipped' };
+  const { sequence, body, place } = input.entry;
+  return input.fault === undefined ? { is: 'event', sequence, body } : { is: 'changed', place };
+}
+
+/** Reads a body as the end of an export's line. In a forged line, further fields can follow the event. */
+function parseBody(sequence: number, body: string): ParsedEntry {
+  const { data } = JSON.parse(`{"data":${body}}`) as { readonly data: ParsedEntry['read'] };
+  return parseEntry(sequence, body, data);
+}
+
+export class RulesApart {
+  private readonly check: Check;
+  private readonly findings = new Findings();
+
+  constructor(hasServerFigures: boolean) {
+    this.check = rules(hasServerFigures);
+  }
+
+  take(message: RulesMessage): void {
+    const { check, findings } = this;
+    findings.beginNextInput();
+    if (message.is === 'event') checkEntry([check], parseBody(message.sequence, message.body), findings);
+    if (message.is === 'changed') check.changed?.(message.place);
+    if (message.is === 'shown') checkFigure([check], message, findings);
+  }
+
+  result(): RulesResult {
+    return { found: this.findings, atEnd: this.check.atEnd?.() ?? [] };
+  }
+}
