@@ -120,6 +120,7 @@ export async function openInstallation(settings: InstallationSettings, log: Logg
   /** Resolves when the read models contain everything that is in the log by now. */
   const waitForReadModels = async () => projections.status.waitFor(readModelNames, await store.head(), maxMoveMs);
   const runningProcesses = await runProcesses({
+    endAtStart,
     executor,
     clock,
     feed,

@@ -1,5 +1,5 @@
 // Runs what happens without a command of a person: deadlines, and rules between streams.
-import type { CommandExecutor, CommandRequest, EventFeed } from '@jointly/event-store';
+import type { CommandExecutor, CommandRequest, EventFeed, Position } from '@jointly/event-store';
 import { allProcesses } from '@jointly/domain';
 import type { Clock, Instant } from '@jointly/kernel';
 import type { Keys } from '@jointly/privacy';
@@ -30,6 +30,8 @@ interface ProcessParts {
   readonly executor: CommandExecutor;
   readonly clock: Clock;
   readonly feed: EventFeed;
+  /** The end of the log when the server started. */
+  readonly endAtStart: Position;
   readonly keys: Keys;
   readonly log: Logger;
   /** The file of the processes' database. */
@@ -48,6 +50,7 @@ export async function runProcesses({
   executor,
   clock,
   feed,
+  endAtStart,
   keys,
   log,
   path,
@@ -60,6 +63,7 @@ export async function runProcesses({
     database,
     aggregates,
     clock,
+    endAtStart,
     // Loading as of the log's beginning saves asking the log for its end. A state that lacks the newest events does no
     // harm, since the timers get those events from the feed later.
     load: (stream, atLeast) => executor.load(stream, atLeast, beginningOfLog),

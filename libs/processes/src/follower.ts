@@ -1,4 +1,5 @@
-import { orThrow, type EventRegistry, type StoredEvent, type StreamId } from '@jointly/kernel';
+import { omit } from 'es-toolkit';
+import { orThrow, type EventRegistry, type StoredEvent } from '@jointly/kernel';
 import {
   retryTransientFaults,
   type EventFeed,
@@ -10,6 +11,7 @@ import {
 import { Parking } from './parking';
 import type { Process } from './process';
 import type { Parked, ProcessDatabase } from './process-database';
+import { groupByCommands, tryUpcast, type ReadEvent } from './read-events';
 
 /** The status of one process, as the health page shows it. */
 export interface ProcessStatus extends Omit<Status, 'state'> {
@@ -73,19 +75,12 @@ export class Follower {
   }
 
   /** Handles a batch. When all processes have done so, their checkpoints are saved, and `finish` is called. */
-  async apply(batch: FeedBatch, signal: AbortSignal): Promise<void> {
+  async apply(batch: FeedBatch, events: readonly ReadEvent[], signal: AbortSignal): Promise<void> {
     try {
       await this.retryParked(batch, signal);
-      const newEvents = batch.events.filter(({ position }) => position > this.position);
-      const relevantEvents = newEvents.filter((event) => !this.isIgnored(event));
-      for (const events of groupByCommands(relevantEvents)) {
-        if (signal.aborted) break;
-        await Promise.all(events.map((event) => this.handle(event, signal)));
-        this.lastHandled = orThrow(events.at(-1), 'the last event of a group');
-        this.position = this.lastHandled.position;
-      }
-      if (!signal.aborted) this.lastHandled = newEvents.at(-1) ?? this.lastHandled;
-      if (this.process.flush) await this.retryUntilDone(() => this.process.flush?.(), signal);
+      const firstNew = events.findIndex(({ stored }) => stored.position > this.position);
+      if (firstNew >= 0) await this.handleInOrder(events.slice(firstNew), signal);
+      if (this.process.flush) await this.retryUntilDone(() => this.process.flush?.(batch), signal);
     } catch (error) {
       // A process that is stopped in the middle of a batch has no checkpoint after it, and repeats it at the next
       // start.
@@ -94,7 +89,7 @@ export class Follower {
   }
 
   saveCheckpoint(): void {
-    if (!this.lastHandled) return;
+    if (!this.lastHandled || this.process.hasPostponedWork) return;
     const { position, eventId } = this.lastHandled;
     const { logId, restoreEpoch } = this.feed.identity;
     this.database.saveCheckpoint(this.process.name, { logId, restoreEpoch, position, eventId });
@@ -118,17 +113,33 @@ export class Follower {
     this.failure = { state: 'retrying', error: message };
   }
 
+  private async handleInOrder(events: readonly ReadEvent[], signal: AbortSignal): Promise<void> {
+    for (const group of groupByCommands(events.filter(({ upcast }) => !this.isIgnored(upcast)))) {
+      if (signal.aborted) return;
+      const handlings: Promise<void>[] = [];
+      for (const { stored, upcast } of group) {
+        const isDone = upcast && !this.parking.has(stored.stream) && this.process.note?.(upcast);
+        if (!isDone) handlings.push(this.handle(stored, signal));
+      }
+      if (handlings.length > 0) await Promise.all(handlings);
+      this.lastHandled = orThrow(group.at(-1), 'the last event of a group').stored;
+      this.position = this.lastHandled.position;
+    }
+    if (!signal.aborted) this.lastHandled = events.at(-1)?.stored;
+  }
+
   /** Whether the process skips the event. An event that this build can't read is not skipped, so `handle` parks it. */
-  private isIgnored(event: StoredEvent): boolean {
+  private isIgnored(upcast: ReadEvent['upcast']): boolean {
     try {
-      return this.process.ignores?.(this.registry.upcast(event)) ?? false;
+      return upcast !== null && (this.process.ignores?.(upcast) ?? false);
     } catch {
       return false;
     }
   }
 
-  private async handle({ position: _, ...event }: SequencedEvent, signal: AbortSignal): Promise<void> {
-    const park = (error: string): Promise<void> => this.retryUntilDone(() => this.parking.park(event, error), signal);
+  private async handle(event: SequencedEvent, signal: AbortSignal): Promise<void> {
+    const park = (error: string): Promise<void> =>
+      this.retryUntilDone(() => this.parking.park(omit(event, ['position']), error), signal);
     if (this.parking.has(event.stream)) {
       await park('It comes after an event that could not be handled.');
       return;
@@ -157,7 +168,9 @@ export class Follower {
     const streamsToRetry = this.parking.all.filter(shouldRetry);
     for (const eventsOfStream of streamsToRetry) {
       for (const parked of eventsOfStream) {
-        const fault = await this.handleOnce(parked.event, signal);
+        // An event that was parked because an older build could not read it may be one that this process ignores.
+        const isIgnored = this.isIgnored(tryUpcast(parked.event, this.registry));
+        const fault = isIgnored ? undefined : await this.handleOnce(parked.event, signal);
         if (fault) break;
         await this.retryUntilDone(() => this.parking.release(parked), signal);
       }
@@ -169,8 +182,6 @@ export class Follower {
   private async handleOnce(event: StoredEvent, signal: AbortSignal): Promise<Error | undefined> {
     try {
       const upcastEvent = this.registry.upcast(event);
-      // An event that was parked because an older build could not read it may be one that this process ignores.
-      if (this.process.ignores?.(upcastEvent)) return undefined;
       await this.retryUntilDone(() => this.process.handle(upcastEvent), signal);
       return undefined;
     } catch (error) {
@@ -183,29 +194,6 @@ export class Follower {
     await retryTransientFaults(work, signal, (error) => this.reportRetry(error));
     this.failure = undefined;
   }
-}
-
-/**
- * Groups events that are handled together, so that the consequences for hundreds of members are written to disk at
- * once. A group contains the events of only one command for each stream, since those of the next command may depend on
- * them.
- */
-function* groupByCommands(events: readonly SequencedEvent[]): Generator<readonly SequencedEvent[]> {
-  let group: SequencedEvent[] = [];
-  const commands = new Map<StreamId, string>();
-  for (const event of events) {
-    const { stream, eventId, metadata } = event;
-    const command = metadata.commandId ?? eventId;
-    const commandInGroup = commands.get(stream);
-    if (commandInGroup !== undefined && commandInGroup !== command) {
-      yield group;
-      group = [];
-      commands.clear();
-    }
-    group.push(event);
-    commands.set(stream, command);
-  }
-  if (group.length > 0) yield group;
 }
 
 const isAbort = (error: unknown): boolean =>

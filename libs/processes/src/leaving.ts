@@ -1,12 +1,20 @@
 import { commandOnLeaving } from '@jointly/domain';
 import type { CommandRequest, Outcome } from '@jointly/event-store';
-import { canonicalJson, orThrow, systemActor, type RecordedEvent } from '@jointly/kernel';
+import { canonicalJson, getOrAdd, orThrow, systemActor, type RecordedEvent, type StreamId } from '@jointly/kernel';
 import { ReactionRefused, type Process, type Reaction } from './process';
 import type { ProcessDatabase } from './process-database';
 
 type Dispatch = (request: CommandRequest) => Promise<Outcome>;
 
 export const isLeaving = ({ type }: RecordedEvent): boolean => type === 'MembershipEnded';
+
+const changesMembership = (event: RecordedEvent): boolean => isLeaving(event) || event.type === 'MemberAdmitted';
+
+const enterpriseOf = ({ association, data }: RecordedEvent): string =>
+  `${association} ${data['enterpriseId'] as string}`;
+
+const writeCommand = (event: RecordedEvent): string =>
+  canonicalJson({ ...orThrow(commandOnLeaving(event), 'the command for a member that leaves') });
 
 /**
  * Makes the process that tells joint actions that one of their members has left the association.
@@ -16,28 +24,32 @@ export const isLeaving = ({ type }: RecordedEvent): boolean => type === 'Members
  * These commands are stored, and sent when the membership ends. Each decides on the present state, and can be repeated.
  */
 export function leaving(database: ProcessDatabase, dispatch: Dispatch): Process {
-  /** The commands to send when an enterprise leaves, until they are saved. Maps a command's JSON to its enterprise. */
-  const unsavedCommands = new Map<string, string>();
+  /** For each joint action and enterprise, one event that shows the enterprise taking part, until it is saved. */
+  const unsavedEvents = new Map<StreamId, Map<unknown, RecordedEvent>>();
   /**
    * The enterprises that have left. A member's command that was decided just before its leaving can be recorded after
    * it. The joint action is then told at once.
    */
   const leavers = new Set<string>();
+  const keep = (event: RecordedEvent): void => {
+    getOrAdd(unsavedEvents, event.stream, () => new Map()).set(event.data['enterpriseId'], event);
+  };
   const saveCommands = (): void => {
-    database.noteOnLeaving(unsavedCommands);
-    unsavedCommands.clear();
+    const events = [...unsavedEvents.values()].flatMap((byEnterprise) => [...byEnterprise.values()]);
+    database.noteOnLeaving(new Map(events.map((event) => [writeCommand(event), enterpriseOf(event)])));
+    unsavedEvents.clear();
   };
   return {
     name: 'leaving',
-    ignores(event) {
-      const changesMembership = isLeaving(event) || event.type === 'MemberAdmitted';
-      if (changesMembership) return false;
-      const showsTakingPart = commandOnLeaving(event) !== undefined;
-      return !showsTakingPart;
+    ignores: (event) => !changesMembership(event) && commandOnLeaving(event) === undefined,
+    note(event) {
+      if (changesMembership(event) || leavers.has(enterpriseOf(event))) return false;
+      keep(event);
+      return true;
     },
     flush: () => Promise.resolve(saveCommands()),
     async handle(event) {
-      const enterprise = `${event.association} ${event.data['enterpriseId'] as string}`;
+      const enterprise = enterpriseOf(event);
       if (event.type === 'MemberAdmitted') {
         leavers.delete(enterprise);
       } else if (isLeaving(event)) {
@@ -46,9 +58,8 @@ export function leaving(database: ProcessDatabase, dispatch: Dispatch): Process 
         for (const command of database.onLeaving(enterprise)) await sendCommand(dispatch, command, event);
       } else {
         // The event shows that the enterprise takes part in a joint action.
-        const command = canonicalJson({ ...orThrow(commandOnLeaving(event), 'the command for a member that leaves') });
-        unsavedCommands.set(command, enterprise);
-        if (leavers.has(enterprise)) await sendCommand(dispatch, command, event);
+        keep(event);
+        if (leavers.has(enterprise)) await sendCommand(dispatch, writeCommand(event), event);
       }
     },
   };

@@ -1,6 +1,6 @@
 // What a process is: work that follows from events.
 import { NamedError, systemActor, type RecordedEvent } from '@jointly/kernel';
-import type { CommandRequest, Outcome } from '@jointly/event-store';
+import type { CommandRequest, FeedBatch, Outcome } from '@jointly/event-store';
 
 /** Work that must be done for events once they are on the log, however often the machine stops. */
 export interface Process {
@@ -13,8 +13,15 @@ export interface Process {
   handle(event: RecordedEvent): Promise<void> | void;
   /** Whether nothing follows from the event. It is then skipped. Without this function, every event is handled. */
   ignores?(event: RecordedEvent): boolean;
-  /** Writes what `handle` collected to disk. Called before the checkpoint is moved. */
-  flush?(): Promise<void>;
+  /**
+   * A short way for events that only have to be noted in memory. It is called before `handle`, and must not throw.
+   * @returns whether the event is done, so that `handle` is not needed
+   */
+  note?(event: RecordedEvent): boolean;
+  /** Writes what was collected from a batch to disk. Called before the checkpoint is moved. */
+  flush?(batch: FeedBatch): Promise<void>;
+  /** Whether `flush` has left work for a later batch. The checkpoint stays where it is meanwhile. */
+  readonly hasPostponedWork?: boolean;
 }
 
 /** A command that follows from an event. The association's rules apply to it as to every other command. */

@@ -1,3 +1,4 @@
+import { mapAsync } from 'es-toolkit';
 import {
   indexBy,
   NamedError,
@@ -10,7 +11,7 @@ import {
   type StreamId,
   type StreamState,
 } from '@jointly/kernel';
-import { retryTransientFaults } from '@jointly/event-store';
+import { retryTransientFaults, type FeedBatch, type Position } from '@jointly/event-store';
 import type { Process } from './process';
 import type { ProcessDatabase, Timer } from './process-database';
 
@@ -18,6 +19,8 @@ export interface TimersOptions {
   readonly database: ProcessDatabase;
   readonly aggregates: readonly AnyAggregate[];
   readonly clock: Clock;
+  /** The end of the log when the server started. Streams whose deadlines may end before it are only loaded there. */
+  readonly endAtStart?: Position;
   /**
    * Returns a stream's state at revision `atLeast` or later. The cache of states may be behind the feed, and the
    * deadline of a new event would be missed in an older state.
@@ -48,6 +51,10 @@ export class Timers implements Process {
   private readonly aggregates: ReadonlyMap<string, AnyAggregate>;
   /** Streams with new events, with the last revision seen. */
   private readonly changedStreams = new Map<StreamId, number>();
+  /** Streams whose stored timer is ahead of the feed, with the last revision for which that timer is right. */
+  private readonly validUntil = new Map<StreamId, number>();
+  /** Streams that can have no deadline any more. They are never loaded. */
+  private readonly endedStreams = new Set<StreamId>();
   /** Streams that could not be woken. They are left out until their next event. */
   private readonly failedStreams = new Set<StreamId>();
   private readonly stopping = new AbortController();
@@ -62,21 +69,36 @@ export class Timers implements Process {
   }
 
   ignores({ stream }: RecordedEvent): boolean {
-    return !this.aggregates.has(parseStreamId(stream).category);
+    return this.endedStreams.has(stream) || !this.findAggregate(stream);
   }
 
-  handle({ stream, revision }: RecordedEvent): void {
+  note(event: RecordedEvent): boolean {
+    this.handle(event);
+    return true;
+  }
+
+  handle({ stream, revision, type }: RecordedEvent): void {
+    const validUntil = this.validUntil.get(stream) ?? -1;
+    if (revision >= validUntil) this.validUntil.delete(stream);
+    if (revision <= validUntil) return;
+    if (this.findAggregate(stream)?.deadlinesEndWith?.includes(type)) this.endedStreams.add(stream);
     this.changedStreams.set(stream, revision);
   }
 
-  async flush(): Promise<void> {
-    if (this.changedStreams.size === 0) return;
-    await this.refresh(this.changedStreams);
-    for (const stream of this.changedStreams.keys()) {
+  async flush({ through, caughtUp }: FeedBatch): Promise<void> {
+    const isCatchingUp = !caughtUp && through < (this.options.endAtStart ?? 0n);
+    const streams = new Map([...this.changedStreams].filter(([stream]) => !(isCatchingUp && this.mayStillEnd(stream))));
+    if (streams.size === 0) return;
+    await this.refresh(streams);
+    for (const stream of streams.keys()) {
       this.changedStreams.delete(stream);
       this.failedStreams.delete(stream);
     }
     this.scheduleNext();
+  }
+
+  get hasPostponedWork(): boolean {
+    return this.changedStreams.size > 0;
   }
 
   /** The earliest deadline that is still to come. */
@@ -138,8 +160,12 @@ export class Timers implements Process {
    */
   private refresh(streams: ReadonlyMap<StreamId, number>): Promise<ReadonlyMap<StreamId, readonly Deadline[]>> {
     const turn = this.refreshing.then(async () => {
-      const states = await Promise.all([...streams].map(([stream, revision]) => this.options.load(stream, revision)));
-      const deadlinesByStream = new Map(states.map(({ stream, state }) => [stream, this.listDeadlines(stream, state)]));
+      const deadlinesByStream = new Map(
+        await mapAsync(
+          [...streams],
+          async ([stream, revision]) => [stream, await this.loadDeadlines(stream, revision)] as const,
+        ),
+      );
       const timers = new Map([...deadlinesByStream].map(([stream, deadlines]) => [stream, findEarliest(deadlines)]));
       this.options.database.replaceTimers(timers);
       return deadlinesByStream;
@@ -148,8 +174,21 @@ export class Timers implements Process {
     return turn;
   }
 
-  private listDeadlines(stream: StreamId, state: unknown): readonly Deadline[] {
-    return this.aggregates.get(parseStreamId(stream).category)?.deadlines?.(state) ?? [];
+  private async loadDeadlines(stream: StreamId, atLeast: number): Promise<readonly Deadline[]> {
+    if (this.endedStreams.has(stream)) return [];
+    const { state, revision } = await this.options.load(stream, atLeast);
+    // A changed stream stays among the changed ones until its timer is stored, so this can be noted already.
+    const isAheadOfFeed = revision > (this.changedStreams.get(stream) ?? Infinity);
+    if (isAheadOfFeed) this.validUntil.set(stream, revision);
+    return this.findAggregate(stream)?.deadlines?.(state) ?? [];
+  }
+
+  private mayStillEnd(stream: StreamId): boolean {
+    return this.findAggregate(stream)?.deadlinesEndWith !== undefined && !this.endedStreams.has(stream);
+  }
+
+  private findAggregate(stream: StreamId): AnyAggregate | undefined {
+    return this.aggregates.get(parseStreamId(stream).category);
   }
 
   private scheduleNext(): void {

@@ -26,6 +26,7 @@ export class LogReader implements SequenceReader {
   private readonly selectStream: Statement<[StreamId, number, number, number], string>;
   private readonly selectAssociation: Statement<[AssociationId, number, number], Row>;
   private readonly selectAfter: Statement<[Position, number], Row>;
+  private readonly selectById: Statement<[EventId], string>;
   private readonly selectHead: Statement<[], number>;
   private readonly selectIdAt: Statement<[Position], EventId>;
 
@@ -49,6 +50,7 @@ export class LogReader implements SequenceReader {
         'SELECT position, sequence, body FROM events WHERE position > ? ORDER BY position LIMIT ?',
       )
       .raw();
+    this.selectById = db.prepare<[EventId], string>('SELECT body FROM events WHERE event_id = ?').pluck();
     this.selectHead = db.prepare<[], number>('SELECT coalesce(max(position), 0) FROM events').pluck();
     this.selectIdAt = db.prepare<[Position], EventId>('SELECT event_id FROM events WHERE position = ?').pluck();
   }
@@ -69,6 +71,10 @@ export class LogReader implements SequenceReader {
       if (page.length < pageSize) return;
       await nextTurn();
     }
+  }
+
+  findEvent(id: EventId): StoredEvent | undefined {
+    return this.read(() => this.selectById.all(id).map(readLeafBody)[0]);
   }
 
   head(): Position {

@@ -1,7 +1,14 @@
 // The embedded event log for one server: a SQLite file with one writer thread.
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { orThrow, type AssociationId, type ClockKind, type StoredEvent, type StreamId } from '@jointly/kernel';
+import {
+  orThrow,
+  type AssociationId,
+  type ClockKind,
+  type EventId,
+  type StoredEvent,
+  type StreamId,
+} from '@jointly/kernel';
 import type { Database } from '@jointly/sqlite';
 import { queueBytes } from '../append-size';
 import { EventIdTaken, LogStopped, LogUnreachable, Overloaded, OutcomeUnknown, RevisionConflict } from '../errors';
@@ -85,6 +92,10 @@ class SqliteEventStore implements EventStore, SequenceReader {
 
   readStream(stream: StreamId, from?: number, to?: number): AsyncIterable<readonly StoredEvent[]> {
     return this.reader.readStream(stream, from, to);
+  }
+
+  findEvent(id: EventId): StoredEvent | undefined {
+    return this.reader.findEvent(id);
   }
 
   readAssociation(association: AssociationId, fromSequence?: number): AsyncIterable<readonly SequencedEvent[]> {

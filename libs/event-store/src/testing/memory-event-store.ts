@@ -64,6 +64,11 @@ class MemoryEventStore implements EventStore, EventFeed, SequenceReader {
     return { revision: last.revision, position: last.position, duplicate: false };
   }
 
+  findEvent(id: EventId): StoredEvent | undefined {
+    const row = this.byId.get(id);
+    return row && readLeafBody(row.body);
+  }
+
   async *readStream(stream: StreamId, from = 0, to = Infinity): AsyncGenerator<readonly StoredEvent[]> {
     const rows = (this.streams.get(stream) ?? []).slice(from, to + 1);
     if (rows.length > 0) yield rows.map(({ body }) => readLeafBody(body));

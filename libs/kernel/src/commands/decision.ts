@@ -208,6 +208,8 @@ export interface Aggregate<State = unknown, E extends DomainEvent = DomainEvent>
    * exactly when `deadlines` is.
    */
   passDeadline?(state: State, deadline: Deadline, now: Instant): readonly E[];
+  /** After an event of one of these types, the stream never has a deadline again. Timers then need not fold it. */
+  readonly deadlinesEndWith?: readonly string[];
   /** Present where a stream may grow so long that folding all of it would take noticeable time. */
   readonly snapshot?: SnapshotForm<State>;
   /**
