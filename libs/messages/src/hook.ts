@@ -5,6 +5,7 @@ import { connect as connectSecurely } from 'node:tls';
 import { attempt } from 'es-toolkit';
 import { Webhook } from 'standardwebhooks';
 import { AddressRefused, patience, type Channel, type Letter, type Readiness, type Receipt } from './channel';
+import { post } from './post';
 
 /** A secret is "whsec_" and at least 32 characters of base64. */
 export function isHookSecret(secret: string): boolean {
@@ -22,25 +23,21 @@ export function createHookChannel(address: string, secret: string): Channel {
     const headers = {
       ...login,
       'content-type': 'application/json',
-      // A POST fails on a connection that the receiver has just closed.
-      connection: 'close',
+      accept: '*/*',
+      'user-agent': 'node',
       'webhook-id': id,
       'webhook-timestamp': String(Math.floor(now.getTime() / 1_000)),
       'webhook-signature': webhook.sign(id, now, body),
     };
-    const signal = AbortSignal.timeout(patience);
-    const { ok, status } = await fetch(url, { method: 'POST', headers, body, redirect: 'error', signal });
-    if (ok) return {};
+    const status = await post(url, headers, body);
+    if (status >= 200 && status < 300) return {};
     const message = `The message hook answered with ${status}.`;
     throw status === 422 ? new AddressRefused(message) : new Error(message);
   };
   return Object.assign(send, { check: () => checkConnection(url) });
 }
 
-/**
- * Splits an address into a URL without the login, and an Authorization header with the login. `fetch` refuses an
- * address with a login, and its error would show the password.
- */
+/** Splits an address into a URL without the login, which an error could show, and an Authorization header. */
 function splitLogin(address: string) {
   const { origin, pathname, search, username, password } = new URL(address);
   const encodedLogin = `${username}:${password}`;

@@ -10,8 +10,10 @@ const basicCharacters = new Set(
 /** Each of these takes the room of two characters. */
 const extendedCharacters = new Set('^{}\\[~]|€');
 
-const isGsm = (text: string): boolean =>
-  Array.from(text).every((character) => basicCharacters.has(character) || extendedCharacters.has(character));
+function isGsm(text: string): boolean {
+  for (const character of text) if (!basicCharacters.has(character) && !extendedCharacters.has(character)) return false;
+  return true;
+}
 
 /** Signs that GSM-7 lacks, each with its replacement. The first are the invisible marks of the writing direction. */
 const plainSigns: readonly (readonly [signs: RegExp, replacement: string])[] = [
@@ -36,7 +38,7 @@ const withoutAccent = (letter: string): string =>
 export function inGsm(text: string): string {
   let plain = text.normalize();
   for (const [signs, replacement] of plainSigns) plain = plain.replace(signs, replacement);
-  const converted = Array.from(plain, withoutAccent).join('');
+  const converted = plain.replace(/\P{ASCII}/gu, withoutAccent);
   return isGsm(converted) ? converted : text;
 }
 

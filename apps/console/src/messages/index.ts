@@ -17,11 +17,11 @@ import { tasksInWords } from './tasks';
 
 const document = graphql(
   `
-    query Waiting {
-      lostPhones {
+    query Waiting($hasWarning: Boolean!) {
+      lostPhones @include(if: $hasWarning) {
         ...LostPhoneFields
       }
-      printedSignInLinks {
+      printedSignInLinks @include(if: $hasWarning) {
         ...PrintedLinkFields
       }
       me {
@@ -61,7 +61,8 @@ export async function messageOf(server: Asker, input: MessageInput): Promise<Let
     format: new Formatter(t, 'UTC', server.now),
   };
   const member = await loadMember({ ...server, readList: refuseList }, visit, input.association);
-  const { lostPhones, printedSignInLinks, me } = await member.query(document);
+  const hasWarning = input.isAboutLostPhone || input.printedLinkIds.length > 0;
+  const { lostPhones, printedSignInLinks, me } = await member.query(document, { hasWarning });
   const lostPhoneReports = (lostPhones ?? []).filter(({ status }) => status === 'CONFIRMED' && input.isAboutLostPhone);
   const lostPhoneWarnings = lostPhoneToDos(member, lostPhoneReports).map(({ title, href }) => ({
     headline: t('message.lostPhone'),

@@ -21,8 +21,6 @@ export interface ItemFilter {
   readonly actionId?: string;
   /** Only bills with a notice of payment that no officer has answered. */
   readonly isReportedPaid?: true;
-  /** Only open bills whose latest notice of payment was dismissed. */
-  readonly isNoticeDismissed?: true;
   /** Only open items whose due day is over at this time, and that are not disputed. */
   readonly overdueAt?: DueClock;
   /** The period of their accounting dates. */
@@ -104,7 +102,6 @@ export function matchesFilter(filter: ItemFilter) {
     kinds && sql`kind IN (${sql.join(kinds)})`,
     actionId && sql`${itemField('actionId')} = ${actionId}`,
     overdueAt && isOverdue(overdueAt),
-    filter.isNoticeDismissed && sql`"isOpen" = 1 AND document ->> '$.paymentNotice.status' = 'DISMISSED'`,
     filter.isReportedPaid && sql`document ->> '$.paymentNotice.status' = 'OPEN'`,
     isWithin(ifSet({ datedFrom, datedUntil })),
   ]);

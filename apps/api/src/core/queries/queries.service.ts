@@ -103,7 +103,8 @@ interface RequestReader extends Reader {
  */
 @Injectable()
 export class Queries {
-  private readonly readersByRequest = new WeakMap<RequestContext, Promise<RequestReader>>();
+  /** The requests for one message share an entry, under their `reader`. */
+  private readonly readersByRequest = new WeakMap<RequestContext | AssociationPerson, Promise<RequestReader>>();
 
   constructor(
     private readonly bus: QueryBus,
@@ -121,7 +122,9 @@ export class Queries {
     definition: QueryDefinition<NoInfer<Args>, Answer>,
     args: Args,
   ): Promise<Answer> {
-    const pendingReader = getOrAdd(this.readersByRequest, context, () => this.identifyReader(context));
+    const pendingReader = getOrAdd(this.readersByRequest, context.reader ?? context, () =>
+      this.identifyReader(context),
+    );
     const { viewer, takesPart, limit, atLeast, recorded, readsUntil } = await pendingReader;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
     if (limit?.allows && !(await limit.allows(args as object))) throw forbidden(limit.message);
@@ -136,7 +139,9 @@ export class Queries {
       acceptingGaps(context, atLeast),
     );
     const cacheKey = JSON.stringify(args);
-    const answer = viewer.once(definition, cacheKey, () => this.bus.execute<Question<Args>, Answer>(question));
+    const knownAnswer = context.knownAnswers?.get(definition) as Answer | undefined;
+    const answer =
+      knownAnswer ?? viewer.once(definition, cacheKey, () => this.bus.execute<Question<Args>, Answer>(question));
     if (!limit) return answer;
     // Auditors and former members get only a part of the answer.
     const isByIds = Array.isArray(args);

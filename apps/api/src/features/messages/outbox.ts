@@ -1,6 +1,5 @@
 // Sends the messages of one channel.
-import { setImmediate as turn } from 'node:timers/promises';
-import type { Logger } from 'pino';
+import { mapAsync, once } from 'es-toolkit';
 import {
   ClaimMessage,
   isMessageDue,
@@ -10,37 +9,32 @@ import {
   localTime,
   nextTry,
   noticeDeliveryId,
-  RecordMessageRefused,
-  RecordMessageSent,
   sendingMark,
   type Contact,
   type MessagesState,
 } from '@jointly/domain';
-import { ifSet, orThrow, type Instant, type PersonId } from '@jointly/kernel';
+import type { Instant, PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
-import type { Installation, ReadModels } from '@jointly/installation';
+import type { ReadModels } from '@jointly/installation';
 import { sendAsSystem } from '../../core/commands/as-system';
-import { inParallel } from '../../core/commands/each';
 import { skipIfStopped } from '../../core/http/fault';
 import { loadMessages } from '../../core/queries/messages';
+import type { FindNews } from '../joint-actions/news';
 import { remindSuppliers } from './bid-reminders';
-import type { DeliveryReports } from './delivery-reports.service';
-import { contactsAfter, describeFailure, handOver, type Sending } from './hand-over';
+import { deliver, type DeliveryParts } from './deliver';
+import { describeFailure } from './hand-over';
+import { sendInGroups, Turns, type Send } from './in-groups';
 import type { Letters } from './letters.service';
-import { isNoticeWithdrawn, listNoticeContacts, loadDueNotices, type DueNotice } from './notices';
+import { chooseNewsFinders } from './news/finders';
+import { isNoticeWithdrawn, loadDueNotices, type DueNotice } from './notices';
 import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
 import { topicsFor } from './tasks';
 
 /** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
 export const noRetryTime = '~';
 
-type WrittenMessage = Omit<NonNullable<Awaited<ReturnType<Letters['about']>>>, 'link'> & { readonly noticeId?: string };
-
-interface Parts {
-  readonly installation: Installation;
-  readonly log: Logger;
+interface Parts extends DeliveryParts {
   readonly letters: Letters;
-  readonly reports: DeliveryReports;
   readonly signal: AbortSignal;
 }
 
@@ -49,7 +43,11 @@ interface AssociationContext extends AssociationDocument {
   readonly models: ReadModels;
   readonly hour: number;
   readonly isShared: (address: string) => boolean;
+  readonly chooseFinders: () => Promise<FindNews[]>;
 }
+
+/** Writes to one person. Returns undefined if there is nothing to send. */
+type Write = (context: AssociationContext, to: Recipient) => Promise<Send | undefined>;
 
 /**
  * Writes and sends the messages of one channel. There is no queue: each message is written from the tasks that are open
@@ -64,7 +62,7 @@ export class Outbox {
   fault?: string;
   /** The number of people whose tasks were searched. */
   searchCount = 0;
-  private lastTurn: Promise<unknown> = Promise.resolve();
+  private readonly turns = new Turns();
 
   constructor(
     private readonly channel: Contact,
@@ -89,9 +87,10 @@ export class Outbox {
       await this.forEachNotice(association, ({ noticeId }, { models }, { personId }) =>
         sendAsSystem(ClaimMessage, { personId, noticeId, about: [], isOld: true }, models),
       );
-      await this.forEveryone(association, async ({ models }, { personId }) => {
-        const about = (await this.search(personId, models)).map(({ key }) => key);
-        if (about.length > 0) await sendAsSystem(ClaimMessage, { personId, about, isOld: true }, models);
+      await this.forEveryone(association, async (context, { personId }) => {
+        const about = (await this.search(personId, context)).topics.map(({ key }) => key);
+        if (about.length === 0) return undefined;
+        return () => sendAsSystem(ClaimMessage, { personId, about, isOld: true }, context.models);
       });
     });
   }
@@ -104,25 +103,32 @@ export class Outbox {
     }
   }
 
-  /** Calls `visit` for each person who prefers this channel. A failure is kept in `fault`, and stops no other visit. */
-  private async forEveryone(
-    association: AssociationDocument,
-    visit: (context: AssociationContext, to: Recipient) => Promise<void>,
-  ) {
+  /** Writes and sends to each person who prefers this channel. */
+  private async forEveryone(association: AssociationDocument, write: Write): Promise<void> {
     const models = this.parts.installation.models.of(association.id);
     const people = await listPeople(models);
     const { hour } = localTime(models.clock.now(), association.timeZone);
-    const context = { ...association, models, hour, isShared: sharedAddresses(people, models) };
-    const visitIfPreferred = async (person: PersonDocument): Promise<void> => {
-      const recipient = await loadRecipient(association, person, models);
-      if (recipient.contacts[0]?.contact === this.channel) await visit(context, recipient);
-    };
-    await inParallel(people, async (person) => {
-      if (this.parts.signal.aborted) return;
-      await visitIfPreferred(person).catch((error: unknown) => {
-        this.fault = `A message to ${person.id} is not delivered yet: ${describeFailure(error as Error)}`;
+    const isShared = sharedAddresses(people, models);
+    await sendInGroups(people, (group) => {
+      const context = { ...association, models, hour, isShared, chooseFinders: once(() => chooseNewsFinders(models)) };
+      return mapAsync(group, async (person) => {
+        const send = await this.tryFor(person, async () => {
+          const recipient = await loadRecipient(association, person, models);
+          return recipient.contacts[0]?.contact === this.channel ? write(context, recipient) : undefined;
+        });
+        return send && (() => this.tryFor(person, send));
       });
     });
+  }
+
+  /** Does work for one person, unless the server is stopping. A failure is kept in `fault`, and stops nobody else. */
+  private async tryFor<Result>({ id }: PersonDocument, work: () => Promise<Result>): Promise<Result | undefined> {
+    try {
+      return this.parts.signal.aborted ? undefined : await work();
+    } catch (error) {
+      this.fault = `A message to ${id} is not delivered yet: ${describeFailure(error as Error)}`;
+      return undefined;
+    }
   }
 
   /** Calls `visit` for each recipient of each recent notice. */
@@ -132,8 +138,8 @@ export class Outbox {
   ) {
     const notices = await loadDueNotices(this.parts.installation.models.of(association.id));
     if (notices.length === 0) return;
-    await this.forEveryone(association, async (context, recipient) => {
-      await this.nextTurn();
+    await this.forEveryone(association, async (context, recipient) => async () => {
+      await this.turns.next();
       for (const notice of notices)
         if (notice.recipientIds.has(recipient.personId)) await visit(notice, context, recipient);
     });
@@ -158,24 +164,29 @@ export class Outbox {
     const claim = { personId, noticeId, about: [], seen: sendingMark(delivery) };
     const [claimEvent] = (await sendAsSystem(ClaimMessage, claim, models)).events;
     if (!claimEvent) return;
-    await this.deliver({ letter, whenSent: [], noticeId }, context, personId, claimEvent.data['messageId'] as string);
+    const messageId = claimEvent.data['messageId'] as string;
+    await deliver({ letter, whenSent: [], noticeId }, context, personId, messageId, this.parts);
   }
 
-  /** Writes, claims and delivers one person's message, if a message is due. */
-  private async writeTo(context: AssociationContext, { personId, state, contacts }: Recipient): Promise<void> {
+  /** Writes one person's message, if a message is due. */
+  private async writeTo(
+    context: AssociationContext,
+    { personId, state, contacts }: Recipient,
+  ): Promise<Send | undefined> {
     const { id: association, models, hour, locale } = context;
     const now = models.clock.now();
     this.noteRetry(state, now);
-    if (!isTimeForMessage(state, now, hour, pauseBeforeApproval)) return;
-    const topics = await this.search(personId, models);
-    if (!isMessageDue(state, topics, now, hour)) return;
-    await this.nextTurn();
+    if (!isTimeForMessage(state, now, hour, pauseBeforeApproval)) return undefined;
+    const { topics, openTasks } = await this.search(personId, context);
+    if (!isMessageDue(state, topics, now, hour)) return undefined;
+    await this.turns.next();
     const { language = locale ?? 'en' } = state.choice;
     const sharesAddressWithOthers = contacts.some(({ address }) => context.isShared(address));
     const writtenMessage = await this.parts.letters.about(topics, {
       association,
       personId,
       state,
+      openTasks,
       language,
       withAmounts: !sharesAddressWithOthers,
     });
@@ -190,14 +201,14 @@ export class Outbox {
       ...(!writtenMessage && { isOld: true }),
       seen: sendingMark(state),
     };
-    // No idempotency key is passed, so the command gets a random one. If two servers used the same key, both would get
-    // the event as the result of their own command, and both would send the message.
-    const { events } = await sendAsSystem(ClaimMessage, claim, models);
-    const [claimEvent] = events;
-    // Without an event, another server has claimed the message.
-    if (!claimEvent || !writtenMessage) return;
-    const messageId = claimEvent.data['messageId'] as string;
-    await this.deliver(writtenMessage, context, personId, messageId);
+    return async () => {
+      // No idempotency key is passed, so the command gets a random one. If two servers used the same key, both would
+      // get the event as the result of their own command, and both would send the message.
+      const [claimEvent] = (await sendAsSystem(ClaimMessage, claim, models)).events;
+      // Without an event, another server has claimed the message.
+      if (!claimEvent || !writtenMessage) return;
+      await deliver(writtenMessage, context, personId, claimEvent.data['messageId'] as string, this.parts);
+    };
   }
 
   /** Keeps the earliest time at which a failed message is to be tried again. */
@@ -208,76 +219,10 @@ export class Outbox {
     if (isInFuture && retryAt < this.retryAt) this.retryAt = retryAt;
   }
 
-  /** Sends a message and records the result. If the preferred contact does not take it, the other one gets it. */
-  private async deliver(
-    { letter, whenSent, noticeId }: WrittenMessage,
-    context: AssociationContext,
-    personId: PersonId,
-    messageId: string,
-  ): Promise<void> {
-    const { models } = context;
-    const { installation, log, reports } = this.parts;
-    const onRefused = (channel: Contact) =>
-      sendAsSystem(RecordMessageRefused, { personId, messageId, channel, isFinal: true }, models);
-    const sending: Sending = { personId, messageId, letter, channels: installation.channels, log, onRefused };
-    const { contacts, isWarning } = await reloadContacts(context, personId, noticeId);
-    const receipt = await handOver(contacts, sending);
-    if (!receipt) return;
-    const { channel, doubt } = receipt;
-    const sendToOthers = async () => {
-      const current = await reloadContacts(context, personId, noticeId);
-      return handOver(contactsAfter(channel, current.contacts), sending).catch(() => undefined);
-    };
-    // A warning about a lost phone also goes to the person's other contacts.
-    const copy = isWarning ? sendToOthers().catch(() => undefined) : undefined;
-    // An order by phone must not bind a member who may not have heard of it.
-    const recordedCommands = doubt ? [] : await recordAsTold(whenSent, personId, models);
-    await sendAsSystem(RecordMessageSent, { personId, messageId, channel, ...ifSet({ noticeId }) }, models, messageId);
-    const recordLoss = () => sendAsSystem(RecordMessageRefused, { personId, messageId, channel }, models);
-    if (doubt) await recordLoss();
-    reports.watch(receipt, async () => {
-      if (noticeId && (await isNoticeWithdrawn(noticeId, models))) return;
-      const secondReceipt = await (copy ?? sendToOthers());
-      if (!secondReceipt) await recordLoss();
-      for (const { typeIfLost: type, data } of recordedCommands)
-        await sendAsSystem({ type }, { ...data, personId }, models);
-      // The time to object begins again with the message that replaces the lost one.
-      if (secondReceipt) await recordAsTold(whenSent, personId, models);
-    });
-  }
-
   /** Finds the tasks and news of a person, and counts the search. */
-  private async search(person: PersonId, models: ReadModels) {
-    await this.nextTurn();
+  private async search(person: PersonId, { models, chooseFinders }: AssociationContext) {
+    await this.turns.next();
     this.searchCount++;
-    return topicsFor(person, models);
+    return topicsFor(person, models, chooseFinders);
   }
-
-  /**
-   * Waits for a turn of the event loop, after all earlier callers have had theirs. Messages to several people are
-   * written at the same time, and the server has to answer requests in between.
-   */
-  private nextTurn(): Promise<unknown> {
-    this.lastTurn = this.lastTurn.then(() => turn());
-    return this.lastTurn;
-  }
-}
-
-/** Returns the commands that had an effect. One has none if another delegate of the member was told first. */
-async function recordAsTold(commands: WrittenMessage['whenSent'], personId: PersonId, models: ReadModels) {
-  const recordedCommands: WrittenMessage['whenSent'] = [];
-  for (const command of commands) {
-    const { events } = await sendAsSystem(command, { ...command.data, personId }, models);
-    if (events.length > 0) recordedCommands.push(command);
-  }
-  return recordedCommands;
-}
-
-/** Reads a person again, since they may have changed their address or stopped messages in the meantime. */
-async function reloadContacts(context: AssociationContext, personId: PersonId, noticeId: string | undefined) {
-  const { models } = context;
-  const [person] = await models.directory.personsById([personId]);
-  const recipient = await loadRecipient(context, orThrow(person, 'the recipient of a message'), models);
-  if (noticeId) return { contacts: listNoticeContacts(recipient), isWarning: false };
-  return { contacts: recipient.contacts, isWarning: recipient.isWarned };
 }

@@ -1,6 +1,6 @@
 // The API’s query for the newest message to each person, and why messages do not reach somebody.
 import { Type, type Static } from '@sinclair/typebox';
-import { mapAsync, sortBy, uniq } from 'es-toolkit';
+import { flatMapAsync, sortBy, uniq } from 'es-toolkit';
 import {
   idSchema,
   instantSchema,
@@ -13,6 +13,7 @@ import { nullable, described, enumSchema, later } from '@jointly/kernel';
 import { directory, defineDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { forbidden } from '../../core/http/fault';
+import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { loadMessages, refusedContacts } from '../../core/queries/messages';
 import { loadSignIn } from '../../core/queries/states';
@@ -95,19 +96,26 @@ async function isNoticeOverdue(noticeId: string, personId: string, models: ReadM
   return last?.isDone === false && later(last.since, 60_000) <= models.clock.now();
 }
 
+class MessagesArgs {
+  @OptionalArg(Boolean, 'True for only the people whose obstacle is `REFUSED` or `NOT_DELIVERED`.')
+  failingOnly?: boolean | null;
+}
+
 /** @throws Fault FORBIDDEN */
 export const messages = defineField('Query', 'messages', {
   description: 'The newest message to each person. Those whom messages do not reach come first. Only for coordinators.',
   type: [sentShape],
+  args: MessagesArgs,
   // About 50 ms of work, since the newest message of every person is read.
   cost: 5_000,
   waitsFor: [directory],
-  async answer(viewer, _args, models): Promise<Static<typeof sentShape>[]> {
+  async answer(viewer, { failingOnly }, models): Promise<Static<typeof sentShape>[]> {
     if (!viewer.holds('COORDINATOR')) throw forbidden('Only coordinators can see whom messages reach.');
+    if (failingOnly && models.contacts.length === 0) return [];
     const people = (await listPeople(models)).filter(({ erasedAt }) => !erasedAt);
     const idsWithFailedCode = await loadPeopleWithFailedCode(models);
     const notice = (await loadNotices(models)).find((candidate) => isNoticeToDeliver(candidate, models.clock.now()));
-    const rows = await mapAsync(people, async (person) => {
+    const rows = await flatMapAsync(people, async (person) => {
       const state = await loadMessages(person.id, models);
       const { last: lastMessage, choice } = state;
       const refused = await refusedContacts(person.id, state, models);
@@ -115,8 +123,11 @@ export const messages = defineField('Query', 'messages', {
       const writtenMessage = lastMessage?.isOld ? undefined : lastMessage;
       const hasUnsentNotice = notice !== undefined && (await isNoticeOverdue(notice.noticeId, person.id, models));
       const isUndelivered = state.hasLostMessage === true || writtenMessage?.isDone === false || hasUnsentNotice;
+      // This spares decrypting everybody's contacts.
+      if (failingOnly && !isUndelivered && refused.length === 0) return [];
       const obstacle = findObstacle(person, { stopped: choice.stopped, refused }, isUndelivered, models);
-      return {
+      if (failingOnly && obstacle !== 'REFUSED' && obstacle !== 'NOT_DELIVERED') return [];
+      const row = {
         personId: person.id,
         isReached: obstacle === null,
         obstacle,
@@ -124,6 +135,7 @@ export const messages = defineField('Query', 'messages', {
         writtenAt: writtenMessage?.since ?? null,
         subjectIds: uniq(writtenMessage?.about.map(parseSubjectId) ?? []),
       };
+      return [row];
     });
     return sortBy(rows, [({ isReached, hasFailedCode }) => isReached && !hasFailedCode]);
   },

@@ -12,28 +12,7 @@ import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
 import { loadReports } from '../sign-in/lost-phone.fields';
 import { printedSignInLinks } from '../sign-in/printed-link.fields';
 import { isReminderHeldBack } from './held-back';
-import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './news/edited-terms';
-import { newsOfMarks } from './news/marks';
-import { newsOfPlaces } from './news/places';
-import { newsOfRecords } from './news/records';
-import { newsOfRoundPrices } from './news/round-prices';
-import { newsOfPhoneOrders } from './news/phone-orders';
-import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './news/money';
-import type { FoundNews } from '../joint-actions/news';
-import { newsOfFundings, newsOfFundingDeadlines, newsOfFundingTargets } from './news/fundings';
-import { newsOfMendedOrders, newsOfMovedDates, newsOfPurchases } from './news/purchases';
-import {
-  newsOfCollection,
-  newsOfHandOuts,
-  newsOfMovedBaskets,
-  newsOfOrders,
-  newsOfRoundDeadlines,
-  newsOfRounds,
-} from './news/rounds';
-import { newsOfChangedAgendas, newsOfMeetings, newsOfEditedQuestions, newsOfMovedMeetings } from './news/meetings';
-import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia';
-import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms, newsOfSaleWeights } from './news/sales';
-import { newsOfBookings, newsOfEnteredUses, newsOfRuns } from './news/bookings';
+import type { FindNews, FoundNews } from '../joint-actions/news';
 
 /**
  * One thing that a message can tell. Its key begins with the id of what it is about. Exactly one of the four fields
@@ -48,8 +27,8 @@ export interface Topic extends Task {
   readonly printedLinkId?: string;
 }
 
-/** Everything that a person could be told now, the most important first. */
-export async function topicsFor(person: PersonId, models: ReadModels): Promise<Topic[]> {
+/** Everything that a person could be told now, the most important first, and all their open tasks. */
+export async function topicsFor(person: PersonId, models: ReadModels, chooseFinders: () => Promise<FindNews[]>) {
   const viewer = await Viewer.of(person, models);
   const ownEnterprises = await viewer.ownEnterprises();
   // All delegates and officers are told of a confirmed report of a lost phone, as long as an objection is possible.
@@ -62,62 +41,24 @@ export async function topicsFor(person: PersonId, models: ReadModels): Promise<T
   const printedLinks = links
     .filter(({ isNew }) => isNew)
     .map(({ id }) => ({ key: id, dueAt: null, printedLinkId: id }));
-  const news = await findNewsTopics(ownEnterprises, viewer, models);
+  const finders = ownEnterprises.length > 0 ? await chooseFinders() : [];
+  const news = await findNewsTopics(finders, ownEnterprises, viewer, models);
   const openTasks = await toDo.answer(viewer, {}, models);
   const tasks = await flatMapAsync(openTasks, (task) => toTopics(task, viewer, models));
-  return [...lostPhones, ...printedLinks, ...news, ...tasks].slice(0, mostInMessage);
+  const topics: Topic[] = [...lostPhones, ...printedLinks, ...news, ...tasks].slice(0, mostInMessage);
+  return { topics, openTasks };
 }
 
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
 
-/**
- * The functions that find news, in the order in which a message names the news. A short message has room only for the
- * first topics. Orders by phone come first, since such an order becomes binding unless the member objects.
- */
-const newsFinders = [
-  newsOfPhoneOrders,
-  newsOfRoundPrices,
-  newsOfMendedOrders,
-  newsOfMovedBaskets,
-  newsOfPurchases,
-  newsOfMovedDates,
-  newsOfOrders,
-  newsOfRoundDeadlines,
-  newsOfSales,
-  newsOfSaleDates,
-  newsOfSaleTerms,
-  newsOfSaleWeights,
-  newsOfSaleDeliveries,
-  newsOfFundings,
-  newsOfFundingDeadlines,
-  newsOfFundingTargets,
-  newsOfPurchaseQuality,
-  newsOfSaleQuality,
-  newsOfSalesRules,
-  newsOfMeetings,
-  newsOfEditedQuestions,
-  newsOfMovedMeetings,
-  newsOfChangedAgendas,
-  newsOfConsortia,
-  newsOfStatutes,
-  newsOfShares,
-  newsOfBookings,
-  newsOfEnteredUses,
-  newsOfRuns,
-  newsOfRounds,
-  newsOfHandOuts,
-  newsOfCollection,
-  newsOfPlaces,
-  newsOfPayments,
-  newsOfDismissedNotices,
-  newsOfInvoices,
-  newsOfMarks,
-  newsOfRecords,
-];
-
 /** Finds all news of these members, as topics. */
-const findNewsTopics = (members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels): Promise<Topic[]> =>
-  flatMapAsync(newsFinders, (findNews) =>
+const findNewsTopics = (
+  finders: readonly FindNews[],
+  members: readonly EnterpriseId[],
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<Topic[]> =>
+  flatMapAsync(finders, (findNews) =>
     flatMapAsync(members, async (member) => {
       const memberNews = await findNews(member, models, viewer);
       return memberNews.map((news) => toNewsTopic(news, member));

@@ -6,7 +6,7 @@ import type { MemberVisit } from '../../visit';
 
 const document = graphql(`
   query Unreached {
-    messages {
+    messages(failingOnly: true) {
       obstacle
       writtenAt
       person {

@@ -81,7 +81,7 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   ],
   deadlines,
   passDeadline,
-  deadlinesEndWith: ['RoundOrderPlaced', 'OrderRoundCancelled', 'OrderRoundFailed'],
+  deadlinesEndWith: ['RoundOrderPlaced'],
   // The state can be stored as plain JSON. The number is the version of that form, which must rise when the state changes.
   snapshot: plainSnapshot(8),
 };

@@ -59,10 +59,12 @@ export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => 
 
 /** Tells a member that officers dismissed its notice of a payment. */
 export const newsOfDismissedNotices: FindNews = async (party, models) => {
-  const { entries } = await models.accounts.items(
-    { first: pageSize, backward: true },
-    { party, isNoticeDismissed: true },
-  );
+  // The search for bills to pay reads the same list.
+  const openItems = await models.accounts.itemsOfParty(party, { isOpen: 1 });
+  const entries = openItems
+    .filter(({ paymentNotice }) => paymentNotice?.status === 'DISMISSED')
+    .slice(-pageSize)
+    .reverse();
   return entries.flatMap(({ id: subjectId, paymentNotice: notice }): FoundNews | [] => {
     if (!notice?.dismissedAt || !isRecent(notice.dismissedAt, models)) return [];
     const details = { amount: formatAmount(notice.amount), at: notice.paidAt, wording: models.name(notice.reason) };
