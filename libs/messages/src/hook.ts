@@ -1,4 +1,5 @@
 // Posts messages for telephones to a gateway, signed as Standard Webhooks says.
+import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
@@ -15,19 +16,22 @@ export function isHookSecret(secret: string): boolean {
 }
 
 export function createHookChannel(address: string, secret: string): Channel {
-  const webhook = new Webhook(secret);
+  // The library signs in JavaScript, which is slower.
+  const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
   const { url, login } = splitLogin(address);
   const send = async (to: string, id: string, { type, language, short: text, parts }: Letter): Promise<Receipt> => {
     const now = new Date();
     const body = JSON.stringify({ type, timestamp: now.toISOString(), data: { to, language, text, parts } });
+    const timestamp = String(Math.floor(now.getTime() / 1_000));
+    const signature = createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64');
     const headers = {
       ...login,
       'content-type': 'application/json',
       accept: '*/*',
       'user-agent': 'node',
       'webhook-id': id,
-      'webhook-timestamp': String(Math.floor(now.getTime() / 1_000)),
-      'webhook-signature': webhook.sign(id, now, body),
+      'webhook-timestamp': timestamp,
+      'webhook-signature': `v1,${signature}`,
     };
     const status = await post(url, headers, body);
     if (status >= 200 && status < 300) return {};

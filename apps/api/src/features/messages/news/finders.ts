@@ -42,7 +42,6 @@ async function sampleSubjects(models: ReadModels) {
     marks: (await models.qualityMarks.marks(firstOnly)).entries,
     records: (await models.recordedActions.records(firstOnly)).entries,
     items: (await models.accounts.items(firstOnly)).entries,
-    invoices: (await models.memberInvoices.list(firstOnly)).entries,
   };
 }
 
@@ -52,7 +51,7 @@ type Subjects = keyof Awaited<ReturnType<typeof sampleSubjects>>;
  * The functions that find news, in the order in which a message names the news. A short message has room only for the
  * first topics. Orders by phone come first, since such an order becomes binding unless the member objects.
  */
-const newsFinders: readonly (readonly [FindNews, Subjects])[] = [
+const newsFinders: readonly (readonly [FindNews, Subjects?])[] = [
   [newsOfPhoneOrders, 'phoneOrders'],
   [newsOfRoundPrices, 'rounds'],
   [newsOfMendedOrders, 'purchases'],
@@ -88,7 +87,7 @@ const newsFinders: readonly (readonly [FindNews, Subjects])[] = [
   [newsOfPlaces, 'rounds'],
   [newsOfPayments, 'items'],
   [newsOfDismissedNotices, 'items'],
-  [newsOfInvoices, 'invoices'],
+  [newsOfInvoices],
   [newsOfMarks, 'marks'],
   [newsOfRecords, 'records'],
 ];
@@ -96,5 +95,5 @@ const newsFinders: readonly (readonly [FindNews, Subjects])[] = [
 /** Leaves out the finders that have nothing to search. It is asked once for a group of people. */
 export async function chooseNewsFinders(models: ReadModels): Promise<FindNews[]> {
   const samples = await sampleSubjects(models);
-  return newsFinders.filter(([, subjects]) => samples[subjects].length > 0).map(([find]) => find);
+  return newsFinders.filter(([, subjects]) => !subjects || samples[subjects].length > 0).map(([find]) => find);
 }
