@@ -75,6 +75,9 @@ test('A person stops and restarts their messages, and chooses their hour and lan
     expect(await obstacle()).toBeNull();
     await moveClock(server, '2026-01-08T05:00:00.000Z');
     expect(await eventually(obstacle, (found) => found === 'REFUSED')).toBe('REFUSED');
+    const failing = await coordinator.ask('{ messages(failingOnly: true) { obstacle person { id } } }');
+    expect(failing.messages).toContainEqual({ obstacle: 'REFUSED', person: { id: personId } });
+    expect(failing.messages).not.toContainEqual(expect.objectContaining({ obstacle: 'NO_ADDRESS' }));
     // A wrong number is no fault of the installation.
     await whenHealthIs('ready', server);
   });
