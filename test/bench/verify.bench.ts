@@ -68,6 +68,7 @@ async function measureIntegrity(rows: LogRows): Promise<Figure> {
 
 export const bench: Bench = {
   tinySize: 12,
+  measuresBeside: true,
   async run(members = 150, _part, beside): Promise<readonly Figure[]> {
     // Two thirds of them order in each round.
     const directory = await copyData({ members: 3 * Math.ceil(members / 3), years: 1 });
