@@ -14,6 +14,7 @@ export const plainSnapshot = <State>(version: number): SnapshotForm<State> => ({
 
 function toPlainJson(value: unknown): JsonValue {
   if (typeof value !== 'object' || value === null) return value as JsonValue;
+  if (Array.isArray(value) || value.constructor === Object) return mapFields(value, toPlainJson) as JsonValue;
   if (isMap(value)) {
     const $map = [...value].map(([key, item]) => [toPlainJson(key), toPlainJson(item)]);
     return isOrdered(value) ? { $map, $ordered: true } : { $map };
@@ -42,7 +43,8 @@ function fromPlainJson(json: unknown): unknown {
 function mapFields(value: object, convert: (item: unknown) => unknown): unknown {
   if (Array.isArray(value)) return value.map(convert);
   let copy: Record<string, unknown> | undefined;
-  for (const [name, item] of Object.entries(value)) {
+  for (const name in value) {
+    const item = (value as Record<string, unknown>)[name];
     const convertedItem = convert(item);
     if (convertedItem === item) continue;
     copy ??= { ...value };

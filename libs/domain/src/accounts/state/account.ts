@@ -7,6 +7,7 @@
 // is not matched. An item that is `bound` is an advance or a deposit, and is matched only within its joint action.
 import { Map, OrderedMap, Set } from 'immutable';
 import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@jointly/kernel';
+import { createOmitter } from '../../framework/omitter';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
@@ -108,18 +109,12 @@ export function openAccount(
   };
 }
 
+const keepFieldsOfItem = createOmitter(['matches', 'standing', 'party', 'book', 'lines', 'takings', 'byDispute']);
+
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, posting: Posting): OpenAccount {
-  const {
-    matches,
-    standing,
-    party: _party,
-    book: _book,
-    lines: _lines,
-    takings: _takings,
-    byDispute: _byDispute,
-    ...item
-  } = posting;
+  const { matches, standing } = posting;
+  const item = keepFieldsOfItem(posting);
   // An item remembers the earlier matches that its posting changed. A bill that is issued again does not:
   // it only takes back its own payments, so lowering it must not return these payments to other bills.
   const isIssuedAgain = matches.length > 0 && regainsPayments({ minor: item.amount.minor, ...item });

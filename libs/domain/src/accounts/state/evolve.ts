@@ -1,9 +1,9 @@
 // How each event changes an account.
 import { Map, OrderedMap, Set } from 'immutable';
-import { omit } from 'es-toolkit';
 import { ifSet, orThrow } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
+import { createOmitter } from '../../framework/omitter';
 import type { AccountEvent, RecordedAccountEvent } from '../events';
 import {
   withEffects,
@@ -23,17 +23,23 @@ import { billsOfDebt } from './debts';
 /** These fields of an entry are for people to read. No decision needs them, so the state leaves them out. */
 const textsOfEntry = ['reference', 'reason', 'correctedFrom', 'leftOutRows', 'categoryName', 'bankNames'] as const;
 
+const keepFieldsOfEntry = createOmitter(['party', 'book', 'partyId', 'takesUp', 'evidence', ...textsOfEntry]);
+
 /** Adds an entry that waits for a second person. */
 function withWaitingEntry(
   { data, metadata, occurredAt }: RecordedAccountEvent<'ItemEntered'>,
   state: AccountState,
 ): OpenAccount {
-  const { takesUp = [], evidence, ...item } = omit(data, ['party', 'book', 'partyId', ...textsOfEntry]);
+  const { takesUp = [], evidence } = data;
   // `takesUp` lists the bills whose notices of payment this entry answers. A notice is a member's report that it paid.
   const account = withChangedNotices(openAccount(state, data), takesUp, { takenUpBy: data.itemId });
   // An entry keeps its date, however late it is confirmed.
-  const dateFields = !item.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
-  const entry = { ...item, ...dateFields, ...(evidence && { hasEvidence: true as const }), enteredBy: metadata.actor };
+  const dateFields = !data.paidAt && { datedAt: getAccountingDate({ data, occurredAt }) };
+  const entry = Object.assign(keepFieldsOfEntry(data), {
+    ...dateFields,
+    ...(evidence && { hasEvidence: true as const }),
+    enteredBy: metadata.actor,
+  });
   return { ...account, entered: account.entered.set(data.itemId, entry) };
 }
 

@@ -3,7 +3,7 @@ import { money } from '@jointly/kernel';
 import { price } from '../../testing/cast';
 import { article, RoundStory } from '../../testing/round-story';
 import type { RoundData } from './events';
-import { billingEvents } from './rules/billing';
+import { billingEvents, calculateRoundBills } from './rules/billing';
 import { findFreePart } from './rules/free-goods';
 import { memberBillEvents } from './rules/member-documents';
 import { byArticle } from './evolve-hand-outs';
@@ -31,6 +31,7 @@ describe('A billing that takes several appends', () => {
   it('calculates each bill once', () => {
     const { round, articles, readPrice } = beginBilling();
     expect(memberBillEvents(round, articles)).toHaveLength(3);
+    expect(calculateRoundBills(story.round, articles).bills).toHaveLength(9);
     expect(readPrice).toHaveBeenCalledTimes(9);
   });
 

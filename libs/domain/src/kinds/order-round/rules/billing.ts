@@ -7,7 +7,7 @@ import type { RoundData, RoundEvent } from '../events';
 import type { Sums } from '../events/billing';
 import type { Articles } from '../price-list/price-list';
 import { listTakerBaskets, type Round } from '../state';
-import { keepCalculatedBills } from './calculated-bills';
+import { BriefCache } from './brief-cache';
 import { correctingLines } from './correction';
 import { calculateFreightWeights, shareFreight } from './freight';
 import {
@@ -18,7 +18,7 @@ import {
   standingInvoice,
 } from './invoice';
 import { createBasketPricer, calculateMemberBill, keepDeliveredGoods, noSums } from './member-bill';
-import { memberBillEvents } from './member-documents';
+import { billsOfBilling, memberBillEvents } from './member-documents';
 import { calculateInvoiceWeights, createLineSharer } from './shared-lines';
 import { listReturns, sumWithheld } from './returns';
 
@@ -28,11 +28,17 @@ type Billing = RoundData<'RoundBilled'>;
 const addSums = (left: Sums, right: Sums): Sums =>
   mapValues({ ...left, ...right }, (_minor, field) => (left[field] ?? 0) + (right[field] ?? 0)) as Sums;
 
+/** A billing that lowers a bill is decided twice, since the members who gain have to be looked up. */
+const billsOfRound = new BriefCache<Round, ReturnType<typeof billAllBaskets>>();
+
 /**
  * Calculates every member's whole bill as the round stands now, whatever was billed before. Until the supplier's
  * invoice is recorded, it is assumed to be as agreed.
  */
-export function calculateRoundBills(round: Round, articles: Articles) {
+export const calculateRoundBills = (round: Round, articles: Articles) =>
+  billsOfRound.get(round, articles) ?? billsOfRound.keep(round, articles, billAllBaskets(round, articles));
+
+function billAllBaskets(round: Round, articles: Articles) {
   const priceBasket = createBasketPricer(round, articles);
   const goodsByBasket = new Map(listTakerBaskets(round).map((basket) => [basket, priceBasket(basket)]));
 
@@ -99,7 +105,7 @@ function calculateBilling(round: Round, articles: Articles, reserve: number): Om
   const membersWithChanges = bills
     .filter(({ enterpriseId, lines }) => listCorrections(round, enterpriseId, lines).length > 0)
     .map((bill) => ({ enterpriseId: bill.enterpriseId, freight: bill.sums.freight }));
-  keepCalculatedBills({ members: membersWithChanges }, { articles, bills: indexBy(bills, 'enterpriseId') });
+  billsOfBilling.keep(membersWithChanges, articles, indexBy(bills, 'enterpriseId'));
 
   const { supplierTotal, awaited, borne } = calculateAssociationCost(round, articles, sums);
   const alreadyPaidFromReserve = Math.max(0, lastBilling?.fromReserve.minor ?? 0);

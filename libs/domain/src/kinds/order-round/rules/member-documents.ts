@@ -7,7 +7,7 @@ import type { RoundData, RoundEvent } from '../events';
 import type { Articles } from '../price-list/price-list';
 import { requireBasket, requireReceipt, type BilledRound } from '../required-parts';
 import type { MemberBill } from '../state';
-import { findCalculatedBills } from './calculated-bills';
+import { BriefCache } from './brief-cache';
 import { correctingLines, correctingTaxes } from './correction';
 import { combineRecordedInvoices } from './invoice';
 import { createBasketPricer, calculateMemberBill, keepDeliveredGoods } from './member-bill';
@@ -71,10 +71,19 @@ function buildDocument(round: BilledRound, articles: Articles, recipient: Recipi
   };
 }
 
+/**
+ * The bills that a billing calculated for its totals, by its list of members. Its later batches take them from here.
+ * After a restart, or on another server, each batch calculates its own.
+ */
+export const billsOfBilling = new BriefCache<
+  RoundData<'RoundBilled'>['members'],
+  Map<EnterpriseId, Recipient['bill']>
+>();
+
 type BillLookup = (member: EnterpriseId, freight: number) => Recipient['bill'];
 
 function createBillLookup(round: BilledRound, articles: Articles): BillLookup {
-  const bills = findCalculatedBills(round.billing, articles);
+  const bills = billsOfBilling.get(round.billing.members, articles);
   if (bills) return (member) => orThrow(bills.get(member), 'the bill of a member');
   const priceBasket = createBasketPricer(round, articles);
   const shareLines = createLineSharer(round, articles, round.billing.invoiceWeights);

@@ -243,7 +243,7 @@ export function memberCostWith(
   const invoiceLines = memberInvoice?.lines ?? [];
   const quantities = invoiceLines.map(({ quantity }) => quantity).filter((quantity) => quantity !== undefined);
   const sumStated = (part: 'freeQuantity' | 'returnedQuantity') =>
-    Decimal.sum(before[part] ?? 0, ...invoiceLines.map((line) => line[part] ?? 0));
+    Decimal.sum(before[part] ?? 0, ...invoiceLines.map((line) => line[part]).filter((stated) => stated !== undefined));
   const supplierTax = (before.supplierTax ?? 0) + sumSupplierTax(purchase, lines);
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),

@@ -8,7 +8,10 @@ export const withPendingEvents = (purchase: Purchase, subject: Sharing['of'], co
   count === 0 ? purchase : { ...purchase, sharing: { of: subject, all: count, told: 0 } };
 
 /** Notes that one more of these events is recorded. The last one removes `sharing`. */
-export function withoutOnePending({ sharing, ...purchase }: Purchase): Purchase {
-  if (!sharing || sharing.told + 1 === sharing.all) return purchase;
-  return { ...purchase, sharing: { ...sharing, told: sharing.told + 1 } };
+export function withoutOnePending(purchase: Purchase): Purchase {
+  const { sharing } = purchase;
+  if (sharing && sharing.told + 1 !== sharing.all)
+    return { ...purchase, sharing: { ...sharing, told: sharing.told + 1 } };
+  const { sharing: _finished, ...finishedPurchase } = purchase;
+  return finishedPurchase;
 }
