@@ -81,6 +81,7 @@ export const itemIndexes = {
   reserve: ({ against, to }) => (against === 'reserve' || to === 'reserve' ? reserveKey : undefined),
 } satisfies Record<string, Index<Item>>;
 
+// oxlint-disable-next-line jointly/no-hand-written-idiom -- each posting sorts several times, and sortBy is much slower
 export const inPostingOrder = (items: Item[]): Item[] => items.toSorted((first, second) => first.nth - second.nth);
 
 /** This unpacks every item, which is slow for a long account. Prefer one of the searches below. */
