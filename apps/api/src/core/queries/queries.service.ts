@@ -13,6 +13,7 @@ import { directory } from '@jointly/read-models';
 import type { Installation, AllReadModels } from '@jointly/installation';
 import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers.service';
 import type { RequestContext } from '../graphql/context';
+import { PerRequest } from '../graphql/per-request';
 import { badInput, forbidden } from '../http/fault';
 import { INSTALLATION, READ_MODELS } from '../installation/tokens';
 import { limitedTo } from '../rights/limit';
@@ -104,7 +105,7 @@ interface RequestReader extends Reader {
 @Injectable()
 export class Queries {
   /** The requests for one message share an entry, under their `reader`. */
-  private readonly readersByRequest = new WeakMap<RequestContext | AssociationPerson, Promise<RequestReader>>();
+  private readonly readersByRequest = new PerRequest<Promise<RequestReader>>();
 
   constructor(
     private readonly bus: QueryBus,
