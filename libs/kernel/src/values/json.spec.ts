@@ -42,6 +42,19 @@ describe('Canonical JSON', () => {
     expect(canonicalJson(value).startsWith('{"\\r":"Carriage Return","1":"One",')).toBe(true);
   });
 
+  test('sorts keys that are numbers as text', () => {
+    expect(canonicalJson({ b: { 9: 1, 10: 2 }, a: 0 })).toBe('{"a":0,"b":{"10":2,"9":1}}');
+  });
+
+  test('writes a value alike on its own and inside an unusual object', () => {
+    fc.assert(
+      fc.property(fc.dictionary(fc.stringMatching(/^[a-cA_é]{1,3}$/), canonicalValue), (value) => {
+        expect(canonicalJson({ 1: value })).toBe(`{"1":${canonicalJson({ ...value })}}`);
+      }),
+      { seed: 1 },
+    );
+  });
+
   test('writes -0 as 0', () => {
     expect(canonicalJson([-0, 0])).toBe('[0,0]');
   });
@@ -49,6 +62,7 @@ describe('Canonical JSON', () => {
   test('keeps keys that JavaScript treats as special', () => {
     const text = '{"":1,"__proto__":2,"constructor":3}';
     expect(canonicalJson(JSON.parse(text))).toBe(text);
+    expect(canonicalJson({ ['__proto__']: 2 })).toBe('{"__proto__":2}');
   });
 
   test.each<[string, unknown, string]>([

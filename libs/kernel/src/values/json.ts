@@ -1,4 +1,5 @@
 import { NamedError } from '../named-error';
+import { sortedCopy } from './sorted-copy';
 
 /** The values that an event may contain. `canonicalJson` refuses undefined, BigInt and floating-point numbers. */
 export type JsonValue = string | number | boolean | null | readonly JsonValue[] | JsonObject;
@@ -33,6 +34,10 @@ const misleadingText: readonly (readonly [RegExp, why: string])[] = [
  * @throws NotCanonical with the path of the first value that breaks a rule
  */
 export function canonicalJson(value: unknown, path = '$'): string {
+  // `JSON.stringify` writes most values in less than half the time.
+  const copy = sortedCopy(value);
+  const text = copy === undefined ? undefined : JSON.stringify(copy);
+  if (text !== undefined && !suspiciousText.test(text)) return text;
   try {
     return canonicalValue(value);
   } catch (error) {
