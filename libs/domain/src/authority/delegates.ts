@@ -15,6 +15,7 @@ export function withDelegate<Action extends { readonly delegates: Delegates }>(
 ): Action {
   const { consent, enterpriseId } = data as { readonly consent?: Consent; readonly enterpriseId?: EnterpriseId };
   if (consent?.how !== 'DELEGATE' || enterpriseId === undefined) return action;
+  if (action.delegates.get(enterpriseId)?.has(metadata.actor)) return action;
   return { ...action, delegates: addDelegate(action.delegates, enterpriseId, metadata.actor) };
 }
 

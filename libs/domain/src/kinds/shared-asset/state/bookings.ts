@@ -42,14 +42,10 @@ export const quotaKey = (enterpriseId: string, period: string): string => `${ent
  * deadlines, so that they always agree with the booking's status.
  */
 export function withBooking(asset: Asset, booking: Booking): Asset {
-  const formerBooking = asset.bookings.get(booking.bookingId);
   const { dueAt: _, ...rest } = booking;
   const dueAt = nextDueAt(booking);
   const newBooking = dueAt === undefined ? rest : { ...rest, dueAt };
-  return {
-    ...withBookingReplaced(asset, formerBooking, newBooking),
-    bookings: asset.bookings.set(newBooking.bookingId, newBooking),
-  };
+  return withBookingReplaced(asset, booking.bookingId, newBooking);
 }
 
 /** The asset with a change to an existing booking. */
@@ -61,13 +57,13 @@ export const amendedBooking = (
 
 /** The asset without an old booking, or without a place on the waiting list that has ended. */
 export function withoutBooking(asset: Asset, bookingId: string): Asset {
-  const formerBooking = asset.bookings.get(bookingId);
   const noNewBooking = undefined;
-  return { ...withBookingReplaced(asset, formerBooking, noNewBooking), bookings: asset.bookings.delete(bookingId) };
+  return withBookingReplaced(asset, bookingId, noNewBooking);
 }
 
-/** Updates the calendar, the quotas and the deadlines for a booking that was added, changed or removed. */
-function withBookingReplaced(asset: Asset, formerBooking: Booking | undefined, newBooking: Booking | undefined): Asset {
+/** Adds, changes or removes a booking, and updates the calendar, the quotas and the deadlines. */
+function withBookingReplaced(asset: Asset, bookingId: string, newBooking: Booking | undefined): Asset {
+  const formerBooking = asset.bookings.get(bookingId);
   const removedBlock = formerBooking && findBookingBlock(formerBooking);
   const addedBlock = newBooking && findBookingBlock(newBooking);
   const calendarWithoutFormer = removedBlock ? withoutBlock(asset.calendar, removedBlock) : asset.calendar;
@@ -75,6 +71,7 @@ function withBookingReplaced(asset: Asset, formerBooking: Booking | undefined, n
   const agendaWithoutFormer = removeFromAgenda(asset.agenda, formerBooking);
   return {
     ...asset,
+    bookings: newBooking ? asset.bookings.set(bookingId, newBooking) : asset.bookings.delete(bookingId),
     calendar: addedBlock ? withBlock(calendarWithoutFormer, addedBlock) : calendarWithoutFormer,
     quotaUse: addToQuotaUse(quotaUseWithoutFormer, newBooking, 1),
     agenda: addToAgenda(agendaWithoutFormer, newBooking),

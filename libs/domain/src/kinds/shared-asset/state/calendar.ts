@@ -1,6 +1,6 @@
 // The times at which an asset is occupied.
 import { List, Map } from 'immutable';
-import { sortBy } from 'es-toolkit';
+import { range, sortBy } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import type { Slot } from '../events/schemas';
 
@@ -26,7 +26,7 @@ export const dayOf = (at: Instant): number => Math.floor(Date.parse(at) / 86_400
 /** The UTC days that a period touches. */
 function listTouchedDays({ start, end }: Slot): number[] {
   const first = dayOf(start);
-  return Array.from({ length: Math.max(1, dayOf(end) - first + 1) }, (_, index) => first + index);
+  return range(first, Math.max(first, dayOf(end)) + 1);
 }
 
 export const withBlock = (calendar: Calendar, block: Block): Calendar => ({
