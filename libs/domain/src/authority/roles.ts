@@ -118,7 +118,7 @@ export function determinePlace(state: unknown, data: unknown): Place {
   if (stateFields.status !== 'ABSENT') {
     const { clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, recordId, action } = stateFields;
     const ids = [clusterId, purchaseId, roundId, assetId, saleId, campaignId, consortiumId, recordId, action?.id];
-    return ids.flatMap((id) => id ?? []);
+    return ids.filter((id) => typeof id === 'string');
   }
   // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that throws when
   // a missing field is read. A plain copy returns undefined instead, so that the rule goes on.

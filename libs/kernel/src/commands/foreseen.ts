@@ -58,8 +58,9 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
   );
   const streamsNamedByData = unlessFieldIsMissing(() => lookups?.({ ...draft, data: dataForLookups }) ?? {});
   const streams = Object.entries<StreamId>({ ...streamsNamedByData, ...lookupsOf?.(state, draft.association) });
-  const namedStates = await Promise.all(streams.map(async ([name, stream]) => [name, await load(stream)] as const));
-  let loadedLookups: Record<string, StreamState> = Object.fromEntries(namedStates);
+  const states = await Promise.all(streams.map(([, stream]) => load(stream)));
+  let loadedLookups: Record<string, StreamState> = {};
+  for (const [index, [name]] of streams.entries()) loadedLookups[name] = orThrow(states[index], 'a looked-up stream');
   // If the lookups need a missing field, their streams are not loaded, and rules that read them are skipped.
   const lookupsNeedMissingField = streamsNamedByData === undefined;
   const readMissingLookup = (): void => {

@@ -60,7 +60,7 @@ export class ReadModelFile implements DatabaseConnection {
     try {
       // The version is read before the rows, so that no answer is older than its version.
       const version = this.currentVersion();
-      const question = JSON.stringify([sql, parameters]);
+      const question = JSON.stringify(parameters) + sql;
       const cachedAnswer = this.answers.get(question);
       if (cachedAnswer && cachedAnswer.version === version) return { rows: cachedAnswer.rows as Row[] };
       const startedAt = performance.now();

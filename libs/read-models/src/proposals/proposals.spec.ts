@@ -186,3 +186,13 @@ describe('A network’s signed list of members', () => {
     expect(await waiting()).toEqual([leader]);
   });
 });
+
+it('The open proposals are read once for all people who have entered no mandate', async () => {
+  const story = new AssetStory({ until: 'REGISTERED' });
+  story.does(RecordAcquisition, { price: etb(2_000_000), salvage: etb(0), lifeYears: 5 });
+  await lookAt(story, async ({ proposals }) => {
+    const answer = await proposals.openFor(treasurer, page);
+    expect(answer.entries).toHaveLength(1);
+    expect(await proposals.openFor(custodian, page)).toBe(answer);
+  });
+});

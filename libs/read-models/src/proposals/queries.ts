@@ -20,17 +20,28 @@ export class ProposalQueries {
    * Returns the open proposals for a person who decides, the oldest first: all of them, or those of some kinds. It
    * leaves out the mandates that this person entered, since importing a list of members can propose thousands of them.
    */
-  openFor(
+  async openFor(
     person: PersonId,
     page: PageRequest,
     kind?: readonly ProposalDocument['kind'][],
   ): Promise<Page<ProposalDocument>> {
-    return this.reader.cached(['openFor', person, page, kind], async () => {
+    const hasEnteredMandates = (await this.listProposersOfMandates()).includes(person);
+    // Everybody else gets the same answer.
+    const proposer = hasEnteredMandates ? person : '';
+    return this.reader.cached(['openFor', proposer, page, kind], async () => {
       const query = this.reader
         .from('proposals', { status: 'OPEN', kind })
         .select('document')
-        .where(sql<boolean>`NOT (kind = 'MANDATE' AND "proposedById" = ${person})`);
+        .where(sql<boolean>`NOT (kind = 'MANDATE' AND "proposedById" = ${proposer})`);
       return mapPage(await readPage(query, page, { by: 'since' }), parseShared<ProposalDocument>);
+    });
+  }
+
+  private listProposersOfMandates(): Promise<unknown[]> {
+    return this.reader.cached(['proposersOfMandates'], async () => {
+      const mandates = this.reader.from('proposals', { status: 'OPEN', kind: 'MANDATE' });
+      const rows = await mandates.select('proposedById').distinct().execute();
+      return rows.map(({ proposedById }) => proposedById);
     });
   }
 

@@ -40,11 +40,14 @@ export const openItems = defineField('Query', 'openItems', {
 });
 
 /** What these enterprises owe in all books, the earliest due date first. */
-export async function loadBills(parties: readonly string[], models: ReadModels): Promise<Item[]> {
+export async function listOpenBills(parties: readonly string[], models: ReadModels) {
   const unsettledItems = await flatMapAsync(parties, (party) => models.accounts.itemsOfParty(party, { isOpen: 1 }));
   const owedItems = unsettledItems.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-  return sortBy(owedItems, [({ dueAt }) => dueAt ?? '']).map(await itemAt(models.clock.now(), models));
+  return sortBy(owedItems, [({ dueAt }) => dueAt ?? '']);
 }
+
+const loadBills = async (parties: readonly string[], models: ReadModels): Promise<Item[]> =>
+  (await listOpenBills(parties, models)).map(await itemAt(models.clock.now(), models));
 
 export const myObligations = defineField('Query', 'myObligations', {
   description: 'What the viewer’s enterprises owe, the earliest due date first.',

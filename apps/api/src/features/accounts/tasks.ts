@@ -4,11 +4,11 @@ import { orThrow } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import type { FindTasks } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
-import { loadBills } from './open-items.fields';
+import { listOpenBills } from './open-items.fields';
 
 /** Lists a task for each undisputed bill of the viewer's enterprises (`own`). Paying needs no command here. */
 export const findBillsToPay: FindTasks = async ({ own, models }) =>
-  (await loadBills(own, models))
+  (await listOpenBills(own, models))
     .filter(({ disputeId }) => disputeId === null)
     .map(({ id: subjectId, dueAt, partyId: enterpriseId }) => ({ command: null, dueAt, subjectId, enterpriseId }));
 

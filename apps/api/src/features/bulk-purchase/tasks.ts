@@ -141,7 +141,8 @@ export const findMissingAnswers: FindTasks = async (search) => {
   const ids = idsOf(entries);
   return flatMapAsync(ownEnterprises, async (enterpriseId) => {
     const parts = indexBy(await models.bulkPurchases.memberParts(enterpriseId, ids), 'purchaseId');
-    return flatMapAsync(entries, async (action) => {
+    const answerable = entries.filter(({ id, phase }) => parts.has(id) || phase === 'COMMITTING');
+    return flatMapAsync(answerable, async (action) => {
       const part = parts.get(action.id);
       const answer = await (part ? findExpectedAnswer(action, part, search) : findUninvitedAnswer(action, search));
       const input = { purchaseId: action.id, enterpriseId };
@@ -150,8 +151,8 @@ export const findMissingAnswers: FindTasks = async (search) => {
   });
 };
 
-async function findUninvitedAnswer({ id, phase, commitmentsCloseAt }: ActionDocument, { models }: TaskSearch) {
-  const mayOrder = phase === 'COMMITTING' && isOpenToAllMembers(await loadPurchase(id, models));
+async function findUninvitedAnswer({ id, commitmentsCloseAt }: ActionDocument, { models }: TaskSearch) {
+  const mayOrder = isOpenToAllMembers(await loadPurchase(id, models));
   return mayOrder ? { definition: MakeCommitment, dueAt: commitmentsCloseAt } : undefined;
 }
 

@@ -1,11 +1,11 @@
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema } from '@jointly/domain';
-import { optional, nullable, described } from '@jointly/kernel';
+import { foreseenRefusal, optional, nullable, described } from '@jointly/kernel';
 import { directory, fundings, defineDocument } from '@jointly/read-models';
 import { flatMapAsync, sortBy } from 'es-toolkit';
 import { fieldName } from '../../core/graphql/types/field-name';
 import { defineQuery, type WaitsFor } from '../../core/queries/query';
-import { refusalNow } from '../../core/queries/refusal';
+import { draftCommand } from '../../core/queries/refusal';
 import { kinds, readModelsOfKinds } from './kinds';
 import { findFundingTasks, isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
 import { isWaiting } from './waiting-commands';
@@ -43,8 +43,10 @@ async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): P
   // A task with `command` is a finished `ToDo`. Any other task has a command's definition that has to be tried.
   if ('command' in task) return [task];
   const { definition, input, ...details } = task;
-  const refusal = await refusalNow(definition, input, viewer, models);
-  const isDue = isNoObstacle(refusal) && !(await isWaiting(definition, input, viewer, models));
+  const draft = draftCommand(definition, input, viewer, models.clock.now());
+  const { state } = await models.load(definition.stream(draft));
+  const refusal = await foreseenRefusal(definition, draft, state, models.load);
+  const isDue = isNoObstacle(refusal) && !isWaiting(definition, input, state);
   return isDue ? [{ command: fieldName(definition.type), dueAt: null, ...details }] : [];
 }
 

@@ -4,7 +4,6 @@ import type { HasChanges } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { streamId, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { fieldName } from '../../core/graphql/types/field-name';
-import { draftCommand, type Who } from '../../core/queries/refusal';
 import { kindOf } from './kinds';
 
 /** A change is a command that was sent and waits for approval. Its input is in `said`. */
@@ -18,10 +17,8 @@ export const listWaitingMutations = (id: string, { association, load }: ReadMode
   });
 
 /** Whether a command of the same type, and with the same ids in its input, waits for a second person already. */
-export async function isWaiting(definition: AnyCommandDefinition, input: object, sender: Who, models: ReadModels) {
-  const command = draftCommand(definition, input, sender, models.clock.now());
-  const { state } = await models.load(definition.stream(command));
-  const idFields = Object.entries(input).filter(([field]) => field.endsWith('Id'));
-  const hasSameIds = (waitingInput: JsonObject) => idFields.every(([field, id]) => waitingInput[field] === id);
+export function isWaiting(definition: AnyCommandDefinition, input: object, state: unknown): boolean {
+  const hasSameIds = (waitingInput: JsonObject) =>
+    Object.entries(input).every(([field, value]) => !field.endsWith('Id') || waitingInput[field] === value);
   return listChanges(state).some((change) => change.command === definition.type && hasSameIds(change.said));
 }

@@ -1,5 +1,5 @@
 // The state of an enterprise: its membership, and who may act for it.
-import { omit } from 'es-toolkit';
+import { maxBy, omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import type { EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -128,17 +128,17 @@ export function isMandateInForce({ start, end, awaits, endedAt }: Mandate, now: 
  * Finds the person's mandate with this scope that is in force at this time. A person can have several, such as one as a
  * delegate and one as the leader of a network. The mandate that allows the largest amount is then returned.
  */
-export const mandateFor = (
+export function mandateFor(
   enterprise: RegisteredEnterprise,
   person: PersonId,
   scope: MandateScope,
   now: Instant,
-): Mandate | undefined =>
-  enterprise.mandates
-    .filter(
-      (mandate) => mandate.personId === person && mandate.scopes.includes(scope) && isMandateInForce(mandate, now),
-    )
-    .maxBy(({ most }) => most?.minor ?? Infinity);
+): Mandate | undefined {
+  const mandates = [...enterprise.mandates.values()].filter(
+    (mandate) => mandate.personId === person && mandate.scopes.includes(scope) && isMandateInForce(mandate, now),
+  );
+  return maxBy(mandates, ({ most }) => most?.minor ?? Infinity);
+}
 
 /** Whether the person has any mandate of the enterprise at this time. */
 export const actsFor = (enterprise: EnterpriseState, person: PersonId, now: Instant): boolean =>
