@@ -150,8 +150,8 @@ export function withPostedItem(
   const size = Math.abs(amount.minor);
   const isOriginal = undoes === undefined;
   const openAmount = isOriginal && details.kind !== 'TRANSFER' ? size : 0;
-  const item: Item = {
-    ...details,
+  // With a spread, each item could get a hidden class of its own, which slows down all code that reads items.
+  const item: Item = Object.assign(details, {
     nth: before.items.size,
     minor: amount.minor,
     left: size,
@@ -161,7 +161,7 @@ export function withPostedItem(
     matchedBy: [],
     ...(isOriginal ? {} : { undoes }),
     dues: isOriginal && dueAt ? [{ by: details.itemId, dueAt }] : [],
-  };
+  });
   const account = withItem(isOriginal ? before : withReducedItem(before, undoes, size), item);
   let { items } = account;
   if (isOriginal && item.kind === 'OBLIGATION')
