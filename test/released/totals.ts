@@ -1,13 +1,11 @@
 import { join } from 'node:path';
 import { openSqliteFeed } from '@jointly/event-store';
-import { foldFacts, folds, mergeStates, participation, savings, type IndicatorStates } from '@jointly/indicators';
+import { foldFacts, folds, participation, savings } from '@jointly/indicators';
 import { allEvents } from '@jointly/domain';
 import { EventRegistry, platform, type AssociationId, type Fact, type Instant } from '@jointly/kernel';
 import { openReadModel, rebuildProjections } from '@jointly/projections';
 import { facts, IndicatorQueries, Reader } from '@jointly/read-models';
 import { freshDirectory } from '../support/harness/spawned-server';
-
-type Database = ReturnType<typeof openReadModel<typeof facts>>;
 
 /**
  * Calculates participation and savings in two ways that have to agree: from the running totals, and from every single
@@ -28,7 +26,7 @@ export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: u
     const indicators = new IndicatorQueries(new Reader(facts, database, association));
     comparisons.push({
       byTotals: [(await indicators.participation()).figure, (await indicators.savings()).figure],
-      byFacts: await calculateFromStoredParts(database, association, indicators),
+      byFacts: await calculateFromStoredParts(indicators),
     });
     comparisons.push(...(await compareAtPastMoments(indicators)));
   }
@@ -36,17 +34,9 @@ export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: u
   return { byTotals: comparisons.map(({ byTotals }) => byTotals), byFacts: comparisons.map(({ byFacts }) => byFacts) };
 }
 
-async function calculateFromStoredParts(database: Database, association: AssociationId, indicators: IndicatorQueries) {
+async function calculateFromStoredParts(indicators: IndicatorQueries) {
   const { asOf } = await indicators.time();
-  const statesOf = async <Name extends 'participation' | 'savings'>(name: Name): Promise<IndicatorStates[Name]> => {
-    const parts = database
-      .selectFrom(name as 'savings')
-      .select('document')
-      .where('association', '=', association);
-    const rows = await parts.orderBy('key').execute();
-    return mergeStates(rows.map(({ document }) => (JSON.parse(document) as { state: object }).state as never)) as never;
-  };
-  return [participation.view(await statesOf('participation'), asOf), savings.view(await statesOf('savings'), asOf)];
+  return [participation.view(await indicators.state('participation', {}), asOf), savings.view(await indicators.state('savings', {}), asOf)];
 }
 
 const moments = 25;

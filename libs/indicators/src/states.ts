@@ -70,10 +70,9 @@ export class FoldInParts<State> {
 }
 
 /** Returns the id under which a fact's state is kept: "<kind>/<action>/<enterprise>", and "/<part>" if it has one. */
-export function idOfPart({ enterprise, action }: Fact & { readonly enterprise: string }): string {
-  const segments = [action.kind, action.id, enterprise];
-  if (action.part !== undefined) segments.push(action.part);
-  return segments.join('/');
+export function idOfPart({ enterprise, action }: Pick<Fact, 'action'> & { readonly enterprise: string }): string {
+  const id = `${action.kind}/${action.id}/${enterprise}`;
+  return action.part === undefined ? id : `${id}/${action.part}`;
 }
 
 export function foldFacts<State>(fold: Fold<State>, facts: Iterable<Fact>): State {

@@ -23,7 +23,7 @@ export class FormerSavings {
     if (after === undefined) return;
     for (const fact of translateToStoredFacts(before, event, after, 'UTC')) {
       if (fact.fact !== 'saving') continue;
-      const readPart = () => this.savings.parts.get(idOfPart(fact)) ?? {};
+      const readPart = () => Object.values(this.savings.parts.get(idOfPart(fact)) ?? {});
       const partBefore = readPart();
       this.savings.take(fact);
       this.changes.push(...savingChanges(partBefore, readPart(), event.recordedAt));

@@ -1,22 +1,23 @@
 // A bill is due on a day of the association's calendar, whatever time of day its `dueAt` has.
-import { instant, later, latest, type DomainEvent, type Instant } from '@jointly/kernel';
+import { instant, latest, type DomainEvent, type Instant } from '@jointly/kernel';
 import { localTime } from '../parts/time-zone';
 
 const quarterHourMs = 15 * 60_000;
 const mostRemembered = 10_000;
 
 /** Calendar arithmetic is slow. Local days begin on a quarter of an hour, so one result serves a whole quarter. */
-const midnights = new Map<string, Instant>();
+const lastMoments = new Map<string, Instant>();
 
-function findNextMidnight(at: Instant, timeZone: string): Instant {
-  const key = `${timeZone} ${Math.floor(Date.parse(at) / quarterHourMs)}`;
-  const remembered = midnights.get(key);
+/** @param time in milliseconds since 1970 */
+function findLastMomentOfDay(time: number, timeZone: string): Instant {
+  const key = `${timeZone} ${Math.floor(time / quarterHourMs)}`;
+  const remembered = lastMoments.get(key);
   if (remembered) return remembered;
-  const nextDay = localTime(at, timeZone).toPlainDate().add({ days: 1 });
-  const midnight = instant(nextDay.toZonedDateTime(timeZone).epochMilliseconds);
-  if (midnights.size >= mostRemembered) midnights.clear();
-  midnights.set(key, midnight);
-  return midnight;
+  const nextDay = localTime(instant(time), timeZone).toPlainDate().add({ days: 1 });
+  const lastMoment = instant(nextDay.toZonedDateTime(timeZone).epochMilliseconds - 1);
+  if (lastMoments.size >= mostRemembered) lastMoments.clear();
+  lastMoments.set(key, lastMoment);
+  return lastMoment;
 }
 
 /**
@@ -24,8 +25,7 @@ function findNextMidnight(at: Instant, timeZone: string): Instant {
  * forms store a deadline as the first moment after its day.
  */
 export function endOfDueDay(dueAt: Instant, timeZone: string): Instant {
-  const midnight = findNextMidnight(later(dueAt, -1), timeZone);
-  return latest(dueAt, later(midnight, -1));
+  return latest(dueAt, findLastMomentOfDay(Date.parse(dueAt) - 1, timeZone));
 }
 
 /** The earliest due date that is not overdue at this time. Midnight itself belongs to the day before. */

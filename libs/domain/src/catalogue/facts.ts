@@ -173,7 +173,7 @@ export const translateToStoredFacts = (
 ): Fact[] =>
   translateToFacts(stateBefore, event, stateAfter, timeZone).map((fact, index) => {
     const { association, occurredAt, eventId } = event;
-    return { id: `${eventId}.${index}`, ...fact, association, occurredAt };
+    return { id: `${eventId}.${index}`, association, occurredAt, ...fact };
   });
 
 const resultTable = new Map(kinds.flatMap(({ results = {} }) => Object.entries(results)));

@@ -1,38 +1,34 @@
-import { orThrow, type Instant } from '@jointly/kernel';
+import { latest, type Instant } from '@jointly/kernel';
 
-/** Numbers by name. A missing one is 0. */
-export type Counts = Readonly<Record<string, number>>;
+/** Numbers whose places have a fixed meaning, which `steps.ts` gives them. The empty list stands for zeros. */
+export type Counts = readonly number[];
 
-/**
- * Counts that change as time passes, by the moment of each change. If two payments come due in March and one in April,
- * it is { March: { due: 2 }, April: { due: 1 } }. So totals for a later time can be stored in advance.
- */
-export type CountTimeline = Readonly<Record<Instant, Counts>>;
-
-const noCounts: Counts = {};
+interface CountChange {
+  readonly at: Instant;
+  readonly change: Counts;
+}
 
 /**
- * Creates a timeline without a prototype, for speed. V8 stores such an object as a hash table. For an ordinary object,
- * it would make a hidden class for each set of moments.
+ * The changes of counts as time passes, the earliest first, such as two payments that come due in March and one in
+ * April. So totals for a later time can be stored in advance.
  */
-const emptyTimeline = () => Object.create(null) as Record<Instant, Counts>;
+export type CountTimeline = readonly CountChange[];
 
 /**
  * Builds the timeline of counts that change only at these moments, which must be in order. The first moment holds the
  * whole counts, and each later one the difference from the moment before.
  */
-export function buildCountTimeline(
-  moments: Iterable<Instant>,
-  calculateCounts: (asOf: Instant) => Counts,
+export function buildCountTimeline<Moment extends { readonly at: Instant }>(
+  moments: readonly Moment[],
+  calculateCounts: (moment: Moment) => Counts,
 ): CountTimeline {
-  const timeline = emptyTimeline();
-  let previousCounts: Counts | undefined;
-  for (const moment of moments) {
-    const currentCounts = calculateCounts(moment);
-    timeline[moment] = previousCounts ? addCounts(currentCounts, previousCounts, -1) : currentCounts;
-    previousCounts = currentCounts;
-  }
-  return timeline;
+  let previousCounts: Counts = [];
+  return moments.map((moment) => {
+    const counts = calculateCounts(moment);
+    const change = addCounts(counts, previousCounts, -1);
+    previousCounts = counts;
+    return { at: moment.at, change };
+  });
 }
 
 /**
@@ -40,10 +36,8 @@ export function buildCountTimeline(
  * the time before its last update, since that update merged all earlier changes into one.
  */
 export function countsAt(timeline: CountTimeline, asOf: Instant): Counts {
-  let counts = noCounts;
-  for (const moment of momentsOf(timeline)) {
-    if (moment <= asOf) counts = addCounts(counts, getChange(timeline, moment));
-  }
+  let counts: Counts = [];
+  for (const { at, change } of timeline) if (at <= asOf) counts = addCounts(counts, change);
   return counts;
 }
 
@@ -57,39 +51,23 @@ export function updatedTotal(
   after: CountTimeline,
   asOf: Instant,
 ): CountTimeline {
-  const sums = emptyTimeline();
-  const add = (timeline: CountTimeline, sign: 1 | -1): void => {
-    for (const moment of momentsOf(timeline)) {
-      const effectiveAt = moment < asOf ? asOf : moment;
-      sums[effectiveAt] = addCounts(sums[effectiveAt] ?? noCounts, getChange(timeline, moment), sign);
-    }
-  };
-  add(total, 1);
-  add(before, -1);
-  add(after, 1);
-  return dropEmptyChanges(sums);
+  const sums: CountChange[] = [];
+  for (const { at, change } of total) addChange(sums, latest(at, asOf), change, 1);
+  for (const { at, change } of before) addChange(sums, latest(at, asOf), change, -1);
+  for (const { at, change } of after) addChange(sums, latest(at, asOf), change, 1);
+  return sums.filter(({ change }) => change.some((count) => count !== 0));
 }
 
-/** Leaves out the moments at which no count changes, and sorts the others. */
-function dropEmptyChanges(timeline: CountTimeline): CountTimeline {
-  const nonEmptyChanges = emptyTimeline();
-  for (const moment of momentsOf(timeline).sort()) {
-    const change = getChange(timeline, moment);
-    if (Object.values(change).some((count) => count !== 0)) nonEmptyChanges[moment] = change;
-  }
-  return nonEmptyChanges;
+function addChange(timeline: CountChange[], at: Instant, change: Counts, sign: 1 | -1): void {
+  const nextPlace = timeline.findLastIndex((earlier) => earlier.at < at) + 1;
+  const next = timeline[nextPlace];
+  if (next && next.at !== at) timeline.splice(nextPlace, 0, { at, change: addCounts([], change, sign) });
+  else timeline[nextPlace] = { at, change: addCounts(next?.change ?? [], change, sign) };
 }
 
-export const momentsOf = (timeline: CountTimeline): Instant[] => Object.keys(timeline) as Instant[];
-
-/** Returns the change at one of the timeline's own moments. */
-export const getChange = (timeline: CountTimeline, moment: Instant): Counts =>
-  orThrow(timeline[moment], 'the change at a moment of the timeline');
-
-/** Adds `change` to `counts`, or subtracts it if `sign` is -1. Neither object is modified. */
+/** Adds `change` to `counts`, or subtracts it if `sign` is -1. Neither list is modified. */
 export function addCounts(counts: Counts, change: Counts, sign: 1 | -1 = 1): Counts {
-  if (counts === noCounts && sign === 1) return change;
-  const sum: Record<string, number> = { ...counts };
-  for (const name in change) sum[name] = (sum[name] ?? 0) + sign * orThrow(change[name], 'a count');
-  return sum;
+  if (change.length === 0) return counts;
+  if (sign === -1) return change.map((count, place) => (counts[place] ?? 0) - count);
+  return counts.length === 0 ? change : change.map((count, place) => (counts[place] ?? 0) + count);
 }

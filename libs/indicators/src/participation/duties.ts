@@ -39,9 +39,9 @@ export function noteDuty(
   const existingDuty = duties[fact.obligation];
   if (fact.fact === 'obligationDue') {
     // If an obligation is stated again, earlier discharges no longer count, but it stays excused.
-    const excuse = existingDuty?.aside ? { aside: true } : {};
-    const dates = { dueAt: fact.dueAt, ...ifSet({ lateAfter: fact.unpaidParts?.[0]?.lateAfter }) };
-    const duty = { metAt: null, discharges: [], ...excuse, of: fact.of, ...dates };
+    const { of, dueAt, unpaidParts } = fact;
+    const optionalFields = ifSet({ aside: existingDuty?.aside, lateAfter: unpaidParts?.[0]?.lateAfter });
+    const duty = { metAt: null, discharges: [], of, dueAt, ...optionalFields };
     return { ...duties, [fact.obligation]: duty };
   }
   if (!existingDuty) return duties;

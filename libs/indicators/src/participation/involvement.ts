@@ -32,22 +32,33 @@ export type ParticipationState = ByParty<Involvement>;
 /** Notes what a fact says about the part of an enterprise in a joint action. */
 export function noteInvolvement(state: ParticipationState, fact: Fact): ParticipationState {
   if (!('enterprise' in fact)) return state;
-  const { action, enterprise } = fact;
-  const key = `${actionKey(action)}/${enterprise}`;
-  const changes = deriveChanges(fact, state[key]);
-  if (!changes) return state;
-  const before = state[key] ?? { action, enterprise, ...noSteps };
-  return { ...state, [key]: { ...before, ...changes } };
+  const key = involvementKey(fact);
+  const involvement = evolveInvolvement(state[key], fact);
+  return involvement && involvement !== state[key] ? { ...state, [key]: involvement } : state;
 }
 
-const noSteps = {
+type Subject = Pick<Involvement, 'action' | 'enterprise'>;
+
+export const involvementKey = ({ action, enterprise }: Subject): string => `${actionKey(action)}/${enterprise}`;
+
+/** Returns the involvement after a fact about it. A fact that says nothing about taking part leaves it as it is. */
+export function evolveInvolvement(before: Involvement | undefined, fact: Fact & Subject): Involvement | undefined {
+  const changes = deriveChanges(fact, before);
+  return changes ? { ...(before ?? withoutSteps(fact)), ...changes } : before;
+}
+
+const withoutSteps = ({ action, enterprise }: Subject): Involvement => ({
+  action,
+  enterprise,
   response: null,
   declineReason: null,
   intended: false,
   committed: false,
   withdrawn: false,
   obligations: {},
-};
+  wasInvited: false,
+  isMoved: false,
+});
 
 /** Returns the fields that a fact changes, or undefined if the fact says nothing about taking part. */
 function deriveChanges(fact: Fact, involvement: Involvement | undefined): Partial<Involvement> | undefined {

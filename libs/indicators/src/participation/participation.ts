@@ -5,7 +5,7 @@ import { computed, count, enterpriseId, ratio, ratioShape, type FigureOf } from 
 import type { Indicator } from '../indicator';
 import { addCounts, type Counts } from './count-timeline';
 import { countActions, noteInvolvement, type Involvement, type ParticipationState } from './involvement';
-import { countInvolvement, deriveSteps } from './steps';
+import { countInvolvement, deriveSteps, nameSteps } from './steps';
 
 // The participation figure counts how far enterprises get in joint actions, in four steps: invited, responded,
 // committed and fulfilled. It is computed from involvements. An involvement holds what one enterprise did in one joint
@@ -124,7 +124,7 @@ export function countStepsPerAction(involvements: readonly Involvement[], asOf: 
 export function sumByMember(stepsInActions: readonly StepsInAction[]): Map<EnterpriseId, Counts> {
   const members = new Map<EnterpriseId, Counts>();
   for (const { enterprise, steps } of stepsInActions) {
-    members.set(enterprise, addCounts(members.get(enterprise) ?? {}, steps));
+    members.set(enterprise, addCounts(members.get(enterprise) ?? [], steps));
   }
   return members;
 }
@@ -164,8 +164,9 @@ export function buildParticipationFigure({ members, ...totals }: ParticipationTo
 
 /** Lists the enterprises that are involved in any joint action, in the order of their ids. */
 export function buildMemberFigures(members: ReadonlyMap<EnterpriseId, Counts>): MemberParticipation[] {
-  const involvedMembers = [...members].filter(([, { invited = 0, tookPart = 0 }]) => invited + tookPart > 0);
-  return sortBy(involvedMembers, [([id]) => id]).map(([id, counts]) => toMemberParticipation(id, counts));
+  const figures = [...members].map(([id, counts]) => toMemberParticipation(id, counts));
+  const involvedMembers = figures.filter(({ invited, tookPart }) => invited + tookPart > 0);
+  return sortBy(involvedMembers, ['enterpriseId']);
 }
 
 /** Counts the enterprises that reached each step in at least one joint action. */
@@ -181,8 +182,7 @@ export function buildFunnel(members: readonly MemberParticipation[]): Funnel {
 }
 
 function toMemberParticipation(id: EnterpriseId, counts: Counts): MemberParticipation {
-  const { invited = 0, responded = 0, committed = 0, tookPart = 0, fulfilled = 0 } = counts;
-  const { due = 0, met = 0, payments = 0, onTime = 0 } = counts;
+  const { invited, responded, committed, tookPart, fulfilled, due, met, payments, onTime } = nameSteps(counts);
   const obligations = ratio(met, due);
   return {
     enterpriseId: id,

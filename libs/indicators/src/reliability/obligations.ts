@@ -1,7 +1,7 @@
 // Folds facts into the obligations from which reliability is computed. A discharge reports how a share of an obligation
 // ended. Its outcome runs from '0' (missed) to '1' (kept), or is `neutral` if that share was excused. A bill of which
 // half was paid on time and half never has two discharges with a share of 0.5: one with outcome '1' and one with '0'.
-import { mapValues, omit, pick, sumBy } from 'es-toolkit';
+import { mapValues, pick, sumBy } from 'es-toolkit';
 import {
   ifSet,
   neutral,
@@ -102,20 +102,10 @@ function stateObligation(
   // The fact `otherDebt` has none of these three fields.
   const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
   // Of the earlier fields, those that are set below are overwritten. Two are not always set, so they are removed.
-  const earlierFields = existingObligation && omit(existingObligation, ['writtenOff', 'unpaidParts']);
-  return {
-    ...earlierFields,
-    of,
-    enterprise,
-    action,
-    dueAt,
-    graceDays,
-    value,
-    unpaid,
-    ...ifSet({ writtenOff, unpaidParts }),
-    unbilled,
-    discharges: [],
-  };
+  const { writtenOff: _writtenOff, unpaidParts: _parts, ...earlierFields }: Partial<Obligation> = existingObligation ?? {};
+  const unpaidFields = ifSet({ writtenOff, unpaidParts });
+  const stated = { of, enterprise, action, dueAt, graceDays, value, unpaid, ...unpaidFields, unbilled, discharges: [] };
+  return existingObligation ? { ...earlierFields, ...stated } : stated;
 }
 
 /** Appends the fact's discharge, and removes the one that it supersedes. */
@@ -179,7 +169,7 @@ export function metAt(discharges: readonly Discharge[]): Instant | null {
 
 /** Whether the whole obligation was excused, so that it counts neither for nor against the enterprise. */
 export const isExcused = (discharges: readonly Discharge[], asOf: Instant): boolean =>
-  isWhole(discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf));
+  discharges.length > 0 && isWhole(discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf));
 
 /** A share of 1, counted in units of a share's last decimal digit. */
 const wholeShare = 10 ** shareDecimals;

@@ -2,13 +2,14 @@
 // what the same things would have cost alone. The `basis` says what kind of price the baseline is, and the `class` says
 // whether the baseline has independent proof (HARD) or not (SOFT).
 import { Type, type Static } from '@sinclair/typebox';
-import { difference, omit, orderBy, sumBy } from 'es-toolkit';
+import { orderBy, sumBy } from 'es-toolkit';
 import {
   campaignSales,
   Decimal,
   described,
   gatePrice,
   groupBy,
+  ifSet,
   money,
   moneySchema,
   named,
@@ -18,7 +19,6 @@ import {
 import type { Currency, Instant } from '@jointly/kernel';
 import { count, decimal, id, quotient } from '../figure';
 import type { SavingLine } from './saving-line';
-import type { SavingsState } from './savings';
 import { savingClass } from './savings-figures';
 import { savedMinor } from './savings-sums';
 import { actionKey } from '../scope';
@@ -64,20 +64,22 @@ export interface SavingChange extends Omit<SavingLine, 'factId' | 'stage' | 'bas
 }
 
 /**
- * Lists what one fact changed, given the states before and after it. A fact states a whole saving, so a correction from
- * 100 to 80 gives two changes: −100 and +80. Unchanged lines are the same objects in both states, so
+ * Lists what one fact changed, given the lines before and after it. A fact states a whole saving, so a correction from
+ * 100 to 80 gives two changes: −100 and +80. Unchanged lines are the same objects in both lists, so
  * comparing by identity finds the removed and the added lines.
  */
-export function savingChanges(before: SavingsState, after: SavingsState, recordedAt: Instant): SavingChange[] {
-  if (before === after) return [];
-  const linesBefore = Object.values(before);
-  const linesAfter = Object.values(after);
-  const removedLines = difference(linesBefore, linesAfter);
-  const addedLines = difference(linesAfter, linesBefore);
-  return [...removedLines.map(negated), ...addedLines]
-    .filter(({ stage }) => stage === 'REALISED')
-    .map((line) => ({ ...omit(line, ['factId', 'stage', 'baseline', 'quantity']), recordedAt }));
+export function savingChanges(before: Lines, after: Lines, recordedAt: Instant): SavingChange[] {
+  const removedLines = listRealisedExcept(before, after).map(negated);
+  return [...removedLines, ...listRealisedExcept(after, before)].map((line) => {
+    const { action, enterprise, basis, baselineCost, jointCost, subsidy, tax } = line;
+    return { action, enterprise, basis, class: line.class, baselineCost, jointCost, ...ifSet({ subsidy, tax }), recordedAt };
+  });
 }
+
+type Lines = readonly SavingLine[];
+
+const listRealisedExcept = (lines: Lines, excepted: Lines) =>
+  lines.filter((line) => line.stage === 'REALISED' && !excepted.includes(line));
 
 const negated = ({ baselineCost, jointCost, tax, ...line }: SavingLine): SavingLine => ({
   ...line,

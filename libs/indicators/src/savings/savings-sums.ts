@@ -5,9 +5,8 @@ import {
   groupBy,
   orThrow,
   quantityToDecimal,
-  type SavingStage,
 } from '@jointly/kernel';
-import { sortBy } from 'es-toolkit';
+import { mapValues, sortBy } from 'es-toolkit';
 import type { SavingLine } from './saving-line';
 import { actionKey } from '../scope';
 
@@ -44,51 +43,51 @@ const groupKey = ({ basis, class: baselineClass, baselineCost }: SavingLine): st
 /** Returns the key that all stages of one saving share: the joint action or its part, and the enterprise. */
 const savingKey = ({ action, enterprise }: SavingLine): string => `${actionKey(action)}/${enterprise}`;
 
-/** The sums of one group, by stage, LEAKAGE and BOTH. */
-type GroupSums = SavingsSums[string];
+type Lines = readonly SavingLine[];
 
 /** Adds up savings for each basis, class and currency. */
-export function sumSavingLines(lines: readonly SavingLine[]): SavingsSums {
-  const sums: Record<string, GroupSums> = {};
-  for (const [group, groupLines] of groupBy(lines, groupKey)) sums[group] = sumGroup(groupLines);
+export function sumSavingLines(lines: Lines): SavingsSums {
+  const sums: OpenSums = {};
+  for (const linesOfSaving of groupBy(lines, savingKey).values()) addLines(sums, linesOfSaving, [], 1);
   return sums;
 }
 
-function sumGroup(lines: readonly SavingLine[]): GroupSums {
-  const stages: Record<string, Amounts> = {};
-  const add = (stage: string, amounts: Amounts): void => {
-    stages[stage] = addAmounts(stages[stage], amounts);
-  };
-  for (const line of lines) add(line.stage, toAmounts(line));
-  for (const linesOfSaving of groupBy(lines, savingKey).values()) {
-    const findStage = (stage: SavingStage) => linesOfSaving.find((line) => line.stage === stage);
-    const contracted = findStage('CONTRACTED');
-    const realised = findStage('REALISED');
-    if (contracted && realised) add('LEAKAGE', calculateLeakage(contracted, realised));
-    if (realised && findStage('VERIFIED')) add('BOTH', { n: 1 });
-  }
-  return stages;
-}
-
-/** Returns the total after one of its parts has changed: total + after − before. */
-export const changedSums = (total: SavingsSums, before: SavingsSums, after: SavingsSums): SavingsSums =>
-  addSums(addSums(total, after), before, -1);
-
-/** Adds `change` to the total, or subtracts it if `sign` is -1. */
-function addSums(total: SavingsSums, change: SavingsSums, sign: 1 | -1 = 1): SavingsSums {
-  const sums = { ...total };
-  for (const [group, changedStages] of Object.entries(change)) {
-    const stages = { ...sums[group] };
-    for (const [stage, amounts] of Object.entries(changedStages)) {
-      stages[stage] = addAmounts(stages[stage], amounts, sign);
-    }
-    sums[group] = filterAndSort(stages, ({ n }) => n !== 0);
-  }
+/**
+ * Returns the total after the lines of one enterprise in one joint action, or in a part of it, have changed. Lines
+ * that are in both lists are not added up again.
+ */
+export function changedSums(total: SavingsSums, before: Lines, after: Lines): SavingsSums {
+  const sums = mapValues(total, (stages) => ({ ...stages }));
+  addLines(sums, after, before, 1);
+  addLines(sums, before, after, -1);
+  for (const [group, stages] of Object.entries(sums)) sums[group] = filterAndSort(stages, ({ n }) => n !== 0);
   return filterAndSort(sums, (stages) => Object.keys(stages).length > 0);
 }
 
+type OpenSums = Record<string, Record<string, Amounts>>;
+
+/** Adds or subtracts the lines of one saving, except for what follows from the `unchanged` lines alone. */
+function addLines(sums: OpenSums, lines: Lines, unchanged: Lines, sign: 1 | -1): void {
+  const add = (line: SavingLine, name: string, amounts: Amounts): void => {
+    const stages = (sums[groupKey(line)] ??= {});
+    stages[name] = addAmounts(stages[name], amounts, sign);
+  };
+  for (const line of lines) {
+    const isChanged = !unchanged.includes(line);
+    if (isChanged) add(line, line.stage, toAmounts(line));
+    if (line.stage !== 'CONTRACTED' && line.stage !== 'VERIFIED') continue;
+    const realised = lines.find((later) => later.stage === 'REALISED' && groupKey(later) === groupKey(line));
+    if (!realised || (!isChanged && unchanged.includes(realised))) continue;
+    if (line.stage === 'CONTRACTED') add(line, 'LEAKAGE', calculateLeakage(line, realised));
+    else add(line, 'BOTH', { n: 1 });
+  }
+}
+
 /** Leaves out empty sums, and sorts the others, so that the result does not depend on the order of the changes. */
-function filterAndSort<Value>(values: Readonly<Record<string, Value>>, hasContent: (value: Value) => boolean) {
+function filterAndSort<Value>(values: Record<string, Value>, hasContent: (value: Value) => boolean) {
+  const names = Object.keys(values);
+  const isSorted = names.every((name, place) => name <= (names[place + 1] ?? name));
+  if (isSorted && Object.values(values).every(hasContent)) return values;
   const entries = Object.entries(values).filter(([, value]) => hasContent(value));
   return Object.fromEntries(sortBy(entries, [([name]) => name]));
 }
@@ -130,20 +129,23 @@ const toAmounts = (line: SavingLine): Amounts => ({
  * 1,000 was contracted for 100 bags and only 90 were accepted, `volume` is 100.
  */
 function calculateLeakage(contractedLine: SavingLine, realisedLine: SavingLine): Amounts {
+  const contracted = savedMinor(contractedLine);
+  const realised = savedMinor(realisedLine);
+  const isSale = contractedLine.basis === gatePrice;
+  const isBoughtInFull = !isSale && realisedLine.quantity.value === contractedLine.quantity.value;
+  if (isBoughtInFull) return { n: 1, contracted, realised, volume: 0, market: 0 };
   const realisedShare = quantityToDecimal(realisedLine.quantity).div(contractedLine.quantity.value);
   const unrealisedShare = new Decimal(1).minus(realisedShare);
-  const contracted = savedMinor(contractedLine);
   // The price of buying alone is fixed when a member commits, so `market` is 0 for a purchase. A sale is compared with
   // the gate price, which traders pay. That price changes until the goods are handed over, and `market` is the part of
   // the gain that this change took away.
-  const isSale = contractedLine.basis === gatePrice;
   const baselineAtContractPrice = isSale
     ? rounded(realisedShare.times(contractedLine.baselineCost.minor))
     : realisedLine.baselineCost.minor;
   return {
     n: 1,
     contracted,
-    realised: savedMinor(realisedLine),
+    realised,
     volume: rounded(unrealisedShare.times(contracted)),
     market: plus(realisedLine.baselineCost.minor, negated(baselineAtContractPrice)),
   };

@@ -151,13 +151,13 @@ describe('Savings', () => {
   });
 
   test('a savings total stays exact after amounts beyond the safe integers are added and removed', () => {
-    const sums = (baselineCost: number) =>
-      sumSavingLines(Object.values(fold(savings, [saves('REALISED', 'abebe', 1, baselineCost, 0)])));
-    const small = sums(7);
-    const large = [0.25, 0.5].map((birr) => sums(9e13 - birr));
-    const grandTotal = large.reduce((total, part) => changedSums(total, {}, part), small);
+    const lines = (baselineCost: number) =>
+      Object.values(fold(savings, [saves('REALISED', 'abebe', 1, baselineCost, 0)]));
+    const small = sumSavingLines(lines(7));
+    const large = [0.25, 0.5].map((birr) => lines(9e13 - birr));
+    const grandTotal = large.reduce((total, part) => changedSums(total, [], part), small);
     expect(grandTotal['STANDALONE HARD ETB']!['REALISED']!['saving']).toBe(String(18n * 10n ** 15n + 700n - 75n));
-    expect(large.reduce((total, part) => changedSums(total, part, {}), grandTotal)).toEqual(small);
+    expect(large.reduce((total, part) => changedSums(total, part, []), grandTotal)).toEqual(small);
   });
 
   test('the savings view is empty without saving facts', () => {

@@ -1,5 +1,5 @@
-import { omitBy } from 'es-toolkit';
-import { ifSet, quantityToDecimal, type Fact } from '@jointly/kernel';
+import { keyBy } from 'es-toolkit';
+import { ifSet, type Fact } from '@jointly/kernel';
 import type { Indicator } from '../indicator';
 import type { SavingLine } from './saving-line';
 import { savingsFigures, type SavingsFigure } from './savings-figures';
@@ -23,34 +23,32 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
   initial: {},
 
   evolve(state: SavingsState, fact: Fact): SavingsState {
-    if (fact.fact !== 'saving') return state;
-    const { id: factId, action, enterprise, stage, baseline, basis, quantity, baselineCost, jointCost, subsidy } = fact;
-    const key = `${actionKey(action)}/${enterprise}/${stage}/${basis}`;
-    const isReplaced = (line: SavingLine, lineKey: string) => lineKey === key || line.factId === fact.supersedes;
-    const remainingLines = omitBy(state, isReplaced) as SavingsState;
-    if (fact.isWithdrawn || isTakenBack(fact)) return remainingLines;
-    const newLine: SavingLine = {
-      factId,
-      action,
-      enterprise,
-      stage,
-      baseline,
-      basis,
-      class: fact.class,
-      quantity,
-      baselineCost,
-      jointCost,
-      ...ifSet({ subsidy, tax: fact.tax }),
-    };
-    return { ...remainingLines, [key]: newLine };
+    return fact.fact === 'saving' ? toSavingsState(evolveSavingLines(Object.values(state), fact)) : state;
   },
 
   view: (state) => savingsFigures(sumSavingLines(Object.values(state))),
 };
+
+export const toSavingsState = (lines: readonly SavingLine[]): SavingsState =>
+  keyBy(lines, ({ action, enterprise, stage, basis }) => `${actionKey(action)}/${enterprise}/${stage}/${basis}`);
+
+/** Returns the lines after a fact. Those that it does not replace stay the same objects. */
+export function evolveSavingLines(lines: readonly SavingLine[], fact: Extract<Fact, { fact: 'saving' }>): SavingLine[] {
+  const { id: factId, action, enterprise, stage, baseline, basis, quantity, baselineCost, jointCost, subsidy } = fact;
+  const isRestated = (line: SavingLine) =>
+    line.stage === stage && line.basis === basis && line.enterprise === enterprise && actionKey(line.action) === actionKey(action);
+  const remainingLines = lines.filter((line) => !isRestated(line) && line.factId !== fact.supersedes);
+  if (fact.isWithdrawn || isTakenBack(fact)) return remainingLines;
+  const newLine: SavingLine = {
+    factId, action, enterprise, stage, baseline, basis, class: fact.class, quantity, baselineCost, jointCost,
+    ...ifSet({ subsidy, tax: fact.tax }),
+  };
+  return [...remainingLines, newLine];
+}
 
 /**
  * Whether a promised saving was taken back completely; it is then left out. If goods were ordered but none received,
  * the saving stays in the figure, and all of it counts as lost.
  */
 const isTakenBack = ({ stage, quantity }: Pick<SavingLine, 'stage' | 'quantity'>): boolean =>
-  (stage === 'ESTIMATED' || stage === 'CONTRACTED') && quantityToDecimal(quantity).isZero();
+  (stage === 'ESTIMATED' || stage === 'CONTRACTED') && Number(quantity.value) === 0;

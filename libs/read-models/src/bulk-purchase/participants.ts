@@ -32,7 +32,7 @@ function updateParticipant(
   const { purchaseId, enterpriseId } = data;
   if (enterpriseId === undefined) return;
   const key = [purchaseId, enterpriseId];
-  const participant = participants.get(key) ?? { ...newParticipant, purchaseId, enterpriseId, since: sequence };
+  const participant = participants.get(key) ?? { purchaseId, enterpriseId, since: sequence, ...newParticipant };
   participants.put(key, withChange(participant, change));
 }
 
@@ -87,12 +87,12 @@ export function updatePrepayment(
   const { prepayments, charges, currency } = state as Purchase;
   const requestedMinor = prepayments.get(enterpriseId, 0);
   // The prepayment is billed as a charge. It counts as settled if the member has no unsettled charge.
-  const settled = charges.every((charge) => charge.settled || charge.enterpriseId !== enterpriseId);
+  const isSettled = () => charges.every((charge) => charge.settled || charge.enterpriseId !== enterpriseId);
   const newDueAt = event.type === 'PrepaymentChanged' ? event.data.dueAt : undefined;
   updateParticipant(event, tables, ({ prepayment }) => {
     if (requestedMinor <= 0) return { prepayment: null };
     const dueAt = newDueAt ?? prepayment?.dueAt;
-    return { prepayment: { amount: money(requestedMinor, currency), settled, ...ifSet({ dueAt }) } };
+    return { prepayment: { amount: money(requestedMinor, currency), settled: isSettled(), ...ifSet({ dueAt }) } };
   });
 }
 
@@ -165,7 +165,7 @@ function addAllocation(
   const { amount, tax, prepaid } = allocation;
   // The cost is settled at once if the member has paid all of it before the order.
   const settled = amount.minor + (tax?.minor ?? 0) <= (prepaid?.minor ?? 0);
-  return { allocations: [...allocations, { ...allocation, settled }] };
+  return { allocations: [...allocations, { settled, ...allocation }] };
 }
 
 /** The events that change a member's own part of a purchase. */

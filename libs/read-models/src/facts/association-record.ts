@@ -27,7 +27,7 @@ export class AssociationRecordQueries {
         .from('participation', { actionId })
         .select(sql<string>`enterprise`.as('id'))
         .distinct()
-        .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
+        .where(sql<boolean>`document ->> '$.state.committed'`)
         .limit(leastMembers)
         .execute();
       members.set(actionId, idsOf(rows));
@@ -74,8 +74,7 @@ export class AssociationRecordQueries {
     // A fact says only when an obligation is due. The table `participation` says whether it was met.
     const actionIds = uniq(obligationsInPeriod.map(({ action }) => action.id));
     const participations = await flatMapAsync(actionIds, (actionId) => this.reader.find('participation', { actionId }));
-    const involvements = participations.flatMap(({ state }) => Object.values(state));
-    const statusByObligation = new Map(involvements.flatMap(({ obligations }) => Object.entries(obligations)));
+    const statusByObligation = new Map(participations.flatMap(({ state }) => Object.entries(state.obligations)));
     return obligationsInPeriod.flatMap(({ obligation, dueAt: at, enterprise, counterparty }) => {
       const status = statusByObligation.get(obligation);
       if (!status || isLeftOut(status, until)) return [];

@@ -7,10 +7,8 @@ import type { EnterpriseId, Instant } from '@jointly/kernel';
 
 /** A stored fact; `body` is the whole fact as JSON. */
 export interface FactRow {
-  readonly id: string;
   /** The kind of fact, such as `invited`. */
   readonly fact: string;
-  readonly actionKind: string;
   readonly actionId: string;
   /** Null if a fact is about an action as a whole. */
   readonly enterprise: string | null;
@@ -86,5 +84,5 @@ export interface AssociationTime {
   readonly asOf: Instant;
   /** Null before the association was founded. */
   readonly rules: AssociationRules | null;
-  readonly timeZone?: string;
+  readonly timeZone?: string | undefined;
 }

@@ -1,11 +1,11 @@
 // Reads the obligations of members, and caches them for each member. A payment changes the obligations of only one
 // member, so only that member's are read again.
-import { folds, type Obligations, type ReliabilityState } from '@jointly/indicators';
+import type { Obligations, ReliabilityState } from '@jointly/indicators';
 import type { EnterpriseId } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { jsonList, type Reader } from '../reader';
-import type { PartDocument } from './documents';
+import { partFolds, type Part } from './parts';
 import type { facts } from './projection';
 
 type Facts = Reader<typeof facts>;
@@ -62,5 +62,5 @@ async function readStoredObligations(reader: Facts, members: readonly MemberVers
     .where('enterprise', 'in', jsonList(members.map(({ enterprise }) => enterprise)))
     .orderBy('key')
     .execute();
-  return folds.reliability.merge(rows.map((row) => parseDocument<PartDocument<ReliabilityState>>(row).state));
+  return partFolds.reliability.merge(rows.map(parseDocument<Part<'reliability'>>));
 }

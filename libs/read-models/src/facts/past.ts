@@ -4,20 +4,18 @@ import {
   countActions,
   countsAt,
   countDeclines,
-  folds,
+  changedSums,
   buildParticipationFigure,
   savingsFigures,
   type Participation,
-  type ParticipationState,
   type SavingsFigure,
-  type SavingsState,
   type SavingsSums,
 } from '@jointly/indicators';
 import { orThrow, type Fact, type Instant } from '@jointly/kernel';
-import { wholeAssociation, type Changed, type DocumentId } from '@jointly/projections';
-import type { MemberTotals, PartDocument, PartTotals, SavingsTotals } from './documents';
-import { notePart } from './projection';
-import { totalParticipation, totalSavings } from './totals';
+import type { Changed, DocumentId } from '@jointly/projections';
+import type { MemberTotals, PartDocument, PartTotals } from './documents';
+import { listStates, notePart, type PartStates } from './parts';
+import { totalParticipation } from './totals';
 
 /** An event's place in an association's log, and the time when it was recorded. Figures use no other time. */
 export interface LogTime {
@@ -80,31 +78,36 @@ class PartsInMemory<State> extends InMemory<PartDocument<State>> {
 /** Folds an association's facts in the order of their recording, as the read model does, but in memory. */
 export class PastFigures {
   private sequence = 0;
-  private readonly participation = new PartsInMemory<ParticipationState>();
-  private readonly savings = new PartsInMemory<SavingsState>();
+  private readonly participation = new PartsInMemory<PartStates['participation']>();
+  private readonly savings = new PartsInMemory<PartStates['savings']>();
+  private sums: SavingsSums = {};
   private readonly totals = {
     partTotals: new InMemory<PartTotals>(),
     memberTotals: new InMemory<MemberTotals>(),
-    savingsTotals: new InMemory<SavingsTotals>(),
   };
 
   /** Folds the next fact. The totals are brought up to date only when `at` is called. */
   take(fact: RecordedFact): void {
     this.sequence = fact.since;
     if (!('enterprise' in fact)) return;
-    notePart(fact, fact.recordedAt, folds.participation, this.participation);
-    notePart(fact, fact.recordedAt, folds.savings, this.savings);
+    notePart(fact, fact.recordedAt, 'participation', this.participation);
+    notePart(fact, fact.recordedAt, 'savings', this.savings);
   }
 
   /** Returns the figures at a moment, which must not be earlier than the last fact that was folded. */
   at(asOf: Instant): FiguresAt {
     const { participation, savings, totals, sequence } = this;
-    participation.addUp((part) => totalParticipation(part, totals));
-    savings.addUp((part) => totalSavings(part, totals));
-    const involvements = [...participation.values()].flatMap(({ state }) => Object.values(state));
+    participation.addUp((part) => {
+      const sumOfPieces = totals.partTotals.get([part.after.actionId, part.after.enterprise])?.course ?? [];
+      totalParticipation(part, sumOfPieces, totals);
+    });
+    savings.addUp(({ before, after }) => {
+      this.sums = changedSums(this.sums, before?.state ?? [], after.state);
+    });
+    const involvements = listStates([...participation.values()]);
     const figureTotals = {
       members: totals.memberTotals.values(),
-      sums: totals.savingsTotals.get(wholeAssociation)?.sums ?? {},
+      sums: this.sums,
       actions: countActions(involvements),
       declined: countDeclines(involvements),
     };

@@ -7,7 +7,6 @@ import {
   calculateActionResults,
   findEarlierStarts,
   findPeriodParticipants,
-  folds,
   hardShare,
   calculatePeriodParticipation,
   isRecorded,
@@ -21,9 +20,10 @@ import { earliest, later, type Currency, type EnterpriseId, type Instant } from 
 import { pick } from 'es-toolkit';
 import { sql } from 'kysely';
 import type { Reader } from '../reader';
-import type { ActionTimes, PartDocument } from './documents';
+import type { ActionTimes } from './documents';
 import { InMemory } from './past';
-import { notePart, listPartObligations, type facts } from './projection';
+import { listStates, notePart, partFolds, type Part } from './parts';
+import type { facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
 import { readRecordedDays } from './recorded-days';
 import { cacheVersion } from './result-tables';
@@ -51,7 +51,6 @@ interface ResultTimeLimits {
 }
 
 type Subject = Pick<Scope, 'action' | 'enterprise'>;
-type Part<Name extends keyof IndicatorStates> = PartDocument<IndicatorStates[Name]>;
 
 /** @throws NothingRecorded for an association without events */
 export class PeriodQueries {
@@ -93,10 +92,10 @@ export class PeriodQueries {
       const participants = new Set<EnterpriseId>();
       const notEnded = sql`AND "lastAt" >= ${period.from}`;
       for (const { actionId } of await this.reader.find('actions', {}, notEnded)) {
-        for (const { state } of await this.reader.find('participation', { actionId }, notEnded)) {
-          if (!countsRecords && Object.values(state).some(({ action }) => isRecorded(action))) continue;
-          for (const enterprise of findPeriodParticipants(state, period)) participants.add(enterprise);
-        }
+        const parts = await this.reader.find('participation', { actionId }, notEnded);
+        const counted = parts.filter(({ state }) => countsRecords || !isRecorded(state.action));
+        const state = partFolds.participation.merge(counted);
+        for (const enterprise of findPeriodParticipants(state, period)) participants.add(enterprise);
         await nextTurn();
       }
       return participants;
@@ -158,10 +157,8 @@ export class PeriodQueries {
     const resultsKnownUntil = async (until: Instant) => {
       await nextTurn();
       const { participation, reliability } = await this.partsAtEnd(action, scope, { from: period.from, until });
-      const involvements = participation
-        .filter(({ asOf }) => asOf >= period.from)
-        .flatMap(({ state }) => Object.values(state));
-      const obligations = reliability.flatMap(listPartObligations);
+      const involvements = listStates(participation.filter(({ asOf }) => asOf >= period.from));
+      const obligations = reliability.flatMap(({ state }) => Object.values(state));
       return calculateActionResults(involvements, obligations, period, now, earliest(now, until));
     };
     const read = async () => {
@@ -196,8 +193,8 @@ export class PeriodQueries {
     for await (const page of this.indicators.facts({ ...scope, action: actionId }, lastMoment))
       for (const fact of page) {
         if (!('enterprise' in fact)) continue;
-        notePart(fact, fact.recordedAt, folds.participation, participation);
-        notePart(fact, fact.recordedAt, folds.reliability, reliability);
+        notePart(fact, fact.recordedAt, 'participation', participation);
+        notePart(fact, fact.recordedAt, 'reliability', reliability);
       }
     return { participation: [...participation.values()], reliability: [...reliability.values()] };
   }

@@ -29,8 +29,9 @@ import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import type { ActionSavings, PartDocument } from './documents';
+import type { ActionSavings } from './documents';
 import { readObligations } from './member-obligations';
+import { partFolds, type Part } from './parts';
 import { figuresFrom, foldFiguresAt, type FiguresAt, type LogTime, type RecordedFact } from './past';
 import type { facts } from './projection';
 import { readSequenceAt, readTotals } from './stored-totals';
@@ -264,7 +265,7 @@ export class IndicatorQueries {
       .select('document')
       .orderBy('key')
       .execute();
-    return folds[name].merge(rows.map((row) => parseDocument<PartDocument<IndicatorStates[Name]>>(row).state));
+    return partFolds[name].merge(rows.map(parseDocument<Part<Name>>));
   }
 }
 

@@ -1,6 +1,6 @@
 // Stores the facts from which results are computed. Results say what members spent, saved and kept in joint actions.
 // For each joint action, `resultTimes` has its last event, so that queries know when a cached result is outdated.
-import { latest, type Fact, type Instant, type ResultFact } from '@jointly/kernel';
+import { latest, type ActionRef, type Fact, type Instant, type ResultFact } from '@jointly/kernel';
 import { documents, rows, type Writers } from '@jointly/projections';
 import type { ActionTimes, FactRow } from './documents';
 
@@ -28,7 +28,7 @@ export const resultTables = {
 };
 
 type Tables = Writers<typeof resultTables>;
-type EventTime = Pick<ResultTimes, 'sequence' | 'asOf'>;
+export type EventTime = Pick<ResultTimes, 'sequence' | 'asOf'>;
 
 /** Says in whose results a fact is read. The association's costs and leftovers are in no member's. */
 function findReader({ fact, enterprise }: ResultFact): string | null {
@@ -39,15 +39,18 @@ function findReader({ fact, enterprise }: ResultFact): string | null {
 export function storeResultFact(fact: ResultFact, time: EventTime, tables: Tables): void {
   const enterprise = findReader(fact);
   tables.resultFacts.append({ actionId: fact.action.id, enterprise, asOf: time.asOf, body: JSON.stringify(fact) });
-  noteResultChange(fact, time, tables);
+  noteResultChange(fact.action, time, findLastTime(fact, time.asOf), tables);
 }
 
-/** Notes that the results of the fact's joint action have to be computed again. */
-export function noteResultChange(fact: Fact | ResultFact, time: EventTime, { resultTimes }: Tables): void {
-  const { id: actionId, kind } = fact.action;
-  const { since = time.asOf, lastAt = time.asOf } = resultTimes.get(actionId) ?? {};
-  const times = { since, ...time, lastAt: [time.asOf, ...timesNamedBy(fact)].reduce(latest, lastAt) };
-  resultTimes.put(actionId, { actionId, kind, ...times });
+/**
+ * Notes that the results of a joint action have to be computed again.
+ * @param namedAt the latest time that the event or its facts name
+ */
+export function noteResultChange(action: ActionRef, time: EventTime, namedAt: Instant, { resultTimes }: Tables): void {
+  const { id: actionId, kind } = action;
+  const { sequence, asOf } = time;
+  const { since = asOf, lastAt = asOf } = resultTimes.get(actionId) ?? {};
+  resultTimes.put(actionId, { actionId, kind, since, sequence, asOf, lastAt: latest(lastAt, namedAt) });
 }
 
 /**
@@ -59,7 +62,10 @@ export function cacheVersion({ sequence, lastAt }: Pick<ActionTimes, 'sequence' 
   return `${sequence} ${isOver ? 'over' : now}`;
 }
 
-export function timesNamedBy(fact: Fact | ResultFact): readonly Instant[] {
+/** Returns the latest time that a fact names, or `atLeast` if that is later. */
+export const findLastTime = (fact: Fact | ResultFact, atLeast: Instant): Instant => timesNamedBy(fact).reduce(latest, atLeast);
+
+function timesNamedBy(fact: Fact | ResultFact): readonly Instant[] {
   // An unpaid part changes the results once more, when its due day ends.
   if ('unpaidParts' in fact && fact.unpaidParts) return fact.unpaidParts.map(({ lateAfter }) => lateAfter);
   if ('dueAt' in fact) return [fact.dueAt];

@@ -49,7 +49,7 @@ export function factsAboutBill(
   const subject = describeSubject(account, bill);
   const dueAt = parts[0]?.dueAt ?? ownDueAt;
   const value = money(parts.length > 0 ? sumMinor(parts) : bill.minor, account.currency);
-  const debt = { ...subject, dueAt, value, ...(!isUnconfirmed(account, bill) && unpaidFields(parts)) };
+  const debt = { dueAt, value, ...subject, ...(!isUnconfirmed(account, bill) && unpaidFields(parts)) };
   const disputeFacts = describeDisputes(account, bill, isLeading, counting);
   if (!bill.observed) return [{ fact: 'otherDebt', unpaid: 0, ...debt }, ...disputeFacts];
 

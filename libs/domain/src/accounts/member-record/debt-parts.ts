@@ -53,6 +53,7 @@ export function listParts(account: OpenAccount, allBills: readonly Item[], count
 
 /** Lowering a bill leaves its unsigned amount as it was, so a bill that continues it would count those goods twice. */
 function sumUnsigned({ items }: OpenAccount, bills: readonly Item[]): number {
+  if (!bills.some(({ observed }) => observed?.unsigned)) return 0;
   const chains = [...groupBy(bills, (bill) => findChainId(items, bill)).values()];
   return sumBy(chains, (chain) => Math.max(...chain.map(({ observed }) => observed?.unsigned ?? 0)));
 }
@@ -112,8 +113,8 @@ function observeCredit(credit: Item, part: DebtPart): Observation {
   // nothing about the member. After the grace period, it counts as a late payment.
   const isSetOff = kind === 'OBLIGATION';
   // Officers choose when they record a sale, so its proceeds (which have `countsFrom`) get no grace period.
-  const neutralUntil = countsFrom ? lateAfter : endOfGrace(part);
-  if (isSetOff && at <= neutralUntil) return { outcome: neutral, observedAt: dueAt };
+  const isNeutral = isSetOff && at <= (countsFrom ? lateAfter : endOfGrace(part));
+  if (isNeutral) return { outcome: neutral, observedAt: dueAt };
   if (at <= lateAfter) return { outcome: '1', observedAt: at, paidAt: at };
   return {
     outcome: paymentOutcome(dueAt, at, graceDays),

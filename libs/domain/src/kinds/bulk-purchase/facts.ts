@@ -9,14 +9,14 @@ import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../joint-action/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { withoutTax } from './rules/tax';
-import { memberCostWith, memberCostOf } from './state/evolve/settlement';
+import { memberCostOf } from './state/evolve/settlement';
 import type { Commitment, Purchase } from './state/purchase';
 import { factsOfLeftTie, leftoverFacts, movedPartFacts } from './moved-facts';
 import { factIds } from '../../parts/fact-ids';
 import { withVerifiedBaseline } from './state/evolve/baseline';
 import { findKeptQuantity } from './state/returns';
 
-/** Each function gets the purchase as it was before the event, and the event. */
+/** Each function gets the purchase as it was before the event, the event, and the purchase after it. */
 export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   EnterpriseInvited: (_before, { data }) => [purchaseFact(data, { fact: 'invited', enterprise: data.enterpriseId })],
   InvitationDeclined: (_before, { data }) => {
@@ -53,7 +53,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   MemberDeliveryShared: (before, { data: { enterpriseId, quantity } }) =>
     quantity.value === '0' ? zeroSavingFacts(before, enterpriseId, 'REALISED') : [],
   CostsAllocated: tieFacts,
-  MemberCostAllocated: (before, event) => [...realisedFacts(before, event), ...prepaidFacts(event)],
+  MemberCostAllocated: (_before, event, after) => [...realisedFacts(after, event), ...prepaidFacts(event)],
   BulkPurchaseCancelled: calledOffFacts,
   ...withoutFacts(
     'BulkPurchaseOpened',
@@ -115,8 +115,8 @@ interface OfPurchase {
 
 /** The fact, with the purchase that it is about. */
 const purchaseFact = ({ purchaseId }: OfPurchase, fact: FactWithoutAction): NewFact => ({
-  ...fact,
   action: { kind: 'bulkPurchase', id: purchaseId },
+  ...fact,
 });
 
 /** States that the member accepted its invitation, unless an earlier demand or commitment has stated that. */
@@ -218,7 +218,7 @@ function tieFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CostsAl
  * the only invoice for the goods was voided, the saving is zero until a new invoice is shared.
  */
 function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>): NewFact[] {
-  const { cost, supplierTax, includesGoods } = memberCostWith(purchase, data);
+  const { cost, supplierTax, includesGoods } = memberCostOf(purchase, data.enterpriseId);
   if (!includesGoods) return [];
   return areGoodsBilled(purchase)
     ? withoutTax(savingFacts(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost), supplierTax)
@@ -282,13 +282,14 @@ const savingFacts = (
 ): NewFact[] =>
   baselines.map(({ baselineId, unitPrice }) => {
     const { basis } = getOrThrow(purchase.baselines, baselineId);
-    const baselineFields = { baseline: baselineId, basis, class: baselineClass[basis] };
     const baselineCost = amountAt(unitPrice, quantity);
     return purchaseFact(purchase, {
       fact: 'saving',
       stage,
       enterprise,
-      ...baselineFields,
+      baseline: baselineId,
+      basis,
+      class: baselineClass[basis],
       quantity,
       baselineCost,
       jointCost,

@@ -12,8 +12,8 @@ import { isInOrder, listTakerBaskets, type Basket, type Round, type RoundState }
 import { factIds } from '../../parts/fact-ids';
 
 const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
-  ...fact,
   action: { kind: 'orderRound', id: roundId },
+  ...fact,
 });
 
 const basketQuantity = (count: 0 | 1) => ({ value: String(count), unit: 'basket' });

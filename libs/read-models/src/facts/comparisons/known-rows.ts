@@ -45,8 +45,10 @@ export class KnownRows {
     const byId = new Map<string, Note<Fields>>();
     for await (const page of this.pages('supplyNotes', subject))
       for (const { body, asOf } of page) {
-        const note = JSON.parse(body) as Note<Fields>;
-        byId.set(note.id, { enteredAt: asOf, ...byId.get(note.id), ...note });
+        const notes = JSON.parse(body) as Note<Fields>[];
+        // Each note counts as a row.
+        this.rowCount += notes.length - 1;
+        for (const note of notes) byId.set(note.id, { enteredAt: asOf, ...byId.get(note.id), ...note });
       }
     return [...byId.values()] as Noted<Fields>[];
   }

@@ -82,8 +82,9 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
   const { actor } = event.metadata;
   noteEntry(event, lookUp(allProposals.opened, event), tables);
   // An approval is the id of a proposal, or `{ partly: id }` if more people still have to approve.
-  const approvals = [lookUp(allProposals.approved, event) ?? []].flat();
-  for (const approval of approvals) {
+  const approvals = lookUp(allProposals.approved, event);
+  if (!approvals) return;
+  for (const approval of [approvals].flat()) {
     const proposalId = typeof approval === 'string' ? approval : approval.partly;
     const proposal = tables.entries.get(proposalId);
     if (!proposal?.isWaiting) continue;

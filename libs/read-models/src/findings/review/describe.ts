@@ -11,7 +11,6 @@ import {
 import { daysAfter, orThrow, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withSealPlaces } from '../../documents';
-import { toStep } from '../observed';
 import { addUp } from '../rules/rule';
 import type { Tables } from '../tables';
 import type { Entry } from './documents';
@@ -111,7 +110,8 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, {
   const findCorrectedEntry = () => entries.get(`${readFirst('replaces', 'costId')}`);
   const ownId = readFirst('invoiceId', 'costId', 'itemId', 'roundId');
   const entry: Entry = {
-    ...toStep(event),
+    sequence: event.sequence,
+    at: event.recordedAt,
     id: orThrow(classification.id ?? proposal?.id ?? ownId, 'the id of an entry'),
     kind: 'OTHER',
     by: proposal?.proposedById ?? event.metadata.actor,

@@ -59,7 +59,7 @@ export function findEarlierReturns(
 /** What a member received and did not give back. Undefined while the delivery is incomplete. */
 export function findKeptQuantity(purchase: Purchase, member: EnterpriseId): Quantity | undefined {
   const received = purchase.accepted?.get(member);
-  if (!received) return undefined;
+  if (!received || !purchase.invoices.some(({ returned }) => returned !== undefined)) return received;
   const kept = Decimal.sub(received.value, sumBilledReturns(purchase).get(member, zero));
   return quantityFromDecimal(Decimal.max(0, kept), received.unit);
 }

@@ -10,12 +10,15 @@ import { noteDues, noteProceeds, noteRecordPart } from './shares';
 import { noteUses } from './uses';
 
 export const noteTables = {
-  /** Each body is a `Note`. `at` is the time of what a member got, if the note states it. */
+  /** Each body lists `Note`s of one event with the same `at`, the time of what members got, if the notes state it. */
   supplyNotes: rows<{ actionId: string; at: Instant | null; asOf: Instant; body: string }>({
     columns: ['actionId', 'at', 'asOf', 'body'],
     indexes: [['association', 'actionId', 'at']],
   }),
 };
+
+/** This limits how long a reader needs for one page of rows. */
+const mostNotesInRow = 20;
 
 const memberNotes: Readonly<Record<string, (state: never, member: EnterpriseId) => Note<Supply>[]>> = {
   orderRound: noteBasket,
@@ -33,10 +36,19 @@ export function storeNotes(event: Recorded, folded: Folded, { supplyNotes }: Wri
   const { category, id } = parseStreamId(event.stream);
   const { after, asOf } = folded;
   function store(actionId: string, notes: readonly Note<Pick<Supply, 'at' | 'enterprise'>>[]) {
-    for (const note of notes) supplyNotes.append({ actionId, at: note.at ?? null, asOf, body: JSON.stringify(note) });
+    let first = 0;
+    for (const [place, { at = null }] of notes.entries()) {
+      const next = place + 1;
+      if (notes[next]?.at === at && next - first < mostNotesInRow) continue;
+      supplyNotes.append({ actionId, at, asOf, body: JSON.stringify(notes.slice(first, next)) });
+      first = next;
+    }
   }
   const noteMember = memberNotes[category];
-  if (noteMember) for (const member of listChangedMembers(event, folded)) store(id, noteMember(after as never, member));
+  if (noteMember) {
+    const notes = listChangedMembers(event, folded).flatMap((member) => noteMember(after as never, member));
+    store(id, notes);
+  }
   if (category === 'sharedAsset') store(id, noteUses(event as never, after as Asset));
   if (category === 'batch') store(subjects.dues, noteDues(event as never, after as never));
   // The stands follow from result facts. This note only lets a query find the campaign.
@@ -52,6 +64,7 @@ function listChangedMembers({ type }: Recorded, { before, after, resultFacts }: 
   const { confirmation, deliveries, accepted } = after as Partial<Purchase>;
   const isArriving = confirmation && !accepted && deliveries !== (before as Purchase).deliveries;
   if (isArriving) return [...confirmation.shares.keys()];
+  if (resultFacts.length === 0) return [];
   return uniq(resultFacts.flatMap(({ fact, enterprise }) => (enterprise && fact !== 'prepaid' ? [enterprise] : [])));
 }
 

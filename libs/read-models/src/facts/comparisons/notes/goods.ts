@@ -1,7 +1,7 @@
 // Notes the goods that members got in rounds and purchases, at the agreed prices.
 import { sumBy } from 'es-toolkit';
 import {
-  amountAt,
+  minorAt,
   listTakenQuantities,
   type Purchase,
   type Round,
@@ -14,7 +14,7 @@ import { daysToBill, type Note, type Supply } from './note';
 
 function valueAsAgreed({ extras, order }: Round, code: string, value: string): number {
   const unitPrice = (extras?.get(code) ?? order?.lines.get(code))?.unitPrice;
-  return unitPrice ? amountAt(unitPrice, { value, unit: '' }).minor : 0;
+  return unitPrice ? minorAt(unitPrice, value) : 0;
 }
 
 /** Leftovers and goods from the shelf are compared with the listed article that they are based on. */
@@ -36,12 +36,22 @@ export function noteBasket(round: Round, enterprise: EnterpriseId): Note<Supply>
   const goods = round.bills.get(enterprise)?.lines.filter(({ kind }) => kind === 'GOODS') ?? [];
   const goodsByCode = groupBy(goods, ({ code = '' }) => code);
   const sumBilled = (code: string) => sumBy(goodsByCode.get(code) ?? [], ({ quantity }) => Number(quantity));
-  const taken = [...listTakenQuantities(round, basket).keys()].filter((code) => !isCrate(round, code));
+  // Only free goods and returns make a member keep or pay for less than it took.
+  const isAllKeptAndCharged = !round.receipt.free?.size && !round.invoices.some(({ returned }) => returned);
+  let worth = 0;
+  let isOpen = false;
+  for (const [code, taken] of listTakenQuantities(round, basket)) {
+    if (isCrate(round, code)) continue;
+    const charged = isAllKeptAndCharged ? taken : getChargedQuantity(round, enterprise, code);
+    const kept = isAllKeptAndCharged ? taken : getKeptQuantity(round, enterprise, code);
+    worth += valueAsAgreed(round, code, charged);
+    isOpen ||= Number(kept) > sumBilled(code) + roundingError;
+  }
   const at = round.receipt.receivedAt;
   const supply = {
-    worth: sumBy(taken, (code) => valueAsAgreed(round, code, getChargedQuantity(round, enterprise, code))),
+    worth,
     billed: sumMinor(goods),
-    isOpen: taken.some((code) => Number(getKeptQuantity(round, enterprise, code)) > sumBilled(code) + roundingError),
+    isOpen,
     billBy: daysAfter(at, round.invoices.length > 0 ? daysToBill.known : daysToBill.awaited),
     lines: goods.map(({ code = '', name = code, quantity, unit, minor }) => {
       return { code: findComparedCode(round, code), name, quantity: Number(quantity), unit, minor };
