@@ -36,7 +36,10 @@ export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: u
 
 async function calculateFromStoredParts(indicators: IndicatorQueries) {
   const { asOf } = await indicators.time();
-  return [participation.view(await indicators.state('participation', {}), asOf), savings.view(await indicators.state('savings', {}), asOf)];
+  return [
+    participation.view(await indicators.state('participation', {}), asOf),
+    savings.view(await indicators.state('savings', {}), asOf),
+  ];
 }
 
 const moments = 25;

@@ -37,7 +37,11 @@ export const ratioShape = named(
 );
 export type Ratio = Static<typeof ratioShape>;
 
-export const ratio = (k: number, n: number): Ratio => ({ k, n, value: quotient(new Decimal(k), new Decimal(n)) });
+export function ratio(k: number, n: number): Ratio {
+  if (n === 0) return { k, n, value: null };
+  // Most shares of single members are none or all.
+  return { k, n, value: Number.isInteger(k / n) ? (k / n).toFixed(6) : sixDigits(new Decimal(k).div(n)) };
+}
 
 /** part / whole with 6 digits, or null if the whole is zero. */
 export const quotient = (part: Decimal, whole: Decimal): string | null =>

@@ -14,7 +14,9 @@ function resultsOf(story: readonly Dated[], from: number, until: number) {
   const facts = dated.map(({ fact }) => fact);
   let saved = folds.savings.initial;
   const changes = dated
-    .flatMap(({ on, fact }) => savingChanges(Object.values(saved), Object.values((saved = folds.savings.evolve(saved, fact))), day(on)))
+    .flatMap(({ on, fact }) =>
+      savingChanges(Object.values(saved), Object.values((saved = folds.savings.evolve(saved, fact))), day(on)),
+    )
     .filter(({ recordedAt }) => recordedAt >= period.from);
   const isActive = (enterprise: string) =>
     dated.some(({ on, fact }) => on >= from && 'enterprise' in fact && fact.enterprise === enterprise);

@@ -1,5 +1,6 @@
 // The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
 import { zipObject } from 'es-toolkit';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Period } from '@jointly/indicators';
 import { indexBy, orThrow, type AssociationId } from '@jointly/kernel';
 import { documentKey, wholeAssociation, type AnswerCache, type SchemaOf, type DocumentId } from '@jointly/projections';
@@ -28,6 +29,8 @@ export type Fields<Stored, Name extends keyof Stored> = {
 
 /** All keys are one parameter, so that one prepared statement serves for any number of them. */
 const hasOneOfKeys = 'key IN (SELECT value FROM json_each(?))';
+
+const bodiesAtOnce = 2_000;
 
 /** A query on one table, to which conditions and columns can be added. */
 export type Select<Model, Name extends Table<Model>> = SelectQueryBuilder<SchemaOf<Model>, Name, object>;
@@ -154,6 +157,30 @@ export class Reader<Model extends ReadModel> {
     const { text, parameters } = this.conditions(columns);
     const [row] = await this.rows<{ n: number }>(`SELECT count(*) AS n FROM "${table}" WHERE ${text}`, parameters);
     return orThrow(row, 'the result of a count').n;
+  }
+
+  /**
+   * Reads the column `body` of rows in the order in which they were added, a page at a time. SQLite joins each page
+   * into one text, which is much faster to pass on and to parse than single rows.
+   * @param rest SQL that follows the conditions on the columns: `AND …`
+   */
+  async *bodies<Body>(table: Table<Model>, columns: Columns, rest?: RawBuilder<unknown>): AsyncGenerator<Body[]> {
+    const { text, parameters } = this.conditions(columns);
+    const compiledRest = rest?.compile(this.database) ?? { sql: '', parameters: [] };
+    const query = `SELECT '[' || group_concat(body) || ']' AS list, max(place) AS last FROM (
+      SELECT body, rowid AS place FROM "${table}" WHERE ${text} ${compiledRest.sql} AND rowid > ?
+      ORDER BY rowid LIMIT ${bodiesAtOnce})`;
+    let lastPlace = 0;
+    for (;;) {
+      const values = [...parameters, ...compiledRest.parameters, lastPlace];
+      const [page] = await this.rows<{ list: string | null; last: number }>(query, values);
+      if (!page?.list) return;
+      const bodies = JSON.parse(page.list) as Body[];
+      yield bodies;
+      if (bodies.length < bodiesAtOnce) return;
+      lastPlace = page.last;
+      await nextTurn();
+    }
   }
 
   /** Begins any other query, on the association's rows whose columns have these values. */

@@ -20,7 +20,14 @@ type PieceCounts = readonly [
 
 type DutyCounts = readonly [due: number, met: number, payments: number, onTime: number];
 
-type Steps = readonly [invited: number, responded: number, committed: number, tookPart: number, fulfilled: number, ...DutyCounts];
+type Steps = readonly [
+  invited: number,
+  responded: number,
+  committed: number,
+  tookPart: number,
+  fulfilled: number,
+  ...DutyCounts,
+];
 
 /** Names the counts that `deriveSteps` returns, or a sum of them. */
 export function nameSteps(steps: Counts) {

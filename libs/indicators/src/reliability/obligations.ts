@@ -102,7 +102,11 @@ function stateObligation(
   // The fact `otherDebt` has none of these three fields.
   const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
   // Of the earlier fields, those that are set below are overwritten. Two are not always set, so they are removed.
-  const { writtenOff: _writtenOff, unpaidParts: _parts, ...earlierFields }: Partial<Obligation> = existingObligation ?? {};
+  const {
+    writtenOff: _writtenOff,
+    unpaidParts: _parts,
+    ...earlierFields
+  }: Partial<Obligation> = existingObligation ?? {};
   const unpaidFields = ifSet({ writtenOff, unpaidParts });
   const stated = { of, enterprise, action, dueAt, graceDays, value, unpaid, ...unpaidFields, unbilled, discharges: [] };
   return existingObligation ? { ...earlierFields, ...stated } : stated;
@@ -169,7 +173,8 @@ export function metAt(discharges: readonly Discharge[]): Instant | null {
 
 /** Whether the whole obligation was excused, so that it counts neither for nor against the enterprise. */
 export const isExcused = (discharges: readonly Discharge[], asOf: Instant): boolean =>
-  discharges.length > 0 && isWhole(discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf));
+  discharges.length > 0 &&
+  isWhole(discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf));
 
 /** A share of 1, counted in units of a share's last decimal digit. */
 const wholeShare = 10 ** shareDecimals;

@@ -1,5 +1,14 @@
 import { clamp } from 'es-toolkit';
-import { groupBy, latest, orThrow, sumMinor, type ActionRef, type Instant, type ResultFact } from '@jointly/kernel';
+import {
+  getOrAdd,
+  groupBy,
+  latest,
+  orThrow,
+  sumMinor,
+  type ActionRef,
+  type Instant,
+  type ResultFact,
+} from '@jointly/kernel';
 
 // Looks up the facts from which a joint action's results are computed. Each fact says how something stands, such as a
 // member's bill. A later fact about the same thing replaces it. The facts that remain are the "standing" facts.
@@ -15,24 +24,24 @@ interface Place {
 
 export const placeKey = ({ enterprise = '', action }: Place): string => `${enterprise}/${action?.part ?? ''}`;
 
-/** Returns the key that all facts with the same name about the same place share. */
-const slotKey = (fact: ResultFact): string => `${fact.fact}/${placeKey(fact)}`;
+/** Like `placeKey`, but it builds no new text for the usual place, which has no part. */
+const slotKey = (place: Place): string => (place.action?.part ? placeKey(place) : (place.enterprise ?? ''));
 
 /** Returns the key by which a fact replaces an earlier fact of the same joint action. */
-export const standingKey = (fact: ResultFact): string => `${slotKey(fact)}/${'id' in fact ? fact.id : ''}`;
+export const standingKey = (fact: ResultFact): string =>
+  `${fact.fact}/${placeKey(fact)}/${'id' in fact ? fact.id : ''}`;
 
 /** The facts about one joint action that no later fact has replaced. */
 export class StandingFacts {
   readonly all: readonly ResultFact[];
   private readonly byName: ReadonlyMap<string, readonly ResultFact[]>;
-  private readonly bySlot: ReadonlyMap<string, readonly ResultFact[]>;
+  private readonly byNameAndPlace = new Map<Name, ReadonlyMap<string, readonly ResultFact[]>>();
 
   /** @param recorded in the order of their recording */
   constructor(recorded: readonly ResultFact[]) {
     const latestFacts = new Map(recorded.map((fact) => [standingKey(fact), fact]));
     this.all = [...latestFacts.values()];
     this.byName = groupBy(this.all, ({ fact }) => fact);
-    this.bySlot = groupBy(this.all, slotKey);
   }
 
   /** The joint action as a whole. */
@@ -53,7 +62,9 @@ export class StandingFacts {
 
   /** Returns the facts of this name about exactly this place. */
   about<Wanted extends Name>(place: Place, name: Wanted): readonly FactNamed<Wanted>[] {
-    return (this.bySlot.get(`${name}/${placeKey(place)}`) ?? []) as readonly FactNamed<Wanted>[];
+    const facts = this.byName.get(name);
+    const byPlace = facts && getOrAdd(this.byNameAndPlace, name, () => groupBy(facts, slotKey));
+    return (byPlace?.get(slotKey(place)) ?? []) as readonly FactNamed<Wanted>[];
   }
 
   /**

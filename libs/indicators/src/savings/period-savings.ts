@@ -72,7 +72,16 @@ export function savingChanges(before: Lines, after: Lines, recordedAt: Instant):
   const removedLines = listRealisedExcept(before, after).map(negated);
   return [...removedLines, ...listRealisedExcept(after, before)].map((line) => {
     const { action, enterprise, basis, baselineCost, jointCost, subsidy, tax } = line;
-    return { action, enterprise, basis, class: line.class, baselineCost, jointCost, ...ifSet({ subsidy, tax }), recordedAt };
+    return {
+      action,
+      enterprise,
+      basis,
+      class: line.class,
+      baselineCost,
+      jointCost,
+      ...ifSet({ subsidy, tax }),
+      recordedAt,
+    };
   });
 }
 

@@ -1,11 +1,4 @@
-import {
-  campaignSales,
-  Decimal,
-  gatePrice,
-  groupBy,
-  orThrow,
-  quantityToDecimal,
-} from '@jointly/kernel';
+import { campaignSales, Decimal, gatePrice, groupBy, orThrow, quantityToDecimal } from '@jointly/kernel';
 import { mapValues, sortBy } from 'es-toolkit';
 import type { SavingLine } from './saving-line';
 import { actionKey } from '../scope';

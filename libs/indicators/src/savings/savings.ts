@@ -36,11 +36,23 @@ export const toSavingsState = (lines: readonly SavingLine[]): SavingsState =>
 export function evolveSavingLines(lines: readonly SavingLine[], fact: Extract<Fact, { fact: 'saving' }>): SavingLine[] {
   const { id: factId, action, enterprise, stage, baseline, basis, quantity, baselineCost, jointCost, subsidy } = fact;
   const isRestated = (line: SavingLine) =>
-    line.stage === stage && line.basis === basis && line.enterprise === enterprise && actionKey(line.action) === actionKey(action);
+    line.stage === stage &&
+    line.basis === basis &&
+    line.enterprise === enterprise &&
+    actionKey(line.action) === actionKey(action);
   const remainingLines = lines.filter((line) => !isRestated(line) && line.factId !== fact.supersedes);
   if (fact.isWithdrawn || isTakenBack(fact)) return remainingLines;
   const newLine: SavingLine = {
-    factId, action, enterprise, stage, baseline, basis, class: fact.class, quantity, baselineCost, jointCost,
+    factId,
+    action,
+    enterprise,
+    stage,
+    baseline,
+    basis,
+    class: fact.class,
+    quantity,
+    baselineCost,
+    jointCost,
     ...ifSet({ subsidy, tax: fact.tax }),
   };
   return [...remainingLines, newLine];

@@ -35,7 +35,9 @@ export function quantityOutcome(taken: Quantity, committed: Quantity): string {
 
 /** The share of an obligation's value that a part of it discharges, for `obligationDischarged.share`. */
 export const shareOfValue = (part: Money, whole: Money): string =>
-  whole.minor === 0 || part.minor === whole.minor ? '1' : toOutcomeText(moneyToDecimal(part).div(moneyToDecimal(whole)));
+  whole.minor === 0 || part.minor === whole.minor
+    ? '1'
+    : toOutcomeText(moneyToDecimal(part).div(moneyToDecimal(whole)));
 
 /**
  * The time at which the outcome of an obligation is known: at discharge, or at the due time plus the grace period if

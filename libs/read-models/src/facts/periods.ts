@@ -103,8 +103,8 @@ export class PeriodQueries {
   }
 
   /** Each member's part in each recorded action, as it stood at `asOf` or stands now. */
-  recordedDays(asOf?: Instant) {
-    return readRecordedDays(this.reader, asOf);
+  recordedDays(asOf?: Instant, actionIds?: ReadonlySet<string>) {
+    return readRecordedDays(this.reader, asOf, actionIds);
   }
 
   /** The enterprises that count as members before their admission, by the records that were known at `asOf`. */

@@ -13,7 +13,13 @@ import {
   type AssociationEvent,
 } from '@jointly/domain';
 import { latest, type DomainEvent, type Fact, type Instant } from '@jointly/kernel';
-import { defineProjection, wholeAssociation, type Documents, type Recorded, type StreamStates } from '@jointly/projections';
+import {
+  defineProjection,
+  wholeAssociation,
+  type Documents,
+  type Recorded,
+  type StreamStates,
+} from '@jointly/projections';
 import type { AssociationTime, FactRow, OutcomeDocument } from './documents';
 import { storeNotes } from './comparisons/notes/fold';
 import { storeResultFact } from './result-tables';

@@ -26,10 +26,10 @@ import {
 } from '@jointly/kernel';
 import { mapValues } from 'es-toolkit';
 import { sql } from 'kysely';
-import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
-import type { Reader } from '../reader';
+import { unindexed, type Reader } from '../reader';
 import type { ActionSavings } from './documents';
+import { readFactPages } from './fact-pages';
 import { readObligations } from './member-obligations';
 import { partFolds, type Part } from './parts';
 import { figuresFrom, foldFiguresAt, type FiguresAt, type LogTime, type RecordedFact } from './past';
@@ -56,9 +56,6 @@ export class NothingRecorded extends NamedError {
   }
 }
 
-/** The number of facts that are read at once, before other requests get a turn. */
-const pageSize = 500;
-
 type TimeAndRules = LogTime & { readonly rules: AssociationRules };
 
 type StateWithTime<Name extends FoldName> = {
@@ -84,10 +81,12 @@ export class IndicatorQueries {
 
   /** Who was a member and when, by the events up to this number. */
   async memberships(upTo: number): Promise<IndicatorStates['memberships']> {
-    const recorded = this.selectFacts({})
-      .where('fact', 'in', ['membership', 'duplicate'])
-      .where('sequence', '<=', upTo);
-    const rows = await recorded.select('body').orderBy('sequence').execute();
+    const rows = await this.reader
+      .from('facts', { fact: ['membership', 'duplicate'] })
+      .select('body')
+      .where(unindexed(sql`sequence <= ${upTo}`))
+      .orderBy(sql`+rowid`)
+      .execute();
     const membershipFacts = rows.map(({ body }) => JSON.parse(body) as Fact);
     return foldFacts(folds.memberships, membershipFacts);
   }
@@ -177,28 +176,7 @@ export class IndicatorQueries {
     const { start, ...subject } = scope;
     const firstSequence = start ? (await readSequenceAt(this.reader, later(start, -1))) + 1 : 0;
     const lastSequence = asOf ? await readSequenceAt(this.reader, asOf) : Number.MAX_SAFE_INTEGER;
-    // One event can have many facts, so its sequence number alone does not identify a place in the list.
-    const place = sql<number>`rowid`;
-    let lastRead = { sequence: firstSequence, place: 0 };
-    for (;;) {
-      const rows = await this.selectFacts(subject)
-        .select(['sequence', 'asOf', 'body', place.as('place')])
-        .where(sql<boolean>`sequence BETWEEN ${lastRead.sequence} AND ${lastSequence}`)
-        .where(sql<boolean>`(sequence > ${lastRead.sequence} OR rowid > ${lastRead.place})`)
-        .orderBy('sequence')
-        .orderBy(place)
-        .limit(pageSize)
-        .execute();
-      yield rows.map(({ sequence: since, asOf: recordedAt, body }) => ({
-        ...(JSON.parse(body) as Fact),
-        since,
-        recordedAt,
-      }));
-      const lastOfFullPage = rows[pageSize - 1];
-      if (!lastOfFullPage) return;
-      lastRead = lastOfFullPage;
-      await nextTurn();
-    }
+    yield* readFactPages(this.reader, subject, firstSequence, lastSequence);
   }
 
   /**
@@ -259,13 +237,8 @@ export class IndicatorQueries {
   async state<Name extends FoldName>(name: Name, { enterprise, action }: Scope): Promise<IndicatorStates[Name]> {
     if (name === 'reliability' && action === undefined)
       return (await readObligations(this.reader, enterprise)) as IndicatorStates[Name];
-    // These tables all have the same columns, but Kysely can't know this for a name that is chosen at run time.
-    const rows = await this.reader
-      .from(name as 'participation', { enterprise, actionId: action })
-      .select('document')
-      .orderBy('key')
-      .execute();
-    return partFolds[name].merge(rows.map(parseDocument<Part<Name>>));
+    const parts = await this.reader.find<FoldName>(name, { enterprise, actionId: action }, sql`ORDER BY key`);
+    return partFolds[name].merge(parts as Part<Name>[]);
   }
 }
 

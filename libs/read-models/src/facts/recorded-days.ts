@@ -1,7 +1,7 @@
 // Reads who took part in the joint actions that were recorded afterwards, and on which days.
 import { sortBy } from 'es-toolkit';
 import type { RecordedDays } from '@jointly/indicators';
-import type { Fact, Instant } from '@jointly/kernel';
+import { oncePerState, type Fact, type Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { facts } from './projection';
 
@@ -17,17 +17,28 @@ async function readStatements(reader: Facts): Promise<RecordedDays[]> {
   });
 }
 
-/** Returns each member's part in each record, as it stood at `asOf` or stands now. */
-export async function readRecordedDays(reader: Facts, asOf?: Instant): Promise<RecordedDays[]> {
+/** Returns each member's part in each record, or in these, as it stood at `asOf` or stands now. */
+export async function readRecordedDays(
+  reader: Facts,
+  asOf?: Instant,
+  actionIds?: ReadonlySet<string>,
+): Promise<readonly RecordedDays[]> {
   const version = `${await reader.count('facts', { fact: 'recorded' })}`;
+  const allStatements = await reader.cached(['recordedDays'], () => readStatements(reader), version);
+  const statements = actionIds ? allStatements.filter(({ actionId }) => actionIds.has(actionId)) : allStatements;
+  const firstUnknown = asOf ? statements.findIndex(({ recordedAt }) => recordedAt > asOf) : -1;
+  return listStandingParts(firstUnknown < 0 ? statements : statements.slice(0, firstUnknown));
+}
+
+const listStandingParts = oncePerState((statements: readonly RecordedDays[]): readonly RecordedDays[] => {
   const parts = new Map<string, RecordedDays>();
-  for (const part of await reader.cached(['recordedDays'], () => readStatements(reader), version)) {
-    if (asOf && part.recordedAt > asOf) break;
+  for (const part of statements) {
     const key = `${part.actionId}/${part.enterprise}`;
-    parts.set(key, { ...(parts.get(key) ?? part), times: part.times });
+    const earlier = parts.get(key);
+    parts.set(key, earlier ? { ...earlier, times: part.times } : part);
   }
   return [...parts.values()];
-}
+});
 
 /** Counts the records that were withdrawn by then, or to which all their members objected. */
 export async function countEmptyRecords(reader: Facts, asOf: Instant): Promise<number> {

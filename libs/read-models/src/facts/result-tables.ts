@@ -63,7 +63,8 @@ export function cacheVersion({ sequence, lastAt }: Pick<ActionTimes, 'sequence' 
 }
 
 /** Returns the latest time that a fact names, or `atLeast` if that is later. */
-export const findLastTime = (fact: Fact | ResultFact, atLeast: Instant): Instant => timesNamedBy(fact).reduce(latest, atLeast);
+export const findLastTime = (fact: Fact | ResultFact, atLeast: Instant): Instant =>
+  timesNamedBy(fact).reduce(latest, atLeast);
 
 function timesNamedBy(fact: Fact | ResultFact): readonly Instant[] {
   // An unpaid part changes the results once more, when its due day ends.

@@ -41,8 +41,6 @@ interface KnowledgeLimit {
 
 type Times = KnowledgeLimit & Pick<LineOptions, 'version'> & { readonly period?: Period | undefined };
 
-const pageSize = 2_000;
-
 // Times are compared as texts.
 const beforeAllTimes = '';
 const afterAllTimes = 'Z';
@@ -212,23 +210,11 @@ export class ResultQueries {
     { asOf, upTo, lateSequences = [] }: KnowledgeLimit,
   ): Promise<ResultFact[]> {
     const isKnown = asOf && sql`("asOf" <= ${asOf} OR sequence IN ${jsonList(lateSequences)})`;
-    const place = sql<number>`rowid`;
-    const query = this.reader
-      .from('resultFacts', filter)
-      .select(['body', place.as('place')])
-      .where(allOf([isKnown, upTo !== undefined && sql`sequence <= ${upTo}`]))
-      .orderBy(place)
-      .limit(pageSize);
+    const isEarlyEnough = upTo !== undefined && sql`sequence <= ${upTo}`;
+    const limits = isKnown || isEarlyEnough ? sql`AND ${allOf([isKnown, isEarlyEnough])}` : undefined;
     const storedFacts: ResultFact[] = [];
-    let lastReadPlace = 0;
-    for (;;) {
-      const page = await query.where(place, '>', lastReadPlace).execute();
-      storedFacts.push(...page.map(({ body }) => JSON.parse(body) as ResultFact));
-      const lastOfFullPage = page[pageSize - 1];
-      if (!lastOfFullPage) return storedFacts;
-      lastReadPlace = lastOfFullPage.place;
-      await nextTurn();
-    }
+    for await (const page of this.reader.bodies<ResultFact>('resultFacts', filter, limits)) storedFacts.push(...page);
+    return storedFacts;
   }
 
   /** Returns the state of members' obligations. With a limit, the facts up to that limit are folded again. */

@@ -61,6 +61,8 @@ function storeInvolvement(facts: FactsOfPart, partId: string, time: EventTime, t
   if (involvement === before?.state) return;
   const after = toPart(firstFact, involvement, asOf);
   tables.participation.put(partId, after);
+  // A revised demand or basket only moves the part's time.
+  if (before && hasSameFields(before.state, involvement)) return;
   addUpParticipation({ before, after }, tables);
   // If the enterprise takes part after all, null replaces its earlier reason.
   const reason = declineReasonOf(involvement);
@@ -68,6 +70,9 @@ function storeInvolvement(facts: FactsOfPart, partId: string, time: EventTime, t
   if (reason !== earlierReason)
     tables.declines.append({ reason, part: documentKey(firstFact.association, partId), asOf });
 }
+
+const hasSameFields = <State extends object>(before: State, after: State): boolean =>
+  (Object.keys(after) as (keyof State)[]).every((field) => before[field] === after[field]);
 
 function addUpParticipation(change: Changed<Part<'participation'>>, tables: Tables): void {
   const { actionId, enterprise, asOf, state } = change.after;

@@ -1,5 +1,5 @@
 import { isRecorded } from '@jointly/indicators';
-import { ifSet, later, type Fact, type Instant } from '@jointly/kernel';
+import { ifSet, later, oncePerState, type Fact, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import type { Reader } from '../reader';
 import type { facts } from './projection';
@@ -45,6 +45,12 @@ function addTieOfRecord(fact: Extract<Fact, { fact: 'tie' }>, recordedAt: Instan
   ties.set(action.id, { actionId: action.id, parties, recordedAt, isHire, ...ifSet({ happenedAt }) });
 }
 
+const dateByOwnDays = oncePerState((ties: readonly Tie[]): readonly Tie[] => {
+  const standingTies = ties.filter((tie) => isStandingTie(tie));
+  // The very first moment of a day would count as known at the end of the day before.
+  return standingTies.map((tie) => (tie.happenedAt ? { ...tie, recordedAt: later(tie.happenedAt, 1) } : tie));
+});
+
 /** Finds out who acted together with whom. */
 export class TieQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
@@ -58,10 +64,8 @@ export class TieQueries {
   }
 
   /** Lists the ties that stand now. Those of recorded actions count as if they had been recorded on their own days. */
-  async byOwnDays(): Promise<Tie[]> {
-    const standingTies = (await this.all()).filter((tie) => isStandingTie(tie));
-    // The very first moment of a day would count as known at the end of the day before.
-    return standingTies.map((tie) => (tie.happenedAt ? { ...tie, recordedAt: later(tie.happenedAt, 1) } : tie));
+  async byOwnDays(): Promise<readonly Tie[]> {
+    return dateByOwnDays(await this.all());
   }
 
   private async read(): Promise<Tie[]> {

@@ -1,10 +1,4 @@
-import {
-  updatedTotal,
-  changedSums,
-  timelineOfPiece,
-  timelineOfSteps,
-  type CountTimeline,
-} from '@jointly/indicators';
+import { updatedTotal, changedSums, timelineOfPiece, timelineOfSteps, type CountTimeline } from '@jointly/indicators';
 import type { Changed, Documents } from '@jointly/projections';
 import type { ActionSavings, MemberTotals, PartTotals } from './documents';
 import type { Part } from './parts';

@@ -20,7 +20,7 @@ import { observeClosing, observeRecord } from './observe/records';
 import { followReversals } from './review/fold';
 import { followBills } from './review/mark-fold';
 import { allRules, applyRules } from './rules';
-import { tables, type Tables } from './tables';
+import { listObservedIds, tables, type Tables } from './tables';
 
 /**
  * The read model of findings, which are unusual patterns in the log, and of the review of the money. The fold stores
@@ -29,7 +29,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 11,
+  foldVersion: 12,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,
@@ -68,10 +68,10 @@ function addNote(event: Recorded<FindingEvent>, tables: Tables): void {
 }
 
 /** Reads all observations of the association, by their kind. */
-function readObservations({ observed, observedIds }: Tables): Observed {
+function readObservations(tables: Tables): Observed {
   const byKind = observedKinds.map((kind) => {
-    const ids = observedIds.get(kind)?.ids;
-    return [kind, ids?.map((id) => observed.get([kind, id]))];
+    const ids = listObservedIds(tables, kind);
+    return [kind, ids?.map((id) => tables.observed.get([kind, id]))];
   });
   return Object.fromEntries(byKind) as Observed;
 }

@@ -1,6 +1,6 @@
 import type { AssociationRules, RoleGrant } from '@jointly/domain';
 import { ifSet, type Currency, type Instant } from '@jointly/kernel';
-import { compact, union } from 'es-toolkit';
+import { compact, range, union } from 'es-toolkit';
 import { documents, type Writers } from '@jointly/projections';
 import type { Finding, FindingRule } from './documents';
 import { mostSteps, withStep, type Found, type Meter, type Observation, type Step, type Stretch } from './observed';
@@ -60,8 +60,8 @@ export const tables = {
   associations: documents<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
   /** The ends of the closed years of the association's own book, in order. */
   closings: documents<{ readonly yearEnds: readonly Instant[] }>(),
-  /** The ids of the observations of each kind. */
-  observedIds: documents<{ readonly ids: readonly string[] }>(),
+  /** The latest ids of the observations of each kind. Earlier ones are in full lists, with a number after the kind. */
+  observedIds: documents<{ readonly ids: readonly string[]; readonly fullLists: number }>(),
   /** The latest payment of each party with each amount. */
   latest: documents<{ readonly id: string }>(),
   /**
@@ -86,6 +86,23 @@ export const tables = {
 };
 export type Tables = Writers<typeof tables>;
 
+/** Each new observation writes a list again, so the lists are kept short. */
+const idsPerList = 50;
+
+function addObservedId(observedIds: Tables['observedIds'], kind: string, id: string): void {
+  const { ids = [], fullLists = 0 } = observedIds.get(kind) ?? {};
+  if (ids.length < idsPerList) return observedIds.put(kind, { ids: [...ids, id], fullLists });
+  observedIds.put(`${kind}/${fullLists}`, { ids, fullLists });
+  observedIds.put(kind, { ids: [id], fullLists: fullLists + 1 });
+}
+
+/** Returns undefined if there is no observation of this kind. */
+export function listObservedIds({ observedIds }: Tables, kind: string): string[] | undefined {
+  const latest = observedIds.get(kind);
+  const earlierIds = range(latest?.fullLists ?? 0).flatMap((number) => observedIds.getOrThrow(`${kind}/${number}`).ids);
+  return latest && [...earlierIds, ...latest.ids];
+}
+
 /** Returns the stored observation of this kind and id as `known`, and a function `put` that stores a new version. */
 export function observation<Kind extends Observation['kind']>(
   { observed, observedIds }: Tables,
@@ -93,16 +110,14 @@ export function observation<Kind extends Observation['kind']>(
   id: string,
 ) {
   type ObservationOfKind = Extract<Observation, { kind: Kind }>;
+  const key = `${kind}/${id}`;
 
   return {
-    known: observed.get([kind, id]) as ObservationOfKind | undefined,
+    known: observed.get(key) as ObservationOfKind | undefined,
     put(fields: Omit<ObservationOfKind, 'kind'>): void {
-      const isNew = !observed.get([kind, id]);
-      if (isNew) {
-        const earlierIds = observedIds.get(kind)?.ids ?? [];
-        observedIds.put(kind, { ids: [...earlierIds, id] });
-      }
-      observed.put([kind, id], { ...fields, kind } as ObservationOfKind);
+      const isNew = !observed.get(key);
+      if (isNew) addObservedId(observedIds, kind, id);
+      observed.put(key, { ...fields, kind } as ObservationOfKind);
     },
   };
 }

@@ -1,4 +1,5 @@
 // Finds the events that contain an id. An event's number in the log is its `sequence`.
+import { chunk } from 'es-toolkit';
 import { sql } from 'kysely';
 import type { Listed } from '../documents';
 import { EventQueries } from './event-queries';
@@ -45,6 +46,20 @@ export class HistoryQueries {
   async eventsAboutBoth(subjectId: string, personId: string): Promise<number[]> {
     const rows = await this.aboutBoth(subjectId, personId).orderBy('since').limit(200).execute();
     return rows.map(({ since }) => since);
+  }
+
+  /** Returns those of the things that share an event with a person. */
+  async subjectsWith(subjectIds: readonly string[], personId: string): Promise<string[]> {
+    const found: string[] = [];
+    for (const ids of chunk(subjectIds, 100)) {
+      const rows = await selectEventsNear(this.reader, ids, personId)
+        .select('subjects.id')
+        .where(sql`since`, 'in', selectEventsAbout(this.reader, personId))
+        .groupBy('subjects.id')
+        .execute();
+      found.push(...rows.map(({ id }) => id));
+    }
+    return found;
   }
 
   /** Whether some event is about both of these ids. Events that are also about the id `notAbout` don't count. */

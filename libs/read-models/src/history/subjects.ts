@@ -8,14 +8,14 @@ import type { history } from './projection';
 const eventNumber = sql<number>`subjects.sequence + offsets.value`;
 
 /** Selects the numbers of the events about a thing or a person, as `since`. */
-export const selectEventsAbout = (reader: Reader<typeof history>, id: string) =>
+export const selectEventsAbout = (reader: Reader<typeof history>, id: string | readonly string[]) =>
   reader
-    .fromResult(reader.from('subjects', { id }).select(['sequence', 'offsets']).as('subjects'))
+    .fromResult(reader.from('subjects', { id }).select(['id', 'sequence', 'offsets']).as('subjects'))
     .innerJoin(sql<{ value: number }>`json_each('[' || subjects.offsets || ']')`.as('offsets'), (join) => join.onTrue())
     .select(eventNumber.as('since'));
 
 /** Like `selectEventsAbout`, but it reads only the blocks of the log that also have an event about `nearId`. */
-export const selectEventsNear = (reader: Reader<typeof history>, id: string, nearId: string) =>
+export const selectEventsNear = (reader: Reader<typeof history>, id: string | readonly string[], nearId: string) =>
   selectEventsAbout(reader, id).where(
     'subjects.sequence',
     'in',

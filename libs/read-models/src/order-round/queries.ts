@@ -37,7 +37,10 @@ export class OrderRoundQueries {
     return this.reader.byIds('agreements', ids);
   }
 
-  rounds(page: PageRequest, filter: Filter<'agreement' | 'phase' | 'work'> = {}): Promise<Page<OrderRoundDocument>> {
+  rounds(
+    page: PageRequest,
+    filter: Filter<'agreement' | 'phase' | 'work' | 'cluster'> = {},
+  ): Promise<Page<OrderRoundDocument>> {
     return this.reader.newestFirst('rounds', page, filter);
   }
 

@@ -20,9 +20,9 @@ const book = ({ id }: { readonly id: string }): string => bookOf(id);
 export const tables = {
   priceLists: listed<PriceListDocument, 'supplier' | 'book'>({ supplier: 'supplierId', book }),
   agreements: listed<SupplyAgreementDocument, 'code' | 'book'>({ code: 'code', book }),
-  rounds: listed<OrderRoundDocument, 'agreement' | 'phase' | 'work'>(
-    { agreement: 'agreementId', phase: 'phase', work: 'work' },
-    [[], ['agreement'], ['phase'], ['work']],
+  rounds: listed<OrderRoundDocument, 'agreement' | 'phase' | 'work' | 'cluster'>(
+    { agreement: 'agreementId', phase: 'phase', work: 'work', cluster: 'clusterId' },
+    [[], ['agreement'], ['phase'], ['work'], ['cluster']],
   ),
   answers: listed<AnswerDocument, 'enterprise' | 'agreement' | 'status'>(
     { enterprise: 'enterpriseId', agreement: 'agreementId', status: 'status' },

@@ -153,12 +153,17 @@ function findAwaited(record: Document): 'ANSWER' | 'FURTHER_APPROVAL' | null {
 
 export const recordedActions = defineProjection({
   name: 'recorded-actions',
-  foldVersion: 2,
+  foldVersion: 3,
   categories: [recordedAction.category, account.category],
   tables: {
-    records: listed<Document, 'kind' | 'awaits' | 'decidedAt'>(
-      { kind: 'kind', awaits: findAwaited, decidedAt: (record) => record.withdrawnAt ?? record.approvedAt },
-      [[], ['awaits'], ['decidedAt']],
+    records: listed<Document, 'kind' | 'cluster' | 'awaits' | 'decidedAt'>(
+      {
+        kind: 'kind',
+        cluster: 'clusterId',
+        awaits: findAwaited,
+        decidedAt: (record) => record.withdrawnAt ?? record.approvedAt,
+      },
+      [[], ['cluster'], ['awaits'], ['decidedAt']],
     ),
   },
   fold(event: Recorded<Event | AccountEvent>, { records }) {

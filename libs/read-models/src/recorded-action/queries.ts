@@ -11,8 +11,12 @@ export class RecordedActionQueries {
   constructor(private readonly reader: Reader<typeof recordedActions>) {}
 
   /** Returns the latest entry first. */
-  records(page: PageRequest, kind?: RecordedActionDocument['kind']): Promise<Page<RecordedActionDocument>> {
-    return this.reader.newestFirst('records', page, { kind });
+  records(
+    page: PageRequest,
+    kind?: RecordedActionDocument['kind'],
+    cluster?: string,
+  ): Promise<Page<RecordedActionDocument>> {
+    return this.reader.newestFirst('records', page, { kind, cluster });
   }
 
   withObjections(): Promise<RecordedActionDocument[]> {
@@ -32,6 +36,12 @@ export class RecordedActionQueries {
       return groupBy(sortBy(changes, ['at']), ({ part }) => part.enterpriseId);
     });
     return changesByMember[member] ?? [];
+  }
+
+  /** Returns those of the ids whose records mention the help of a development agent. */
+  async helpedByAgent(ids: readonly string[]): Promise<string[]> {
+    const hasAgentHelped = await this.reader.textByIds('records', 'hasAgentHelped', ids);
+    return ids.filter((id) => hasAgentHelped(id));
   }
 
   recordsById(ids: readonly string[]): Promise<RecordedActionDocument[]> {

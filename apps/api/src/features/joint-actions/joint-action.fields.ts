@@ -142,9 +142,11 @@ async function readPageOfKind(
   page: PageArgs,
   models: ReadModels,
 ) {
-  const { supplierId } = filter;
+  const { supplierId, clusterId } = filter;
   const readList = async (pageArgs: PageArgs) => {
-    const kindPage = await kind.list.answer(viewer, pageArgs, models);
+    // Kinds with long lists read only the cluster's entries. The others ignore it.
+    const listArgs = { ...pageArgs, ...(clusterId && { clusterId }) };
+    const kindPage = await kind.list.answer(viewer, listArgs, models);
     const mayFilterBySupplier = viewer.seesTotals && !viewer.permit;
     if (supplierId && !mayFilterBySupplier) throw forbidden('Only officers can filter by supplier.');
     return kindPage;

@@ -70,6 +70,9 @@ export class BillingArgs {
 }
 
 export class RoundsArgs extends PageArgs {
+  /** No argument of the API: `jointActions` passes its filter on. */
+  declare clusterId?: string;
+
   @OptionalArg(ID, 'Only those of this supply agreement.')
   agreementId?: string | null;
 

@@ -21,7 +21,11 @@ export const roundList = defineField('Query', 'orderRounds', {
   args: RoundsArgs,
   waitsFor: [orderRounds, directory],
   async answer(viewer, args, models): Promise<Connection<OrderRoundDocument>> {
-    const filter = { agreement: args.agreementId ?? undefined, phase: args.phases?.length ? args.phases : undefined };
+    const filter = {
+      agreement: args.agreementId ?? undefined,
+      phase: args.phases?.length ? args.phases : undefined,
+      cluster: args.clusterId,
+    };
     const page = await models.orderRounds.rounds(pageRequest(args), filter);
     return pageToConnection({ ...page, entries: await withVisibleTotals(viewer, orderRoundShape, page.entries) });
   },

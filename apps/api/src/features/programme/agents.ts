@@ -1,12 +1,11 @@
 // Finds the joint actions in which a cluster development agent acted. Reports use this to show what members did
 // together without an agent's help.
-import { idsOf, orThrow } from '@jointly/kernel';
+import { orThrow } from '@jointly/kernel';
 import { uniq } from 'es-toolkit';
 import { covers, determinePlace, titledStream } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { AgentTerm, Tie } from '@jointly/read-models';
 import { eventAt } from '../../core/queries/event-at';
-import { filterAsync } from '../../core/queries/filter-async';
 
 /**
  * Whether an agent acted in a joint action. That is so if the agent's role covered the joint action, and the agent
@@ -14,7 +13,6 @@ import { filterAsync } from '../../core/queries/filter-async';
  */
 async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): Promise<boolean> {
   const sequences = await models.history.eventsAboutBoth(actionId, term.personId);
-  if (sequences.length === 0) return false;
   const stream = titledStream({ association: models.association, data: { id: actionId } });
   if (!stream) return false;
   const { state } = await models.load(stream);
@@ -32,11 +30,11 @@ async function hasActed(actionId: string, term: AgentTerm, models: ReadModels): 
 /** Keeps the ties from joint actions in which no development agent acted, and whose record mentions no help by one. */
 export async function withoutAgents(ties: readonly Tie[], models: ReadModels): Promise<Tie[]> {
   const { agents } = orThrow(await models.directory.association(), 'the association');
-  const hadAgent = async (actionId: string) =>
-    (await filterAsync(agents, (term) => hasActed(actionId, term, models))).length > 0;
   const actionIds = uniq(ties.map(({ actionId }) => actionId));
-  const records = await models.recordedActions.recordsById(actionIds.filter((id) => id.startsWith('recorded_')));
-  const helpedIds = idsOf(records.filter(({ hasAgentHelped }) => hasAgentHelped));
-  const actionsWithAgent = new Set([...helpedIds, ...(await filterAsync(actionIds, hadAgent))]);
+  const recordIds = actionIds.filter((id) => id.startsWith('recorded_'));
+  const actionsWithAgent = new Set(await models.recordedActions.helpedByAgent(recordIds));
+  for (const term of agents)
+    for (const actionId of await models.history.subjectsWith(actionIds, term.personId))
+      if (await hasActed(actionId, term, models)) actionsWithAgent.add(actionId);
   return ties.filter(({ actionId }) => !actionsWithAgent.has(actionId));
 }

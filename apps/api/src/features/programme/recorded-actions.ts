@@ -15,11 +15,11 @@ export async function countLateRecords(
   if (isAsRecorded || !end) return 0;
   const wantedIds = action === undefined ? undefined : new Set([action].flat());
   const countRecords = (parts: readonly RecordedDays[], counts: (day: Instant) => boolean) => {
-    const counted = parts.filter(({ actionId, times }) => times.some(counts) && (wantedIds?.has(actionId) ?? true));
+    const counted = parts.filter(({ times }) => times.some(counts));
     return new Set(counted.map(({ actionId }) => actionId)).size;
   };
-  const happened = countRecords(await periods.recordedDays(), (day) => day < end);
-  return happened - countRecords(await periods.recordedDays(end), (day) => day <= end);
+  const happened = countRecords(await periods.recordedDays(undefined, wantedIds), (day) => day < end);
+  return happened - countRecords(await periods.recordedDays(end, wantedIds), (day) => day <= end);
 }
 
 /**

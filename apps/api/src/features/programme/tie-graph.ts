@@ -4,6 +4,7 @@
 // intersects two sets, and `|` unites them. Ten years of months are counted faster this way than graphology builds
 // their graph. The measures in `network/` use that library.
 import { maxBy, partition, sumBy } from 'es-toolkit';
+import { getOrAdd } from '@jointly/kernel';
 import type { Tie } from '@jointly/read-models';
 
 type MemberSet = bigint;
@@ -12,11 +13,14 @@ const unite = (sets: readonly MemberSet[]): MemberSet => sets.reduce((union, set
 
 /** The places of the bits that are set, such as [0, 2] for 0b101. */
 function listPlaces(set: MemberSet): number[] {
-  const digits = [...set.toString(2)].toReversed();
-  return [...digits.keys()].filter((place) => digits[place] === '1');
+  const digits = set.toString(2);
+  const places: number[] = [];
+  for (let index = digits.indexOf('1'); index >= 0; index = digits.indexOf('1', index + 1))
+    places.push(digits.length - 1 - index);
+  return places.toReversed();
 }
 
-const countMembers = (set: MemberSet): number => set.toString(2).replaceAll('0', '').length;
+const countMembers = (set: MemberSet): number => listPlaces(set).length;
 
 /**
  * Returns the size of the largest linked group. Two members are linked if they are in the same set, or are connected
@@ -40,8 +44,8 @@ export class TieGraph {
   /** For each member: the set that has only this member. */
   private readonly bits: ReadonlyMap<string, MemberSet>;
   private readonly byAction = new Map<string, MemberSet>();
-  /** The parties in the order of their first tie. */
-  private readonly tied = new Set<string>();
+  /** The joint actions of each member, with the members in the order of their first tie. */
+  private readonly actionIds = new Map<string, Set<string>>();
 
   constructor(members: readonly string[], ties: readonly Tie[] = []) {
     this.bits = new Map(members.map((member, place) => [member, 1n << BigInt(place)]));
@@ -52,7 +56,8 @@ export class TieGraph {
     for (const { actionId, parties } of ties) {
       const set = this.setOf(parties);
       if (set !== 0n) this.byAction.set(actionId, set | (this.byAction.get(actionId) ?? 0n));
-      for (const party of parties) this.tied.add(party);
+      for (const party of parties)
+        if (this.bits.has(party)) getOrAdd(this.actionIds, party, () => new Set()).add(actionId);
     }
   }
 
@@ -74,14 +79,15 @@ export class TieGraph {
 
   /** How many members would be linked without the one that took part in most joint actions. */
   countLinkedWithoutFirst(): number {
-    const mostActive = maxBy([...this.tied], (member) => this.countActions([member]));
+    const [mostActive] = maxBy([...this.actionIds], ([, { size }]) => size) ?? [];
     return this.countLinked([...this.bits.keys()].filter((member) => member !== mostActive));
   }
 
   /** Counts the members that a member acted with, and the joint actions in which it did so. */
   measureReach(member: string): { partners: number; actions: number } {
     const own = this.setOf([member]);
-    const sharedActions = [...this.byAction.values()].filter((set) => set & own && set !== own);
+    const ownActions = Array.from(this.actionIds.get(member) ?? [], (actionId) => this.byAction.get(actionId) ?? own);
+    const sharedActions = ownActions.filter((set) => set !== own);
     return { partners: countMembers(unite([own, ...sharedActions])) - 1, actions: sharedActions.length };
   }
 

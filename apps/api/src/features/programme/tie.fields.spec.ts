@@ -13,7 +13,7 @@ const models = {
     suppliersById: () => Promise.resolve([]),
   },
   accounts: { partiesOfActions: () => Promise.resolve([]) },
-  recordedActions: { recordsById: () => Promise.resolve([]) },
+  recordedActions: { recordsById: () => Promise.resolve([]), helpedByAgent: () => Promise.resolve([]) },
   ties: { byOwnDays: () => Promise.resolve([{ actionId: 'seed', parties, recordedAt: '2026' }]) },
 } as unknown as ReadModels;
 

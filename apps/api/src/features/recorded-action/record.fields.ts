@@ -30,6 +30,9 @@ export async function recordsShownTo(viewer: Viewer, ids: readonly string[], mod
 }
 
 class RecordsArgs extends PageArgs {
+  /** No argument of the API: `jointActions` passes its filter on. */
+  declare clusterId?: string;
+
   @OptionalArg(recordStatementFields.kind, 'Only those of this kind.')
   kind?: RecordedActionDocument['kind'] | null;
 }
@@ -41,7 +44,9 @@ export const recordList = defineField('Query', 'recordedActions', {
   waitsFor: [recordedActions, directory],
   async answer(viewer, args, models): Promise<Connection<RecordedActionDocument>> {
     const list = async (request: PageArgs) =>
-      pageToConnection(await models.recordedActions.records(pageRequest(request), args.kind ?? undefined));
+      pageToConnection(
+        await models.recordedActions.records(pageRequest(request), args.kind ?? undefined, args.clusterId),
+      );
     const page = viewer.seesTotals
       ? await list(args)
       : await matchingPage(list, args, (record) => maySee(viewer, record));

@@ -6,7 +6,7 @@
 // A "use" is a fact `compared`: one purchase, sale or use of a machine by one member, with its baselines.
 // `facts.named(name)` returns all facts of that name, and `facts.about(place, name)` those about one member and part.
 import { clamp, maxBy, minBy, sumBy, uniq } from 'es-toolkit';
-import { campaignSales, Decimal, gatePrice, groupBy, latest, sumMinor } from '@jointly/kernel';
+import { campaignSales, Decimal, gatePrice, groupBy, latest, oncePerState, sumMinor } from '@jointly/kernel';
 import type { ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
 import type { ResultLine } from '../line';
 import { placeKey, type FactNamed, type StandingFacts } from '../standing-facts';
@@ -69,7 +69,7 @@ export function findLastUseByBill(facts: StandingFacts): Map<string | undefined,
 }
 
 /** Lists the purchases, sales and uses that members have bills for. Several uses can be on one monthly invoice. */
-function listBilledComparisons(facts: StandingFacts): Comparison[] {
+const listBilledComparisons = oncePerState((facts: StandingFacts): readonly Comparison[] => {
   const usesByBill = groupBy(facts.named('compared'), (use) => placeKey(locateBill(facts, use)));
   const claimedBills = new Set(usesByBill.keys());
   return [...usesByBill.values()].flatMap((uses) => {
@@ -77,7 +77,7 @@ function listBilledComparisons(facts: StandingFacts): Comparison[] {
     const corrections = claimCorrections(facts, uses, claimedBills);
     return uses.map((use) => compareUse(facts, use, billedMinor, corrections));
   });
-}
+});
 
 /**
  * Compares one use with its share of the bill. What a dispute takes off a bill is shared among all uses on it.
@@ -101,7 +101,8 @@ function compareUse(
   const isUnproven = participation?.isUnconfirmed === true && !isPaid(bill);
   const baselines = isUnproven ? use.baselines.map(asSoft) : use.baselines;
   const compared = scale(use.compared, bill.total, billedMinor);
-  return { ...use, at: facts.dateOf(use), baselines, compared, subsidy: use.subsidy ?? 0, bill };
+  const { action, enterprise, subsidy = 0 } = use;
+  return { action, enterprise, at: facts.dateOf(use), baselines, compared, subsidy, bill };
 }
 
 /**
@@ -193,7 +194,8 @@ export const listSubsidies = (facts: StandingFacts) =>
  * Turns a comparison into a result line. A write-off is no saving. So if a quarter of the bill was written off, the
  * baselines, the compared amount and the subsidy all shrink by a quarter.
  */
-function toResultLine({ action, enterprise, at, bill, ...beforeWriteOff }: Comparison): ResultLine {
+function toResultLine(beforeWriteOff: Comparison): ResultLine {
+  const { action, enterprise, at, bill } = beforeWriteOff;
   const withoutWriteOff = (minor: number) => takeOffWriteOff(bill, minor);
   const baselines = beforeWriteOff.baselines.map((baseline) => ({
     ...baseline,
@@ -210,7 +212,7 @@ function toResultLine({ action, enterprise, at, bill, ...beforeWriteOff }: Compa
   const gotSomething = beforeWriteOff.baselines.some(({ minor }) => minor > 0);
   const deeds = gotSomething ? 1 : 0;
   const comparison = { baselines, together: isIncome ? -compared : compared + subsidy };
-  return { action, enterprise, at, amounts: { ...amounts, deeds }, comparison };
+  return { action, enterprise, at, amounts: Object.assign(amounts, { deeds }), comparison };
 }
 
 const isHard = (baseline: AmountAlone): boolean => baseline.class === 'HARD';

@@ -45,11 +45,11 @@ function listBills(facts: StandingFacts, lines: readonly ResultLine[]): Change[]
     ];
   }
   const hardPlaces = listHardPlaces(lines);
-  return listPaidUses(facts).map(({ at, billed, received, paid, ...place }) => ({
+  return listPaidUses(facts).map(({ at, billed, received, paid, action, enterprise }) => ({
     at,
     cost: paid,
     billed,
-    ...(!hardPlaces.has(placeKey(place)) && { received, paid }),
+    ...(!hardPlaces.has(placeKey({ action, enterprise })) && { received, paid }),
   }));
 }
 

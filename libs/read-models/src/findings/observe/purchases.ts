@@ -3,7 +3,7 @@
 // event's number and time. The rules in ../rules read these observations later.
 import { maxBy, partition } from 'es-toolkit';
 import {
-  compareOffers,
+  rankOffers,
   getOrThrow,
   isBestOffer,
   minorAt,
@@ -114,8 +114,7 @@ export const readRules = ({ associations }: Tables): AssociationRules =>
 
 /** Lists the valid offers with what each would cost, the cheapest first. */
 function listComparedOffers(offers: Purchase['offers'], state: PurchaseState) {
-  const comparisons = compareOffers(state)?.offers ?? [];
-  return comparisons.flatMap(({ offerId, total, unitPrice }) =>
+  return rankOffers(state).flatMap(({ offerId, total, unitPrice }) =>
     offers.filter((offer) => offer.offerId === offerId).map((offer) => ({ ...offer, total, unitPrice })),
   );
 }
@@ -154,7 +153,7 @@ function toAward(
   const hasRivals = [...offers, ...wrongOffers].some((offer) => offer.supplierId !== supplierId);
   const isCorrectedAmongRivals = hasRivals && wrongOffers.length > 0;
   const hasSingleSupplier = offers.every((offer) => offer.supplierId === supplierId);
-  const isNotCheapest = !isBestOffer(state, offerId) && extraCost.minor > 0;
+  const isNotCheapest = extraCost.minor > 0 && !isBestOffer(state, offerId);
   // Each rule has its details, or false if it finds nothing.
   const found = {
     CORRECTED_OFFER: isCorrectedAmongRivals && {

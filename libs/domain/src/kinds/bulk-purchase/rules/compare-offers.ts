@@ -62,6 +62,13 @@ export type OfferComparison = Static<typeof offerComparisonShape>;
 export function compareOffers(purchase: Purchase): OfferComparison | undefined {
   const quantity = plannedQuantity(purchase);
   if (quantity.isZero()) return undefined;
+  const offers = rankOffers(purchase, quantity);
+  return { quantity: quantityFromDecimal(quantity, purchase.item.unit), offers, ...costAlone(purchase, quantity) };
+}
+
+/** The offers of `compareOffers`, without the cost of buying alone, which needs every member's price. */
+export function rankOffers(purchase: Purchase, quantity = plannedQuantity(purchase)): ComparedOffer[] {
+  if (quantity.isZero()) return [];
   const priceAt = (offer: Offer, ordered: Decimal): UnitPrice => landedPrice(offer, purchase, ordered);
   const calculateCosts = (offer: Offer): ComparedOffer => {
     const half = quantity.div(2);
@@ -75,13 +82,12 @@ export function compareOffers(purchase: Purchase): OfferComparison | undefined {
       canBeOrdered: canBeOrdered(offer, quantity),
     };
   };
-  const offers = openOffers(purchase).map(calculateCosts).sort(cheapestFirst);
-  return { quantity: quantityFromDecimal(quantity, purchase.item.unit), offers, ...costAlone(purchase, quantity) };
+  return openOffers(purchase).map(calculateCosts).sort(cheapestFirst);
 }
 
 /** Whether no other offer costs less, among those that can be ordered in this quantity. */
 export function isBestOffer(purchase: Purchase, offerId: string): boolean {
-  const offers = compareOffers(purchase)?.offers ?? [];
+  const offers = rankOffers(purchase);
   const chosenOffer = offers.find((offer) => offer.offerId === offerId);
   const [bestOffer] = offers;
   if (!chosenOffer || !bestOffer) return true;

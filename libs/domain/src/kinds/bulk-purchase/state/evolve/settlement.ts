@@ -228,7 +228,7 @@ export function withSettlement(
  * The member's total over all allocations, including this one. `relief` is the part of the cost above the member's
  * maximum price, which it is not charged.
  */
-export function memberCostWith(
+function memberCostWith(
   purchase: Purchase,
   allocated: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): MemberCost {
