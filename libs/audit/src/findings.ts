@@ -1,5 +1,5 @@
 // Collects the faults and remarks of a verification in the order of its inputs, also if two threads find them.
-import { pick } from 'es-toolkit';
+import { pick, sortBy } from 'es-toolkit';
 import type { Finding, Remark } from './checks/check';
 
 /** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
@@ -13,7 +13,7 @@ interface NumberedFinding {
 export type FoundSoFar = Pick<Findings, 'faults' | 'remarks' | 'faultsInAll' | 'uncomparedFigureCount'>;
 
 const mergeInOrder = (own: readonly NumberedFinding[], added: readonly NumberedFinding[]): NumberedFinding[] =>
-  [...own, ...added].sort((a, b) => a.inputNumber - b.inputNumber).slice(0, maxListed);
+  sortBy([...own, ...added], ['inputNumber']).slice(0, maxListed);
 
 export class Findings {
   faults: NumberedFinding[] = [];
