@@ -114,9 +114,7 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
         id,
         kind: 'PAYMENT',
         amount: absoluteAmount(amount),
-        ...ifSet({ paidAt }),
         terms: describeTerms(entry),
-        ...partyOfProposal(party),
         approve: 'ConfirmItem',
         reject: 'RejectItem',
         data: {
@@ -127,6 +125,8 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
           ...(kind === 'PAYMENT' && action && { advanceFor: action }),
           ...ifSet({ formerParty: entry.movedFrom?.party }),
         },
+        ...ifSet({ paidAt }),
+        ...partyOfProposal(party),
       };
     },
     PaymentEvidenceAdded: ({ party, book, itemId, evidenceId, amount, paidAt }) => ({

@@ -3,7 +3,7 @@ import { sql } from 'kysely';
 import { sortBy } from 'es-toolkit';
 import { groupBy, type Instant } from '@jointly/kernel';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
-import { allOf, jsonList, type Reader } from '../reader';
+import { allOf, jsonList, unindexed, type Reader } from '../reader';
 import type { DecisionStep, TitledDocument } from './documents';
 import type { history } from './projection';
 import { selectEventsAbout } from './subjects';
@@ -28,8 +28,6 @@ export interface EventFilter {
   /** The numbers of events after the period that count too, if they were recorded before this later `end`. */
   readonly late?: { readonly sequences: readonly number[]; readonly end: Instant | undefined } | undefined;
 }
-
-const decisionSteps: readonly DecisionStep[] = ['OPENS', 'APPROVES', 'CHECKS', 'REJECTS', 'ENDS'];
 
 export class EventQueries {
   constructor(private readonly reader: Reader<typeof history>) {}
@@ -64,8 +62,9 @@ export class EventQueries {
   /** The steps of the decisions about each of these things, the earliest first. */
   async decisionSteps(ids: readonly string[]) {
     const steps = await this.reader
-      .from('mentions', { as: decisionSteps })
+      .from('mentions')
       .where('id', 'in', jsonList(ids))
+      .where(unindexed(sql`"as" NOT IN ('CAUSE', 'PAPER')`))
       .select(['id', 'as', 'sequence'])
       .$narrowType<{ as: DecisionStep }>()
       .execute();

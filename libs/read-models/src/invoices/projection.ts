@@ -59,7 +59,7 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
       issuedAt: event.recordedAt,
       ...(paymentAccount && { paymentAccount }),
     });
-    if (content.itemId) items.put(content.itemId, { invoiceId: id });
+    if (content.itemId) items.put(content.itemId, { invoiceId: id, number });
     if (replaces) invoices.update(replaces, { replacedByNumber: number });
     const earlierId = replaces ?? content.corrects;
     if (earlierId) addToChain(id, earlierId, tables);
@@ -80,7 +80,7 @@ function replaceInvoice(event: Replaced, tables: InvoiceTables): void {
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 8,
+  foldVersion: 9,
   categories: [...actionCategories, batchCategory, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {

@@ -1,4 +1,4 @@
-import { compact } from 'es-toolkit';
+import { compact, union } from 'es-toolkit';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import {
@@ -38,29 +38,27 @@ export class InvoiceQueries {
   }
 
   async ofItem(itemId: string): Promise<MemberInvoiceDocument | undefined> {
-    const invoiceIds = compact(await this.idsOfItems([itemId]));
+    const invoiceIds = compact(await this.readOfItems('invoiceId', [itemId]));
     const [invoice] = await this.byIds(invoiceIds);
     return invoice;
   }
 
   /** The number of each item's invoice, without reading its lines. */
-  async numbersOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
-    const ids = await this.idsOfItems(itemIds);
-    const findNumber = await this.reader.textByIds('invoices', 'number', compact(ids));
-    return ids.map((id) => id && findNumber(id));
+  numbersOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
+    return this.readOfItems('number', itemIds);
   }
 
   /**
-   * Returns the id of each item's invoice. One bill can be posted as several items, such as "item_ab" and "item_ab_2".
-   * The invoice is stored under the first item, so an id that is not found is tried again without its number.
+   * Returns the id or the number of each item's invoice. One bill can be posted as several items, such as "item_ab" and
+   * "item_ab_2". The invoice is stored under the first, so an id that is not found is tried again without its ending.
    */
-  private async idsOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
+  private async readOfItems(
+    field: 'invoiceId' | 'number',
+    itemIds: readonly string[],
+  ): Promise<(string | undefined)[]> {
     const withoutPartNumber = (id: string) => id.replace(/_\d+$/, '');
-    const findInvoiceId = await this.reader.textByIds('items', 'invoiceId', [
-      ...itemIds,
-      ...itemIds.map(withoutPartNumber),
-    ]);
-    return itemIds.map((id) => findInvoiceId(id) ?? findInvoiceId(withoutPartNumber(id)));
+    const findText = await this.reader.textByIds('items', field, union(itemIds, itemIds.map(withoutPartNumber)));
+    return itemIds.map((id) => findText(id) ?? findText(withoutPartNumber(id)));
   }
 
   party(id: string): Promise<BilledParty | undefined> {

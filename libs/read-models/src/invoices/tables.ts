@@ -14,7 +14,7 @@ export const tables = {
   /** An invoice with its corrections and replacements, and their sum, by the id of that invoice. */
   chains: documents<{ readonly minor: number; readonly invoiceIds: readonly string[] }>(),
   /** The invoice of each item of an account, by the item's id. */
-  items: documents<{ readonly invoiceId: string }>(),
+  items: documents<{ readonly invoiceId: string; readonly number: string }>(),
   /** The due dates of bills that continue earlier ones, by the item's id. */
   dueDates: documents<Partial<Pick<MemberInvoiceDocument, 'dueAt' | 'increase'>>>(),
   invoices: listed<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action' | 'origin'>(

@@ -2,8 +2,7 @@ import { sortBy } from 'es-toolkit';
 import type { PersonId } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { wholeList, type Page, type PageRequest } from '../paging';
-import { jsonList, type Reader, type Columns } from '../reader';
-import { parseFields, selectFields } from '../some-fields';
+import type { Reader, Columns } from '../reader';
 import { parseShared } from '../documents';
 import type { ClusterDocument, FirmReportDocument, TrainingDocument } from './cluster-documents';
 import type {
@@ -15,6 +14,7 @@ import type {
   UsedCodeDocument,
 } from './documents';
 import type { directory } from './projection';
+import { readParties } from './shared-parties';
 
 /** Queries on parties. Names are sealed, and the caller decides who may see what. */
 export class DirectoryQueries {
@@ -59,7 +59,7 @@ export class DirectoryQueries {
 
   /** The enterprises with these ids, in no particular order. Used to load at once what many entries refer to. */
   enterprisesById(ids: readonly string[]): Promise<EnterpriseDocument[]> {
-    return this.reader.byIds('enterprises', ids);
+    return readParties(this.reader, 'enterprises', ids);
   }
 
   suppliers(page: PageRequest): Promise<Page<SupplierDocument>> {
@@ -70,19 +70,8 @@ export class DirectoryQueries {
     return this.reader.byIds('suppliers', ids);
   }
 
-  /** Reads only the sealed names, and leaves out the ids that do not exist. */
-  async namesById(table: 'enterprises' | 'persons' | 'suppliers', ids: readonly string[]) {
-    if (ids.length === 0) return [];
-    const rows = await this.reader
-      .fromKeys(table)
-      .where('key', 'in', jsonList(ids.map((id) => this.reader.key(id))))
-      .select(selectFields(['id', 'name']).as('fields'))
-      .execute();
-    return rows.map(({ fields }) => parseFields<Pick<PersonDocument, 'id' | 'name'>>(['id', 'name'], fields));
-  }
-
   personsById(ids: readonly string[]): Promise<PersonDocument[]> {
-    return this.reader.byIds('persons', ids);
+    return readParties(this.reader, 'persons', ids);
   }
 
   /** The codes on these sheets with which people have signed in. */

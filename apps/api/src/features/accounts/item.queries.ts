@@ -1,5 +1,5 @@
 // Account items as the API shows them.
-import { mapAsync } from 'es-toolkit';
+import { mapAsync, memoize } from 'es-toolkit';
 import { momentBefore, isLapsedNotice, isPrepayment, isWithin, makePaymentReference } from '@jointly/domain';
 import type { CommandId, Instant } from '@jointly/kernel';
 import {
@@ -14,7 +14,7 @@ import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import { cutOffAt, findCutOff } from './audited-items';
-import { findPeriod } from './book-rights';
+import { findPeriod, keepsBook } from './book-rights';
 
 export interface Item extends ItemDocument {
   /** Whether its amount is due, overdue or settled. Its `status` says whether the item counts yet. */
@@ -56,7 +56,9 @@ export async function showItems(viewer: Viewer, items: readonly ItemDocument[], 
 /** The items with these ids that the viewer may see. */
 export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
   const items = await models.accounts.itemsById(ids);
+  const seesWholeBook = memoize((book: string | null) => keepsBook(viewer, book));
   const visible = await filterAsync(items, async ({ partyId, bookId: book, datedAt }) => {
+    if (await seesWholeBook(book)) return true;
     const period = await findPeriod(viewer, { partyId, book });
     return period !== undefined && isWithin(period, datedAt);
   });

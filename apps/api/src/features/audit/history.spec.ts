@@ -36,7 +36,7 @@ const models = {
         }),
       ),
   },
-  directory: { namesById: none },
+  directory: { enterprisesById: none, personsById: none, suppliersById: none },
 } as unknown as ReadModels;
 
 const linksOfSecond = async (scope: object) => {

@@ -24,7 +24,7 @@ import { loadDecisionSteps, findApprovedChange, withoutLaterUndoing, type Number
 import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
 import { withAmounts } from './minor-units';
-import { loadNames } from './names';
+import { isPartyId, loadNames } from './names';
 import { shownFields } from './recorded-fields';
 
 const registry = new EventRegistry(allEvents);
@@ -159,8 +159,6 @@ const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === sy
 
 /** Whether the event's texts and papers are hidden from audits: those of disputes and of people's access. */
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
-
-const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
 
 type LoadedSurroundings = Awaited<ReturnType<typeof loadSurroundings>>;
 

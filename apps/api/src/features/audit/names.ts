@@ -23,6 +23,8 @@ export const keepPermitted = (titled: readonly TitledDocument[], scope: VisibleS
 /** Matches anything that looks like an id: a lower-case prefix, "_" and the rest, as in "enterprise_4f2a". */
 const idPattern = /\b[a-z]+_[\w-]+/g;
 
+export const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
+
 /** Collects the texts and the names of fields that may contain an id, at any depth. */
 function collectTexts(data: unknown, texts: Set<string>): void {
   if (typeof data === 'string') {
@@ -45,11 +47,12 @@ export async function loadNames(data: unknown, scope: VisibleScope, models: Read
   const ids = [...new Set([...texts].join(' ').match(idPattern))];
   const startingWith = (prefix: string) => ids.filter((id) => id.startsWith(prefix));
   const parties = await Promise.all([
-    directory.namesById('enterprises', startingWith('enterprise_')),
-    directory.namesById('persons', startingWith('person_')),
-    directory.namesById('suppliers', startingWith('supplier_')),
+    directory.enterprisesById(startingWith('enterprise_')),
+    directory.personsById(startingWith('person_')),
+    directory.suppliersById(startingWith('supplier_')),
   ]);
-  const titled = await keepPermitted(await history.events.titledById(ids), scope, models);
+  const otherIds = ids.filter((id) => !isPartyId(id) || id === models.association);
+  const titled = await keepPermitted(await history.events.titledById(otherIds), scope, models);
   return new Map<string, string | null>([
     ...parties.flat().map(({ id, name }) => [id, models.name(name)] as const),
     ...titled.map(({ id, title }) => [id, title] as const),

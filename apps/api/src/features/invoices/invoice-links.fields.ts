@@ -25,8 +25,7 @@ import type { ItemDocument } from '@jointly/read-models';
 import DataLoader from 'dataloader';
 import type { ReadModels } from '@jointly/installation';
 import { oncePerState } from '@jointly/kernel';
-import type { Identified } from '../../core/entities/entity-registry';
-import { defineQuery } from '../../core/queries/query';
+import { defineQuery, type Ask } from '../../core/queries/query';
 import { defineField } from '../../core/fields/define-field';
 import { itemsShownTo } from '../accounts/item.queries';
 
@@ -57,19 +56,16 @@ export const furtherParts = defineField(itemShape, 'furtherParts', {
   },
 });
 
-/**
- * Returns the loader that looks up the invoice numbers of many items in one query. `oncePerState` keeps one loader for
- * each viewer object, so the items of one request share a loader.
- */
-const getNumberLoader = oncePerState(
-  (_viewer: object, { memberInvoices: invoices }: ReadModels) =>
-    new DataLoader((ids: readonly string[]) => invoices.numbersOfItems(ids), { cache: false }),
-);
-
-const numberOfItem = defineQuery({
+const numbersOfItems = defineQuery({
   waitsFor: [memberInvoices],
-  answer: (viewer, { id }: Identified, models) => getNumberLoader(viewer, models).load(wholeBillId(id)),
+  answer: (_viewer, ids: readonly string[], models) => models.memberInvoices.numbersOfItems(ids.map(wholeBillId)),
 });
+
+/** Returns the loader that looks up the invoice numbers of a request's items in one query. */
+const getNumberLoader = oncePerState(
+  (_context: object, ask: Ask) =>
+    new DataLoader((ids: readonly string[]) => ask(numbersOfItems, ids), { cache: false }),
+);
 
 const invoicedKinds: readonly ItemDocument['kind'][] = ['CHARGE', 'CORRECTION', 'CREDIT', 'DUES', 'JOINING_FEE'];
 
@@ -78,8 +74,8 @@ export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
     'The number of the invoice that it is from: the member’s own, or else the supplier’s. Null if there is none, or if it is from several.',
   type: Type.String(),
   nullable: true,
-  async resolve({ id, kind, invoiceNumber: suppliersNumber }: ItemDocument, { ask }) {
-    const membersNumber = invoicedKinds.includes(kind) ? await ask(numberOfItem, { id }) : undefined;
+  async resolve({ id, kind, invoiceNumber: suppliersNumber }: ItemDocument, { ask, context }) {
+    const membersNumber = invoicedKinds.includes(kind) ? await getNumberLoader(context, ask).load(id) : undefined;
     return membersNumber || suppliersNumber;
   },
 });

@@ -14,10 +14,11 @@ type Ids = Readonly<Record<string, string | readonly string[] | null | undefined
 
 /** Returns the resolver that loads the things whose ids the document has in the field named by `from`. */
 function linkResolver({ from, type, many }: Link, linked: LoadLinked) {
+  if (!many)
+    return ({ [from]: id }: Ids, _args: unknown, context: RequestContext) =>
+      id ? linked(context, type, id as string) : null;
   return async (document: Ids, _args: unknown, context: RequestContext): Promise<unknown> => {
-    const ids = document[from];
-    if (!many) return ids ? linked(context, type, ids as string) : null;
-    const loaded = await mapAsync((ids ?? []) as readonly string[], (id) => linked(context, type, id));
+    const loaded = await mapAsync((document[from] ?? []) as readonly string[], (id) => linked(context, type, id));
     return loaded.filter((entity) => entity !== null);
   };
 }
