@@ -1,10 +1,12 @@
-import { IntlMessageFormat } from 'intl-messageformat';
+import { IntlMessageFormat, type Formatters } from 'intl-messageformat';
 import type { Texts } from './files';
+import { createFormatters } from './formatters';
 import { fitSmallWords } from './small-words';
 
 /** The messages of one language. Each is parsed when it is first used. */
 export class Messages {
   readonly locale: string;
+  private readonly formatters: Formatters;
   private readonly parsed = new Map<string, IntlMessageFormat>();
 
   constructor(
@@ -12,6 +14,7 @@ export class Messages {
     private readonly texts: Texts,
   ) {
     this.locale = this.text('language.locale') ?? language;
+    this.formatters = createFormatters(this.locale);
   }
 
   /** The message as it is in the file. Translation tools write a missing one as "", so that gives undefined. */
@@ -30,7 +33,9 @@ export class Messages {
     if (text === undefined || !/[{<']/.test(text)) return text;
     // Some words depend on the value that follows them, as French "de Anna" becomes "d’Anna".
     const fittedText = values ? fitSmallWords(text, this.language, values) : text;
-    const message = this.parsed.get(fittedText) ?? new IntlMessageFormat(fittedText, this.locale);
+    const message =
+      this.parsed.get(fittedText) ??
+      new IntlMessageFormat(fittedText, this.locale, undefined, { formatters: this.formatters });
     this.parsed.set(fittedText, message);
     return message.format(values as never);
   }

@@ -7,15 +7,7 @@ import {
   type Recorded,
   type RecordedOfType,
 } from '@jointly/projections';
-import {
-  oncePerState,
-  isSealed,
-  sealedAt,
-  type DomainEvent,
-  type SealedAt,
-  type SealedField,
-  type SealPlace,
-} from '@jointly/kernel';
+import { isSealed, sealedAt, type DomainEvent, type SealedAt, type SealedField, type SealPlace } from '@jointly/kernel';
 import { isAboutChange } from '@jointly/domain';
 
 /**
@@ -42,9 +34,10 @@ export const parseDocument = <Document>(row: { readonly document: string }): Doc
 
 /**
  * Parses the document in a row once for all callers, so nobody may change it. This works because a read model returns
- * the same row objects for the same query until its file changes, and `oncePerState` caches a result for each object.
+ * the same row objects for the same query until its file changes. The document is kept in its row.
  */
-export const parseShared = oncePerState(parseDocument) as typeof parseDocument;
+export const parseShared = <Document>(row: { readonly document: string; parsed?: unknown }): Document =>
+  (row.parsed ??= parseDocument(row)) as Document;
 
 /**
  * The data of an event, with every sealed field replaced by the field and the place where it was sealed. The field can

@@ -84,10 +84,15 @@ export function createSealer(
   };
 }
 
+interface OpenedText {
+  readonly checked: readonly unknown[];
+  readonly text: string;
+}
+
 function createOpener(findKey: FindKey): Opener {
   // Caches decrypted texts by their subject's key. Once a key is destroyed, `findKey` does not return it, so its cached
   // texts can't be reached.
-  const openedTexts = new WeakMap<DataKey, Map<string, string>>();
+  const openedTexts = new WeakMap<DataKey, Map<string, OpenedText>>();
   return {
     keyTo(field, place) {
       const key = findKey(field.keyId);
@@ -100,16 +105,17 @@ function createOpener(findKey: FindKey): Opener {
     openText(field, place) {
       const key = findKey(field.keyId);
       if (key === 'destroyed') return erased;
-      const texts = openedTexts.get(key) ?? new Map<string, string>();
-      // The cache key has all that decryption checks, so that an altered or moved field is not found in the cache.
-      const cacheKey = [...Object.values(field), place.stream, place.eventId].join(' ');
-      const cachedText = texts.get(cacheKey);
-      if (cachedText !== undefined) return cachedText;
+      const texts = openedTexts.get(key) ?? new Map<string, OpenedText>();
+      // All that decryption checks is compared, so that an altered or moved field is not found in the cache.
+      const checked = [place.stream, place.eventId, ...Object.values(field)];
+      const cached = texts.get(field.nonce);
+      if (cached?.checked.length === checked.length && cached.checked.every((part, index) => part === checked[index]))
+        return cached.text;
       const text = openWithSubjectKey(field, key.secret, place);
       if (typeof text !== 'string')
         throw new TypeError(`The sealed value ${field.path} of event ${place.eventId} is not a text.`);
       if (texts.size < maxCachedTexts) {
-        texts.set(cacheKey, text);
+        texts.set(field.nonce, { checked, text });
         openedTexts.set(key, texts);
       }
       return text;

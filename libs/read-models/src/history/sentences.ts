@@ -1,7 +1,7 @@
 // Writes an event as a sentence for people. Each language has a text `event.<type>` with placeholders. This file finds
 // the values for these placeholders in the event.
 import type { TObject } from '@sinclair/typebox';
-import { memoize } from 'es-toolkit';
+import { memoize, once } from 'es-toolkit';
 import {
   absoluteAmount,
   allEvents,
@@ -44,9 +44,11 @@ export interface Surroundings {
   readonly next?: () => RecordedEvent | undefined;
 }
 
+const english = once(() => translatorFor('en'));
+
 /** The English sentence of an event, and the values with which it can be written in another language. */
 export function writeSentence(event: RecordedEvent, surroundings: Surroundings) {
-  const t = translatorFor('en');
+  const t = english();
   const usedValues: TypedValue[] = [];
   const { proposal } = surroundings;
   const events = proposal && proposal !== event ? [event, proposal] : [event];

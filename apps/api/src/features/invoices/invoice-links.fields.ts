@@ -24,7 +24,8 @@ import {
 import type { ItemDocument } from '@jointly/read-models';
 import DataLoader from 'dataloader';
 import type { ReadModels } from '@jointly/installation';
-import { oncePerState } from '@jointly/kernel';
+import { getOrAdd } from '@jointly/kernel';
+import { PerRequest } from '../../core/graphql/per-request';
 import { defineQuery, type Ask } from '../../core/queries/query';
 import { defineField } from '../../core/fields/define-field';
 import { itemsShownTo } from '../accounts/item.queries';
@@ -61,11 +62,15 @@ const numbersOfItems = defineQuery({
   answer: (_viewer, ids: readonly string[], models) => models.memberInvoices.numbersOfItems(ids.map(wholeBillId)),
 });
 
+const numberLoaders = new PerRequest<DataLoader<string, string | undefined>>();
+
 /** Returns the loader that looks up the invoice numbers of a request's items in one query. */
-const getNumberLoader = oncePerState(
-  (_context: object, ask: Ask) =>
-    new DataLoader((ids: readonly string[]) => ask(numbersOfItems, ids), { cache: false }),
-);
+const getNumberLoader = (context: object, ask: Ask) =>
+  getOrAdd(
+    numberLoaders,
+    context,
+    () => new DataLoader((ids: readonly string[]) => ask(numbersOfItems, ids), { cache: false }),
+  );
 
 const invoicedKinds: readonly ItemDocument['kind'][] = ['CHARGE', 'CORRECTION', 'CREDIT', 'DUES', 'JOINING_FEE'];
 
