@@ -251,6 +251,8 @@ export interface ItemDocument extends Omit<
 > {
   /** The number of the supplier's invoice that it is from. */
   readonly invoiceNumber: string | null;
+  /** For an item in favour of the association: its payment reference. Making one takes a hash. */
+  readonly billReference?: string | null;
   /** The last command of a person or a process that changed it; null if there was none. */
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */

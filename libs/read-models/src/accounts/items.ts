@@ -1,7 +1,7 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided. An item is a debt, a payment,
 // a write-off or a transfer. An item that a person enters has no effect until it is posted, and may be rejected
 // instead.
-import { getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
+import { getAccountingDate, makePaymentReference, paymentOfDifference, absoluteAmount } from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { withSealPlaces } from '../documents';
@@ -49,6 +49,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     openedAt: getAccountingDate(event),
     recordedAt: event.recordedAt,
     invoiceNumber,
+    billReference: isOwedByParty ? makePaymentReference(id) : null,
     isReserved: isPaidInAdvance === true,
     status: 'POSTED',
     reference: null,

@@ -54,7 +54,7 @@ function retitleItems({ type, data }: Recorded<BatchEvent>, { items }: AccountTa
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 34,
+  foldVersion: 35,
   categories: ['account', 'association', 'financialYears', 'batch'],
   aggregates: [account],
   tables,

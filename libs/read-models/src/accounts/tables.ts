@@ -1,6 +1,6 @@
 // The database tables of the read model of accounts. Every table also has the columns `association` and `sequence`.
 import { documents, rows, type RecordedOfType, type Writers } from '@jointly/projections';
-import { makePaymentReference, type AccountEvent } from '@jointly/domain';
+import type { AccountEvent } from '@jointly/domain';
 import { latest } from '@jointly/kernel';
 import type { EntryRow, ItemDocument, MonthTotal, OpenChangeRow } from './documents';
 import type { Outflow } from './outflows/documents';
@@ -99,7 +99,7 @@ export const tables = {
       changedBy: 'changedBy',
       minor: ({ amount }) => amount.minor,
       lastAt: ({ recordedAt, openedAt, dueAt }) => [openedAt, dueAt ?? openedAt].reduce(latest, recordedAt),
-      paymentReference: ({ id, inFavourOf }) => (inFavourOf === 'ASSOCIATION' ? makePaymentReference(id) : null),
+      paymentReference: ({ billReference = null }) => billReference,
     },
     indexes: [
       ['association', 'since'],

@@ -34,7 +34,7 @@ export async function itemAt(now: Instant, models: ReadModels): Promise<(item: I
   const dueClock = await models.accounts.dueClock(now);
   return (item) => ({
     standing: standingAt(item, dueClock),
-    paymentReference: item.inFavourOf === 'ASSOCIATION' ? makePaymentReference(item.id) : null,
+    paymentReference: item.inFavourOf === 'ASSOCIATION' ? (item.billReference ?? makePaymentReference(item.id)) : null,
     isPrepayment: isPrepayment(item.id),
     ...item,
     ...openInForeignCurrency(item),

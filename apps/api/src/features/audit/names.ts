@@ -25,16 +25,17 @@ const idPattern = /\b[a-z]+_[\w-]+/g;
 
 export const isPartyId = (id: string): boolean => /^(enterprise|person|supplier)_/.test(id);
 
-/** Collects the texts and the names of fields that may contain an id, at any depth. */
-function collectTexts(data: unknown, texts: Set<string>): void {
+/** Collects the ids in all texts and names of fields, at any depth. */
+function collectIds(data: unknown, ids: Set<string>): void {
   if (typeof data === 'string') {
-    if (data.includes('_')) texts.add(data);
+    if (!data.includes('_') || ids.has(data)) return;
+    for (const id of data.match(idPattern) ?? []) ids.add(id);
   } else if (Array.isArray(data)) {
-    for (const entry of data) collectTexts(entry, texts);
+    for (const entry of data) collectIds(entry, ids);
   } else if (typeof data === 'object' && !isSealed(data)) {
     for (const name in data) {
-      collectTexts(name, texts);
-      collectTexts((data as Record<string, unknown>)[name], texts);
+      collectIds(name, ids);
+      collectIds((data as Record<string, unknown>)[name], ids);
     }
   }
 }
@@ -42,9 +43,9 @@ function collectTexts(data: unknown, texts: Set<string>): void {
 /** The names of all ids that occur anywhere in `data`. */
 export async function loadNames(data: unknown, scope: VisibleScope, models: ReadModels) {
   const { directory, history } = models;
-  const texts = new Set<string>();
-  collectTexts(data, texts);
-  const ids = [...new Set([...texts].join(' ').match(idPattern))];
+  const foundIds = new Set<string>();
+  collectIds(data, foundIds);
+  const ids = [...foundIds];
   const startingWith = (prefix: string) => ids.filter((id) => id.startsWith(prefix));
   const parties = await Promise.all([
     directory.enterprisesById(startingWith('enterprise_')),
