@@ -45,7 +45,7 @@ describe('The read model of members’ invoices', () => {
     expect(entries[0]).not.toHaveProperty('cancelledByNumber');
   });
 
-  it('finds the invoice numbers of any number of account items with two queries', async () => {
+  it('finds the invoice numbers of any number of account items with one query', async () => {
     await lookAt(new PurchaseStory({ wants: ['100', '200'] }).charge(), async ({ accounts, memberInvoices }) => {
       const { entries } = await accounts.items({ first: 9 }, { kinds: ['CHARGE'] });
       const ids = entries.map(({ id }) => id);
@@ -53,7 +53,7 @@ describe('The read model of members’ invoices', () => {
       const numbers = await memberInvoices.numbersOfItems([...ids, `${ids[0]}_2`, 'unknown']);
       const queries = read.mock.calls.length;
       read.mockRestore();
-      expect([numbers, queries]).toEqual([['000001', '000002', '000001', undefined], 2]);
+      expect([numbers, queries]).toEqual([['000001', '000002', '000001', undefined], 1]);
     });
   });
 
