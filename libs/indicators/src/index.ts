@@ -7,13 +7,7 @@ export * from './indicator';
 export * from './participation/duplicates';
 export * from './participation/earlier-starts';
 export { isLeftOut } from './participation/duties';
-export {
-  countActions,
-  evolveInvolvement,
-  involvementKey,
-  type Involvement,
-  type ParticipationState,
-} from './participation/involvement';
+export { countActions, evolveInvolvement, involvementKey, type Involvement } from './participation/involvement';
 export * from './participation/membership';
 export { noteObligation } from './reliability/obligations';
 export type { Discharge, Obligation, ObligationFact, Obligations } from './reliability/obligations';
