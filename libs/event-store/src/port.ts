@@ -57,12 +57,15 @@ export interface EventStore extends StreamReader {
    * does not get there soon. Only a log on a server has such a copy, which is faster to read than the server.
    */
   copyAt?(position: Position): Promise<StreamReader | undefined>;
-  /** Finds an event by its id. Only the embedded log has an index for that. */
-  findEvent?(id: EventId): StoredEvent | undefined;
   /** The position of the last event on disk; 0 if the log is empty. */
   head(): Promise<Position>;
   status(): LogStatus;
   close(): Promise<void>;
+}
+
+/** A store that may find events by their id. Only the embedded log has an index for that. */
+export interface IndexedStore extends EventStore {
+  findEvent?(id: EventId): StoredEvent | undefined;
 }
 
 /**

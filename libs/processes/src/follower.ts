@@ -1,5 +1,5 @@
 import { omit } from 'es-toolkit';
-import { orThrow, type EventRegistry, type StoredEvent } from '@jointly/kernel';
+import { orThrow, type EventRegistry, type RecordedEvent, type StoredEvent } from '@jointly/kernel';
 import {
   retryTransientFaults,
   type EventFeed,
@@ -11,7 +11,7 @@ import {
 import { Parking } from './parking';
 import type { Process } from './process';
 import type { Parked, ProcessDatabase } from './process-database';
-import { groupByCommands, tryUpcast, type ReadEvent } from './read-events';
+import { groupByCommands, tryUpcast, type ReadBatch } from './read-events';
 
 /** The status of one process, as the health page shows it. */
 export interface ProcessStatus extends Omit<Status, 'state'> {
@@ -75,11 +75,10 @@ export class Follower {
   }
 
   /** Handles a batch. When all processes have done so, their checkpoints are saved, and `finish` is called. */
-  async apply(batch: FeedBatch, events: readonly ReadEvent[], signal: AbortSignal): Promise<void> {
+  async apply(batch: ReadBatch, signal: AbortSignal): Promise<void> {
     try {
       await this.retryParked(batch, signal);
-      const firstNew = events.findIndex(({ stored }) => stored.position > this.position);
-      if (firstNew >= 0) await this.handleInOrder(events.slice(firstNew), signal);
+      await this.handleInOrder(batch, signal);
       if (this.process.flush) await this.retryUntilDone(() => this.process.flush?.(batch), signal);
     } catch (error) {
       // A process that is stopped in the middle of a batch has no checkpoint after it, and repeats it at the next
@@ -113,23 +112,32 @@ export class Follower {
     this.failure = { state: 'retrying', error: message };
   }
 
-  private async handleInOrder(events: readonly ReadEvent[], signal: AbortSignal): Promise<void> {
-    for (const group of groupByCommands(events.filter(({ upcast }) => !this.isIgnored(upcast)))) {
+  private async handleInOrder({ events, upcastEvents }: ReadBatch, signal: AbortSignal): Promise<void> {
+    const lastEvent = events.at(-1);
+    if (!lastEvent || lastEvent.position <= this.position) return;
+    const relevantEvents = events.filter(
+      ({ position }, index) => position > this.position && !this.isIgnored(upcastEvents[index] ?? null),
+    );
+    for (const group of groupByCommands(relevantEvents)) {
       if (signal.aborted) return;
       const handlings: Promise<void>[] = [];
-      for (const { stored, upcast } of group) {
-        const isDone = upcast && !this.parking.has(stored.stream) && this.process.note?.(upcast);
-        if (!isDone) handlings.push(this.handle(stored, signal));
-      }
+      for (const event of group) if (!this.tryNote(event)) handlings.push(this.handle(event, signal));
       if (handlings.length > 0) await Promise.all(handlings);
-      this.lastHandled = orThrow(group.at(-1), 'the last event of a group').stored;
+      this.lastHandled = orThrow(group.at(-1), 'the last event of a group');
       this.position = this.lastHandled.position;
     }
-    if (!signal.aborted) this.lastHandled = events.at(-1)?.stored;
+    if (!signal.aborted) this.lastHandled = lastEvent;
+  }
+
+  /** Offers the event to the process's `note`. Returns whether nothing more has to be done. */
+  private tryNote(event: StoredEvent): boolean {
+    if (!this.process.note || this.parking.has(event.stream)) return false;
+    const upcast = tryUpcast(event, this.registry);
+    return upcast !== null && this.process.note(upcast);
   }
 
   /** Whether the process skips the event. An event that this build can't read is not skipped, so `handle` parks it. */
-  private isIgnored(upcast: ReadEvent['upcast']): boolean {
+  private isIgnored(upcast: RecordedEvent | null): boolean {
     try {
       return upcast !== null && (this.process.ignores?.(upcast) ?? false);
     } catch {

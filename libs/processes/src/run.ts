@@ -116,9 +116,9 @@ class ProcessRunner {
     const head = await feed.head();
     const lowestPosition = positions.reduce((a, b) => (a < b ? a : b), head);
     for await (const batch of feed.subscribe({ after: lowestPosition, signal, batchSize })) {
-      const events = readEvents(batch, this.options.registry);
+      const readBatch = readEvents(batch, this.options.registry);
       for (const follower of this.activeFollowers) {
-        await follower.apply(batch, events, signal);
+        await follower.apply(readBatch, signal);
         // Reading and handling may both finish without waiting. Without this pause, no request would be answered until
         // the end of the log is reached.
         if (!batch.caughtUp) await nextTurn();

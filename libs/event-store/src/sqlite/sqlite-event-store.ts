@@ -13,7 +13,16 @@ import type { Database } from '@jointly/sqlite';
 import { queueBytes } from '../append-size';
 import { EventIdTaken, LogStopped, LogUnreachable, Overloaded, OutcomeUnknown, RevisionConflict } from '../errors';
 import { pauseAfter } from '../transient-fault';
-import type { Append, AppendResult, EventStore, LogIdentity, Position, SequencedEvent, SequenceReader } from '../port';
+import type {
+  Append,
+  AppendResult,
+  EventStore,
+  IndexedStore,
+  LogIdentity,
+  Position,
+  SequencedEvent,
+  SequenceReader,
+} from '../port';
 import { record, type RecordedAppend } from '../record';
 import type { LogStatus } from '../status';
 import { holdLock, prepareLog, requireLog } from './log-file';
@@ -43,7 +52,7 @@ interface WaitingAppend {
   readonly reject: (fault: Error) => void;
 }
 
-class SqliteEventStore implements EventStore, SequenceReader {
+class SqliteEventStore implements IndexedStore, SequenceReader {
   readonly soleWriter = true;
   readonly identity: LogIdentity;
   private readonly reader: LogReader;

@@ -1,6 +1,6 @@
 // Recognises a command that the log has already, without folding its stream or the streams that it looks up.
 import { eventId, type CommandId, type Sealer } from '@jointly/kernel';
-import type { EventStore } from '../../port';
+import type { IndexedStore } from '../../port';
 import type { FoldedStream } from '../states/folded-stream';
 
 /**
@@ -11,7 +11,7 @@ export function findRecordedRevision(
   id: CommandId,
   input: string,
   folded: FoldedStream,
-  { store, sealer }: { readonly store: EventStore; readonly sealer: Sealer },
+  { store, sealer }: { readonly store: IndexedStore; readonly sealer: Sealer },
 ): number | undefined {
   const firstTime = folded.commands.get(id) ?? (folded.isCurrent() ? undefined : findInLog(id, store));
   if (!firstTime?.fingerprint || firstTime.refusal) return undefined;
@@ -19,7 +19,7 @@ export function findRecordedRevision(
 }
 
 /** The first event proves the others, since all events of a command are appended together. */
-function findInLog(id: CommandId, store: EventStore) {
+function findInLog(id: CommandId, store: IndexedStore) {
   const firstEvent = store.findEvent?.(eventId(id, 0));
   if (!firstEvent) return undefined;
   const { commandFingerprint: fingerprint, refusal } = firstEvent.metadata;
