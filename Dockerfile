@@ -27,4 +27,4 @@ EXPOSE 4000
 # A server is not ready while it prepares its read models, which takes minutes on a long log.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=1h \
   CMD ["node", "-e", "fetch('http://127.0.0.1:4000/health/ready').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
-CMD ["node", "--max-old-space-size=768", "--max-semi-space-size=32", "dist/apps/api/src/main.js"]
+CMD ["node", "--max-old-space-size=768", "--max-semi-space-size=32", "--no-allocation-site-pretenuring", "dist/apps/api/src/main.js"]

@@ -150,7 +150,7 @@ services:
     command:
       - sh
       - -c
-      - JOINTLY_MASTER_KEY=$${JOINTLY_MASTER_KEY:-$$(tr _- /+ < /papers/keys/master.key)=} exec node --max-old-space-size=768 --max-semi-space-size=32 dist/apps/api/src/main.js
+      - JOINTLY_MASTER_KEY=$${JOINTLY_MASTER_KEY:-$$(tr _- /+ < /papers/keys/master.key)=} exec node --max-old-space-size=768 --max-semi-space-size=32 --no-allocation-site-pretenuring dist/apps/api/src/main.js
     networks: [cluster]
     depends_on:
       jointly-on-cluster: *healthy

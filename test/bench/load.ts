@@ -20,6 +20,7 @@ export async function start<Message>(
 ): Promise<{ child: ChildProcess; told: () => Promise<Message> }> {
   // The options of `npm start`.
   const execArgv = ['--max-old-space-size=768', '--max-semi-space-size=32'];
+  if (file.endsWith('jointly.js')) execArgv.push('--no-allocation-site-pretenuring');
   const child = fork(resolve(__dirname, 'servers', file), args, {
     execArgv,
     env: { ...process.env, NODE_ENV: 'production' },

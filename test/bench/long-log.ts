@@ -60,7 +60,7 @@ export interface Started {
 /** Starts the server with the options of `npm start`. */
 export async function startServer(settings: Readonly<Record<string, string>>): Promise<Started> {
   const began = performance.now();
-  const options = ['--max-old-space-size=768', '--max-semi-space-size=32'];
+  const options = ['--max-old-space-size=768', '--max-semi-space-size=32', '--no-allocation-site-pretenuring'];
   const env = { ...process.env, JOINTLY_PORT: '0', JOINTLY_CLOCK: 'controlled', JOINTLY_LOG_LEVEL: 'silent' };
   const child = spawn(process.execPath, [...options, join(__dirname, '../../apps/api/src/main.js')], {
     env: { ...env, ...settings },

@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 
 const serverScript = join(__dirname, '../../../api/src/main.js');
-/** The options of Node.js that `npm start` has in a checkout. */
-const memoryOptions = ['--max-old-space-size=768', '--max-semi-space-size=32'];
+/**
+ * The options of Node.js that `npm start` has in a checkout. Without the last one, V8 takes the objects of requests that
+ * wait in a rush for lasting ones, and makes them in the old heap. There they keep all that a request has read.
+ */
+const memoryOptions = ['--max-old-space-size=768', '--max-semi-space-size=32', '--no-allocation-site-pretenuring'];
 
 /** Node.js can replace a process from 22.15 on, except on Windows. */
 type Replaceable = { execve?: (file: string, args: readonly string[], environment: NodeJS.ProcessEnv) => never };
