@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { chunk, compact } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
 import type { ReadModels } from '@jointly/installation';
-import type { Instant } from '@jointly/kernel';
+import { oncePerState, type Instant } from '@jointly/kernel';
 import {
   accounts,
   firstBookmark,
@@ -66,10 +66,13 @@ function fromInvoice(invoice: SearchedInvoice): MoneyEntry {
   };
 }
 
+const readInvoices = async (ids: readonly string[], models: ReadModels): Promise<MoneyEntry[]> =>
+  (await models.invoiceChanges.read(ids)).map(fromInvoice);
+
 /** A read model that feeds the index. `bookmark` marks how far its changes have been read. */
 interface Source {
-  readonly changes: ReadModels['itemChanges' | 'invoiceChanges'];
-  readonly read: (ids: readonly string[]) => Promise<MoneyEntry[]>;
+  readonly changes: 'itemChanges' | 'invoiceChanges';
+  readonly read: (ids: readonly string[], models: ReadModels) => Promise<MoneyEntry[]>;
   bookmark: Bookmark;
 }
 
@@ -79,32 +82,26 @@ const documentsAtOnce = 400;
 /** The entries of one association, without regard to any viewer's rights. */
 class MoneyIndex {
   readonly entries = new Map<string, MoneyEntry>();
-  private readonly sources: readonly Source[];
+  private readonly sources: readonly Source[] = [
+    { changes: 'itemChanges', read: readItems, bookmark: firstBookmark },
+    { changes: 'invoiceChanges', read: readInvoices, bookmark: firstBookmark },
+  ];
   private lastUpdate: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    models: ReadModels,
-    readonly version: string,
-  ) {
-    const readInvoices: Source['read'] = async (ids) => (await models.invoiceChanges.read(ids)).map(fromInvoice);
-    this.sources = [
-      { changes: models.itemChanges, read: (ids) => readItems(ids, models), bookmark: firstBookmark },
-      { changes: models.invoiceChanges, read: readInvoices, bookmark: firstBookmark },
-    ];
-  }
+  constructor(readonly version: string) {}
 
   /** Reads what has changed. Updates run one after another, so that none replaces an entry by an older one. */
-  update(): Promise<void> {
-    const update = this.lastUpdate.then(() => this.readChanges());
+  update(models: ReadModels): Promise<void> {
+    const update = this.lastUpdate.then(() => this.readChanges(models));
     this.lastUpdate = update.catch(() => undefined);
     return update;
   }
 
-  private async readChanges(): Promise<void> {
+  private async readChanges(models: ReadModels): Promise<void> {
     for (const source of this.sources) {
-      const { ids, bookmark } = await source.changes.after(source.bookmark);
+      const { ids, bookmark } = await models[source.changes].after(source.bookmark);
       for (const someIds of chunk(ids, documentsAtOnce)) {
-        for (const entry of await source.read(someIds)) this.entries.set(entry.id, entry);
+        for (const entry of await source.read(someIds, models)) this.entries.set(entry.id, entry);
         await nextTurn();
       }
       source.bookmark = bookmark;
@@ -115,7 +112,10 @@ class MoneyIndex {
 /** The most entries that are cached for all associations together. A single larger index is still kept whole. */
 const mostEntries = 300_000;
 
-const indexes = new LRUCache<ReadModels, MoneyIndex>({
+/** The cache holds no read models, since they would keep a closed server in memory. */
+const cacheKeyOf = oncePerState(({ association }: ReadModels) => Symbol(association));
+
+const indexes = new LRUCache<symbol, MoneyIndex>({
   maxSize: mostEntries,
   sizeCalculation: ({ entries }) => Math.min(entries.size + 1, mostEntries),
   ttl: 7 * 86_400_000,
@@ -130,15 +130,16 @@ const indexes = new LRUCache<ReadModels, MoneyIndex>({
 export async function loadMoneyEntries(models: ReadModels, erasedPartyCount: number): Promise<Iterable<MoneyEntry>> {
   const rebuildCounts = [accounts, memberInvoices].map(({ name }) => models.status.timesRemade(name));
   const version = [erasedPartyCount, ...rebuildCounts].join();
-  const cachedIndex = indexes.get(models);
-  const index = cachedIndex?.version === version ? cachedIndex : new MoneyIndex(models, version);
+  const key = cacheKeyOf(models);
+  const cachedIndex = indexes.get(key);
+  const index = cachedIndex?.version === version ? cachedIndex : new MoneyIndex(version);
   // Beside a stopped read model, each query has `models` of its own, whose index would only push others out.
-  if (!models.status.hasGaps(models.association)) indexes.set(models, index);
-  await index.update();
+  if (!models.status.hasGaps(models.association)) indexes.set(key, index);
+  await index.update(models);
   // The cache measures an index only when it is added, so the updated one is added again.
-  if (indexes.peek(models) === index) {
-    indexes.delete(models);
-    indexes.set(models, index);
+  if (indexes.peek(key) === index) {
+    indexes.delete(key);
+    indexes.set(key, index);
   }
   return index.entries.values();
 }
