@@ -1,9 +1,11 @@
 // Every kind of page and download, as the people who see them: in a large association, and in a small one in its first
-// and in its tenth year.
+// and in its tenth year. The part `large` or `years` runs one half alone. `large:rounds` or `rounds` measures only the
+// pages whose name matches the pattern "rounds".
 import { rmSync } from 'node:fs';
 import { orderBy } from 'es-toolkit';
 import { isTiny, median, takeTurns, type Bench, type Cost } from './figures';
 import { startAssociation, type Size } from './pages/data';
+import { addLastActions } from './pages/last-actions';
 import { Visits, type Visit } from './pages/visits';
 import { firstYear } from './pages/years';
 import { isMeasurable } from './processor-time';
@@ -24,7 +26,9 @@ const whole = (value: number): string => value.toLocaleString('en', { maximumFra
 async function withVisits(size: Size, use: (visits: Map<string, Visit>) => Promise<Row[]>): Promise<Row[]> {
   const server = await startAssociation(size);
   try {
-    return await use(await (await Visits.to(server, firstYear + size.years - 1)).findAll());
+    const year = firstYear + size.years - 1;
+    const requiredPages = await addLastActions(server, size.members, year);
+    return await use(await (await Visits.to(server, year)).findAll(requiredPages));
   } finally {
     await server.stop();
     rmSync(server.directory, { recursive: true });
@@ -109,6 +113,7 @@ const measureOnePage = (members: number): Promise<Row[]> =>
   });
 
 const limitHeadings = ['ms', 'first visit', 'kB', 'others wait'];
+const growthHeadings = ['first year, ms', 'tenth year, ms', 'ratio'];
 
 /** Prints a table, and returns the number of its rows that miss a goal. */
 function report(title: string, headings: readonly string[], rows: readonly Row[]): Cost {
@@ -134,11 +139,11 @@ export const bench: Bench = {
     if (isTiny) return [report(`${size} members`, limitHeadings, await measureOnePage(size))];
     // Two thirds of a tenth of them order in each round.
     const members = 30 * Math.ceil(size / 30);
-    const large = await measureLarge(members, part);
-    const old = await measureOld(members / 10, part);
-    return [
-      report(`${members} members`, limitHeadings, large),
-      report(`${members / 10} members`, ['first year, ms', 'tenth year, ms', 'ratio'], old),
-    ];
+    const [, half, pattern = ''] = /^(?:(large|years)(?::|$))?(.*)/.exec(part)!;
+    const costs: Cost[] = [];
+    if (half !== 'years') costs.push(report(`${members} members`, limitHeadings, await measureLarge(members, pattern)));
+    if (half !== 'large')
+      costs.push(report(`${members / 10} members`, growthHeadings, await measureOld(members / 10, pattern)));
+    return costs;
   },
 };

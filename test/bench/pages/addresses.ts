@@ -22,7 +22,7 @@ export const kindOf = (address: string): string =>
     .replace(/^\/village/, '') || '/';
 
 /** Rounds and purchases have other pages in each stage, so more than one is opened. The newest are listed first. */
-const pagesOfAKind = (kind: string): number => ({ '/rounds/…': 4, '/purchases/…': 2 })[kind] ?? 1;
+const pagesOfAKind = (kind: string): number => ({ '/rounds/…': 4, '/purchases/…': 3 })[kind] ?? 1;
 
 /** Further choices in an address, such as an order or a later page, are followed one at a time. */
 const isPlain = (address: string): boolean =>
@@ -54,4 +54,12 @@ export async function findAddresses(pid: number, open: Browsing, counts: Map<str
     }
   }
   return found;
+}
+
+/** Opens a page that has to exist. While the server asks the person to wait, it is opened again. */
+export async function openPage(open: Browsing, address: string, triesLeft = 30): Promise<Response> {
+  const answer = await open(address);
+  if (answer.ok) return answer;
+  if (answer.status === 503 && triesLeft > 0) return openPage(open, address, triesLeft - 1);
+  throw new Error(`${address} answered ${answer.status}.`);
 }

@@ -1,8 +1,10 @@
 // The data of the associations whose pages are measured.
+import { randomUUID } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { caughtUp } from '../../support/harness/caught-up';
+import { Client } from '../../support/harness/client';
 import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
 import { playYears } from './years';
 
@@ -12,10 +14,10 @@ export interface Size {
 }
 
 /** The bench asks for more than a person does. */
-const settings = { JOINTLY_WORK_PER_PERSON: '1000000', JOINTLY_LOG_LEVEL: 'error' };
+export const settings = { JOINTLY_WORK_PER_PERSON: '1000000', JOINTLY_LOG_LEVEL: 'error' };
 
 /** Making the read models of a year again takes longer than `caughtUp` waits. */
-async function prepared(server: SpawnedServer): Promise<void> {
+export async function prepared(server: SpawnedServer): Promise<void> {
   while (!(await fetch(`${server.url}/health/ready`)).ok) await pause(1_000);
   await caughtUp(server);
 }
@@ -36,6 +38,7 @@ export async function copyData({ members, years }: Size): Promise<string> {
     renameSync(`${kept}.part`, kept);
     return directory;
   }
+  Client.keyPrefix = randomUUID();
   const copy = freshDirectory();
   cpSync(kept, copy, { recursive: true });
   return copy;

@@ -5,11 +5,24 @@ import { codesFor, withCode, type Browsing } from '../../support/harness/sign-in
 import type { SpawnedServer } from '../../support/harness/spawned-server';
 import { birr, type Village } from '../../support/scenes/village';
 import { personOf } from '../../support/scenes/workshop';
-import { findAddresses, isDownload, kindOf } from './addresses';
+import { findAddresses, isDownload, kindOf, openPage } from './addresses';
 import { longestWait, measure, type Measured } from './meter';
 import { resultsQuery } from './results-query';
 
-const roles = { treasurer: 'treasurer', coordinator: 'coordinator', auditor: 'auditor', member: 'delegate0' };
+/** The login of the person who has each role. */
+const roles = {
+  treasurer: 'treasurer',
+  coordinator: 'coordinator',
+  auditor: 'auditor',
+  member: 'delegate0',
+  agent: 'agent',
+  agency: 'agency',
+};
+
+export type Role = keyof typeof roles;
+
+/** The addresses that have to answer for each role, whether a link leads to them or not. */
+export type RequiredPages = Partial<Record<Role, readonly string[]>>;
 
 /** A page or a download, as one person opens it. */
 export interface Visit {
@@ -45,14 +58,18 @@ export class Visits {
   }
 
   /** Opens every kind of page once, and returns them by names such as "treasurer: /rounds/… (2)". */
-  async findAll(): Promise<Map<string, Visit>> {
+  async findAll(requiredPages: RequiredPages): Promise<Map<string, Visit>> {
     const visits = new Map<string, Visit>();
     const seenByOfficers = new Map<string, number>();
-    for (const [role, subject] of Object.entries(roles)) {
-      const browse = await this.signIn(subject);
+    for (const role of Object.keys(roles) as Role[]) {
+      const browse = await this.signIn(role);
       const seen = role === 'member' ? new Map<string, number>() : seenByOfficers;
       const kinds: string[] = [];
-      for (const [address, first] of await findAddresses(this.server.pid, browse, seen, this.year)) {
+      const addresses = await findAddresses(this.server.pid, browse, seen, this.year);
+      for (const address of requiredPages[role] ?? [])
+        if (!addresses.has(address))
+          addresses.set(address, (await measure(this.server.pid, () => openPage(browse, address))).time);
+      for (const [address, first] of addresses) {
         const earlier = kinds.filter((kind) => kind === kindOf(address)).length;
         kinds.push(kindOf(address));
         const name = `${role}: ${kindOf(address)}${earlier > 0 ? ` (${earlier + 1})` : ''}`;
@@ -78,8 +95,8 @@ export class Visits {
     };
   }
 
-  private async signIn(subject: string): Promise<Browsing> {
-    const personId = await personOf(await Client.of(this.server, `${subject}@village`, 'village'));
+  async signIn(role: Role): Promise<Browsing> {
+    const personId = await personOf(await Client.of(this.server, `${roles[role]}@village`, 'village'));
     const [halves] = await codesFor({ by: this.by } as unknown as Village, [personId]);
     return withCode(this.server, halves!.join(''));
   }

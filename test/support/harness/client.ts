@@ -60,6 +60,9 @@ export function repeatLater(server: () => SpawnedServer): () => Promise<void> {
 
 /** One person who uses the API over HTTP. */
 export class Client {
+  /** How idempotency keys begin. Data that another process has written need another prefix. */
+  static keyPrefix = 'journey';
+
   /** The consistency token of this client's last mutation. */
   token: string | null = null;
   /** How many of this client's mutations were accepted, at least in part. */
@@ -128,7 +131,7 @@ export class Client {
   async say(mutation: string, input: object, selection = ''): Promise<Payload> {
     const type = `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
     const query = `mutation ($input: ${type}!) { ${mutation}(input: $input) { ${selection} consistencyToken userErrors { code message path } } }`;
-    const variables = { input: { idempotencyKey: `journey-${idempotencyKeyCount++}`, ...input } };
+    const variables = { input: { idempotencyKey: `${Client.keyPrefix}-${idempotencyKeyCount++}`, ...input } };
     const { body } = await this.inTurn(query, variables);
     if (body.errors) throw new Error(JSON.stringify(body.errors));
     const payload = body.data[mutation] as Payload;
