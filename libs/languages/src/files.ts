@@ -45,24 +45,12 @@ export function readLanguageFile(language: string): Texts {
   }
 }
 
-const names = new Map<string, string>();
+/** Matches an entry such as `"language.name": "Français"` or `"unit.bag": "…"`. */
+const basicEntry = /"(?:language|unit)\.\w+"\s*:\s*"(?:[^"\\]|\\.)*"/g;
 
-/** The language's name in itself, such as "Français". Every page names all languages, so their files are not parsed. */
-export function languageName(language: string): string {
-  const name = names.get(language) ?? (readOwnName(language) || findStandardName(language));
-  names.set(language, name);
-  return name;
+/** Reads only a language's name, locale and units. Pages need these of all languages, and a whole file is slow to parse. */
+export function readBasicTexts(language: string): Texts {
+  // Decoding the whole file as UTF-8 would take most of the time, so only the entries are decoded.
+  const entries = readFileSync(join(folder, `${language}.json`), 'latin1').match(basicEntry) ?? [];
+  return JSON.parse(Buffer.from(`{${entries.join()}}`, 'latin1').toString()) as Texts;
 }
-
-/** Matches the entry "language.name", and captures its text with the quotation marks. */
-const nameEntry = /"language\.name"\s*:\s*("(?:[^"\\]|\\.)*")/;
-
-function readOwnName(language: string): string | undefined {
-  // Decoding the whole file as UTF-8 would take most of the time, so only the name is decoded.
-  const quotedName = nameEntry.exec(readFileSync(join(folder, `${language}.json`), 'latin1'))?.[1];
-  return quotedName && (JSON.parse(Buffer.from(quotedName, 'latin1').toString()) as string);
-}
-
-/** `Intl` gives the tag itself for a language whose name it does not know. */
-const findStandardName = (language: string): string =>
-  new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;

@@ -1,18 +1,12 @@
 // Puts a unit into the singular or the plural: "1 bag", but "5 bags". People type units as free text, in any language.
 // The language files have both forms of the common units.
 import { memoize, once } from 'es-toolkit';
-import { languageTags, readLanguageFile, translatorFor, type NameIn } from '@jointly/languages';
-
-/** Returns the form of one unit that goes with a number. */
-type Inflect = (count: number) => string;
+import { languageTags, listUnits, translatorFor, type Inflect } from '@jointly/languages';
 
 /** Reads the units in a language's file. The map has each unit twice: under its singular and under its plural. */
 function loadUnits(language: string): Map<string, Inflect> {
-  const t = translatorFor(language);
-  const names = Object.keys(readLanguageFile(language)).flatMap((key) => /^unit\.(\w+)$/.exec(key)?.[1] ?? []);
   const units = new Map<string, Inflect>();
-  for (const name of names) {
-    const writeUnit: Inflect = (count) => t(`unit.${name as NameIn<'unit'>}`, { count });
+  for (const writeUnit of listUnits(language)) {
     const singular = writeUnit(1);
     const plural = writeUnit(5);
     units.set(singular, writeUnit).set(plural, writeUnit);
