@@ -39,7 +39,7 @@ export async function findAddresses(pid: number, open: Browsing, counts: Map<str
   const found = new Map<string, number>();
   for (const address of queue) {
     const before = timeOfThreads(pid);
-    const answer = await open(address);
+    const answer = await openPatiently(open, address);
     const text = await answer.text();
     if (answer.status >= 500) throw new Error(`${address} answered ${answer.status}.`);
     if (answer.ok) found.set(address, timeOfThreads(pid) - before);
@@ -56,10 +56,15 @@ export async function findAddresses(pid: number, open: Browsing, counts: Map<str
   return found;
 }
 
-/** Opens a page that has to exist. While the server asks the person to wait, it is opened again. */
-export async function openPage(open: Browsing, address: string, triesLeft = 30): Promise<Response> {
+/** While the server asks the person to wait, the page is opened again. */
+async function openPatiently(open: Browsing, address: string, triesLeft = 30): Promise<Response> {
   const answer = await open(address);
-  if (answer.ok) return answer;
-  if (answer.status === 503 && triesLeft > 0) return openPage(open, address, triesLeft - 1);
-  throw new Error(`${address} answered ${answer.status}.`);
+  return answer.status === 503 && triesLeft > 0 ? openPatiently(open, address, triesLeft - 1) : answer;
+}
+
+/** Opens a page that has to exist. */
+export async function openPage(open: Browsing, address: string): Promise<Response> {
+  const answer = await openPatiently(open, address);
+  if (!answer.ok) throw new Error(`${address} answered ${answer.status}.`);
+  return answer;
 }
