@@ -3,7 +3,6 @@
 // basket-shapes.ts describes each field.
 import { mapValues, once, sum } from 'es-toolkit';
 import {
-  allottedTo,
   basketLimit,
   cutToLimit,
   isInOrder,
@@ -11,18 +10,16 @@ import {
   listPriceOf,
   createMemberPriceLookup,
   minorAt,
-  plannedFor,
   listTakenQuantities,
   createUnsignedMeter,
   type Article,
   type Basket,
   type BasketLine,
   type Sums,
-  getChargedQuantity,
-  getKeptQuantity,
 } from '@jointly/domain';
 import { Decimal, indexBy, money, sumAmounts, type Currency, type Money } from '@jointly/kernel';
 import type { BasketStatus } from './basket-shapes';
+import { OrderedLine, type OrderedBasket } from './ordered-line';
 import { requireListedArticle, type LoadedRound } from './reading';
 
 /** Turns each amount of a record from minor units into money. */
@@ -57,58 +54,29 @@ const quantitiesBeforeOrder = {
 };
 
 /** The lines of a basket before the order. `most` is the largest quantity that the member accepts. */
-function listWantedLines({ articles }: LoadedRound, lines: readonly BasketLine[]) {
+function listWantedLines({ round, articles }: LoadedRound, lines: readonly BasketLine[]) {
   return lines.map(({ article: code, quantity, most = quantity }) => {
     const article = requireListedArticle(articles, code);
-    return {
-      article,
-      quantity,
-      most,
-      ...quantitiesBeforeOrder,
-      kept: cutToLimit(article, quantity),
-      charged: cutToLimit(article, quantity),
-      unitPrice: listPriceOf(article),
-    };
+    const kept = cutToLimit(article, quantity);
+    const unitPrice = listPriceOf(article);
+    const amount = money(minorAt(unitPrice, kept), round.currency);
+    return { article, quantity, most, kept, charged: kept, unitPrice, amount, ...quantitiesBeforeOrder };
   });
-}
-
-/** Says how much of a taken quantity went back, is kept, came for free and is charged. */
-function splitTaken(round: LoadedRound['round'], member: Basket['enterpriseId'], code: string, taken: string) {
-  const kept = getKeptQuantity(round, member, code);
-  const charged = getChargedQuantity(round, member, code);
-  return { kept, charged, returned: Decimal.sub(taken, kept).toFixed(), free: Decimal.sub(kept, charged).toFixed() };
 }
 
 /** The lines of a basket after the order, with the quantities that the member was allotted and takes. */
 function listOrderedLines(
   { round, articles }: LoadedRound,
   basket: Basket,
-  findMembersPrice: ReturnType<typeof createMemberPriceLookup>,
+  findMembersPrice: OrderedBasket['findMembersPrice'],
 ) {
   const wantedLines = indexBy(basket.lines, 'article');
-  const calculateUnsigned = createUnsignedMeter(round, basket.enterpriseId);
-  return [...listTakenQuantities(round, basket)].map(([code, taken]) => {
-    const { quantity, most = quantity } = wantedLines.get(code) ?? { quantity: '0' };
-    const article = requireListedArticle(articles, code);
-    const member = basket.enterpriseId;
-    // A member that takes none of an article sees its list price, and not the lower price that the others reached.
-    const unitPrice = taken === '0' ? listPriceOf(article) : findMembersPrice(article).unitPrice;
-    const allotted = allottedTo(round, member, code);
-    const planned = plannedFor(round, member, code);
-    // This is the part of `taken` that the member neither accepted in its basket nor signed for.
-    const unsigned = calculateUnsigned(code, taken).toFixed();
-    return {
-      article,
-      quantity,
-      most,
-      allotted,
-      planned,
-      taken,
-      unsigned,
-      unitPrice,
-      ...splitTaken(round, member, code, taken),
-    };
-  });
+  const member = basket.enterpriseId;
+  const orderedBasket = { round, member, findMembersPrice, calculateUnsigned: createUnsignedMeter(round, member) };
+  return [...listTakenQuantities(round, basket)].map(
+    ([code, taken]) =>
+      new OrderedLine(orderedBasket, requireListedArticle(articles, code), taken, wantedLines.get(code)),
+  );
 }
 
 interface ValuedLine {
@@ -149,13 +117,8 @@ function createContent(
   priceLines: () => PricedLine[],
 ) {
   const { currency } = round;
-  const lines = once(() =>
-    priceLines().map((line) => ({
-      ...line,
-      amount: money(minorAt(line.unitPrice, line.charged), currency),
-    })),
-  );
-  const listChargedLines = () => lines().map((line) => ({ ...line, quantity: line.kept }));
+  const lines = once(priceLines);
+  const listChargedLines = () => lines().map(({ article, kept, amount }) => ({ article, quantity: kept, amount }));
   return {
     get lines() {
       return lines();
@@ -184,7 +147,8 @@ export const draftBasket = (loadedRound: LoadedRound, lines: readonly BasketLine
 
 /** Makes the function that gives the lines and sums of any basket of the round. */
 export function basketContents(loadedRound: LoadedRound) {
-  const findMembersPrice = createMemberPriceLookup(loadedRound.round);
+  const getPriceLookup = once(() => createMemberPriceLookup(loadedRound.round));
+  const findMembersPrice = (article: Article) => getPriceLookup()(article);
   const { order, handOuts } = loadedRound.round;
   return (basket: Basket | undefined) => {
     if (!basket) return draftBasket(loadedRound, []);

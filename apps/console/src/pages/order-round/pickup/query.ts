@@ -39,6 +39,7 @@ export const dayDocument = graphql(
 export const sheetDocument = graphql(`
   query PickupSheet($roundIds: [ID!]!, $place: String, $after: String) {
     pickupSheet(first: 100, after: $after, roundIds: $roundIds, place: $place) {
+      totalCount
       pageInfo {
         hasNextPage
         endCursor

@@ -139,8 +139,11 @@ export function awaitedInvoice(round: Round, articles: Articles): Invoiced {
   return awaitedCharges.lines.length > 0 ? awaitedCharges : nothingInvoiced;
 }
 
-export const awaitsInvoice = (round: Round, articles: Articles): boolean =>
-  awaitedInvoice(round, articles).lines.length > 0;
+export function awaitsInvoice(round: Round, articles: Articles): boolean {
+  if (round.invoices.length > 0) return awaitedInvoice(round, articles).lines.length > 0;
+  // Officers' tasks ask this, and a round can have thousands of articles. Without any invoice, one of them is enough.
+  return deliveredArticles(round, articles).some((article) => hasQuantity(agreedLine(round, article)));
+}
 
 /** The cost of a round: its invoices, and the one that is awaited. */
 export const standingInvoice = (round: Round, articles: Articles): Invoiced =>
