@@ -3,7 +3,8 @@
 import { sql } from 'kysely';
 import type { accounts, ItemDocument } from './accounts';
 import type { MemberInvoiceDocument, memberInvoices } from './invoices';
-import type { Fields, Reader } from './reader';
+import type { Reader } from './reader';
+import { parseFields, selectFields } from './some-fields';
 
 /** How far a table was read. */
 export interface Bookmark {
@@ -60,6 +61,11 @@ function rewindIfYearsChanged(bookmark: Bookmark, lastChangeOfYears: number): Bo
   return { ...bookmark, since: 0, sequence, years: lastChangeOfYears };
 }
 
+/** Some fields of a document. A field that the document lacks is null. */
+type Fields<Stored, Name extends keyof Stored> = {
+  readonly [Field in Name]-?: Exclude<Stored[Field], undefined> | (undefined extends Stored[Field] ? null : never);
+};
+
 const searchedItemFields = [
   'id',
   'kind',
@@ -98,8 +104,15 @@ export class ItemChanges {
     return toChanges(rows, 'ENTERED', this.reader.key(''), start);
   }
 
-  read(ids: readonly string[]): Promise<SearchedItem[]> {
-    return this.reader.fieldsByIds('items', ids, searchedItemFields, ['paymentReference']);
+  async read(ids: readonly string[]): Promise<SearchedItem[]> {
+    const rows = await this.reader
+      .fromIds('items', ids)
+      .select(selectFields(searchedItemFields).as('fields'))
+      .select(sql<string | null>`"paymentReference"`.as('paymentReference'))
+      .execute();
+    return rows.map(({ fields, paymentReference }) =>
+      Object.assign(parseFields<SearchedItem>(searchedItemFields, fields), { paymentReference }),
+    );
   }
 }
 
@@ -130,7 +143,11 @@ export class InvoiceChanges {
 
   /** Leaves out the invoices that have no number yet. */
   async read(ids: readonly string[]): Promise<SearchedInvoice[]> {
-    const invoices = await this.reader.fieldsByIds<SearchedInvoice>('invoices', ids, searchedInvoiceFields);
+    const rows = await this.reader
+      .fromIds('invoices', ids)
+      .select(selectFields(searchedInvoiceFields).as('fields'))
+      .execute();
+    const invoices = rows.map(({ fields }) => parseFields<SearchedInvoice>(searchedInvoiceFields, fields));
     return invoices.filter(({ number }) => number !== null);
   }
 }

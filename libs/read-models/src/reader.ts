@@ -1,5 +1,4 @@
 // The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
-import { zipObject } from 'es-toolkit';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Period } from '@jointly/indicators';
 import { indexBy, orThrow, type AssociationId } from '@jointly/kernel';
@@ -21,11 +20,6 @@ type Document<Model extends ReadModel, Name> = Model['tables'][Name & keyof Mode
 }
   ? Stored
   : never;
-
-/** Some fields of a document. A field that the document lacks is null. */
-export type Fields<Stored, Name extends keyof Stored> = {
-  readonly [Field in Name]-?: Exclude<Stored[Field], undefined> | (undefined extends Stored[Field] ? null : never);
-};
 
 /** All keys are one parameter, so that one prepared statement serves for any number of them. */
 const hasOneOfKeys = 'key IN (SELECT value FROM json_each(?))';
@@ -92,25 +86,6 @@ export class Reader<Model extends ReadModel> {
     const rows = await this.rows<{ key: string; text: string | null }>(query, [field, this.keys(ids)]);
     const rowByKey = indexBy(rows, 'key');
     return (id: string): string | undefined => rowByKey.get(this.key(id))?.text ?? undefined;
-  }
-
-  /** Like `byIds`, but reads only two or more fields of each document, and some columns of its row. */
-  async fieldsByIds<Row>(
-    table: Table<Model>,
-    ids: readonly DocumentId[],
-    fields: readonly (keyof Row & string)[],
-    columns: readonly (keyof Row & string)[] = [],
-  ): Promise<Row[]> {
-    // With several paths, `json_extract` returns a list of their values.
-    const fieldList = `json_extract(document, ${fields.map((field) => `'$.${field}'`).join(', ')}) AS fields`;
-    const selection = [fieldList, ...columns.map((column) => `"${column}"`)].join(', ');
-    const query = `SELECT ${selection} FROM "${table}" WHERE ${hasOneOfKeys}`;
-    const rows = await this.rows<Row & { fields: string }>(query, [this.keys(ids)]);
-    const names = [...fields, ...columns];
-    return rows.map((row) => {
-      const values = [...(JSON.parse(row.fields) as unknown[]), ...columns.map((column) => row[column])];
-      return zipObject(names, values) as Row;
-    });
   }
 
   /**
@@ -200,6 +175,11 @@ export class Reader<Model extends ReadModel> {
     return this.wholeTable(table)
       .where(sql<boolean>`key > ${beforeFirstKey} AND key < ${afterLastKey}`)
       .orderBy(sql`key`);
+  }
+
+  /** Begins a query on the documents with these ids. */
+  fromIds<Name extends Table<Model>>(table: Name, ids: readonly DocumentId[]): Select<Model, Name> {
+    return this.wholeTable(table).where(sql<boolean>`key IN ${jsonList(ids.map((id) => this.key(id)))}`);
   }
 
   /** Begins a query on the result of another one. */
