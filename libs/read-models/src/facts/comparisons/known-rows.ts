@@ -16,6 +16,9 @@ export interface Knowledge {
 const mostRows = 200_000;
 const pageSize = 2_000;
 
+/** Smaller joint actions are read quickly, and thousands of them would push all else out of the cache. */
+const fewestCachedFacts = 200;
+
 export class KnownRows {
   private rowCount = 0;
 
@@ -39,6 +42,28 @@ export class KnownRows {
       .orderBy(sql`max(at) DESC`)
       .execute();
     return rows.map(({ actionId }) => actionId);
+  }
+
+  /**
+   * Computes something from the rows of one joint action. The result for a large one is kept until it has more rows.
+   * @param version changes with everything else that `compute` uses
+   */
+  async ofAction<Result>(
+    actionId: string,
+    version: string,
+    compute: (rows: KnownRows) => Promise<Result>,
+  ): Promise<Result> {
+    const factCount = await this.reader.count('resultFacts', { actionId });
+    if (factCount < fewestCachedFacts) return compute(this);
+    const noteCount = await this.reader.count('supplyNotes', { actionId });
+    const read = async () => {
+      const rows = new KnownRows(this.reader, this.knowledge);
+      return { result: await compute(rows), rowCount: rows.rowCount };
+    };
+    const wholeVersion = JSON.stringify([factCount, noteCount, this.knowledge, version]);
+    const { result, rowCount } = await this.reader.cached(['comparisons', actionId], read, wholeVersion);
+    this.rowCount += rowCount;
+    return result;
   }
 
   async notes<Fields>(subject: string): Promise<Noted<Fields>[]> {

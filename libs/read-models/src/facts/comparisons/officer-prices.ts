@@ -32,12 +32,14 @@ export function createOfficerTest(
       ({ personId, start, end, endedAt }) => start <= at && lasts(end) && lasts(endedAt) && holdsOffice(personId),
     );
   }
-  return (supply) => isOfficersAt(supply, supply.at) || isOfficersAt(supply, supply.enteredAt);
+  return (supply) =>
+    mandatesByFirm.has(supply.enterprise) &&
+    (isOfficersAt(supply, supply.at) || isOfficersAt(supply, supply.enteredAt));
 }
 
-function listPrices(supply: BilledSupply, isOfOfficer: boolean) {
+function listPrices(supply: BilledSupply, isOfOfficer: boolean, codes: ReadonlySet<string | undefined>) {
   return supply.lines
-    .filter(({ quantity }) => quantity > 0)
+    .filter(({ quantity, code }) => quantity > 0 && codes.has(code))
     .map((line) => {
       const paid = line.minor * supply.paidShare;
       return { ...line, supply, isOfOfficer, paid, price: paid / line.quantity, ofWorth: paid / (supply.worth || 1) };
@@ -98,9 +100,15 @@ function toRow(prices: readonly ComparedPrice[]) {
   return prices.some(isOfLoweredBasket) ? { ...row, name: undefined, unit: undefined, quantity: 1 } : row;
 }
 
-export function compareOfficerPrices(supplies: readonly BilledSupply[], isOfOfficer: OfficerTest) {
-  const prices = supplies.flatMap((supply) => listPrices(supply, isOfOfficer(supply)));
+/** Only the things that an officer's firm got are compared. */
+export function compareOfficerPrices(supplies: readonly BilledSupply[], isOfOfficer: OfficerTest): ComparedPrice[] {
+  const codes = new Set(supplies.filter(isOfOfficer).flatMap(({ lines }) => lines.map(({ code }) => code)));
+  const prices = supplies.flatMap((supply) => listPrices(supply, isOfOfficer(supply), codes));
   const byThing = groupBy(prices, ({ supply, code, unit }) => `${supply.actionId} ${code} ${unit}`);
-  const rows = [...groupBy([...byThing.values()].flatMap(compareOneThing), toRowKey).values()].map(toRow);
+  return [...byThing.values()].flatMap(compareOneThing);
+}
+
+export function toPriceRows(prices: readonly ComparedPrice[]) {
+  const rows = [...groupBy(prices, toRowKey).values()].map(toRow);
   return orderBy(rows, ['isMarked', 'advantage', 'paid'], ['desc', 'desc', 'desc']);
 }

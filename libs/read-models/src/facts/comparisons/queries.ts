@@ -1,5 +1,6 @@
 // The comparisons of the auditor's review, over all kinds of joint actions and all books. They show money that never
 // came in: bills that were not raised, and better prices for officers. They also show baselines that inflate savings.
+import { hash } from 'node:crypto';
 import { orderBy } from 'es-toolkit';
 import { compareBills } from '@jointly/indicators';
 import type { Instant } from '@jointly/kernel';
@@ -14,7 +15,7 @@ import type { BilledSupply, BookMembership } from './documents';
 import { findReclassified, groupRuns, listDues } from './dues';
 import { KnownRows, type Knowledge } from './known-rows';
 import { subjects, type DuesRun, type Offices, type Reclassification, type Supply } from './notes/note';
-import { compareOfficerPrices, createOfficerTest } from './officer-prices';
+import { compareOfficerPrices, createOfficerTest, toPriceRows, type OfficerTest } from './officer-prices';
 import { addOverdue, type Overdue } from './overdue';
 import { listSupplies } from './supplies';
 
@@ -33,16 +34,19 @@ export class ComparisonQueries {
 
   async ofPeriod(request: Request) {
     const rows = new KnownRows(this.reader, request.knowledge);
-    const isOfOfficer = createOfficerTest(await rows.notes<Offices>(subjects.offices), request.mandates);
+    const offices = await rows.notes<Offices>(subjects.offices);
+    const isOfOfficer = createOfficerTest(offices, request.mandates);
     const dues = await readDues(rows, request);
-    const actions = await readActions(rows, request);
+    const version = hash('sha256', JSON.stringify([request.period, offices, request.mandates]), 'base64');
+    const actions = await readActions(rows, request.period, isOfOfficer, version);
+    const prices = [...compareOfficerPrices(dues, isOfOfficer), ...actions.flatMap((action) => action.prices)];
     const supplies = [...dues, ...actions.flatMap((action) => action.supplies)];
     const baselines = actions.flatMap((action) => action.baselines);
-    const { members, gaps } = compareBilling(valueAtBookedTime(supplies, isOfOfficer), request.now);
+    const { members, gaps } = compareBilling(supplies, request.now);
     return {
       members: addOverdue(members, request.overdue, isOfOfficer),
       gaps,
-      officerPrices: compareOfficerPrices(supplies, isOfOfficer),
+      officerPrices: toPriceRows(prices),
       baselines: orderBy(baselines, ['isMarked', 'saving'], ['desc', 'desc']),
       isComplete: !rows.isExhausted,
     };
@@ -69,18 +73,29 @@ async function readDues(rows: KnownRows, { period, loadMemberships }: Request): 
   return dues;
 }
 
-async function readActions(rows: KnownRows, { period }: Request) {
-  const isInPeriod = createPeriodTest(period);
+/** @param version changes with the period and the officers */
+async function readActions(rows: KnownRows, period: ReviewPeriod, isOfOfficer: OfficerTest, version: string) {
   const actions = [];
-  for (const actionId of await rows.actionIds(toReviewBounds(period))) {
-    const notes = await rows.notes<Supply>(actionId);
-    const standingFacts = await rows.facts(actionId);
-    if (rows.isExhausted) break;
-    const supplies = listSupplies(actionId, notes, standingFacts).filter(isInPeriod);
-    // Joint runs have no baselines.
-    const kind = supplies.find((supply) => supply.kind !== 'RUN')?.kind;
-    const baselines = kind ? checkBaselines(actionId, kind, compareBills(standingFacts).filter(isInPeriod)) : [];
-    actions.push({ supplies, baselines });
+  for (const id of await rows.actionIds(toReviewBounds(period))) {
+    const action = await rows.ofAction(id, version, (ownRows) => compareAction(ownRows, id, period, isOfOfficer));
+    if (!action || rows.isExhausted) break;
+    actions.push(action);
   }
   return actions;
+}
+
+async function compareAction(rows: KnownRows, actionId: string, period: ReviewPeriod, isOfOfficer: OfficerTest) {
+  const isInPeriod = createPeriodTest(period);
+  const notes = await rows.notes<Supply>(actionId);
+  const standingFacts = await rows.facts(actionId);
+  if (rows.isExhausted) return undefined;
+  const supplies = listSupplies(actionId, notes, standingFacts).filter(isInPeriod);
+  // Joint runs have no baselines.
+  const kind = supplies.find((supply) => supply.kind !== 'RUN')?.kind;
+  return {
+    baselines: kind ? checkBaselines(actionId, kind, compareBills(standingFacts).filter(isInPeriod)) : [],
+    prices: compareOfficerPrices(supplies, isOfOfficer),
+    // Bills are compared without their lines, which would take most of the memory.
+    supplies: valueAtBookedTime(supplies, isOfOfficer).map((supply): BilledSupply => ({ ...supply, lines: [] })),
+  };
 }
