@@ -58,11 +58,13 @@ export function updatedTotal(
   return sums.filter(({ change }) => change.some((count) => count !== 0));
 }
 
+/** Adds a change at its moment, and keeps the timeline in order. */
 function addChange(timeline: CountChange[], at: Instant, change: Counts, sign: 1 | -1): void {
-  const nextPlace = timeline.findLastIndex((earlier) => earlier.at < at) + 1;
-  const next = timeline[nextPlace];
-  if (next && next.at !== at) timeline.splice(nextPlace, 0, { at, change: addCounts([], change, sign) });
-  else timeline[nextPlace] = { at, change: addCounts(next?.change ?? [], change, sign) };
+  const place = timeline.findLastIndex((earlier) => earlier.at < at) + 1;
+  const existing = timeline[place];
+  if (!existing) timeline.push({ at, change: addCounts([], change, sign) });
+  else if (existing.at === at) timeline[place] = { at, change: addCounts(existing.change, change, sign) };
+  else timeline.splice(place, 0, { at, change: addCounts([], change, sign) });
 }
 
 /** Adds `change` to `counts`, or subtracts it if `sign` is -1. Neither list is modified. */

@@ -56,11 +56,12 @@ async function* readByPlaces(reader: Facts, query: Query): Pages {
     .select(sql<string>`json_group_array(rowid ORDER BY rowid)`.as('places'))
     .executeTakeFirstOrThrow();
   for (const page of chunk(JSON.parse(places) as number[], pageSize)) {
-    // The places are the association's own. A condition on the association would make SQLite choose its index.
+    // The file may have been made again since the places were read, so the association is still checked.
     const rows = await reader
       .from('facts')
       .clearWhere()
       .select(['sequence', 'asOf', 'body'])
+      .where(unindexed(sql`association = ${reader.association}`))
       .where(place, 'in', jsonList(page))
       .orderBy(place)
       .execute();

@@ -79,6 +79,7 @@ function addUpParticipation(change: Changed<Part<'participation'>>, tables: Tabl
   let sumOfPieces = tables.partTotals.get([actionId, enterprise])?.course;
   const isFirstPiece = !sumOfPieces && state.action.part !== undefined;
   if (isFirstPiece) {
+    // The sum starts with what the member has done in the joint action as a whole, such as being invited.
     const idOfWhole = idOfPart({ enterprise, action: { kind: state.action.kind, id: actionId } });
     sumOfPieces = timelineOfPiece(tables.participation.get(idOfWhole)?.state, asOf);
   }

@@ -1,8 +1,10 @@
 import { range } from 'es-toolkit';
 import { PurchaseStory, testAssociation } from '@jointly/domain/testing';
-import { defineProjection, openReadModel, rebuildProjections, rows } from '@jointly/projections';
+import { defineProjection, openReadModel, projectionPath, rebuildProjections, rows } from '@jointly/projections';
+import { openDatabase } from '@jointly/sqlite';
 import { Reader } from '../reader';
 import { logOf, lookAt, registry, temporaryDirectory } from '../testing/look-at';
+import { readFactPages } from './fact-pages';
 import { facts } from './projection';
 
 const first = new PurchaseStory().charge();
@@ -39,6 +41,18 @@ test('The facts of several joint actions come in the order of their recording', 
     expect(expected).not.toEqual([]);
     expect(await readAll(indicators.facts({ action: ids }))).toEqual(expected);
   }));
+
+test('Facts are not read from places that another association has taken meanwhile', async () => {
+  const directory = temporaryDirectory();
+  await rebuildProjections({ feed: await logOf(world), registry, directory, projections: [facts] });
+  const file = openDatabase(projectionPath(directory, facts));
+  const database = openReadModel(directory, facts);
+  const afterEachQuery = () => file.exec(`UPDATE facts SET association = 'association_rival'`);
+  const reader = new Reader(facts, database, testAssociation, undefined, afterEachQuery);
+  expect(await readAll(readFactPages(reader, { action: [first.id] }, 0, world.log.length))).toEqual([]);
+  await database.destroy();
+  file.close();
+});
 
 test.each([0, 2_000, 4_001])('%i bodies are read in order, with one decoding for each page', async (count) => {
   const numbers = defineProjection({

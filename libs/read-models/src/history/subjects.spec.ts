@@ -48,6 +48,7 @@ describe.each([1, 77, 2_000])('A history that is folded in batches of %i', (batc
   it('finds the events that two things share', async () => {
     expect(await queries.eventsAboutBoth('thing_2', 'thing_3')).toEqual(multiplesOf(6));
     expect(await queries.subjectsWith(['thing_2', 'nothing'], 'thing_3')).toEqual(['thing_2']);
+    expect(await queries.subjectsWith(['thing_2', 'thing_199'], 'thing_200')).toEqual(['thing_2']);
     expect(await queries.hasEventAbout(['thing_199', 'thing_200'])).toBe(false);
     expect(await queries.hasEventAbout(['thing_2', 'thing_3'], 'thing_4')).toBe(true);
     expect(await queries.hasEventAbout(['thing_4', 'thing_3'], 'thing_2')).toBe(false);

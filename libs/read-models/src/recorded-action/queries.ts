@@ -40,6 +40,7 @@ export class RecordedActionQueries {
 
   /** Returns those of the ids whose records mention the help of a development agent. */
   async helpedByAgent(ids: readonly string[]): Promise<string[]> {
+    // SQLite returns true and false as the numbers 1 and 0.
     const hasAgentHelped = await this.reader.textByIds('records', 'hasAgentHelped', ids);
     return ids.filter((id) => hasAgentHelped(id));
   }

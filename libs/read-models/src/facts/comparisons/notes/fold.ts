@@ -32,17 +32,25 @@ interface Folded extends StreamStates {
   readonly asOf: Instant;
 }
 
+type AnyNote = Note<Pick<Supply, 'at' | 'enterprise'>>;
+
+/** Notes that follow each other share a row if they state the same time. */
+function groupIntoRows(notes: readonly AnyNote[]) {
+  const groups: { at: Instant | null; notes: AnyNote[] }[] = [];
+  for (const note of notes) {
+    const last = groups.at(-1);
+    if (last && last.at === note.at && last.notes.length < mostNotesInRow) last.notes.push(note);
+    else groups.push({ at: note.at ?? null, notes: [note] });
+  }
+  return groups;
+}
+
 export function storeNotes(event: Recorded, folded: Folded, { supplyNotes }: Writers<typeof noteTables>): void {
   const { category, id } = parseStreamId(event.stream);
   const { after, asOf } = folded;
-  function store(actionId: string, notes: readonly Note<Pick<Supply, 'at' | 'enterprise'>>[]) {
-    let first = 0;
-    for (const [place, { at = null }] of notes.entries()) {
-      const next = place + 1;
-      if (notes[next]?.at === at && next - first < mostNotesInRow) continue;
-      supplyNotes.append({ actionId, at, asOf, body: JSON.stringify(notes.slice(first, next)) });
-      first = next;
-    }
+  function store(actionId: string, notes: readonly AnyNote[]) {
+    for (const row of groupIntoRows(notes))
+      supplyNotes.append({ actionId, at: row.at, asOf, body: JSON.stringify(row.notes) });
   }
   const noteMember = memberNotes[category];
   if (noteMember) {
