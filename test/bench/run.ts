@@ -31,7 +31,8 @@ async function runOne(name: string, [asked, ...more]: readonly string[]): Promis
       console.log(compareRow('used' in figure ? costRow(figure) : row(figure), theirRows));
     if (theirRows.some(Boolean)) console.log(`\nFurther rows of ${options.beside}:\n${theirRows.join('\n')}`);
   }
-  process.exit(0);
+  // A long table may not have left the pipe yet.
+  process.stdout.write('', () => process.exit(0));
 }
 
 /** The bench with this name, or else all whose names contain it. */
