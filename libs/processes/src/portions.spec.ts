@@ -1,7 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { range } from 'es-toolkit';
 import { TransientFault, type CommandRequest, type Outcome } from '@jointly/event-store';
+import type { RecordedEvent } from '@jointly/kernel';
 import { Portions, type AwaitReadModels } from './portions';
+import { createManagerProcess } from './process';
 
 interface Scene {
   readonly awaitReadModels?: AwaitReadModels;
@@ -9,6 +11,8 @@ interface Scene {
   readonly fault?: Error;
   readonly areUnrelated?: boolean;
 }
+
+const requests = range(200).map((number) => ({ data: { number } }) as unknown as CommandRequest);
 
 /** Sends 200 commands at once. Each records one event. */
 function send({ awaitReadModels, fault, areUnrelated }: Scene) {
@@ -21,7 +25,6 @@ function send({ awaitReadModels, fault, areUnrelated }: Scene) {
     return Promise.resolve({ events, position: BigInt(executed.length) } as unknown as Outcome);
   };
   const portions = new Portions(execute, awaitReadModels);
-  const requests = range(200).map((number) => ({ data: { number } }) as unknown as CommandRequest);
   return { executed, done: Promise.allSettled(requests.map((request) => portions.execute(request))) };
 }
 
@@ -55,5 +58,20 @@ describe('Hundreds of consequences', () => {
     const { executed, done } = send({ fault });
     await done;
     expect(executed).toEqual(range(1, end));
+  });
+
+  it('fail in their order while the log is busy, so that they are sent again in that order', async () => {
+    const portions = new Portions(() => Promise.reject(new TransientFault('The log is busy.')));
+    const failed: number[] = [];
+    await Promise.all(requests.map((request, number) => portions.execute(request).catch(() => failed.push(number))));
+    expect(failed).toEqual(range(200));
+  });
+
+  it('have all ended when their event fails, so that none is left when the server stops', async () => {
+    const execute = jest.fn().mockResolvedValue({ events: [], position: 0n });
+    const portions = new Portions(execute.mockRejectedValueOnce(new Error('The input is wrong.')));
+    const dues = createManagerProcess({ name: 'dues', react: () => requests }, (request) => portions.execute(request));
+    await expect(dues.handle({ metadata: {} } as RecordedEvent)).rejects.toThrow('The input is wrong.');
+    expect(execute).toHaveBeenCalledTimes(200);
   });
 });

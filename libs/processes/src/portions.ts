@@ -1,6 +1,7 @@
 // One command can have hundreds of consequences, as when all members are billed. All at once, they would block the
 // server's thread, and leave the read models so much to fold that everybody who reads their own write has to wait.
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { zip } from 'es-toolkit';
 import { isTransient, type CommandRequest, type Outcome, type Position } from '@jointly/event-store';
 import { addTo } from '@jointly/kernel';
 
@@ -48,8 +49,7 @@ export class Portions {
     while (this.queue.length > 0) {
       const portion = this.queue.splice(0, commandsPerPortion);
       const hasMore = this.queue.length > 0;
-      const outcomes = await Promise.all(portion.map((waiting) => this.answer(waiting)));
-      const end = findEndIfLarge(outcomes.flat());
+      const end = findEndIfLarge(await this.executePortion(portion));
       if (end !== undefined) await this.keepPace(end);
       if (hasMore) await nextTurn();
     }
@@ -62,18 +62,23 @@ export class Portions {
     this.endOfLargePortion = end;
   }
 
-  /** Returns the command's outcome, or none if it has failed. */
-  private async answer({ request, resolve, reject }: Waiting): Promise<Outcome[]> {
-    try {
-      const outcome = await this.executeNow(request);
-      resolve(outcome);
-      return [outcome];
-    } catch (error) {
-      reject(error);
-      // The command will be sent again. Later ones must not overtake it, so they fail too and are sent again after it.
-      if (isTransient(error)) for (const waiting of this.queue.splice(0)) waiting.reject(error);
-      return [];
+  /** Answers the commands in their order, since those that fail are sent again in the order of their answers. */
+  private async executePortion(portion: readonly Waiting[]): Promise<Outcome[]> {
+    const results = await Promise.allSettled(portion.map(async ({ request }) => this.executeNow(request)));
+    const outcomes: Outcome[] = [];
+    let transientFault: Error | undefined;
+    for (const [{ resolve, reject }, result] of zip(portion, results)) {
+      if (result.status === 'fulfilled') {
+        resolve(result.value);
+        outcomes.push(result.value);
+      } else {
+        reject(result.reason);
+        if (isTransient(result.reason)) transientFault = result.reason;
+      }
     }
+    // Later commands must not overtake one that will be sent again, so they fail too.
+    if (transientFault) for (const { reject } of this.queue.splice(0)) reject(transientFault);
+    return outcomes;
   }
 }
 

@@ -70,6 +70,9 @@ export const createManagerProcess = (
       });
       if (refusal) throw new ReactionRefused(event, reaction, refusal);
     };
-    await Promise.all(manager.react(event).map(carryOut));
+    const commands = manager.react(event).map(carryOut);
+    // A failure waits for the other commands. Otherwise they could still be queued when the server closes the log.
+    await Promise.allSettled(commands);
+    await Promise.all(commands);
   },
 });
