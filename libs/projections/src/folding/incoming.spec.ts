@@ -1,5 +1,5 @@
 import type { Aggregate } from '@jointly/kernel';
-import { hashEventLeaf, type SnapshotReader } from '@jointly/event-store';
+import { hashEventLeaf, StateCache, type SnapshotReader } from '@jointly/event-store';
 import { Preparation } from './incoming';
 import { counter, FixtureLog, numbers, registry, type Counted } from '../testing/fixture-log';
 import { counterAggregate } from '../testing/fixture-projections';
@@ -48,5 +48,19 @@ describe('The states of a stream whose start the projection has not seen', () =>
     const room = longStream(6, 28);
     expect(await room.last(room.preparation())).toEqual({ before: 45, after: 55 });
     expect(room.folded()).toBe(10);
+  });
+});
+
+describe('The states in use', () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  it('count against the limit of the cache once the end of the log is reached', async () => {
+    const cache = jest.spyOn(StateCache.prototype, 'set');
+    const log = new FixtureLog();
+    const preparation = new Preparation(log, registry, [counterAggregate]);
+    await preparation.prepare({ events: [log.count(counter('a'), 1)], through: 1n, caughtUp: false });
+    expect(cache).not.toHaveBeenCalled();
+    await preparation.prepare({ events: [log.count(counter('b'), 1)], through: 2n, caughtUp: true });
+    expect(cache.mock.calls.map(([cachedStream]) => cachedStream)).toEqual([counter('a'), counter('b')]);
   });
 });

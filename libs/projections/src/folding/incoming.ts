@@ -42,7 +42,7 @@ interface Folded {
   readonly weight?: StateWeight | undefined;
 }
 
-/** The states in use are weighed and moved to the cache after this many events. */
+/** The states in use are weighed and moved to the cache after this many events, and at the end of the log. */
 const cacheEveryEvents = 2_000;
 
 /** Upcasts a batch of events and folds the states of their aggregates, once for all projections. */
@@ -68,7 +68,7 @@ export class Preparation {
     await this.loadStatesBefore(batch.events);
     const preparedEvents = batch.events.map((stored) => this.prepareEvent(stored));
     this.eventsSinceCaching += batch.events.length;
-    if (this.eventsSinceCaching >= cacheEveryEvents) this.cacheStates();
+    if (batch.caughtUp || this.eventsSinceCaching >= cacheEveryEvents) this.cacheStates();
     return preparedEvents;
   }
 
