@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import fastify from 'fastify';
 import { takeInTurn } from './admission';
 
@@ -67,6 +68,31 @@ async function mostInOneTurn(durationMs: number): Promise<number> {
   return most;
 }
 
+/** How many requests take their first step together, in one rush after the other. */
+async function listBatches(rushes: readonly { at: number; size: number; durationMs: number }[]): Promise<number[]> {
+  const server = fastify();
+  const batches: number[] = [];
+  let now = 0;
+  let atFirstStep = 0;
+  takeInTurn(server, () => now);
+  server.get<{ Params: { durationMs: string } }>('/work/:durationMs', async ({ params }) => {
+    atFirstStep++;
+    await Promise.resolve();
+    if (atFirstStep > 0) batches.push(atFirstStep);
+    atFirstStep = 0;
+    now += Number(params.durationMs);
+    return 'done';
+  });
+  await server.ready();
+  for (const { at, size, durationMs } of rushes) {
+    now = at;
+    await Promise.all(Array.from({ length: size }, () => server.inject(`/work/${durationMs}`)));
+    await nextTurn();
+  }
+  await server.close();
+  return batches;
+}
+
 describe('a busy server', () => {
   it.each([
     [0, 32],
@@ -77,20 +103,12 @@ describe('a busy server', () => {
   });
 
   it('lets the requests of a batch take their steps together, in batches that grow while they are quick', async () => {
-    const server = fastify();
-    const batches: number[] = [];
-    let atFirstStep = 0;
-    takeInTurn(server, () => 0);
-    server.get('/work', async () => {
-      atFirstStep++;
-      await Promise.resolve();
-      if (atFirstStep > 0) batches.push(atFirstStep);
-      atFirstStep = 0;
-      return 'done';
-    });
-    await server.ready();
-    await Promise.all(Array.from({ length: 60 }, () => server.inject('/work')));
-    await server.close();
-    expect(batches).toEqual([1, 4, 16, 32, 7]);
+    expect(await listBatches([{ at: 0, size: 60, durationMs: 0 }])).toEqual([1, 4, 16, 32, 7]);
+  });
+
+  it('begins with a small batch after a pause, since the next requests may be slow', async () => {
+    const quick = { at: 0, size: 21, durationMs: 0 };
+    const slow = { at: 60_000, size: 7, durationMs: 100 };
+    expect(await listBatches([quick, slow])).toEqual([1, 4, 16, 4, 1, 1, 1]);
   });
 });

@@ -17,6 +17,9 @@ const turnMs = 20;
 /** A few quick requests say little about the next ones, so a batch is at most this many times as large as the last. */
 const maxGrowth = 4;
 
+/** After this many milliseconds without requests, the last batch says nothing about the next one. */
+const pauseMs = 1_000;
+
 function chooseBatchSize(lastSize: number, tookMs: number): number {
   const growth = Math.min(turnMs / tookMs, maxGrowth);
   return clamp(Math.floor(lastSize * growth), 1, maxRequestsInTurn);
@@ -72,7 +75,9 @@ export function takeInTurn(server: FastifyInstance, now: () => number = () => pe
     const refuse = () =>
       request.routeOptions.config.isPage ? done(overloadedFault) : sendFault(request, reply, overloadedFault);
     queue.push({ since: now(), start: done, refuse });
-    if (!isTurnPlanned) planTurn();
+    if (isTurnPlanned) return;
+    if (now() - lastBatch.beganAt > pauseMs) batchSize = Math.min(batchSize, maxGrowth);
+    planTurn();
   });
 }
 
