@@ -30,11 +30,11 @@ const costs = new WeakMap<DocumentNode, number>();
 /** The cost of running a valid document. */
 export const costOfDocument = (document: DocumentNode): number => costs.get(document) ?? 1;
 
-/** The length of the text from which a document was parsed. */
-export const textLength = ({ loc }: DocumentNode): number => orThrow(loc, 'the text of a document').source.body.length;
+/** The text from which a document was parsed. */
+export const textOf = ({ loc }: DocumentNode): string => orThrow(loc, 'the text of a document').source.body;
 
 /** The cost of parsing and checking a new document. At worst, each character takes as long as a plain field. */
-export const costOfParsing = (document: DocumentNode): number => textLength(document);
+export const costOfParsing = (document: DocumentNode): number => textOf(document).length;
 
 /**
  * Refuses a document that could cost more than `limit`. The cost of a page is multiplied by its size, or by 100 if

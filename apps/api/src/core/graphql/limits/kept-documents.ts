@@ -1,5 +1,5 @@
 import type { preValidationHookHandler } from 'mercurius';
-import { textLength } from './cost';
+import { textOf } from './cost';
 
 /**
  * The limit for the total length of the GraphQL documents that Mercurius keeps parsed and compiled. Each character
@@ -9,14 +9,20 @@ const maxKeptCharacters = 400_000;
 
 /** Returns the hook that empties Mercurius's cache of documents whenever they exceed `maxCharacters` together. */
 export function limitKeptDocuments(maxCharacters = maxKeptCharacters): preValidationHookHandler {
+  const keptTexts = new Set<string>();
   let keptCharacters = 0;
-  // This runs once for each document that is not kept yet, whether it is valid or not.
+  // This runs for each document that is not kept yet, whether it is valid or not.
   return async (schema, document, { app }) => {
-    const length = textLength(document);
-    keptCharacters += length;
-    if (keptCharacters <= maxCharacters) return;
-    // Mercurius drops its documents whenever the schema is set, even to the same one.
-    app.graphql.replaceSchema(schema);
-    keptCharacters = length;
+    const text = textOf(document);
+    // Requests that start together can bring the same new document.
+    if (keptTexts.has(text)) return;
+    if (keptCharacters + text.length > maxCharacters) {
+      // Mercurius drops its documents whenever the schema is set, even to the same one.
+      app.graphql.replaceSchema(schema);
+      keptTexts.clear();
+      keptCharacters = 0;
+    }
+    keptTexts.add(text);
+    keptCharacters += text.length;
   };
 }
