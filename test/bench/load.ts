@@ -18,9 +18,8 @@ export async function start<Message>(
   file: string,
   ...args: string[]
 ): Promise<{ child: ChildProcess; told: () => Promise<Message> }> {
-  // The options of `npm start`.
-  const execArgv = ['--max-old-space-size=768', '--max-semi-space-size=32'];
-  if (file.endsWith('jointly.js')) execArgv.push('--no-allocation-site-pretenuring');
+  // The options of `npm start`. The programs that are compared all get the same.
+  const execArgv = ['--max-old-space-size=768', '--max-semi-space-size=32', '--no-allocation-site-pretenuring'];
   const child = fork(resolve(__dirname, 'servers', file), args, {
     execArgv,
     env: { ...process.env, NODE_ENV: 'production' },

@@ -4,8 +4,8 @@ import { Command } from 'commander';
 
 const serverScript = join(__dirname, '../../../api/src/main.js');
 /**
- * The options of Node.js that `npm start` has in a checkout. Without the last one, V8 takes the objects of requests that
- * wait in a rush for lasting ones, and makes them in the old heap. There they keep all that a request has read.
+ * The options of Node.js that `npm start` has in a checkout. Without the last one, a rush makes V8 expect that the
+ * objects of requests live long. It then creates them in the old heap, where they keep all that a request has read.
  */
 const memoryOptions = ['--max-old-space-size=768', '--max-semi-space-size=32', '--no-allocation-site-pretenuring'];
 
