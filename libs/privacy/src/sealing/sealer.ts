@@ -89,6 +89,9 @@ interface OpenedText {
   readonly text: string;
 }
 
+const hasSameParts = (cached: readonly unknown[], asked: readonly unknown[]): boolean =>
+  cached.length === asked.length && cached.every((part, index) => part === asked[index]);
+
 function createOpener(findKey: FindKey): Opener {
   // Caches decrypted texts by their subject's key. Once a key is destroyed, `findKey` does not return it, so its cached
   // texts can't be reached.
@@ -109,8 +112,7 @@ function createOpener(findKey: FindKey): Opener {
       // All that decryption checks is compared, so that an altered or moved field is not found in the cache.
       const checked = [place.stream, place.eventId, ...Object.values(field)];
       const cached = texts.get(field.nonce);
-      if (cached?.checked.length === checked.length && cached.checked.every((part, index) => part === checked[index]))
-        return cached.text;
+      if (cached && hasSameParts(cached.checked, checked)) return cached.text;
       const text = openWithSubjectKey(field, key.secret, place);
       if (typeof text !== 'string')
         throw new TypeError(`The sealed value ${field.path} of event ${place.eventId} is not a text.`);

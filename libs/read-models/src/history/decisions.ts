@@ -1,6 +1,6 @@
 // Finds the papers in an event of any type.
 import { joinInput } from '@jointly/domain';
-import { type JsonValue, type SealedField, type JsonObject } from '@jointly/kernel';
+import type { JsonObject, JsonValue, SealedField } from '@jointly/kernel';
 
 interface Paper {
   readonly uri: SealedField;
@@ -21,9 +21,13 @@ function collectPapers(value: JsonValue | undefined, papers: Paper[]): void {
     return;
   }
   const fields = value as JsonObject;
-  if (fields['personalValues'] !== undefined) collectPapers(joinInput(fields['said'] as JsonObject, fields), papers);
-  else if (fields['sha256'] === undefined || fields['uri'] === undefined)
+  const isPaper = fields['sha256'] !== undefined && fields['uri'] !== undefined;
+  if (fields['personalValues'] !== undefined) {
+    collectPapers(joinInput(fields['said'] as JsonObject, fields), papers);
+  } else if (isPaper) {
+    // The input of a waiting command has only the hash of a paper. The address is sealed beside that input.
+    if (fields['uri'] !== null) papers.push(fields as unknown as Paper);
+  } else {
     for (const name in fields) collectPapers(fields[name], papers);
-  // The input of a waiting command has only the hash of a paper. The address is sealed beside that input.
-  else if (fields['uri'] !== null) papers.push(fields as unknown as Paper);
+  }
 }

@@ -34,6 +34,7 @@ export async function itemAt(now: Instant, models: ReadModels): Promise<(item: I
   const dueClock = await models.accounts.dueClock(now);
   return (item) => ({
     standing: standingAt(item, dueClock),
+    // An item can have been on the other side at a past date. It then has no stored reference.
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? (item.billReference ?? makePaymentReference(item.id)) : null,
     isPrepayment: isPrepayment(item.id),
     ...item,

@@ -52,6 +52,7 @@ export async function loadNames(data: unknown, scope: VisibleScope, models: Read
     directory.personsById(startingWith('person_')),
     directory.suppliersById(startingWith('supplier_')),
   ]);
+  // Parties have no titles. An association chooses its own id, which may look like a party's.
   const otherIds = ids.filter((id) => !isPartyId(id) || id === models.association);
   const titled = await keepPermitted(await history.events.titledById(otherIds), scope, models);
   return new Map<string, string | null>([
