@@ -1,30 +1,50 @@
 // Posts to a gateway over connections that are kept open for some seconds. `fetch` takes several times as much work.
-import http, { type OutgoingHttpHeaders } from 'node:http';
+import http, { type ClientRequest, type OutgoingHttpHeaders } from 'node:http';
 import https from 'node:https';
 import { patience } from './channel';
 
 /** Returns the status of the answer. No redirect is followed. The receiver must recognise a repeated post. */
-export function post(url: URL, headers: OutgoingHttpHeaders, body: string): Promise<number> {
+export const post = (url: URL, headers: OutgoingHttpHeaders, body: string): Promise<number> =>
+  postAtMostTwice(url, headers, body).catch((error: unknown) => {
+    const { code, message } = error as NodeJS.ErrnoException;
+    throw new Error(`The message hook can't be reached (${code ?? message}).`);
+  });
+
+async function postAtMostTwice(url: URL, headers: OutgoingHttpHeaders, body: string): Promise<number> {
+  const client = url.protocol === 'https:' ? https : http;
+  const deadline = performance.now() + patience;
+  const request = client.request(url, { method: 'POST', headers });
+  try {
+    return await send(request, body, deadline);
+  } catch (error) {
+    if (!request.reusedSocket || !isClosedConnection(error)) throw error;
+    // The receiver may have closed all kept connections a moment ago, so the second attempt opens a new one.
+    // The options of Node's own agent name the proxy, if there is one.
+    const { options } = client.globalAgent as https.Agent;
+    const agent = new client.Agent({ ...options, keepAlive: false });
+    return send(client.request(url, { method: 'POST', headers, agent }), body, deadline);
+  }
+}
+
+function isClosedConnection(error: unknown): boolean {
+  const { code } = error as NodeJS.ErrnoException;
+  return code === 'ECONNRESET' || code === 'EPIPE';
+}
+
+function send(request: ClientRequest, body: string, deadline: number): Promise<number> {
   return new Promise((resolve, reject) => {
     let isAnswered = false;
-    const request = (url.protocol === 'https:' ? https : http).request(url, { method: 'POST', headers });
-    const timer = setTimeout(() => request.destroy(new Error('no answer')), patience);
+    const remainingMs = Math.max(deadline - performance.now(), 0);
+    const timer = setTimeout(() => request.destroy(new Error('no answer')), remainingMs);
     request.on('close', () => {
       clearTimeout(timer);
-      if (!isAnswered) reject(new Error('The message hook closed the connection without an answer.'));
+      if (!isAnswered) reject(new Error('no answer'));
     });
     request.on('response', (response) => {
       isAnswered = true;
       response.resume();
       resolve(response.statusCode ?? 0);
     });
-    request.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-      if (isAnswered) return;
-      // The receiver may have closed a kept connection a moment ago. The post then takes another one.
-      const wasClosed = request.reusedSocket && (code === 'ECONNRESET' || code === 'EPIPE');
-      if (wasClosed) resolve(post(url, headers, body));
-      else reject(new Error(`The message hook can't be reached (${code ?? message}).`));
-    });
-    request.end(body);
+    request.on('error', reject).end(body);
   });
 }
