@@ -169,6 +169,14 @@ describe('the order of a round', () => {
     expect([ama, bekele, chaltu, ama].map(aDayAfter)).toEqual([0, 0, 0, 50]);
   });
 
+  it('rules out a new deadline, since timers no longer watch an ordered round', () => {
+    const story = open().closedWith({ SOAP: 20 }).ordered();
+    const reopen = () => story.tries(rounds.ChangeRoundDeadline, { closesAt: later(story.world.now, days(1)) });
+    expect(reopen().refusal?.code).toBe('ROUND_ORDERED');
+    story.does(rounds.CancelOrderRound, { reason: 'The supplier has closed.' });
+    expect(reopen().refusal).toBeDefined();
+  });
+
   it('shares a short delivery among members anew with each receipt, until the first hand-out is recorded', () => {
     const story = open().closedWith({ SOAP: 15 }, { SOAP: 5 }).ordered();
     expect(allotted(story.received({ SOAP: 8 }))).toEqual([6, 2, 0]);
