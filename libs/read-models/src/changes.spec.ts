@@ -1,6 +1,6 @@
 import { omit, sortBy } from 'es-toolkit';
-import { makePaymentReference } from '@jointly/domain';
-import { memberId, PurchaseStory } from '@jointly/domain/testing';
+import { EditBatchTitle, makePaymentReference } from '@jointly/domain';
+import { Bookkeepers, etb, idIn, memberId, PurchaseStory, Story, treasurer } from '@jointly/domain/testing';
 import { firstBookmark } from './changes';
 import { lookAt } from './testing/look-at';
 
@@ -26,5 +26,19 @@ test('The search reads some fields of items and invoices, with the values that t
     const invoices = await invoiceChanges.read(ids);
     expect(invoices).toEqual((await memberInvoices.byIds(ids)).map((invoice) => cutLike(invoices[0]!, invoice)));
     expect(invoices[0]).not.toHaveProperty('lines');
+  });
+});
+
+test('The search reads the items of a run of dues once more when the run gets another title', async () => {
+  const story = new Story({ members: 3 });
+  const books = new Bookkeepers(story);
+  const run = books.proposeDues({ rates: [{ amount: etb(100) }] });
+  books.approve(run);
+  const before = await lookAt(story, ({ itemChanges }) => itemChanges.after(firstBookmark));
+  story.does(EditBatchTitle, { batchId: idIn(run, 'batchId'), title: 'Roof' }, treasurer);
+  await lookAt(story, async ({ itemChanges }) => {
+    const { ids, bookmark } = await itemChanges.after(before.bookmark);
+    expect((await itemChanges.read(ids)).map(({ purpose }) => purpose)).toEqual(['Roof', 'Roof', 'Roof']);
+    expect((await itemChanges.after(bookmark)).ids).toEqual([]);
   });
 });

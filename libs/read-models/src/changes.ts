@@ -12,8 +12,8 @@ export interface Bookmark {
   readonly sequence: number;
   /** An event's number. Documents that appeared before it are posted, rejected or issued, and are not read again. */
   readonly since: number;
-  /** The number of the last event that changed the financial years. */
-  readonly years?: number;
+  /** The number of the last event that could change items of any age. */
+  readonly rewoundFor?: number;
 }
 
 export const firstBookmark: Bookmark = { sequence: 0, since: 0 };
@@ -51,14 +51,13 @@ const isNewOrWaiting = ({ since, sequence }: Bookmark, waitingStatus: string) =>
   sql<boolean>`since >= ${since} AND (sequence > ${sequence} OR status = ${waitingStatus})`;
 
 /**
- * Reopening a financial year moves the dates of items of any age. So after a change of the years, the bookmark goes
- * back to the oldest item, and to an event before that change.
- * @param lastChangeOfYears the number of the last event that changed the years
+ * Reopening a financial year moves the dates of items of any age, and a batch's new title changes their purpose. After
+ * such a change, the bookmark goes back to the oldest item, and to an event before that change.
+ * @param lastChange the number of the last such event
  */
-function rewindIfYearsChanged(bookmark: Bookmark, lastChangeOfYears: number): Bookmark {
-  if (bookmark.years === lastChangeOfYears) return bookmark;
-  const sequence = Math.min(bookmark.sequence, lastChangeOfYears - 1);
-  return { ...bookmark, since: 0, sequence, years: lastChangeOfYears };
+function rewindFor(lastChange: number, bookmark: Bookmark): Bookmark {
+  if (bookmark.rewoundFor === lastChange) return bookmark;
+  return { since: 0, sequence: Math.min(bookmark.sequence, lastChange - 1), rewoundFor: lastChange };
 }
 
 /** Some fields of a document. A field that the document lacks is null. */
@@ -92,16 +91,20 @@ export class ItemChanges {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   /**
-   * Lists the items that were entered, decided on or given another date after the bookmark. A reversal is listed, but
-   * the item that it takes back is not.
+   * Lists the items that were entered, decided on or given another date or title after the bookmark. A reversal is
+   * listed, but the item that it takes back is not.
    */
   async after(bookmark: Bookmark): Promise<Changes> {
-    const lastChange = this.reader.from('years').select(sql<number>`coalesce(max(sequence), 0)`.as('years'));
-    const { years: lastChangeOfYears } = await lastChange.executeTakeFirstOrThrow();
-    const start = rewindIfYearsChanged(bookmark, lastChangeOfYears);
+    const lastChange = Math.max(await this.lastChangeOf('years'), await this.lastChangeOf('retitledBatches'));
+    const start = rewindFor(lastChange, bookmark);
     const items = this.reader.from('items').where(isNewOrWaiting(start, 'ENTERED'));
     const rows = await items.select(columns).orderBy('since').execute();
     return toChanges(rows, 'ENTERED', this.reader.key(''), start);
+  }
+
+  private async lastChangeOf(table: 'years' | 'retitledBatches'): Promise<number> {
+    const query = this.reader.from(table).select(sql<number>`coalesce(max(sequence), 0)`.as('last'));
+    return (await query.executeTakeFirstOrThrow()).last;
   }
 
   async read(ids: readonly string[]): Promise<SearchedItem[]> {

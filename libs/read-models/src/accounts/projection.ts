@@ -46,15 +46,16 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
  * Gives the items of a batch, such as a run of dues, the batch's new title. An item that is not posted yet is skipped,
  * and keeps the title with which it was approved.
  */
-function retitleItems({ type, data }: Recorded<BatchEvent>, { items }: AccountTables): void {
+function retitleItems({ type, data }: Recorded<BatchEvent>, { items, retitledBatches }: AccountTables): void {
   if (type !== 'BatchTitleEdited') return;
+  retitledBatches.put(data.batchId, { title: data.title });
   for (const itemId of data.itemIds) if (items.get(itemId)) items.update(itemId, { purpose: data.title });
 }
 
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 35,
+  foldVersion: 36,
   categories: ['account', 'association', 'financialYears', 'batch'],
   aggregates: [account],
   tables,

@@ -11,6 +11,8 @@ export const tables = {
   timeZones: documents<{ readonly timeZone: string }>(),
   /** The closings and account numbers of each book. */
   years: documents<BookYears>({ indexes: [['association']] }),
+  /** The batches that got another title, by their ids. They tell the search that old items have changed. */
+  retitledBatches: documents<{ readonly title: string }>({ indexes: [['association']] }),
   /** The lines of the books in double entry. */
   entries: rows<EntryRow>({
     columns: [
