@@ -1,3 +1,5 @@
+import { OrderedMap } from 'immutable';
+import type { RoundExtra } from '@jointly/domain';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type {
@@ -46,6 +48,12 @@ export class OrderRoundQueries {
 
   roundsById(ids: readonly string[]): Promise<OrderRoundDocument[]> {
     return this.reader.byIds('rounds', ids);
+  }
+
+  /** Returns a round's extras by their codes, as the round's state has them. */
+  async extras(roundId: string): Promise<OrderedMap<string, RoundExtra>> {
+    const [round] = await this.reader.byIds('extras', [roundId]);
+    return OrderedMap(round?.extras.map((extra): [string, RoundExtra] => [extra.code, extra]));
   }
 
   /** Returns a member's answers, beginning with the newest round. */

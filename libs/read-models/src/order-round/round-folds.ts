@@ -14,6 +14,7 @@ import {
 } from '../documents';
 import { addBilledDeposits, noteEmpties } from './deposits';
 import type { AnswerDocument, OrderRoundDocument } from './documents';
+import { setExtra } from './extras';
 import { carryChoices, choosePlace, setPlaces } from './places';
 import type { RoundTables } from './tables';
 
@@ -170,6 +171,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     askedTakings.put([roundId, enterpriseId], { roundId, enterpriseId, since: sequence, at: occurredAt }),
   RoundTakingWithdrawn: documentsUnchanged,
   RoundFigureAccepted: documentsUnchanged,
+  RoundExtraSet: setExtra,
   RoundEmptiesReturned: noteEmpties,
   RoundMemberBilled: addBilledDeposits,
   RoundComparedAgain: documentsUnchanged,
@@ -215,7 +217,6 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
       orderedAt: at,
       receivedAt: at,
     }),
-    RoundExtraSet: () => ({ work: 'WAITS' }),
     RoundTakingAnswered: ({ data }, { work }) => ({ work: data.isAccepted ? 'WAITS' : work }),
     RoundHandOutConfirmed: () => ({ work: 'WAITS' }),
     RoundInvoiceRecorded: (event, { invoices }) => ({

@@ -1,8 +1,8 @@
 // The database tables of the read model of order rounds. The first argument of `listed` maps each column to a field of
 // the document, or to a function of it. The second argument has the columns that lists filter by, and each gets an
 // index.
-import { bookOf } from '@jointly/domain';
-import type { Writers } from '@jointly/projections';
+import { bookOf, type RoundExtra } from '@jointly/domain';
+import { documents, type Writers } from '@jointly/projections';
 import { listed } from '../documents';
 import type {
   AnswerDocument,
@@ -29,6 +29,8 @@ export const tables = {
     [['enterprise']],
   ),
   deposits: listed<DepositsDocument, 'enterprise'>({ enterprise: 'enterpriseId' }, [['enterprise']]),
+  /** The extras of each round that has any, by the round's id. Later rounds offer them again. */
+  extras: documents<{ readonly extras: readonly RoundExtra[] }>(),
   placeChoices: listed<PlaceChoicesDocument>(),
   /**
    * The last time that a member was asked to confirm goods in a round. The round's state says whether that is still

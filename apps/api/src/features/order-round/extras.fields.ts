@@ -10,15 +10,16 @@ import {
   isByDeposit,
   roundIdOf,
   sumTakenQuantities,
+  withExtras,
   type Article,
   type Round,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, nullable, quantityValueSchema } from '@jointly/kernel';
-import { defineDocument, orderRoundShape } from '@jointly/read-models';
+import { defineDocument, orderRounds, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
-import { loadRound, seesBaskets, type LoadedRound } from './reading';
+import { loadArticles, loadRound, seesBaskets, type LoadedRound } from './reading';
 
 export const takerShape = defineDocument('ArticleTaker', 'What one member takes of an article.', {
   enterpriseId: memberIdSchema,
@@ -39,7 +40,8 @@ const listTakers = ({ handOuts }: Round, code: string) =>
   });
 
 /** Empties that were taken back by their deposit are no goods that members could take. */
-const listGoods = (round: Round) => [...(round.extras?.values() ?? [])].filter(({ code }) => !isByDeposit(round, code));
+const listGoods = (round: Pick<Round, 'extras'>) =>
+  [...(round.extras?.values() ?? [])].filter(({ code }) => !isByDeposit(round, code));
 
 export const extras = defineField(orderRoundShape, 'extras', {
   description: 'Its own articles. Empty if the viewer may not see all baskets.',
@@ -60,15 +62,18 @@ export const extras = defineField(orderRoundShape, 'extras', {
 const roundsLookedBack = 26;
 const maxEarlierExtras = 100;
 
-/** The rounds before this one whose goods arrived, as far as the viewer sees their baskets. The newest comes first. */
+/**
+ * The rounds before this one whose goods arrived, as far as the viewer sees their baskets. The newest comes first. They
+ * come from the read model, since their states are slow to load.
+ */
 async function loadEarlierRounds({ agreementId, number }: Round, viewer: Viewer, models: ReadModels) {
-  const earlierRounds: LoadedRound[] = [];
+  const earlierRounds = [];
   const earlierNumbers = range(Math.max(1, number - roundsLookedBack), number).toReversed();
   for (const earlierNumber of earlierNumbers) {
     const id = roundIdOf(agreementId, earlierNumber);
-    const loadedRound = await loadRound(id, models);
-    if (loadedRound.round.receipt && seesBaskets(await viewer.within(id), loadedRound.round))
-      earlierRounds.push(loadedRound);
+    const [round] = await models.orderRounds.roundsById([id]);
+    if (round?.receivedAt && seesBaskets(await viewer.within(id), round))
+      earlierRounds.push({ ...round, extras: await models.orderRounds.extras(id) });
   }
   return earlierRounds;
 }
@@ -78,12 +83,11 @@ export const earlierExtras = defineField(orderRoundShape, 'earlierExtras', {
     'The own articles of the 26 rounds before it, to enter them again: the newest 100 names. Empty if the viewer may not see all baskets.',
   type: [extraShape],
   cost: 3_000,
-  waitsFor: [],
+  waitsFor: [orderRounds],
   async answer(viewer, { id }, models) {
     const { round } = await loadRound(id, models);
     const earlierRounds = await loadEarlierRounds(round, viewer, models);
-    const extrasOfEarlierRounds = earlierRounds.flatMap((loadedRound) => listGoods(loadedRound.round));
-    return uniqBy(extrasOfEarlierRounds, ({ name }) => name)
+    return uniqBy(earlierRounds.flatMap(listGoods), ({ name }) => name)
       .slice(0, maxEarlierExtras)
       .map((extra) => ({ ...extra, received: null, takers: [] }));
   },
@@ -100,15 +104,18 @@ export const formerDepositArticles = defineField(orderRoundShape, 'formerDeposit
     'What members took with a deposit in the 26 rounds before it, and this round does not have. Their empties can be returned all the same. Empty if the viewer may not see all baskets.',
   type: [articleSchema],
   cost: 3_000,
-  waitsFor: [],
+  waitsFor: [orderRounds],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     // A former article has a deposit, and is not among the articles of this round.
     const isFormerArticle = ({ code, deposit }: Article) => deposit !== undefined && !articles.has(code);
-    // Rounds without a former article are skipped, since adding up what members took is slow.
-    const earlierRounds = (await loadEarlierRounds(round, viewer, models)).filter((loadedRound) =>
-      loadedRound.articles.some(isFormerArticle),
-    );
-    return uniqBy(earlierRounds.flatMap(listTakenArticles).filter(isFormerArticle), ({ code }) => code);
+    const takenArticles: Article[] = [];
+    for (const earlierRound of await loadEarlierRounds(round, viewer, models)) {
+      const earlierArticles = withExtras(earlierRound, await loadArticles(earlierRound.priceListId, models));
+      // Rounds without a former article are skipped, since adding up what members took is slow.
+      if (earlierArticles.some(isFormerArticle))
+        takenArticles.push(...listTakenArticles(await loadRound(earlierRound.id, models)));
+    }
+    return uniqBy(takenArticles.filter(isFormerArticle), ({ code }) => code);
   },
 });

@@ -69,7 +69,7 @@ export const isCoordinatorOfBook = async (viewer: Viewer, id: string): Promise<b
   (await viewer.withRightsIn(bookOf(id))).holds('COORDINATOR');
 
 /** Whether the viewer may see all members' baskets. Inspectors may, since they hand out the goods. */
-export const seesBaskets = (viewer: Viewer, { disclosure }: Round): boolean =>
+export const seesBaskets = (viewer: Viewer, { disclosure }: Pick<Round, 'disclosure'>): boolean =>
   viewer.seesMembers || viewer.holds('INSPECTOR') || disclosure === 'OPEN';
 
 export const seesOrder = (viewer: Viewer, { disclosure }: Round): boolean => viewer.seesTotals || disclosure === 'OPEN';
