@@ -5,9 +5,10 @@ import { formPage } from '../../../parts/page-content';
 import { ReturnedRows } from '../../../parts/returns/rows';
 import type { Money } from '../../../texts/formatter';
 import { useVisit, type MemberVisit } from '../../../visit';
-import { loadStaffData, type Invoice, type OfPurchase, type StaffPurchase } from '../staff/data';
+import { loadBarePurchase, type Invoice, type Participant, type StaffPurchase } from '../staff/data';
 import { seesCostPage } from '../staff/further-cost';
 import { validInvoices } from '../staff/invoices';
+import { loadTakers } from '../staff/participants.query';
 import { mendingPage } from './form-page';
 
 export const seesReturnPage = (visit: MemberVisit, purchase: StaffPurchase): boolean =>
@@ -17,7 +18,7 @@ const findGoodsLine = ({ lines }: Invoice) => lines.find(({ kind }) => kind === 
 
 export async function returnGoods(visit: MemberVisit, id: string) {
   const { t, linkTo } = visit;
-  const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
+  const purchase = await loadBarePurchase(visit, id);
   if (!purchase || !seesCostPage(visit, purchase)) return undefined;
   const { currency } = purchase;
   const title = t('returns.title');
@@ -29,6 +30,7 @@ export async function returnGoods(visit: MemberVisit, id: string) {
   }
   const taxRate = findGoodsLine(invoice)?.taxRate;
   const options = invoices.map((listed) => ({ id: listed.id, name: listed.number }));
+  const participants = await loadTakers(visit, id);
   return mendingPage(
     visit,
     purchase,
@@ -41,7 +43,7 @@ export async function returnGoods(visit: MemberVisit, id: string) {
     },
     <>
       <Hidden values={{ supplierId: invoice.supplier?.id }} />
-      <ReturnedGoods purchase={purchase} />
+      <ReturnedGoods purchase={{ item: purchase.item, participants }} />
       <Input name="credits" label={t('returns.invoice')} options={options} required />
       <CreditedAmount currency={currency} taxRate={taxRate} />
       <Input name="number" label={t('round.credit.number')} />
@@ -75,7 +77,15 @@ export function CreditedAmount({ currency, taxRate, recorded }: CreditedAmountPr
   );
 }
 
-export function ReturnedGoods({ purchase, recorded }: OfPurchase & { readonly recorded?: Invoice['returned'] }) {
+interface ReturnedGoodsProps {
+  readonly purchase: {
+    readonly item: StaffPurchase['item'];
+    readonly participants: readonly Pick<Participant, 'enterprise' | 'acceptedQuantity'>[];
+  };
+  readonly recorded?: Invoice['returned'];
+}
+
+export function ReturnedGoods({ purchase, recorded }: ReturnedGoodsProps) {
   const { t, format } = useVisit();
   const { unit } = purchase.item;
   const members = purchase.participants.flatMap(({ enterprise, acceptedQuantity }) =>

@@ -5,6 +5,10 @@ import { onlyActive } from '../../../parts/pickers/parties';
 import { loadParticipants } from './participants.query';
 import { staffDocument } from './staff.query';
 
+/** Loads a purchase without its participants, which are slow to load in a large association. */
+export const loadBarePurchase = async (visit: MemberVisit, id: string) =>
+  (await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) })).bulkPurchase;
+
 /** Loads everything that officers see of a purchase. Returns undefined if the purchase does not exist. */
 export async function loadStaffData(visit: MemberVisit, id: string, orderBy: 'NAME' | null = null) {
   const data = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
@@ -24,6 +28,7 @@ export async function loadStaffData(visit: MemberVisit, id: string, orderBy: 'NA
 
 export type StaffData = NonNullable<Awaited<ReturnType<typeof loadStaffData>>>;
 export type StaffPurchase = StaffData['purchase'];
+export type BarePurchase = Omit<StaffPurchase, 'participants'>;
 export type Participant = StaffPurchase['participants'][number];
 
 /** The props of the components that show a purchase to officers. */

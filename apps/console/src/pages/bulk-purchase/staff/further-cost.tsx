@@ -5,7 +5,7 @@ import { bookValue } from '../../../parts/joint-actions/book';
 import { formPage } from '../../../parts/page-content';
 import { FindSupplier } from '../../../parts/pickers/find-supplier';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
-import { loadStaffData, type Invoice, type StaffData, type StaffPurchase } from './data';
+import { loadStaffData, type Invoice, type StaffData, type StaffPurchase, type BarePurchase } from './data';
 import { isOfAwardedSupplier, validInvoices } from './invoices';
 import { findAddedSupplier, linkWithAddedSupplier } from '../add-supplier';
 
@@ -58,7 +58,7 @@ export async function furtherCost(visit: MemberVisit, purchaseId: string, credit
 }
 
 /** A coordinator often gets the carrier's bill, and has to know who can enter it. */
-export const seesCostPage = (visit: MemberVisit, purchase: StaffPurchase): boolean =>
+export const seesCostPage = (visit: MemberVisit, purchase: BarePurchase): boolean =>
   maySend(purchase, 'recordInvoice') || (isCoordinator(visit) && Boolean(purchase.confirmation));
 
 function referToTreasurer(visit: MemberVisit, purchase: StaffPurchase) {

@@ -3,7 +3,7 @@ import { FieldGroup, Hidden, Input } from '../../../components';
 import { useMemberVisit, type Visit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
 import { SellerWarning } from '../../../parts/money/seller-warning';
-import type { Invoice, StaffPurchase, OfPurchase } from './data';
+import type { Invoice, StaffPurchase, OfPurchase, BarePurchase } from './data';
 import { type Money } from '../../../texts/formatter';
 import { type Ask } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -61,7 +61,7 @@ export const isOfAwardedSupplier = ({ award }: StaffPurchase, { supplier }: Invo
   supplier?.id === award?.supplier?.id;
 
 /** The invoices that were not taken back. */
-export const validInvoices = ({ invoices }: StaffPurchase) => (invoices ?? []).filter(({ voided }) => !voided);
+export const validInvoices = ({ invoices }: BarePurchase) => (invoices ?? []).filter(({ voided }) => !voided);
 
 /** Hidden fields with the total that was agreed with the supplier. `askAboutTotal` reads them from the sent form. */
 export const AgreedTotal = ({ of }: { readonly of: Money | undefined }) => (

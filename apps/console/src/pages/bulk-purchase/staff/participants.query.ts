@@ -93,3 +93,30 @@ export const loadParticipants = (visit: MemberVisit, id: string, orderBy: 'NAME'
   loadAll(
     async (after) => (await visit.query(participantsDocument, { id, after, orderBy })).bulkPurchase?.participants,
   );
+
+const takersDocument = graphql(`
+  query PurchaseTakers($id: ID!, $after: String) {
+    bulkPurchase(id: $id) {
+      participants(first: 100, after: $after, orderBy: NAME) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          enterprise {
+            id
+            name
+          }
+          acceptedQuantity {
+            value
+            unit
+          }
+        }
+      }
+    }
+  }
+`);
+
+/** Loads only the participants' names and what they got. */
+export const loadTakers = (visit: MemberVisit, id: string) =>
+  loadAll(async (after) => (await visit.query(takersDocument, { id, after })).bulkPurchase?.participants);
