@@ -1,15 +1,15 @@
 // The page on which officers choose a day and a place, and print its sheet.
-import { sumBy, uniq } from 'es-toolkit';
+import { uniq } from 'es-toolkit';
 import { idsOf } from '@jointly/kernel';
 import { readDay, readParameter } from '../../../address/parameters';
 import { withQuery } from '../../../address/with-query';
-import { linkToNextPage, type Connection } from '../../../api/all';
-import { Card, CheckboxList, EmptyState, Field, Notice, Row } from '../../../components';
+import { Card, CheckboxList, EmptyState, Field, Row } from '../../../components';
 import type { Page } from '../../../page';
 import { printPage } from '../../../parts/page-content';
 import { joinWithDots } from '../../../texts/join';
 import { isStaff, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
-import { dayDocument, sheetDocument, type Pickup, type PickupRound } from './query';
+import { loadPart, PartNotice } from './parts';
+import { dayDocument, type PickupRound } from './query';
 import { DaySheet, nameRound } from './sheet';
 
 export const handsOutGoods = (visit: MemberVisit): boolean =>
@@ -64,24 +64,6 @@ function Choice({ at, place, rounds, otherRounds }: ChoiceProps) {
   );
 }
 
-/** A part of the sheet ends soon after this many lines, which keeps it below 500 kB. */
-const mostLines = 6_000;
-
-const countLines = ({ baskets }: Pickup): number => sumBy(baskets, ({ lines }) => lines.length);
-
-/** Loads the members of one part of the sheet. Nearly every sheet has only one part. */
-async function loadPart(visit: MemberVisit, variables: { roundIds: string[]; place: string | null }) {
-  const pickups: Pickup[] = [];
-  let after = visit.address.searchParams.get('after');
-  while (true) {
-    const page: Connection<Pickup> | null = (await visit.query(sheetDocument, { ...variables, after })).pickupSheet;
-    pickups.push(...(page?.nodes ?? []));
-    if (!page?.pageInfo.hasNextPage || sumBy(pickups, countLines) >= mostLines)
-      return { pickups, total: page?.totalCount ?? 0, nextPartLink: page && linkToNextPage(visit, page) };
-    after = page.pageInfo.endCursor;
-  }
-}
-
 export const pickupPage: Page = async (visit) => {
   const { t, format, query, linkTo, address } = visit;
   const { pickupDay: day } = await query(dayDocument, { at: readDay(visit, 'day', 'start') ?? null });
@@ -91,24 +73,15 @@ export const pickupPage: Page = async (visit) => {
   const rounds = [...day.rounds, ...day.otherRounds.filter(({ id }) => addedIds.includes(id))];
   // The form still sends its place after the day was changed. If the new day lacks that place, all places are shown.
   const place = listPlaces(rounds).find((name) => name.trim() === readParameter(visit, 'place'));
-  const { pickups, total, nextPartLink } = await loadPart(visit, { roundIds: idsOf(rounds), place: place ?? null });
+  const part = await loadPart(visit, { roundIds: idsOf(rounds), place: place ?? null });
   const title = joinWithDots(t('pickup.on', { day: format.dayAndYear(at) }), place);
   return printPage(
     { title: t('pickup.title'), note: t('pickup.about'), back: [linkTo('rounds'), t('navigation.to.rounds')] },
     <>
       <Choice at={at} place={place} rounds={rounds} otherRounds={day.otherRounds} />
-      {pickups.length < total && (
-        <Notice tone="wait">
-          {t('pickup.part', { count: pickups.length, total })}{' '}
-          {nextPartLink && (
-            <a href={nextPartLink} class="no-print">
-              {t('pickup.nextPart')}
-            </a>
-          )}
-        </Notice>
-      )}
+      <PartNotice part={part} />
       {rounds.length > 0 ? (
-        <DaySheet title={title} rounds={rounds} pickups={pickups} />
+        <DaySheet title={title} rounds={rounds} pickups={part.pickups} />
       ) : (
         <Card>
           <EmptyState icon="truck" title={t('pickup.nothing')}>
