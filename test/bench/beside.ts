@@ -2,11 +2,14 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import type { Bench } from './figures';
 
-/** Runs a bench of another checkout, and returns the lines that it prints. There are none if it lacks that bench. */
-export function runBeside(folder: string, name: string, words: readonly string[]): string[] {
-  const benches = resolve(folder, 'dist/test/bench');
-  if (!existsSync(benches)) throw new Error(`${folder} is not built. Run "node scripts/build.mjs test" there.`);
+/** Runs a bench in another checkout, and returns the lines that it prints. There are none if it lacks that bench. */
+export function runBeside(folder: string, name: string, bench: Bench, words: readonly string[]): string[] {
+  if (bench.measuresBeside) return [];
+  const theirBenches = resolve(folder, 'dist/test/bench');
+  if (!existsSync(theirBenches)) throw new Error(`${folder} is not built. Run "node scripts/build.mjs test" there.`);
+  const benches = bench.onlyAsksServer ? __dirname : theirBenches;
   if (!existsSync(join(benches, `${name}.bench.js`))) return [];
   // The read models of the two checkouts differ, so each keeps data of its own.
   const kept = process.env['JOINTLY_BENCH_DATA'];

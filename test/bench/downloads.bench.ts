@@ -23,6 +23,7 @@ async function measureDownload(name: string, pid: number, open: () => Promise<Re
 export const bench: Bench = {
   tinySize: 12,
   onRequest: true,
+  onlyAsksServer: true,
   async run(members = 600) {
     if (!isMeasurable) return [];
     const server = await startAssociation({ members, years: 1 });

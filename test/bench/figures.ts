@@ -32,6 +32,8 @@ export interface Bench {
   readonly onRequest?: boolean;
   /** It measures the checkout of `--beside` itself, in the same rounds. Otherwise, that checkout's own bench runs first. */
   readonly measuresBeside?: boolean;
+  /** It measures only the server of the working directory. So it can measure a checkout that lacks this bench. */
+  readonly onlyAsksServer?: boolean;
   /** A size at which it ends soon. CI runs it at this size, to see that it still works. */
   readonly tinySize: number;
   /**

@@ -44,6 +44,7 @@ async function restart(server: SpawnedServer): Promise<SpawnedServer> {
 export const bench: Bench = {
   tinySize: 12,
   onRequest: true,
+  onlyAsksServer: true,
   async run(members = 600) {
     if (!isMeasurable) return [];
     const pages = isTiny ? firstPages.slice(0, 1) : firstPages;

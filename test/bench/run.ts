@@ -26,7 +26,7 @@ async function runOne(name: string, [asked, ...more]: readonly string[]): Promis
   if (bench.onRequest && asked !== name && !options.tiny)
     console.log(`| ${name}: only with \`npm run bench -- ${name}\` | | | | | |`);
   else {
-    const theirRows = options.beside && !bench.measuresBeside ? runBeside(options.beside, name, words) : [];
+    const theirRows = options.beside ? runBeside(options.beside, name, bench, words) : [];
     for (const figure of await bench.run(size, part, options.beside))
       console.log(compareRow('used' in figure ? costRow(figure) : row(figure), theirRows));
     if (theirRows.some(Boolean)) console.log(`\nFurther rows of ${options.beside}:\n${theirRows.join('\n')}`);

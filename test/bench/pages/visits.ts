@@ -101,7 +101,7 @@ export class Visits {
     return withCode(this.server, halves!.join(''));
   }
 
-  private async pay(): Promise<void> {
+  async pay(): Promise<void> {
     const { treasurer, cashier } = this.by;
     const paid = { amount: birr((++this.payments / 100).toFixed(2)), paidAt: `${this.year}-12-25T08:00:00Z` };
     const payment = { party: { kind: 'MEMBER', id: this.payerId }, direction: 'IN', reference: 'Part', ...paid };
