@@ -129,7 +129,7 @@ function nameOf(id: DocumentId): string | undefined {
 
 function makeWaiting<Document extends object>(slot: Slot<Document>): Document {
   const waiting = orThrow(slot.waiting, 'a changed document');
-  const document = typeof waiting === 'function' ? (waiting as () => Document)() : waiting;
+  const document = typeof waiting === 'function' ? waiting() : waiting;
   slot.waiting = document;
   return document;
 }

@@ -30,7 +30,7 @@ export class Folding {
     this.tables = mapValues(projection.tables, (table, name): TableWriter => {
       if ('isEventLists' in table) return new EventListWriter(database, name, this.place);
       if (table.kind === 'rows') return new RowWriter(database, name, table, this.place);
-      return new DocumentWriter<object>(new DocumentRows(database, name, table), this.place);
+      return new DocumentWriter(new DocumentRows(database, name, table), this.place);
     });
     this.writers = Object.values(this.tables);
     this.foldedCategories = new Set(projection.categories);
