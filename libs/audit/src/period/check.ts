@@ -67,9 +67,8 @@ export class PeriodCheck {
     const { association, opening, replay } = this.period;
     this.lastSequence = opening.sequence;
     replay.takeEffects(effects);
-    if (!effects.contradiction) return;
-    const { sequence, stream, why } = effects.contradiction;
-    this.remarks.push({ association, sequence, stream, says: describeContradiction(why) });
+    for (const { sequence, stream, why } of effects.contradictions)
+      this.remarks.push({ association, sequence, stream, says: describeContradiction(why) });
   }
 
   /** `period` is absent without opening values. If the events end early, it has the figures of that moment. */

@@ -1,20 +1,26 @@
-import { entersResults, type AccountEvent, type EntryLine, type OpenAccount } from '@jointly/domain';
-import type { Instant, RecordedEvent } from '@jointly/kernel';
+import { entersResults, type AccountEvent, type OpenAccount } from '@jointly/domain';
+import { addTo, instant, latest, type RecordedEvent, type ResultFact } from '@jointly/kernel';
 import type { Counted } from './facts';
 import { postedLines } from './opening';
 
-/** What an event adds to the figures of a period. It is kept without the event and its states, which are far larger. */
-export interface Effects extends Pick<Counted, 'facts' | 'results'> {
-  readonly recordedAt: Instant;
-  readonly lines: readonly EntryLine[];
-  readonly contradiction: { readonly sequence: number; readonly stream: string; readonly why: string } | undefined;
-}
+/** What some events add to the figures of a period. It is kept without the events and states, which are far larger. */
+export class Effects {
+  lastRecordedAt = instant(0);
+  /** The sums of the posted lines, by their accounts. */
+  readonly posted = new Map<string, number>();
+  readonly facts: Counted['facts'][number][] = [];
+  readonly results: ResultFact[] = [];
+  readonly contradictions: { readonly sequence: number; readonly stream: string; readonly why: string }[] = [];
 
-export function extractEffects(sequence: number, countedEvent: Counted): Effects {
-  const { event, facts, results } = countedEvent;
-  const why = findMisstatedBill(countedEvent);
-  const contradiction = why === undefined ? undefined : { sequence, stream: event.stream, why };
-  return { recordedAt: event.recordedAt, lines: postedLines(event), facts, results, contradiction };
+  add(sequence: number, countedEvent: Counted): void {
+    const { event, facts, results } = countedEvent;
+    this.lastRecordedAt = latest(this.lastRecordedAt, event.recordedAt);
+    for (const { account, minor } of postedLines(event)) addTo(this.posted, account, minor);
+    this.facts.push(...facts);
+    this.results.push(...results);
+    const why = findMisstatedBill(countedEvent);
+    if (why) this.contradictions.push({ sequence, stream: event.stream, why });
+  }
 }
 
 /**

@@ -1,6 +1,5 @@
 // Computes the figures of a period by the formulas of the server. It starts from the opening values, which an export
 // has in place of the earlier events, and adds the period's events one by one.
-import type { EntryLine } from '@jointly/domain';
 import { FoldInParts, folds, resultLines } from '@jointly/indicators';
 import { addTo, instant, latest, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ParsedEntry } from '../entry';
@@ -29,7 +28,7 @@ export class PeriodReplay {
   /** Adds an event, and returns what it means for the figures. @throws if the event contradicts the opening values */
   take(entry: Required<ParsedEntry>): Counted {
     this.now = latest(this.now, entry.place.recordedAt);
-    this.post(postedLines(this.history.upcast(entry.event)));
+    for (const { account, minor } of postedLines(this.history.upcast(entry.event))) this.post(account, minor);
     const countedEvent = countEvent(entry, this.history, this.opening.timeZone);
     this.addFacts(countedEvent);
     const misstatedBill = findMisstatedBill(countedEvent);
@@ -37,10 +36,10 @@ export class PeriodReplay {
     return countedEvent;
   }
 
-  /** Adds an event that the caller has folded. */
+  /** Adds events that the caller has folded. */
   takeEffects(effects: Effects): void {
-    this.now = latest(this.now, effects.recordedAt);
-    this.post(effects.lines);
+    this.now = latest(this.now, effects.lastRecordedAt);
+    for (const [account, minor] of effects.posted) this.post(account, minor);
     this.addFacts(effects);
   }
 
@@ -54,12 +53,12 @@ export class PeriodReplay {
     return periodFigures(sources, { ...this.opening, asOf });
   }
 
-  private post(lines: readonly EntryLine[]): void {
-    for (const { account, minor } of lines) for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
+  private post(account: string, minor: number): void {
+    for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
   }
 
   private addFacts({ facts, results }: Pick<Counted, 'facts' | 'results'>): void {
-    this.results.push(...results);
+    for (const result of results) this.results.push(result);
     for (const fact of facts) {
       if ('obligation' in fact) this.obligations.take(fact);
       else this.memberships.take(fact);

@@ -32,4 +32,12 @@ describe('Recomputing a period on the server', () => {
     const foldedIds = new Set(folding.mock.calls.map(([event]) => event.eventId));
     expect(folding).toHaveBeenCalledTimes(foldedIds.size);
   });
+
+  it('reports a posting that misstates the open amount of a bill', async () => {
+    const rows = entries.map((entry) => ({ ...entry, body: entry.body.replaceAll(/"open":\d+/g, '"open":7') }));
+
+    const result = await recomputePeriod({ ...source, log: { rows: () => rows } }, {});
+
+    expect(result?.remarks[0]?.says).toContain('it leaves 7 minor units');
+  });
 });

@@ -3,14 +3,14 @@
 // read models as the pages. An auditor recomputes the figures from the opening values and the period's events.
 import { balancesOfYear } from '@jointly/domain';
 import type { MembershipState, ResultLine } from '@jointly/indicators';
-import { instant, later, latest } from '@jointly/kernel';
+import { getOrAdd, instant, later, latest } from '@jointly/kernel';
 import type { AssociationId, Currency, Instant, Money } from '@jointly/kernel';
 import { parseEntry, type ParsedEntry } from '../entry';
 import { isShownUnder, type VisibleScope } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
 import { CarryOver } from './carry-over';
 import { PeriodCheck } from './check';
-import { extractEffects, type Effects } from './effects';
+import { Effects } from './effects';
 import { isShown, type Counted } from './facts';
 import { groupBalances, periodFigures } from './figures';
 import { periodLine } from './line';
@@ -85,8 +85,8 @@ async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pau
   return { carryOver, ...progress };
 }
 
-/** Builds the export's line with the opening values, from the log, and the server's figures, from its read models. */
-async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause, onEvent?: OnEvent) {
+/** The states of all streams are needed only in here, so their memory is free before the read models are asked. */
+async function readOpening(source: PeriodSource, period: Period, pause?: Pause, onEvent?: OnEvent) {
   const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause, onEvent);
   const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, currency };
   const { balances: balancesBeforePeriod } = carryOver;
@@ -95,6 +95,13 @@ async function readPeriodLine(source: PeriodSource, period: Period, pause?: Paus
     groupBalances(balancesOfYear(balancesBeforePeriod, balances));
   const late = period.lateEvents && { lateEvents: [...period.lateEvents.values()] };
   const opening = { ...times, ...late, balances: toStatement(balancesBeforePeriod), ...carryOver.values(times) };
+  return { opening, toStatement };
+}
+
+/** Builds the export's line with the opening values, from the log, and the server's figures, from its read models. */
+async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause, onEvent?: OnEvent) {
+  const { opening, toStatement } = await readOpening(source, period, pause, onEvent);
+  const { sequence, asOf } = opening;
   const books = await source.accounts.books({ upTo: sequence });
   const closingBalances = new Map(books.balances.map(({ account, balance }) => [account, balance.minor]));
   const allJointActions = {};
@@ -103,7 +110,7 @@ async function readPeriodLine(source: PeriodSource, period: Period, pause?: Paus
     lines: await source.results.lines(allJointActions, { asOf, upTo: sequence }),
     memberships: await source.indicators.memberships(sequence),
   };
-  const figures = periodFigures(shownByServer, times);
+  const figures = periodFigures(shownByServer, opening);
   return { sequence, line: periodLine(source.association, { opening, figures }) };
 }
 
@@ -122,17 +129,20 @@ export async function shownPeriod(source: PeriodSource, scope: VisibleScope, pau
  * The opening values are known only after the period's last event, so the events' effects are kept until then.
  */
 export async function recomputePeriod(source: PeriodSource, period: Period, pause?: Pause) {
-  const allEffects: Effects[] = [];
+  const effectsByTurn = new Map<number, Effects>();
   const keepEffects: OnEvent = (sequence, countedEvent) => {
-    if (isShownUnder(period, countedEvent.event)) allEffects.push(extractEffects(sequence, countedEvent));
+    if (!isShownUnder(period, countedEvent.event)) return;
+    const turn = Math.floor(sequence / eventsAtOnce);
+    getOrAdd(effectsByTurn, turn, () => new Effects()).add(sequence, countedEvent);
   };
   const { sequence, line } = await readPeriodLine(source, period, pause, keepEffects);
   if (sequence === 0) return undefined;
   const check = new PeriodCheck();
   check.take(line);
-  for (const [index, effects] of allEffects.entries()) {
+  for (const [turn, effects] of effectsByTurn) {
     check.takeEffects(effects);
-    if (index % eventsAtOnce === 0) await pause?.();
+    effectsByTurn.delete(turn);
+    await pause?.();
   }
   return check.result();
 }
