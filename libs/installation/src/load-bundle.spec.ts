@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { cachedDataVersionTag } from 'node:v8';
+import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
 import { loadBundle } from './load-bundle';
 
 describe('loadBundle', () => {
@@ -41,6 +41,14 @@ describe('loadBundle', () => {
     expect(load()).toContain('teff');
     jest.runAllTimers();
     expect(readFileSync(join(folder, cacheName), 'utf8')).not.toBe('no code');
+  });
+
+  it('saves no compiled code once an option of V8 has changed', () => {
+    load();
+    setFlagsFromString('--heap-growing-percent=50');
+    jest.runAllTimers();
+    setFlagsFromString('--heap-growing-percent=0');
+    expect(readdirSync(folder)).toEqual(['app', 'bundle.js']);
   });
 
   it('still runs the bundle if the cache of compiled code can’t be written', () => {

@@ -17,13 +17,19 @@ type Bundle = (module: NodeJS.Module, require: NodeJS.Require, filename: string,
  * @param file the bundle's path. The name contains a hash of the content, so each version has its own cache.
  */
 export function loadBundle(file: string, entry: NodeJS.Module): void {
-  // The tag stands for the version of V8, its options and the processor.
-  const cacheFile = `${file}.${cachedDataVersionTag()}.cache`;
+  const cacheFile = nameCache(file);
   const cachedData = readCache(cacheFile);
   const script = new Script(readFileSync(file, 'latin1'), { filename: file, cachedData });
   (script.runInThisContext() as Bundle)(entry, createRequire(entry.filename), entry.filename, dirname(entry.filename));
-  if (!cachedData || script.cachedDataRejected) setTimeout(saveCache, saveAfterMs, cacheFile, script).unref();
+  if (cachedData && !script.cachedDataRejected) return;
+  setTimeout(() => {
+    // If the program has changed an option of V8, the next start would reject the cache.
+    if (nameCache(file) === cacheFile) saveCache(cacheFile, script);
+  }, saveAfterMs).unref();
 }
+
+/** The tag stands for the version of V8, its options and the processor. */
+const nameCache = (file: string): string => `${file}.${cachedDataVersionTag()}.cache`;
 
 function readCache(cacheFile: string): Buffer | undefined {
   try {

@@ -1,6 +1,7 @@
 // Checks the rules on a second core, while the main thread reads the log and checks its hashes, signatures and form.
 import { on } from 'node:events';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { toRulesMessage, type AuditInput, type RulesMessage, type RulesResult } from '@jointly/audit';
 
@@ -17,6 +18,13 @@ const maxUnanswered = 30;
 /** Node.js 24 would give new objects up to 192 MB. */
 const resourceLimits = { maxYoungGenerationSizeMb: 24 };
 
+/**
+ * The main thread has no `resourceLimits`, so the first option stops its space for new objects from growing. Without the
+ * second, V8 collects old garbage only when a heap has grown fourfold. Both apply to the whole process.
+ */
+const slowHeapGrowth = '--semi-space-growth-factor=1 --heap-growing-percent=50';
+const usualHeapGrowth = '--semi-space-growth-factor=2 --heap-growing-percent=0';
+
 export class RulesThread {
   private readonly worker: Worker;
   /** Reading an answer throws if the thread has failed. */
@@ -27,6 +35,8 @@ export class RulesThread {
   constructor(hasServerFigures: boolean) {
     this.worker = new Worker(join(__dirname, 'rules.worker.js'), { workerData: { hasServerFigures }, resourceLimits });
     this.answers = on(this.worker, 'message');
+    // By the first answer, both threads have enough space for new objects.
+    this.worker.once('message', () => setFlagsFromString(slowHeapGrowth));
   }
 
   async take(input: AuditInput): Promise<void> {
@@ -44,6 +54,7 @@ export class RulesThread {
 
   async close(): Promise<void> {
     await this.worker.terminate();
+    setFlagsFromString(usualHeapGrowth);
   }
 
   private send({ isLast }: Pick<Batch, 'isLast'>): void {
