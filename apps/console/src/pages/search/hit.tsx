@@ -85,7 +85,7 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
     party && !isNumberedInvoice && name,
     billFor(visit, of),
     reference,
-    reason !== reference && reason,
+    !of.isWithdrawn && reason !== reference && reason,
     format.dayAndYear(of.datedAt),
     isReduced && t('search.originally', { amount: format.money(originalAmount) }),
   );
