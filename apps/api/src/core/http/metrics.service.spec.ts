@@ -11,3 +11,8 @@ test('A second server in a process reports the process’s metrics without start
   for (const { registry } of [first, second])
     expect(registry.getSingleMetric('nodejs_gc_duration_seconds')).toBeDefined();
 });
+
+test('The server’s own metrics come before those of the process, as in all releases', () => {
+  const [first] = new Metrics({} as never).registry.getMetricsAsArray();
+  expect(first?.name).toBe('jointly_http_request_duration_seconds');
+});

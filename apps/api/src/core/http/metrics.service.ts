@@ -17,13 +17,13 @@ declare module 'fastify' {
 const getProcessMetrics = once(() => {
   const registry = new Registry();
   collectDefaultMetrics({ register: registry });
-  return registry;
+  return registry.getMetricsAsArray().flatMap(({ name }) => registry.getSingleMetric(name) ?? []);
 });
 
 /** The content of /metrics: the process, HTTP, commands by outcome, and the health of each part. */
 @Injectable()
 export class Metrics {
-  readonly registry = Registry.merge([getProcessMetrics()]);
+  readonly registry = new Registry();
   private readonly requests = new Histogram({
     name: 'jointly_http_request_duration_seconds',
     help: 'Time to answer, by route and status.',
@@ -50,7 +50,9 @@ export class Metrics {
   );
   private readonly heap = this.gauge('jointly_heap_bytes', 'Bytes in use on the heap of each thread.', 'thread');
 
-  constructor(private readonly health: Health) {}
+  constructor(private readonly health: Health) {
+    for (const metric of getProcessMetrics()) this.registry.registerMetric(metric);
+  }
 
   /** All metrics as text for Prometheus, with the current health of each part. */
   async read(): Promise<string> {
