@@ -88,12 +88,14 @@ test('Of two servers on one log, only one sends each message', async () => {
   const second = await SpawnedServer.here(directory, settings);
   const { enterpriseIds } = await inviteAll(village);
   await receivers.have(people);
-  // A message that is not recorded as delivered yet is sent again later.
-  const isDelivered = ({ obstacle }: { obstacle: string | null }) => obstacle !== 'NOT_DELIVERED';
+  // A message that is not recorded as delivered yet is sent again later. One that only the other server knows of has
+  // no obstacle here either, so it must also be known as written.
+  const isDelivered = ({ obstacle, writtenAt }: Record<string, unknown>) => obstacle === null && writtenAt !== null;
   await eventually(
-    () => village.by.coordinator.ask('{ messages { obstacle } }'),
-    ({ messages }) => messages.every(isDelivered),
+    () => village.by.coordinator.ask('{ messages { obstacle writtenAt } }'),
+    ({ messages }) => messages.filter(isDelivered).length === people,
   );
+  expect(receivers.posts).toHaveLength(people);
   for (const server of [first, second]) await moveClock(server, '2026-01-05T10:00:00.000Z');
   // Once a member is told about another purchase, the others would have been told again too.
   const another = { ...opening(village, { demandClosesAt: '2026-01-06T00:00:00Z' }), title: 'Sacks' };

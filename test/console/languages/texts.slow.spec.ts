@@ -40,9 +40,9 @@ function placeholdersOf(message: string): string[] {
 
 describe('en.json', () => {
   it('has no key that the product does not use', () => {
-    // The library reads `language.*` itself, and finds the texts of refusals by their codes.
+    // The library reads `language.*` and `unit.*` itself, and finds the texts of refusals by their codes.
     const known = ['language.name', 'language.locale', ...refusals.map(([code]) => `refusal.${code}`)];
-    const ofOtherCodes = /^formError\.|^refusal\.(PAYLOAD_TOO_LARGE|UNSUPPORTED_MEDIA_TYPE)$/;
+    const ofOtherCodes = /^(formError|unit)\.|^refusal\.(PAYLOAD_TOO_LARGE|UNSUPPORTED_MEDIA_TYPE)$/;
     expect(keys.filter((key) => !known.includes(key) && !ofOtherCodes.test(key) && !isUsed(key))).toEqual([]);
   });
 
