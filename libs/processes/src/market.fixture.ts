@@ -108,14 +108,14 @@ export const takings: ProcessManager = {
   },
 };
 
-const plainSealer: Sealer = {
+export const plainSealer: Sealer = {
   seal: (_definition, data) => data,
   hash: (text) => createHash('sha256').update(text).digest(),
   fingerprint: (input) => input,
 };
 
-const registry = new EventRegistry([StallOpened, Sold, StallEnded, Credited]);
-const aggregates = [stall, purse];
+export const registry = new EventRegistry([StallOpened, Sold, StallEnded, Credited]);
+export const aggregates = [stall, purse];
 
 /** A log with a controlled clock, and short functions that send commands to it. */
 export function market({ store = openMemoryEventStore() } = {}) {
