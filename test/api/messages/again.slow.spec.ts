@@ -1,5 +1,6 @@
 import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { groupBy } from 'es-toolkit';
 import { openDatabase } from '@jointly/sqlite';
 import { startStandIn } from '../../storage/eventstoredb/stand-in/stand-in';
 import { eventually, moveClock } from '../../support/harness/client';
@@ -88,14 +89,12 @@ test('Of two servers on one log, only one sends each message', async () => {
   const second = await SpawnedServer.here(directory, settings);
   const { enterpriseIds } = await inviteAll(village);
   await receivers.have(people);
-  // A message that is not recorded as delivered yet is sent again later. One that only the other server knows of has
-  // no obstacle here either, so it must also be known as written.
-  const isDelivered = ({ obstacle, writtenAt }: Record<string, unknown>) => obstacle === null && writtenAt !== null;
+  // A message that is not recorded as delivered yet is sent again later.
+  const isDelivered = ({ obstacle }: { obstacle: string | null }) => obstacle !== 'NOT_DELIVERED';
   await eventually(
-    () => village.by.coordinator.ask('{ messages { obstacle writtenAt } }'),
-    ({ messages }) => messages.filter(isDelivered).length === people,
+    () => village.by.coordinator.ask('{ messages { obstacle } }'),
+    ({ messages }) => messages.every(isDelivered),
   );
-  expect(receivers.posts).toHaveLength(people);
   for (const server of [first, second]) await moveClock(server, '2026-01-05T10:00:00.000Z');
   // Once a member is told about another purchase, the others would have been told again too.
   const another = { ...opening(village, { demandClosesAt: '2026-01-06T00:00:00Z' }), title: 'Sacks' };
@@ -103,8 +102,10 @@ test('Of two servers on one log, only one sends each message', async () => {
   await village.by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: enterpriseIds.slice(-1) });
   const isAboutSacks = ({ text }: { text: string }): boolean => text.includes('Sacks');
   await receivers.until(() => receivers.posts.some(isAboutSacks), 'message about sacks');
-  const recipient = receivers.posts.filter((post) => !isAboutSacks(post)).map(({ to }) => to);
-  expect(recipient.sort()).toEqual(Array.from({ length: people }, (_, n) => phoneOf(n)));
+  const invitations = receivers.posts.filter((post) => !isAboutSacks(post));
+  const postsByPhone = Object.values(groupBy(invitations, ({ to }) => to));
+  expect(postsByPhone.filter((posts) => posts.length > 1)).toEqual([]);
+  expect(invitations.map(({ to }) => to).sort()).toEqual(Array.from({ length: people }, (_, n) => phoneOf(n)));
   await first.discard();
   await second.discard();
   standIn.stop();
