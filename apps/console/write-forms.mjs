@@ -1,14 +1,16 @@
-// Part of `npm run generated`: writes the fields of each mutation that the pages declare with `defineForm`.
+// Part of `npm run generated`: writes the fields of each mutation that has a form in a page or a `defineForm`.
 // It reads the build in dist/. With `--print`, it prints the file instead.
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { getNamedType, getNullableType, isEnumType, isInputObjectType, isListType, isNonNullType } from 'graphql';
+import { findForms } from './find-forms.mjs';
 
 const require = createRequire(import.meta.url);
 const { buildSortedSchema } = require('../../dist/apps/api/src/schema/schema.js');
-const { declaredForms } = require('../../dist/apps/console/src/pages/index.js');
+const { formRules } = require('../../dist/apps/console/src/pages/index.js');
 
 const mutations = (await buildSortedSchema()).getMutationType().getFields();
+const namesWithForm = new Set([...findForms('apps/console/src'), ...formRules.map(({ mutation }) => mutation)]);
 
 /** The constants for the types that fields refer to, each after those that it needs. */
 const constants = new Map();
@@ -50,7 +52,7 @@ function writeFields(type, indent = '') {
 }
 
 const forms = Object.values(mutations)
-  .filter(({ name }) => declaredForms.has(name))
+  .filter(({ name }) => namesWithForm.has(name))
   .map(({ name, args: [input] }) => `  ${name}: ${writeFields(getNamedType(input.type), '  ')} as Fields,\n`);
 
 const text = `// Written by \`npm run generated\`, from the API's schema and the declared forms. See apps/console/write-forms.mjs.

@@ -1,8 +1,10 @@
 import { forms } from './forms.generated';
 import type { InputField } from './input-field';
 
-/** A mutation that has a form. Declare it with `defineForm`, and run `npm run generated`. */
+/** A mutation that has a form. After adding a form to a page, run `npm run generated`. */
 export type Mutation = keyof typeof forms;
+
+export const mutationsWithForm = Object.keys(forms) as Mutation[];
 
 export const hasForm = (name: string): name is Mutation => Object.hasOwn(forms, name);
 

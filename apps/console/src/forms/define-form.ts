@@ -40,7 +40,10 @@ export interface FormDeclaration extends FormRules {
   readonly mutation: MutationName;
 }
 
-/** Allows browsers to send a mutation. After adding a form, run `npm run generated`, which writes its fields. */
+/**
+ * Gives a form its rules, and allows browsers to send it. A form without rules needs this only if no page has the
+ * attribute `mutation="<name>"`, by which `npm run generated` finds it.
+ */
 export const defineForm = (mutation: MutationName, rules: Partial<FormRules> = {}): FormDeclaration => ({
   mutation,
   checks: [],
@@ -51,14 +54,20 @@ export const defineForm = (mutation: MutationName, rules: Partial<FormRules> = {
 export type DeclaredForms = ReadonlyMap<string, FormDeclaration>;
 
 /**
- * Indexes the declarations by their mutation.
+ * Indexes the declarations by their mutation. Those of `mutations` that have none get the default rules.
  * @throws if a mutation is declared twice, since one declaration would lose its checks
  */
-export function collectForms(declarations: readonly FormDeclaration[]): DeclaredForms {
+export function collectForms(
+  declarations: readonly FormDeclaration[],
+  mutations: readonly MutationName[] = [],
+): DeclaredForms {
   const forms = new Map<string, FormDeclaration>();
   for (const declaration of declarations) {
     if (forms.has(declaration.mutation)) throw new Error(`The form ${declaration.mutation} is declared twice.`);
     forms.set(declaration.mutation, declaration);
+  }
+  for (const mutation of mutations) {
+    if (!forms.has(mutation)) forms.set(mutation, defineForm(mutation));
   }
   return forms;
 }

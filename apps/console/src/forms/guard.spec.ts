@@ -1,10 +1,17 @@
-import { declaredForms } from '../pages';
+import { mutationsWithForm } from '../api/mutations';
+import { declaredForms, formRules } from '../pages';
 import { defineForm } from './define-form';
 import { carriesFirstValues } from './guard';
 
 it('A form is guarded unless it states a reason', () => {
   expect(carriesFirstValues(defineForm('pledge'), {})).toBe(true);
   expect(carriesFirstValues(defineForm('closeFunding', { unguarded: 'takesStep' }), {})).toBe(false);
+});
+
+it('Every form that only a page names can be sent, and is guarded', () => {
+  const withoutRules = mutationsWithForm.filter((name) => !formRules.some(({ mutation }) => mutation === name));
+  expect(withoutRules).not.toEqual([]);
+  expect(withoutRules.map((name) => declaredForms.get(name))).toEqual(withoutRules.map((name) => defineForm(name)));
 });
 
 it('A form that adds entries is guarded where it corrects one', () => {

@@ -1,3 +1,4 @@
+import { mutationsWithForm } from '../api/mutations';
 import { collectForms } from '../forms/define-form';
 import { route, needsId, type Page } from '../page';
 import { isOnlyAuditor } from '../visit';
@@ -123,8 +124,8 @@ export const pages: Readonly<Record<string, Page>> = {
   audit,
 };
 
-/** The mutations that browsers may send. */
-export const declaredForms = collectForms([
+/** All calls of `defineForm`. write-forms.mjs adds the forms that it finds in the pages. */
+export const formRules = [
   ...auditForms,
   ...bulkPurchaseForms,
   ...campaignForms,
@@ -142,4 +143,7 @@ export const declaredForms = collectForms([
   ...sharedAssetForms,
   ...approvalForms,
   ...fundingForms,
-]);
+];
+
+/** The mutations that browsers may send. */
+export const declaredForms = collectForms(formRules, mutationsWithForm);

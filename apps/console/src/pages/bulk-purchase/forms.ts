@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
@@ -51,8 +51,6 @@ export const bulkPurchaseForms = [
     checks: [requireShownQuantity],
     questions: [askAboutQuantities],
   }),
-  defineForm('moveBidDeadline'),
-  defineForm('movePurchaseDates'),
   defineForm('movePurchaseOrder', { unguarded: 'takesStep' }),
   defineForm('openBids', { unguarded: 'takesStep' }),
   defineForm('openBulkPurchase', { unguarded: 'addsEntry', questions: [askAboutSecondAction('BulkPurchase')] }),

@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutWaitingCorrection } from '../../parts/corrections/waiting-correction';
@@ -17,21 +17,16 @@ export const consortiumForms = [
   defineForm('castBallot', { unguarded: 'statesChoice', checks: [requireNewVote] }),
   defineForm('correctAgendaItem', { checks: [requirePurposes] }),
   defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
-  defineForm('correctRegistration'),
-  defineForm('correctFoundersPayee'),
   defineForm('correctShares', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('countVotes', { unguarded: 'takesStep' }),
-  defineForm('draftStatutes'),
   defineForm('foundConsortium', { unguarded: 'takesStep' }),
   defineForm('giveProxy', { unguarded: 'statesChoice' }),
   defineForm('leaveConsortium', { unguarded: 'takesStep' }),
   defineForm('makeOfficerDecision', { unguarded: 'addsEntry', checks: [requirePurposes] }),
   defineForm('moveMeeting'),
-  defineForm('moveRegistrationDate'),
   defineForm('proposeConsortium', { unguarded: 'addsEntry', questions: [askAboutSecondAction('Consortium')] }),
   defineForm('recordGuaranteedDebt', { unguarded: 'addsEntry' }),
   defineForm('recordMinutes', { unguarded: 'addsEntry' }),
-  defineForm('recordRelation'),
   defineForm('registerConsortium', { unguarded: 'takesStep' }),
   defineForm('reportVotes', { unguarded: 'statesChoice' }),
   defineForm('signStatutes', { unguarded: 'addsEntry', questions: [showCorrection] }),

@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { showCorrection } from '../../parts/corrections/compared-figures';
@@ -22,7 +22,6 @@ export const jointSaleForms = [
     questions: [askAboutWaitingCorrection, showCorrection],
   }),
   defineForm('excuseSalePromise', { unguarded: 'statesChoice' }),
-  defineForm('moveSaleDate'),
   defineForm('moveSalePromise', { unguarded: 'takesStep' }),
   defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices, showCorrection] }),
   defineForm('openJointSale', {
@@ -46,6 +45,5 @@ export const jointSaleForms = [
     checks: [citeEarlierPaper],
     questions: [askAboutSaleOffer, showCorrection, showCorrectedTotals],
   }),
-  defineForm('sendSaleLot'),
   defineForm('shareSaleProceeds', { unguarded: 'confirmsShown' }),
 ];

@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';
@@ -9,7 +9,6 @@ import { askAboutSameName } from './suppliers';
 export const memberForms = [
   defineForm('admitMember', { unguarded: 'takesStep' }),
   defineForm('appointDelegate', { unguarded: 'addsEntry' }),
-  defineForm('correctCluster'),
   defineForm('correctEntry', {
     checks: [sendChanges({ mutation: 'reclassifyEnterprise', fields: ['size', 'kind', 'clusterId'] })],
   }),
@@ -24,7 +23,6 @@ export const memberForms = [
   defineForm('joinEntries', { unguarded: 'takesStep' }),
   defineForm('joinNetwork', { unguarded: 'takesStep', checks: [requireTicked('each..*.')] }),
   defineForm('leaveNetwork', { unguarded: 'takesStep' }),
-  defineForm('locatePlot'),
   defineForm('reactivateSupplier', { unguarded: 'takesStep' }),
   defineForm('reclassifyEnterprise'),
   defineForm('registerEnterprises', {
@@ -34,5 +32,4 @@ export const memberForms = [
   }),
   defineForm('registerSupplier', { unguarded: 'addsEntry', questions: [askAboutSameName] }),
   defineForm('separateEntries', { unguarded: 'takesStep' }),
-  defineForm('showPaymentRecord'),
 ];

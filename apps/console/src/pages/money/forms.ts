@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { askAboutDueDate } from '../../forms/due-date';
 import { requireTicked } from '../../parts/lists/require-ticked';
@@ -61,7 +61,6 @@ export const moneyForms = [
   defineForm('proposeDisputeOutcome', { unguarded: 'addsEntry' }),
   defineForm('proposeDues', { unguarded: 'confirmsShown' }),
   defineForm('proposeOpeningList', { unguarded: 'confirmsShown', checks: [requireShown] }),
-  defineForm('proposePaymentAccount'),
   defineForm('reopenYear', { unguarded: 'takesStep' }),
   defineForm('replaceMemberInvoice', { unguarded: 'takesStep' }),
   defineForm('reportPayment', {
@@ -71,16 +70,12 @@ export const moneyForms = [
   }),
   defineForm('reverseBatch', { unguarded: 'addsEntry' }),
   defineForm('correctBatch', { questions: [showCorrection] }),
-  defineForm('editBatchTitle'),
   defineForm('reverseItem', {
     unguarded: 'takesStep',
     checks: [dateMistakeLikeItsEntry],
     questions: [askAboutYear('datedAt'), askAboutDueDate],
   }),
-  defineForm('setAccountNumbers'),
-  defineForm('setBankAccount'),
   defineForm('setBuyerDetails'),
-  defineForm('setCategory'),
   defineForm('setSaleBuyerDetails'),
   defineForm('setSellerDetails'),
   defineForm('withdrawDispute', { unguarded: 'takesStep' }),

@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { askAboutDueDate, keepRecordedDueDate } from '../../forms/due-date';
 import { requireShown } from '../../parts/lists/load-list';
@@ -21,14 +21,11 @@ import { requireReturnedRows } from '../../parts/returns/rows';
 import { askAboutUnknownDeposit, isByDeposit } from './staff/empties-by-deposit';
 
 export const orderRoundForms = [
-  defineForm('assignRoundPlace'),
   defineForm('acceptRoundFigures', { unguarded: 'confirmsShown' }),
   defineForm('answerRoundTaking', { unguarded: 'confirmsShown' }),
   defineForm('answerNewPrices', { unguarded: 'confirmsShown' }),
   defineForm('billRound', { unguarded: 'confirmsShown' }),
   defineForm('cancelOrderRound', { unguarded: 'takesStep' }),
-  defineForm('changeRoundCollection'),
-  defineForm('changeRoundDeadline'),
   defineForm('chooseRoundPlace', { unguarded: 'statesChoice' }),
   defineForm('confirmRoundHandOuts', { unguarded: 'confirmsShown' }),
   defineForm('correctBasket', { questions: [askAboutWaitingCorrection, showCorrection] }),
@@ -40,7 +37,6 @@ export const orderRoundForms = [
   defineForm('openOrderRound', { unguarded: 'addsEntry' }),
   defineForm('placeRoundOrder', { unguarded: 'confirmsShown' }),
   defineForm('proposePriceChange', { checks: [requireChangedList], questions: [askAboutArticlePrices] }),
-  defineForm('proposeSupplyTerms'),
   defineForm('recordPhoneOrder', { merge: mergeSentBasket }),
   defineForm('recordRoundEmpties', {
     checks: [refuseUnnoticedReplacement],
@@ -55,7 +51,6 @@ export const orderRoundForms = [
     questions: [askAboutWaitingCorrection, showCorrection, askAboutDueDate, askAboutRoundCredit],
   }),
   defineForm('recordRoundReceipt', { questions: [showCorrectedCount, askAboutFreeArticles] }),
-  defineForm('repeatRounds'),
   defineForm('restoreRoundDate', { unguarded: 'takesStep' }),
   defineForm('setBasket', { merge: mergeSentBasket, checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),

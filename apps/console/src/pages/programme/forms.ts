@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm, type Check } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -14,15 +14,12 @@ const requireDistinctActivities: Check = (form) => {
 
 export const programmeForms = [
   defineForm('adoptClusterPlan', { checks: [requireDistinctActivities], questions: [askAboutLostRecords] }),
-  defineForm('adoptProgrammeStrategy'),
   defineForm('agreeOnDuty', { checks: [citeEarlierPaper] }),
   defineForm('changeClusterStage', { unguarded: 'statesChoice' }),
   defineForm('correctTraining'),
-  defineForm('markCandidate'),
   defineForm('markClusterActivity', { unguarded: 'statesChoice' }),
   defineForm('publishFirmTotals', { unguarded: 'takesStep' }),
   defineForm('recordClusterMinutes', { unguarded: 'addsEntry', checks: [citeEarlierPaper] }),
-  defineForm('recordClusterStudy'),
   defineForm('recordTraining', { unguarded: 'addsEntry' }),
   defineForm('recordTwinningResult', { unguarded: 'addsEntry', checks: [citeEarlierPaper] }),
   defineForm('removeTraining', { unguarded: 'takesStep' }),
@@ -33,12 +30,7 @@ export const programmeForms = [
     questions: [showCorrection],
   }),
   defineForm('reportFirmFigures', { questions: [showCorrection] }),
-  defineForm('seatClusterBody'),
-  defineForm('selectClusters'),
-  defineForm('setSelectionCriteria'),
-  defineForm('settleDuty'),
   defineForm('stateReadiness', { unguarded: 'statesChoice' }),
-  defineForm('twinCluster'),
   defineForm('voidClusterFigure', { unguarded: 'takesStep' }),
   defineForm('voidClusterMinutes', { unguarded: 'takesStep' }),
   defineForm('withdrawFirmReport', { unguarded: 'takesStep' }),

@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { recordChecks } from './form/checks';
 import { askAboutNewerVersion } from './form/correction';

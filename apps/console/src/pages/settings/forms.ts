@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { sendChanges } from '../../parts/members/send-changes';
 import { requireTicked } from '../../parts/lists/require-ticked';
@@ -9,7 +9,6 @@ export const settingsForms = [
   defineForm('changeOwnContacts', {
     checks: [sendChanges({ mutation: 'chooseMessages', fields: ['stopped', 'hour'] })],
   }),
-  defineForm('changeRules'),
   defineForm('chooseMessages'),
   defineForm('confirmLostPhone', { unguarded: 'takesStep' }),
   defineForm('createCluster', { unguarded: 'addsEntry' }),

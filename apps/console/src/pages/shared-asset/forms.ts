@@ -1,4 +1,4 @@
-// The mutations that this folder's pages may send. forms/define-form.ts explains the options.
+// The rules of this folder's forms. forms/define-form.ts says which forms need a line here.
 import { defineForm } from '../../forms/define-form';
 import { requireTicked } from '../../parts/lists/require-ticked';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
@@ -25,8 +25,6 @@ export const sharedAssetForms = [
   defineForm('completeMaintenance', { unguarded: 'addsEntry' }),
   defineForm('completeRun', { unguarded: 'takesStep' }),
   defineForm('confirmBooking', { unguarded: 'takesStep' }),
-  defineForm('correctAssetDetails'),
-  defineForm('correctCompletedRun'),
   defineForm('correctMeterReading', { questions: [showCorrection] }),
   defineForm('correctRunCost', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('correctRunTerms', { questions: [askAboutWaitingCorrection, showCorrection] }),
@@ -43,8 +41,6 @@ export const sharedAssetForms = [
   defineForm('issueShare', { unguarded: 'addsEntry' }),
   defineForm('joinRun', { isOfferedWhileAllowed: true, questions: [showCorrection] }),
   defineForm('leaveRun', { unguarded: 'takesStep' }),
-  defineForm('moveMaintenance'),
-  defineForm('moveRun'),
   defineForm('nameCustodians', { checks: [requireTicked('custodians')] }),
   defineForm('recordAcquisition', {
     checks: [leaveOutUnchangedDay, leaveOutDebtIfOwned, takeGrantsOffTotal],
@@ -74,7 +70,6 @@ export const sharedAssetForms = [
   defineForm('retireAsset', { unguarded: 'takesStep' }),
   defineForm('scheduleMaintenance', { unguarded: 'addsEntry' }),
   defineForm('scheduleRun', { unguarded: 'addsEntry' }),
-  defineForm('setMaintenancePlan'),
   defineForm('setTariff', { questions: [askAboutNewPrices] }),
   defineForm('transferShare', { unguarded: 'addsEntry' }),
   defineForm('upholdUse', { unguarded: 'takesStep' }),

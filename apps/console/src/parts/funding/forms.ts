@@ -5,14 +5,12 @@ import { askAboutSecondGrant } from './questions';
 
 export const fundingForms = [
   defineForm('addLateGrant', { unguarded: 'addsEntry', questions: [askAboutSecondGrant, askAboveTarget] }),
-  defineForm('agreeOnSharing'),
   defineForm('bridgeGrant', { unguarded: 'takesStep' }),
   defineForm('cancelFunding', { unguarded: 'takesStep' }),
   defineForm('closeFunding', { unguarded: 'takesStep' }),
   defineForm('correctFundingTarget', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('correctGrant', { questions: [askAboutWaitingCorrection, showCorrection] }),
   defineForm('correctPledge', { questions: [askAboutWaitingCorrection, showCorrection] }),
-  defineForm('moveFundingDeadline'),
   defineForm('openFunding', { unguarded: 'addsEntry' }),
   defineForm('pledge', { isOfferedWhileAllowed: true, questions: [askAboveTarget, showCorrection] }),
   defineForm('proposeDistribution', { unguarded: 'addsEntry' }),
