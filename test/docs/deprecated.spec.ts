@@ -1,54 +1,115 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { attempt } from 'es-toolkit';
-import { buildSchema, isObjectType, NoDeprecatedCustomRule, parse, validate } from 'graphql';
+import { dirname, join, resolve } from 'node:path';
+import { difference, groupBy, memoize } from 'es-toolkit';
+import { deprecations } from '../../apps/api/src/core/graphql/deprecations';
+import {
+  current,
+  currentNames,
+  deprecated,
+  deprecatedInCalls,
+  deprecatedInDocument,
+  deprecatedInProse,
+  namesIn,
+} from './deprecated-parts';
 
 const root = resolve(__dirname, '../..');
-const read = (path: string): string => readFileSync(join(root, path), 'utf8');
-const schema = buildSchema(read('schema.graphql'));
-const files = execFileSync('find', ['README.md', 'docs', '-type', 'f'], { cwd: root, encoding: 'utf8' })
+const read = memoize((path: string): string => readFileSync(join(root, path), 'utf8'));
+const files = execFileSync('find', ['README.md', 'docs', 'apps', '-type', 'f'], { cwd: root, encoding: 'utf8' })
   .split('\n')
-  .filter((path) => /\.(md|graphql|tsx?|mjs)$/.test(path) && !/node_modules|\.d\.ts$|schema\.graphql$/.test(path));
+  .filter((path) => /\.(md|graphql|tsx?|mjs)$/.test(path))
+  .filter((path) => !/node_modules|\/testing\/|\.(d|spec|fixture|generated)\.ts$|schema\.graphql$/.test(path));
+const sources = files.filter((path) => /\.(tsx?|mjs)$/.test(path));
 
-/** The GraphQL in a file: all of it, its code blocks, or its templates. */
+const capturesOf = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, part]) => part!);
+
+/** Replaces each `${name}` with the template of that name, from the same file or else from one that exports it. */
+function fillTemplate(template: string, path: string): string {
+  return template.replaceAll(/\$\{(\w+)\}/g, (_, name: string) => {
+    const declaration = `const ${name} = \``;
+    const home = read(path).includes(declaration)
+      ? path
+      : sources.find((source) => read(source).includes(`export ${declaration}`));
+    return home ? capturesOf(read(home), new RegExp(`${declaration}([^\`]*)`, 'g'))[0]! : name;
+  });
+}
+
+/** The GraphQL in a file: all of it, its code blocks, or the strings that begin like a document. */
 function documentsIn(path: string): string[] {
-  if (path.endsWith('.graphql')) return [read(path)];
-  const pattern = path.endsWith('.md') ? /```graphql\n(.*?)```/gs : /`([^`]*)`/g;
-  return [...read(path).matchAll(pattern)].map(([, text]) => text!);
+  const text = read(path);
+  if (path.endsWith('.graphql')) return [text];
+  if (path.endsWith('.md')) return capturesOf(text, /```graphql\n(.*?)```/gs);
+  const strings = text.matchAll(/(['`])(\s*(?:query|mutation|subscription|fragment|[{#])\s.*?)(?<!\\)\1/gs);
+  return [...strings].map(([, , template]) => fillTemplate(template!, path));
 }
 
-function deprecatedIn(text: string): string[] {
-  const [, document] = attempt(() => parse(text));
-  return document ? validate(schema, document, [NoDeprecatedCustomRule]).map(({ message }) => message) : [];
-}
+const located = (place: string, uses: readonly string[]): string[] => uses.map((use) => `${place}: ${use}`);
 
-const deprecated = Object.values(schema.getTypeMap())
-  .filter(isObjectType)
-  .flatMap((type) => Object.values(type.getFields()))
-  .flatMap((field) => [field, ...field.args])
-  .filter(({ deprecationReason }) => deprecationReason);
+describe('The search for deprecated parts', () => {
+  it.each([
+    '{ myObligations { id } }',
+    '{ enterprises(first: 1, byName: true) { totalCount } }',
+    'fragment Gain on JointSale { savings { basis } }',
+    'mutation { recordSaleCost(input: { costId: "1" }) { consistencyToken } }',
+  ])('finds the one in %s', (document) => {
+    expect(deprecatedInDocument(document)).toHaveLength(1);
+  });
 
-it('No query in the manual or in its examples uses what is deprecated', () => {
-  expect(deprecatedIn('{ myObligations { id } enterprises(first: 1, byName: true) { totalCount } }')).toHaveLength(2);
-  expect(files.flatMap(documentsIn).length).toBeGreaterThan(50);
-  const uses = files.flatMap((path) =>
-    documentsIn(path)
-      .flatMap(deprecatedIn)
-      .map((message) => `${path}: ${message}`),
+  it('finds mutations and their input fields in code', () => {
+    expect(deprecatedInCalls(`defineForm('enterIncome')`)).toEqual(['enterIncome']);
+    expect(deprecatedInCalls('<Form mutation="recordSaleCost" values={{ costId }} />')).toEqual(['costId']);
+    expect(deprecatedInCalls('<Form mutation="voidAssetCost" values={{ costId }} />')).toEqual([]);
+  });
+
+  it('ignores a name in prose that a current field has too', () => {
+    const prose = '`kept`, `ResultRow.kept`, `ClusterMonth.kept` and `openItems(first: 1)`';
+    expect(deprecatedInProse(prose)).toEqual(['ClusterMonth.kept', 'openItems']);
+  });
+});
+
+it('No GraphQL document of the apps, the manual or the examples uses what is deprecated', () => {
+  const documents = files.flatMap((path) => documentsIn(path).map((text) => ({ path, text })));
+  expect(documents.length).toBeGreaterThan(400);
+  expect(documents.flatMap(({ path, text }) => located(path, deprecatedInDocument(text)))).toEqual([
+    // Released downloads have a column with the bases of a period's savings, and a file for each basis.
+    'apps/console/src/pages/results/downloads.tsx: The field PeriodResults.savings',
+  ]);
+});
+
+it('No form, command or script sends a deprecated mutation or input field', () => {
+  const clients = sources.filter((path) => !path.startsWith('apps/api/'));
+  // The demo keeps its inputs in another folder than its calls.
+  const folders = groupBy(clients, (path) => (path.startsWith('apps/demo/') ? 'apps/demo' : dirname(path)));
+  const uses = Object.entries(folders).flatMap(([folder, paths]) =>
+    located(folder, deprecatedInCalls(paths.map((path) => read(path)).join('\n'))),
   );
   expect(uses).toEqual([]);
 });
 
-it('The manual names what is deprecated only in the notes on updates and in generated lists', () => {
-  const named = new RegExp(`\`(${deprecated.map(({ name }) => name).join('|')})[\`(]`, 'g');
+it('The manual names what is deprecated only in the notes on upgrades and in generated lists', () => {
   const pages = files.filter(
-    (path) => path.endsWith('.md') && !/upgrading\.md|operations\.md|permissions\.md|reference\/api/.test(path),
+    (path) => path.endsWith('.md') && !/upgrading|reference\/(api|events|permissions)/.test(path),
   );
-  expect(pages.flatMap((path) => [...read(path).matchAll(named)].map(([, name]) => `${path}: ${name}`))).toEqual([]);
+  expect(pages.flatMap((path) => located(path, deprecatedInProse(read(path))))).toEqual([]);
 });
 
-it('Every deprecated part of the API names its replacement', () => {
-  expect(deprecated.length).toBeGreaterThan(5);
-  expect(deprecated.filter(({ deprecationReason }) => !/`\w/.test(deprecationReason!))).toEqual([]);
+it('No description of a current part refers to a deprecated one', () => {
+  const uses = current.flatMap(({ coordinate, description }) =>
+    located(coordinate, deprecatedInProse(description ?? '')),
+  );
+  expect(uses).toEqual([]);
+});
+
+it('The schema marks every part in the list of deprecations', () => {
+  const marked = deprecated.map(({ coordinate }) => coordinate);
+  expect(difference(Object.keys(deprecations), marked)).toEqual([]);
+});
+
+it('Every deprecated part names its successor by a coordinate, and names only current parts', () => {
+  expect(deprecated.length).toBeGreaterThan(50);
+  const wrong = deprecated.filter(({ deprecationReason }) => {
+    const names = namesIn(deprecationReason!);
+    return !names[0]?.includes('.') || !names.every((name) => currentNames.has(name));
+  });
+  expect(wrong.map(({ coordinate }) => coordinate)).toEqual([]);
 });

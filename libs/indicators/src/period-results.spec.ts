@@ -103,6 +103,14 @@ describe('The participation of a period', () => {
     expect(declined).toEqual([{ reason: 'COST', count: 1 }]);
   });
 
+  test('counts the invitations of every member, whether or not it has paid', () => {
+    expect(resultsOf(story, 0, 90).invitations).toMatchObject([
+      { enterpriseId: 'abebe', invited: 1 },
+      { enterpriseId: 'chala', invited: 1, responded: 0 },
+      { enterpriseId: 'dita', invited: 1, responded: 1 },
+    ]);
+  });
+
   test('ignores earlier activity, but counts earlier commitments that fall due in the period', () => {
     expect(resultsOf(story, 30, 90)).toMatchObject({ tookPart: { k: 0 }, declined: [], kept: { k: 1, n: 2 } });
   });

@@ -33,14 +33,22 @@ const monthShape = named(
   }),
 );
 
+const invitationFields = {
+  enterpriseId: described(Type.String({ title: 'ID' }), 'The member, as the register lists it.'),
+  invited: described(count, 'The joint actions of the period that it was invited to.'),
+  responded: described(count, 'Those in which it answered, even if it declined.'),
+};
+
+const invitationsShape = named(
+  'MemberInvitations',
+  'How often a member was asked in a period, and answered.',
+  Type.Object({ ...invitationFields }),
+);
+
 const inactiveShape = named(
   'InactiveMember',
   'A member that met no obligation in a period.',
-  Type.Object({
-    enterpriseId: described(Type.String({ title: 'ID' }), 'The member that did not take part.'),
-    invited: described(count, 'The joint actions of the period that it was invited to.'),
-    responded: described(count, 'Those in which it answered, even if it declined.'),
-  }),
+  Type.Object({ ...invitationFields }),
 );
 
 /** The details beside the three figures of `ResultRow`. */
@@ -59,6 +67,7 @@ export const periodResultsShape = Type.Object({
     'The enterprises that met at least one obligation in the period, on time or late, or took part in a recorded action, of these and of all others that were members at any time in it. `total.participants` counts those that did something, whether or not they have paid.',
   ),
   inactive: described(Type.Array(inactiveShape), 'The members of the period that met no obligation in it.'),
+  invitations: described(Type.Array(invitationsShape), 'How often each member of the period was asked, and answered.'),
   funnel: described(
     funnelShape,
     'How far members got in the joint actions in which they were invited, answered, owed or paid in the period.',
@@ -71,7 +80,10 @@ export const periodResultsShape = Type.Object({
     ratioShape,
     'The commitments that members met in full and on time, as in `MemberRecord.kept`. Each counts on its due date, or now if it was met ahead of a due date in the future.',
   ),
-  keptByKind: described(Type.Array(kindCountShape), 'The same for each kind of commitment.'),
+  keptByKind: described(
+    Type.Array(kindCountShape),
+    'The commitments that were met in full and on time, for each kind.',
+  ),
 });
 export type PeriodResults = Static<typeof periodResultsShape>;
 
@@ -152,6 +164,7 @@ export function calculatePeriodParticipation(
     months,
     tookPart: ratio(participants.size, possibleParticipants.size),
     inactive: inactiveMembers.map(findSteps),
+    invitations: members.map(findSteps),
     funnel: buildFunnel(memberFigures),
     declined: orderBy(declined, ['count'], ['desc']),
     kept: calculateKeptRatio(commitments),

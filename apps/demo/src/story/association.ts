@@ -12,8 +12,7 @@ export const oilProducers: AssociationPlan<OilPresser, SupplierKey> = {
     name: 'Right Edible Oil Producers plc',
     currency: 'ETB',
     timeZone: 'Africa/Addis_Ababa',
-    // `paymentReference` is an amount: payments from this size on count fully for reliability.
-    rules: rules('ETB', { directAwardLimit: '4000000.00', paymentReference: '20000.00' }),
+    rules: rules('ETB', { directAwardLimit: '4000000.00' }),
   },
   cluster: {
     name: 'Edible oil producers of Addis Ababa',

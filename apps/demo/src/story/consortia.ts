@@ -11,7 +11,7 @@ export const founders: AssociationPlan<OilPresser> = {
     name: 'Oil pressers of Addis Ababa',
     currency: 'ETB',
     timeZone: 'Africa/Addis_Ababa',
-    rules: rules('ETB', { directAwardLimit: '100000.00', paymentReference: '20000.00' }),
+    rules: rules('ETB', { directAwardLimit: '100000.00' }),
   },
   cluster: {
     name: 'Oil pressers of Addis Ababa',
@@ -46,7 +46,7 @@ export const carParts: AssociationPlan = {
     name: 'Suppliers of car parts in Samara',
     currency: 'RUB',
     timeZone: 'Europe/Samara',
-    rules: rules('RUB', { directAwardLimit: '500000.00', paymentReference: '10000.00' }),
+    rules: rules('RUB', { directAwardLimit: '500000.00' }),
   },
   cluster: { name: 'Car parts of Samara', sector: 'Car parts', territory: 'Samara', stage: 'UNDERPERFORMING' },
   officers: {
@@ -91,7 +91,7 @@ export const shoemakers: AssociationPlan = {
     name: 'Shoemakers of the Medina',
     currency: 'XOF',
     timeZone: 'Africa/Dakar',
-    rules: rules('XOF', { directAwardLimit: '1000000', paymentReference: '100000' }),
+    rules: rules('XOF', { directAwardLimit: '1000000' }),
   },
   cluster: { name: 'Shoes of the Medina', sector: 'Shoes', territory: 'Dakar', stage: 'UNDERPERFORMING' },
   officers: {

@@ -13,7 +13,7 @@ export const garmentMakers: AssociationPlan = {
     name: 'Garment makers of Atuntaqui',
     currency: 'USD',
     timeZone: 'America/Guayaquil',
-    rules: rules('USD', { directAwardLimit: '2000.00', paymentReference: '40.00' }),
+    rules: rules('USD', { directAwardLimit: '2000.00' }),
   },
   cluster: {
     name: 'Garments of Atuntaqui',
@@ -56,7 +56,7 @@ export const textileMakers: AssociationPlan = {
     name: 'Textile producers of Adıyaman',
     currency: 'TRY',
     timeZone: 'Europe/Istanbul',
-    rules: rules('TRY', { directAwardLimit: '50000.00', paymentReference: '3000.00' }),
+    rules: rules('TRY', { directAwardLimit: '50000.00' }),
   },
   cluster: { name: 'Textiles of Adıyaman', sector: 'Textiles', territory: 'Adıyaman', stage: 'UNDERPERFORMING' },
   officers: {
@@ -88,7 +88,7 @@ export const cocoaFamilies: AssociationPlan = {
     name: 'Cocoa families of the Bosawás reserve',
     currency: 'NIO',
     timeZone: 'America/Managua',
-    rules: rules('NIO', { directAwardLimit: '100000.00', paymentReference: '4000.00' }),
+    rules: rules('NIO', { directAwardLimit: '100000.00' }),
   },
   cluster: { name: 'Cocoa of Bosawás', sector: 'Cocoa', territory: 'Bonanza and Siuna', stage: 'PRE_CLUSTER' },
   officers: {

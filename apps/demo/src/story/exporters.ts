@@ -9,7 +9,7 @@ export const joiners: AssociationPlan = {
     name: 'Joiners of Nairobi',
     currency: 'KES',
     timeZone: 'Africa/Nairobi',
-    rules: rules('KES', { directAwardLimit: '500000.00', paymentReference: '20000.00' }),
+    rules: rules('KES', { directAwardLimit: '500000.00' }),
   },
   cluster: { name: 'Furniture of Ngong Road', sector: 'Furniture', territory: 'Nairobi', stage: 'UNDERPERFORMING' },
   officers: {

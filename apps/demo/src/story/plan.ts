@@ -51,14 +51,9 @@ export interface AssociationPlan<Member extends MemberPlan = MemberPlan, Supplie
 
 /**
  * The rules of an association, with amounts in its currency. Up to the direct award limit, one approval is enough for
- * an award. A payment as large as the payment reference counts fully for its payer's reliability, and a smaller one
- * less.
+ * an award.
  */
-export const rules = (
-  currency: string,
-  // Both are amounts. `paymentReference` is not the text that names a payment.
-  { directAwardLimit, paymentReference }: Readonly<Record<'directAwardLimit' | 'paymentReference', string>>,
-) => ({
+export const rules = (currency: string, { directAwardLimit }: { readonly directAwardLimit: string }) => ({
   directAwardLimit: { amount: directAwardLimit, currency },
   awardApprovals: 1,
   invoiceTolerance: '0.02',
@@ -66,7 +61,6 @@ export const rules = (
   graceDays: 30,
   // Members see only in coarse steps how much all of them have asked for together.
   disclosure: 'BANDED',
-  paymentReference: { amount: paymentReference, currency },
   reliabilityHalfLifeDays: 365,
   reliabilityMinimumObservations: 3,
   reliabilityMinimumMonths: 3,

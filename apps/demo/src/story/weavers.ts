@@ -33,7 +33,7 @@ export const weavers: AssociationPlan = {
     name: 'Gamo Weavers’ Association',
     currency: 'ETB',
     timeZone: 'Africa/Addis_Ababa',
-    rules: rules('ETB', { directAwardLimit: '1000000.00', paymentReference: '2000.00' }),
+    rules: rules('ETB', { directAwardLimit: '1000000.00' }),
   },
   cluster: { name: 'Weavers of the Gamo highlands', sector: 'Handloom', territory: 'Gamo', stage: 'UNDERPERFORMING' },
   officers: {

@@ -81,12 +81,12 @@ export const resultRowShape = named(
     reportedSales: described(moneySchema, 'What members say that they sold because of campaigns. It is in no total.'),
     participants: described(
       ratioShape,
-      'The enterprises that got goods, used or funded a machine, delivered to a sale, joined a campaign, bought a share, voted or have a row in a recorded action, of these and all others that were members at any time in the period. `tookPart` counts those that met an obligation instead.',
+      'The enterprises that got goods, used or funded a machine, delivered to a sale, joined a campaign, bought a share, voted or have a row in a recorded action, of these and all others that were members at any time in the period.',
     ),
     actions: described(count, 'The joint actions in which these enterprises did so.'),
     kept: described(
       ratioShape,
-      'Commitments met in full and on time, by due date. `Participation.obligations` also counts those met late, and `Reliability.expected` weighs them by amount and age.',
+      'Commitments met in full and on time, by due date. `Reliability.expected` weighs them by amount and age.',
     ),
     account: nullable(accountShape, 'What members were billed and credited. Null for a viewer who sees only totals.'),
   }),

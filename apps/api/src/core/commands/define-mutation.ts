@@ -1,6 +1,6 @@
 import type { Type } from '@nestjs/common';
 import { Type as Schema } from '@sinclair/typebox';
-import { ifSet, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
+import type { AnyCommandDefinition, JsonObject } from '@jointly/kernel';
 import { fieldName } from '../graphql/types/field-name';
 import { inputType } from '../graphql/types/input';
 import { envelope, type Envelope } from '../graphql/types/mutation-payload';
@@ -24,7 +24,6 @@ interface MutationField<Input, Services extends readonly Provided[]> {
   /** The type of the payload. It is needed only if the payload has more than the fields that all payloads have. */
   readonly type?: Type;
   readonly cost?: number;
-  readonly deprecationReason?: string | undefined;
   /** The providers that Nest injects. `resolve` gets them after `request`, in this order. */
   readonly inject?: Services;
   resolve(input: Input, request: MutationRequest, ...services: Instances<Services>): Promise<Answer>;
@@ -42,13 +41,12 @@ export function defineMutation<Input extends Envelope, const Services extends re
   field: MutationField<Input, Services>,
 ): Type {
   const { type: name, description } = command;
-  const { type = payloadType({ name }), cost = writingCost, deprecationReason, inject, resolve } = field;
+  const { type = payloadType({ name }), cost = writingCost, inject, resolve } = field;
   // The envelope has the input fields of every mutation, which is the idempotency key.
   const inputSchema = Schema.Object({ ...envelope.properties, ...command.input.properties }, { description });
   const providers: readonly [typeof Mutations, ...Provided[]] = [Mutations, ...(inject ?? [])];
   return defineField('Mutation', fieldName(name), {
     description,
-    ...ifSet({ deprecationReason }),
     input: inputType(`${name}Input`, inputSchema),
     type,
     cost,

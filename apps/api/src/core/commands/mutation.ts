@@ -17,8 +17,6 @@ import type { Answer, CreatedId, MutationHandler, RunOptions } from './handler';
 
 /** `founds` is the input field with the id of the association that the mutation founds. */
 export interface MutationOptions extends Pick<RunOptions, 'founds'> {
-  /** Marks the mutation as deprecated, and says what to use instead. */
-  readonly deprecationReason?: string;
   /** The things that clients can ask for in the payload. */
   readonly returns?: readonly PayloadField[];
   /** The name of the payload's field for the id of the created thing, and the function that derives this id. */
@@ -54,7 +52,7 @@ export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater' | 'foundByServer'>,
   options: MutationOptions = {},
 ): Type {
-  const { returns, founds, deprecationReason } = options;
+  const { returns, founds } = options;
   const [createdIdField, toCreatedId] = options.creates ?? [];
   commandsWithMutation.add(command.type);
 
@@ -69,7 +67,6 @@ export function mutation(
   return defineMutation(
     { ...command, input: inputSchema },
     {
-      deprecationReason,
       type: payloadType({ name: command.type, returns, created: createdIdField }),
       async resolve(input: Envelope, { run }): Promise<Answer> {
         const answer = await run(input, domainData(schema, input), handler, { created: toCreatedId, founds });

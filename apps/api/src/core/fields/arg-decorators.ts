@@ -11,10 +11,6 @@ export const Arg = (type: FieldType, description: string): PropertyDecorator => 
 export const OptionalArg = (type: FieldType, description: string): PropertyDecorator =>
   applyDecorators(declareArg(type, { description, nullable: true }), IsOptional());
 
-/** An optional argument that another one has replaced. */
-export const DeprecatedArg = (type: FieldType, description: string, deprecationReason: string): PropertyDecorator =>
-  applyDecorators(declareArg(type, { description, nullable: true, deprecationReason }), IsOptional());
-
 const idPattern = /^[A-Za-z0-9_-]{1,80}$/;
 
 function declareArg(type: FieldType, options: FieldOptions): PropertyDecorator {

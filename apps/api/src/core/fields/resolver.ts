@@ -2,7 +2,7 @@
 import { Dependencies, UseGuards, type CanActivate, type Type } from '@nestjs/common';
 import * as nest from '@nestjs/graphql';
 import type { TObject } from '@sinclair/typebox';
-import { pick, upperFirst } from 'es-toolkit';
+import { upperFirst } from 'es-toolkit';
 import type { AllReadModels } from '@jointly/installation';
 import type { RequestContext } from '../graphql/context';
 import type { Interface } from '../graphql/types/interfaces';
@@ -18,8 +18,6 @@ export type Parent = 'Query' | 'Mutation' | 'Subscription' | TObject | Interface
 /** Everything in the declaration of a field, except how its value is found. */
 export interface Signature<Args> {
   readonly description: string;
-  /** Marks the field as deprecated, and says what to use instead. */
-  readonly deprecationReason?: string;
   readonly type: FieldType;
   /** Fields of `Query` are always nullable: null stands for what the viewer may not see. */
   readonly nullable?: boolean;
@@ -96,7 +94,7 @@ function fieldDecorator(parent: Parent, name: string, field: Signature<object>):
   const type = toOutputType(field.type);
   const options = {
     name,
-    ...pick(field, ['description', 'deprecationReason']),
+    description: field.description,
     nullable: parent === 'Query' || field.nullable === true,
   };
   return typeof parent === 'string' ? nest[parent](() => type, options) : nest.ResolveField(() => type, options);

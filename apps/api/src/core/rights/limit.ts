@@ -54,7 +54,7 @@ async function isMadeAfterPeriod(viewer: Viewer, { since }: Document, models: Re
  * documents, such as invoices, proposals and disputes, are also closed if they were made after the permit's period.
  */
 export const limitOfAuditor = (viewer: Viewer, models: ReadModels): Limit => ({
-  message: 'Your audit permit does not cover all of this. `history` shows the part that it covers.',
+  message: 'Your audit permit does not cover all of this. `logEntries` shows the part that it covers.',
   async opens(document) {
     const id = findActionId(viewer, document) ?? findActionId(viewer, document['action'] ?? {});
     const isAccountItem = 'inFavourOf' in document;

@@ -11,7 +11,7 @@ import {
   statementLineShape,
   type StatementLine,
 } from '@jointly/read-models';
-import { Arg, DeprecatedArg, OptionalArg } from '../../core/fields/arg-decorators';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
@@ -44,10 +44,10 @@ class StatementArgs extends BookPageArgs {
   @OptionalArg(Boolean, 'True to begin with the latest line. Otherwise the earliest line comes first.')
   descending?: boolean | null;
 
-  @DeprecatedArg(Boolean, 'True for the order of accounting dates.', 'Use `orderBy: DATE`.')
+  @OptionalArg(Boolean, 'True for the order of accounting dates.')
   byDate?: boolean | null;
 
-  @DeprecatedArg(Boolean, 'True to begin with the latest line.', 'Use `descending`.')
+  @OptionalArg(Boolean, 'True to begin with the latest line.')
   latestFirst?: boolean | null;
 }
 
@@ -84,8 +84,6 @@ export const trialBalance = defineField('Query', 'trialBalance', {
 
 export const balanceSheet = defineField('Query', 'balanceSheet', {
   description: 'The balance sheet of a book, at any date. Null while the book is empty.',
-  deprecationReason:
-    'Use `bookSummary` or `annualStatement`. Unlike them, it has loans among the payables, next year’s dues among the receivables, and fees and a campaign’s grants outside the result.',
   type: balanceSheetShape,
   args: BookStateArgs,
   waitsFor: [accounts],
@@ -103,8 +101,6 @@ class BookPeriodArgs extends PickType(StatementArgs, ['book', 'start', 'end', 'p
 
 export const incomeAndCosts = defineField('Query', 'incomeAndCosts', {
   description: 'What each joint action, and the book itself, earned and cost in a period.',
-  deprecationReason:
-    'Use `annualStatement`. Unlike it, this leaves out fees, and a campaign’s contributions and grants.',
   type: [resultShape],
   args: BookPeriodArgs,
   waitsFor: [accounts],

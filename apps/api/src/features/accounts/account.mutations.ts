@@ -56,13 +56,8 @@ export const accountMutations = [
   enterPayments,
   mutation(EnterTransfer, { returns, creates }),
   mutation(EnterIncomeOrExpense, { returns, creates }),
-  ...[EnterIncome, EnterExpense].map((command) =>
-    mutation(command, {
-      returns,
-      creates,
-      deprecationReason: 'Use `enterIncomeOrExpense`, which takes every category of the book.',
-    }),
-  ),
+  mutation(EnterIncome, { returns, creates }),
+  mutation(EnterExpense, { returns, creates }),
   mutation(WriteOff, { returns, creates, part: itemPart }),
   mutation(ReverseItem, { returns, creates, part: itemPart }),
   mutation(AddPaymentEvidence, {

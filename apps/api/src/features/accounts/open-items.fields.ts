@@ -21,7 +21,6 @@ import { itemAt, type Item } from './item.queries';
 /** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
 export const openItems = defineField('Query', 'openItems', {
   description: 'The open items at any date, the earliest due date first. Give `asOf` or `periodEndsAt`, not both.',
-  deprecationReason: 'Use `accountItems` with `open: true`, or with `asOf` or `openAt` for an earlier time.',
   pageSize: 500,
   type: [itemShape],
   args: BookStateArgs,
@@ -51,7 +50,6 @@ const loadBills = async (parties: readonly string[], models: ReadModels): Promis
 
 export const myObligations = defineField('Query', 'myObligations', {
   description: 'What the viewer’s enterprises owe, the earliest due date first.',
-  deprecationReason: 'Use `Enterprise.bills`, as in `me { enterprises { bills { id } } }`.',
   type: [itemShape],
   waitsFor: [accounts, directory],
   answer: async (viewer, _args, models) => loadBills(await viewer.ownEnterprises(), models),

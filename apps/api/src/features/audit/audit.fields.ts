@@ -24,7 +24,6 @@ const History = connectionType(historyEntryShape);
 /** What happened to a thing or a person, the oldest first. @throws Fault FORBIDDEN */
 export const historyEntries = defineField('Query', 'history', {
   description: `What happened to something or somebody, event by event, the oldest first. ${underPermit}`,
-  deprecationReason: 'Use `logEntries` with `aboutId`.',
   type: History,
   args: HistoryArgs,
   cost: 600,

@@ -15,7 +15,7 @@ import {
   type EventTopic,
 } from '@jointly/read-models';
 import { listLateSequences, withLateEvents } from '../../core/rights/late-entries';
-import { DeprecatedArg, IntArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { IntArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { forbidden, notFound } from '../../core/http/fault';
@@ -56,7 +56,7 @@ class EntriesArgs extends PageArgs {
   @OptionalArg(Boolean, 'Whether the list begins with the latest event.')
   descending?: boolean | null;
 
-  @DeprecatedArg(Boolean, 'Whether the list begins with the latest event.', 'Use `descending`.')
+  @OptionalArg(Boolean, 'Whether the list begins with the latest event.')
   latestFirst?: boolean | null;
 }
 

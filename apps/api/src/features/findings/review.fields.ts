@@ -125,7 +125,7 @@ function matchesFilters(line: ReviewLine, { group, routine, isRoutine }: FullRev
 /** @throws Fault FORBIDDEN */
 export const fullReview = defineField(accessShape, 'fullReview', {
   description:
-    'Every posting of all books by which money left or a claim was given up, dismissed notices, short cash counts, and the lines of `review`, the largest first. An auditor gets those of the permit’s period.',
+    'Every posting of all books by which money left or a claim was given up, dismissed notices, short cash counts, free lines of invoices, reversals and other marked entries, the largest first. An auditor gets those of the permit’s period.',
   type: lineConnection,
   args: FullReviewArgs,
   cost: 1_000,

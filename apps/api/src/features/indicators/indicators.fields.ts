@@ -27,8 +27,7 @@ import { listWithheldActions, withoutWithheld } from '../programme/withheld-acti
 const waitsFor = [facts, directory, ...jointActions.waitsFor];
 
 export const participation = defineField('Query', 'participation', {
-  description:
-    'Who takes part in joint actions, and how far: from the invitation to the obligations that were met. `results` has who did something in a period.',
+  description: 'How members answered invitations to joint actions. `results` has who did something in a period.',
   type: participationShape,
   args: ScopeArgs,
   cost: 300,
@@ -170,7 +169,7 @@ class ClusterArgs {
 
 export const hasIncompleteSums = defineField('Query', 'hasIncompleteSums', {
   description:
-    'Whether the viewer’s sums leave out joint actions of one or two members. They do for an officer who sees only totals and acts for an enterprise. This affects `savings`, `figuresByMonth`, `programmeStrategy`, and a cluster’s `targets`, `months` and `results`.',
+    'Whether the viewer’s sums leave out joint actions of one or two members. They do for an officer who sees only totals and acts for an enterprise. This affects `savings`, also by month, `programmeStrategy`, and a cluster’s `targets`, `months` and `results`.',
   type: Type.Boolean(),
   args: ClusterArgs,
   cost: 400,

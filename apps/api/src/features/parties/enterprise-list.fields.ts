@@ -13,7 +13,7 @@ import { memberNumberFinder } from '@jointly/tables';
 import type { ReadModels } from '@jointly/installation';
 import { addUpResults, type ResultRow } from '@jointly/indicators';
 import { groupBy, ifSet } from '@jointly/kernel';
-import { DeprecatedArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
 import { forbidden } from '../../core/http/fault';
@@ -70,7 +70,7 @@ class EnterprisesArgs extends SortedPageArgs {
   @OptionalArg(Boolean, 'True if `search` also finds an enterprise by its whole member number.')
   searchesNumbers?: boolean | null;
 
-  @DeprecatedArg(Boolean, 'True for the order of names.', 'Use `orderBy: NAME`.')
+  @OptionalArg(Boolean, 'True for the order of names.')
   byName?: boolean | null;
 }
 

@@ -38,7 +38,7 @@ import { withoutWithheld } from './withheld-actions';
 
 /** The fields that say on how many firms a total of firms' reports rests. */
 export const basisFields = {
-  firms: optional(Type.Integer(), 'For a total of firms’ reports: the firms that `reached` rests on.'),
+  firms: optional(Type.Integer(), 'For a total of firms’ reports: the firms that `achieved` rests on.'),
   members: optional(Type.Integer(), 'For such a total: the firms that could have reported.'),
 };
 

@@ -195,7 +195,6 @@ async function isListed(proposal: ProposalDocument, { mine }: ProposalsArgs, vie
 export const allProposals = defineField('Query', 'allProposals', {
   description:
     'Open and decided proposals, the newest first. People get those that they proposed or decided, and those about things that they may read.',
-  deprecationReason: 'Use `proposals` with `statuses` or `mine`.',
   type: connectionType(proposalShape),
   args: AllProposalsArgs,
   cost: 1_000,

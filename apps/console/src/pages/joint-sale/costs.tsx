@@ -1,7 +1,7 @@
 // The costs of a joint sale, such as transport, with the forms that record, correct and withdraw them.
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Input, MenuForm, Notice, present, Table } from '../../components';
+import { Hidden, Input, MenuForm, Notice, present, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit } from '../../visit';
 import { sumValues, writeValue } from '../../components/table/columns';
@@ -94,10 +94,13 @@ function MendCost({ sale, suppliers, cost }: CostProps) {
         mutation="recordSaleCost"
         title={t('mend.withdraw')}
         isDangerous
-        values={{ saleId: sale.id, costId: id, what, borneBy, supplierId: supplier?.id, ...zeroAmount }}
+        values={{ saleId: sale.id, corrects: id, ...zeroAmount }}
         submit={t('sale.withdraw.cost', { amount: format.money(amount) })}
         done={t('sale.withdraw.costDone')}
-      />
+      >
+        {/* Among `values`, these would make the draft of a correction open this form. */}
+        <Hidden values={{ what, borneBy, supplierId: supplier?.id }} />
+      </MenuForm>
     </>
   );
 }

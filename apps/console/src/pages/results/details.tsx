@@ -39,7 +39,7 @@ const document = graphql(
           }
           actions
         }
-        inactive {
+        invitations {
           enterprise {
             id
           }
@@ -124,12 +124,12 @@ function Trust({ of: { total, keptByKind } }: Props) {
   );
 }
 
-function InactiveMembers({ of: { byMember, inactive, funnel } }: Props) {
+function InactiveMembers({ of: { byMember, invitations, funnel } }: Props) {
   const visit = useMemberVisit();
   const { t } = visit;
   const rows = byMember.filter(({ actions }) => actions === 0);
   const answerTextByMember = new Map(
-    inactive.map(({ enterprise, responded: k, invited: n }) => [
+    invitations.map(({ enterprise, responded: k, invited: n }) => [
       enterprise?.id,
       n > 0 ? t('results.answeredOf', { k, n }) : t('results.notInvited'),
     ]),

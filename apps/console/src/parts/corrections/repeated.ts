@@ -6,8 +6,7 @@ import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
 
 /** Whether the form corrects an earlier entry. A correction replaces that entry, so it is never a repeat. */
-export const isCorrection = (form: FormData): boolean =>
-  readText(form, 'corrects') !== '' || readText(form, 'costId') !== '';
+export const isCorrection = (form: FormData): boolean => readText(form, 'corrects') !== '';
 
 /**
  * Whether the figure typed at `path`, such as "amount.amount", equals the recorded figure. It is false for a figure

@@ -18,7 +18,7 @@ const kindSchema = enumSchema('ReviewKind', 'What happened to the money, such as
   MORE_TAKEN: 'What members of an order round were billed beyond the quantity that arrived.',
   REVERSAL: 'A reversal, a correction, or the voiding of a cost or an invoice that counted.',
   PURCHASE: 'An award, the order of a round, or a price list. It is listed only with a mark.',
-  OTHER: 'Any other payment, invoice or decision on money. `review` lists it only with a mark.',
+  OTHER: 'Any other payment, invoice or decision on money.',
 });
 
 export const isKindOfEntry = (name: string): name is Static<typeof kindSchema> => name in kindSchema.words;

@@ -1,10 +1,13 @@
 import type { GraphQLSchema } from 'graphql';
+import { markDeprecated } from './mark-deprecated';
 import { pagedLists } from './paged-lists';
 import { partIds } from './part-ids';
 import { queryInPayloads } from './query-in-payloads';
 
 /**
- * Adds what no feature declares: an `id` for nested objects, `first` and `skip` for plain lists, and `query` for the
- * payloads of mutations. `partIds` runs before `pagedLists`, so that an entry has the same id on every page.
+ * Adds what no feature declares: an `id` for nested objects, `first` and `skip` for plain lists, `query` for the
+ * payloads of mutations, and the deprecations. `partIds` runs before `pagedLists`, so that an entry has the same id on
+ * every page.
  */
-export const completeSchema = (schema: GraphQLSchema): GraphQLSchema => queryInPayloads(pagedLists(partIds(schema)));
+export const completeSchema = (schema: GraphQLSchema): GraphQLSchema =>
+  markDeprecated(queryInPayloads(pagedLists(partIds(schema))));

@@ -70,7 +70,7 @@ export const RecordSaleCost = saleCommand({
     'A treasurer or coordinator records a cost of selling, or what a buyer deducts for short delivery. Recording the same cost again replaces it. Above the association’s limit, another person has to share the proceeds. It takes two people above the association’s limit.',
   fields: {
     costId: optional(idSchema, 'The earlier cost that this one replaces. Absent for a new cost.'),
-    corrects: optional(idSchema, 'In place of `costId`: the earlier cost, which may have named another creditor.'),
+    corrects: optional(idSchema, 'The earlier cost that this one replaces. It may have named another creditor.'),
     ...saleCostFields,
     ...creditorFields,
     supplierId: described(
