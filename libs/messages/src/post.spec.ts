@@ -52,7 +52,10 @@ describe('A post whose kept connection closes', () => {
     return { result, attempts };
   }
 
-  afterEach(() => jest.useRealTimers());
+  afterEach(() => {
+    jest.useRealTimers();
+    jest.restoreAllMocks();
+  });
 
   it('is repeated on a new connection', async () => {
     const outcome = await postAfterFive((response) =>
@@ -68,6 +71,12 @@ describe('A post whose kept connection closes', () => {
 
   it('has 15 seconds for both attempts together', async () => {
     jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate'] });
+    // Fake timers don't reach Node's own timeouts.
+    jest.spyOn(AbortSignal, 'timeout').mockImplementation((delay) => {
+      const controller = new AbortController();
+      setTimeout(() => controller.abort(), delay);
+      return controller.signal;
+    });
     const outcome = await postAfterFive((response, attempt) => {
       jest.advanceTimersByTime(10_000);
       if (attempt === 1) response.destroy();

@@ -7,22 +7,23 @@ import { patience } from './channel';
 export const post = (url: URL, headers: OutgoingHttpHeaders, body: string): Promise<number> =>
   postAtMostTwice(url, headers, body).catch((error: unknown) => {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new Error(`The message hook can't be reached (${code ?? message}).`);
+    const reason = code === 'ABORT_ERR' ? 'no answer' : (code ?? message);
+    throw new Error(`The message hook can't be reached (${reason}).`);
   });
 
 async function postAtMostTwice(url: URL, headers: OutgoingHttpHeaders, body: string): Promise<number> {
   const client = url.protocol === 'https:' ? https : http;
-  const deadline = performance.now() + patience;
-  const request = client.request(url, { method: 'POST', headers });
+  const signal = AbortSignal.timeout(patience);
+  const request = client.request(url, { method: 'POST', headers, signal });
   try {
-    return await send(request, body, deadline);
+    return await send(request, body);
   } catch (error) {
     if (!request.reusedSocket || !isClosedConnection(error)) throw error;
     // The receiver may have closed all kept connections a moment ago, so the second attempt opens a new one.
     // The options of Node's own agent name the proxy, if there is one.
     const { options } = client.globalAgent as https.Agent;
     const agent = new client.Agent({ ...options, keepAlive: false });
-    return send(client.request(url, { method: 'POST', headers, agent }), body, deadline);
+    return send(client.request(url, { method: 'POST', headers, signal, agent }), body);
   }
 }
 
@@ -31,13 +32,10 @@ function isClosedConnection(error: unknown): boolean {
   return code === 'ECONNRESET' || code === 'EPIPE';
 }
 
-function send(request: ClientRequest, body: string, deadline: number): Promise<number> {
+function send(request: ClientRequest, body: string): Promise<number> {
   return new Promise((resolve, reject) => {
     let isAnswered = false;
-    const remainingMs = Math.max(deadline - performance.now(), 0);
-    const timer = setTimeout(() => request.destroy(new Error('no answer')), remainingMs);
     request.on('close', () => {
-      clearTimeout(timer);
       if (!isAnswered) reject(new Error('no answer'));
     });
     request.on('response', (response) => {

@@ -17,8 +17,7 @@ it('A person whose telephone number changes while a batch of messages is being s
   try {
     const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
     await enterMembers(village, members);
-    const withoutLimit = new AbortController().signal;
-    jest.spyOn(AbortSignal, 'timeout').mockReturnValue(withoutLimit);
+    jest.spyOn(AbortSignal, 'timeout').mockImplementation(() => new AbortController().signal);
     receivers.answersAfter = new Promise<void>((done) => (answer = done));
     await moveClock(server, '2026-01-05T19:00:00.000Z');
     await inviteAll(village, { demandClosesAt: '2026-01-06T18:00:00Z' });
