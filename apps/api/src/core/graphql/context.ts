@@ -28,8 +28,6 @@ export interface RequestContext {
    * signed in. Such a request can't change anything.
    */
   readonly reader?: AssociationPerson;
-  /** Answers that the server has just computed for the `reader`, by their query. These queries have no arguments. */
-  readonly knownAnswers?: ReadonlyMap<object, unknown>;
   /** After a mutation: its position in the log. Later answers in the same request include it. */
   written?: Position;
   /** Set once a command of this request is recorded. Returns the consistency token for all that is recorded so far. */

@@ -140,9 +140,7 @@ export class Queries {
       acceptingGaps(context, atLeast),
     );
     const cacheKey = JSON.stringify(args);
-    const knownAnswer = context.knownAnswers?.get(definition) as Answer | undefined;
-    const answer =
-      knownAnswer ?? viewer.once(definition, cacheKey, () => this.bus.execute<Question<Args>, Answer>(question));
+    const answer = viewer.once(definition, cacheKey, () => this.bus.execute<Question<Args>, Answer>(question));
     if (!limit) return answer;
     // Auditors and former members get only a part of the answer.
     const isByIds = Array.isArray(args);

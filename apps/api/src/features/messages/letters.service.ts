@@ -17,8 +17,6 @@ import type { AssociationPerson } from '../../core/auth/viewers.service';
 import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import { openConsole } from '../../core/pages/console';
 import type { Settings } from '../../core/settings/settings';
-import type { ToDo } from '../joint-actions/tasks';
-import { toDo } from '../joint-actions/to-do.queries';
 import type { DueNotice } from './notices';
 import type { Topic } from './tasks';
 
@@ -41,8 +39,6 @@ interface Addressee {
   readonly association: AssociationId;
   readonly personId: PersonId;
   readonly state: MessagesState;
-  /** The tasks from which the topics were made a moment ago. */
-  readonly openTasks: readonly ToDo[];
   readonly language: string;
   /** False if the letter must not name amounts of money, because several people share the address. */
   readonly withAmounts: boolean;
@@ -67,11 +63,12 @@ export class Letters {
 
   /**
    * Writes the message about the topics that are new to the person. Returns undefined if there is nothing to say.
+   * It reads the tasks again, since one may have ended while the topics were collected.
    * - `letter` is the text to send.
    * - `whenSent` lists the commands to carry out after the letter was sent.
    * - `link` has the hash of the short link's code, and the path of the page that the short link opens.
    */
-  async about(topics: readonly Topic[], { association, personId: person, state, openTasks, ...choice }: Addressee) {
+  async about(topics: readonly Topic[], { association, personId: person, state, ...choice }: Addressee) {
     const { origin, installation } = this;
     const now = installation.time.now();
     const newTopics = selectTasksToAnnounce(topics, state, now);
@@ -79,7 +76,7 @@ export class Letters {
     const code = newLinkCode();
     const links = await this.linksOf(association, person);
     const letter = await openConsole().messageOf(
-      { now, ask: this.askingAs(association, person, openTasks) },
+      { now, ask: this.askingAs(association, person) },
       {
         association,
         origin,
@@ -121,7 +118,7 @@ export class Letters {
   }
 
   /** Returns a function that sends GraphQL queries with the person's rights. */
-  private askingAs(association: AssociationId, person: PersonId, openTasks: readonly ToDo[]): Asker['ask'] {
+  private askingAs(association: AssociationId, person: PersonId): Asker['ask'] {
     const http = this.host.httpAdapter.getInstance<FastifyInstance>();
     // `signInBy` names whoever recorded a person's login, and so could sign in as that person. No login is used here,
     // so it names the person themselves.
@@ -129,11 +126,10 @@ export class Letters {
     // `reader` gives the request the person's rights. `holder` is the login whose work budget the request uses up. It
     // is a separate login, so that writing messages does not use up the person's own budget.
     const holder = { issuer: 'urn:jointly:messages', subject: person };
-    const knownAnswers = new Map([[toDo, openTasks]]);
     return (document, variables = {}) =>
       http.graphql(
         document,
-        { holder, correlationId: randomUUID(), association, reader, knownAnswers },
+        { holder, correlationId: randomUUID(), association, reader },
         variables as never,
       ) as Promise<Answer>;
   }

@@ -88,7 +88,7 @@ export class Outbox {
         sendAsSystem(ClaimMessage, { personId, noticeId, about: [], isOld: true }, models),
       );
       await this.forEveryone(association, async (context, { personId }) => {
-        const about = (await this.search(personId, context)).topics.map(({ key }) => key);
+        const about = (await this.search(personId, context)).map(({ key }) => key);
         if (about.length === 0) return undefined;
         return () => sendAsSystem(ClaimMessage, { personId, about, isOld: true }, context.models);
       });
@@ -177,7 +177,7 @@ export class Outbox {
     const now = models.clock.now();
     this.noteRetry(state, now);
     if (!isTimeForMessage(state, now, hour, pauseBeforeApproval)) return undefined;
-    const { topics, openTasks } = await this.search(personId, context);
+    const topics = await this.search(personId, context);
     if (!isMessageDue(state, topics, now, hour)) return undefined;
     await this.turns.next();
     const { language = locale ?? 'en' } = state.choice;
@@ -186,7 +186,6 @@ export class Outbox {
       association,
       personId,
       state,
-      openTasks,
       language,
       withAmounts: !sharesAddressWithOthers,
     });

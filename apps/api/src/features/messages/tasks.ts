@@ -27,8 +27,12 @@ export interface Topic extends Task {
   readonly printedLinkId?: string;
 }
 
-/** Everything that a person could be told now, the most important first, and all their open tasks. */
-export async function topicsFor(person: PersonId, models: ReadModels, chooseFinders: () => Promise<FindNews[]>) {
+/** Everything that a person could be told now, the most important first. */
+export async function topicsFor(
+  person: PersonId,
+  models: ReadModels,
+  chooseFinders: () => Promise<FindNews[]>,
+): Promise<Topic[]> {
   const viewer = await Viewer.of(person, models);
   const ownEnterprises = await viewer.ownEnterprises();
   // All delegates and officers are told of a confirmed report of a lost phone, as long as an objection is possible.
@@ -45,8 +49,7 @@ export async function topicsFor(person: PersonId, models: ReadModels, chooseFind
   const news = await findNewsTopics(finders, ownEnterprises, viewer, models);
   const openTasks = await toDo.answer(viewer, {}, models);
   const tasks = await flatMapAsync(openTasks, (task) => toTopics(task, viewer, models));
-  const topics: Topic[] = [...lostPhones, ...printedLinks, ...news, ...tasks].slice(0, mostInMessage);
-  return { topics, openTasks };
+  return [...lostPhones, ...printedLinks, ...news, ...tasks].slice(0, mostInMessage);
 }
 
 const joinKey = (...parts: readonly (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' ');
