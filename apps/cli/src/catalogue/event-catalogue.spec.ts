@@ -25,19 +25,36 @@ describe('The event catalogue', () => {
       days: optional(Type.Array(Type.Integer({ minimum: 1, maximum: 7 }))),
       by: Type.Union([Type.Object({ kind: Type.Literal('SELF') }), Type.Object({ note: optional(Type.String()) })]),
     });
-    expect(eventCatalogue([Paid], [RegisterDemand], { Paid: { command: 'RegisterDemand', category: 'account' } }))
-      .toContain(`## Paid
+    expect(eventCatalogue([Paid], [RegisterDemand], { Paid: { command: 'RegisterDemand', category: 'account' } }, []))
+      .toContain(`## Stream \`account\`
 
-Somebody paid. (Version 1.)
+### Paid
 
-Command: \`RegisterDemand\` (delegate). Stream: \`account\`.
+Somebody paid.
+
+Command: \`RegisterDemand\` (delegate).
 
 - \`payer\`: text
 - \`name\`: text, personal (of \`payer\`). As on the slip.
 - \`amount\`: money
 - \`how\`: one of \`CASH\`, \`BANK_TRANSFER\`
-- \`days\` (optional): list of whole number from 1 to 7
-- \`by\`: { \`kind\` \`SELF\` } or { \`note\` (optional) text }
+- \`days?\`: list of integer (1..7)
+- \`by\`: { \`kind\` \`SELF\` } or { \`note?\` text }
 `);
+  });
+
+  it('links to a shape with the subject of each use, and spells out what differs from it', () => {
+    const paper = (subject: string, maxLength = 9) =>
+      Type.Object({ uri: personal(Type.String({ maxLength }), subject) });
+    const Signed = defineEvent('Signed', 'Somebody signed.', {
+      buyer: Type.String(),
+      papers: Type.Array(paper('buyer')),
+      longer: paper('buyer', 10),
+    });
+    const shapes = [{ name: 'Paper', schema: paper('seller') }];
+    const page = eventCatalogue([Signed], [], { Signed: { category: 'sale' } }, shapes);
+    expect(page).toContain('- `papers`: list of [Paper](#paper) (of `buyer`)\n');
+    expect(page).toContain('- `longer`: { `uri` text (0..10), personal (of `buyer`) }\n');
+    expect(page).toContain('### Paper\n\n- `uri`: text (0..9), personal\n');
   });
 });
