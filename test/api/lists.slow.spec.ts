@@ -4,6 +4,8 @@ import { SpawnedServer } from '../support/harness/spawned-server';
 import { afterTest, step } from '../support/harness/story';
 import { demanded } from '../support/scenes/tender';
 import { birr, evidence, found, kg, opening } from '../support/scenes/village';
+import { caughtUp } from '../support/harness/caught-up';
+import { agreed, opened } from '../support/scenes/mill';
 
 test('An API client can page through lists, sort them and filter them', async () => {
   /** The members buy 100, 200 and 300 kg at 1 birr, and get their bills. */
@@ -235,4 +237,37 @@ test('An API client can page through lists, sort them and filter them', async ()
     const { body } = await treasurer.send('{ clusters { totalCount } }');
     expect(body.errors[0].message).toBe('Give first or last, from 1 to 100.');
   });
+});
+
+test('A list by name goes on after a member who has left it since the last page', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const roundId = await opened(village, (await agreed(village)).agreementId, 1);
+  async function setBasket(place: number, lines: readonly object[]): Promise<void> {
+    const { by, enterpriseId } = village.members[place]!;
+    await by.does('setBasket', { roundId, enterpriseId, lines });
+    await caughtUp(server);
+  }
+  async function readPage(status: string, after?: string) {
+    const query = `query ($after: String) { orderRound(id: "${roundId}") {
+      baskets(first: 1, orderBy: NAME, status: ${status}, after: $after) {
+        nodes { enterprise { name } } pageInfo { endCursor }
+      }
+    } }`;
+    return (await village.by.coordinator.ask(query, { after })).orderRound.baskets;
+  }
+
+  const ways = [
+    { status: 'NO_ANSWER', linesToLeave: [{ article: 'S1', quantity: '10' }] },
+    { status: 'FILLED', linesToLeave: [] },
+  ];
+  for (const { status, linesToLeave } of ways) {
+    const { pageInfo } = await readPage(status);
+    await setBasket(0, linesToLeave);
+    const rest = [{ enterprise: { name: 'Presser 1' } }];
+    expect((await readPage(status)).nodes).toEqual(rest);
+    expect((await readPage(status, pageInfo.endCursor)).nodes).toEqual(rest);
+    await setBasket(1, linesToLeave);
+  }
 });

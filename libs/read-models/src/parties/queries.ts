@@ -62,6 +62,12 @@ export class DirectoryQueries {
     return readParties(this.reader, 'enterprises', ids);
   }
 
+  /** The enterprise that was registered by the event with this number, even if it was joined to another since. */
+  async enterpriseRegisteredAt(since: number): Promise<EnterpriseDocument | undefined> {
+    const [enterprise] = await this.reader.find('enterprises', { since });
+    return enterprise;
+  }
+
   suppliers(page: PageRequest): Promise<Page<SupplierDocument>> {
     return this.page('suppliers', page);
   }

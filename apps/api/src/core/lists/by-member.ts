@@ -2,7 +2,20 @@
 import type { ReadModels } from '@jointly/installation';
 import type { EnterpriseDocument, Page } from '@jointly/read-models';
 import type { PageArgs } from '../fields/general.args';
-import { orderByName, pageAmong } from './sorting';
+import { readCursor } from './paging';
+import { orderByName, pageAmong, type Order } from './sorting';
+
+/** The order by name. It also knows the name of the cursor's member, who may have left the list since the last page. */
+export async function orderMembersByName(
+  members: readonly EnterpriseDocument[],
+  { after }: PageArgs,
+  models: ReadModels,
+): Promise<Order<EnterpriseDocument>> {
+  if (!after) return orderByName(members, models);
+  const [since] = readCursor(after);
+  const memberAtCursor = await models.directory.enterpriseRegisteredAt(since);
+  return orderByName(memberAtCursor ? [...members, memberAtCursor] : members, models);
+}
 
 export async function pageByName(
   members: readonly string[],
@@ -10,5 +23,8 @@ export async function pageByName(
   models: ReadModels,
 ): Promise<Page<EnterpriseDocument>> {
   const enterprises = await models.directory.enterprisesById(members);
-  return { ...pageAmong(enterprises, args, await orderByName(enterprises, models)), total: enterprises.length };
+  return {
+    ...pageAmong(enterprises, args, await orderMembersByName(enterprises, args, models)),
+    total: enterprises.length,
+  };
 }

@@ -12,9 +12,9 @@ import { userError } from '../../core/graphql/types/mutation-payload';
 import { MemberArgs, type IdArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
-import { pageByName } from '../../core/lists/by-member';
+import { orderMembersByName, pageByName } from '../../core/lists/by-member';
 import { pageToConnection, withNodes } from '../../core/lists/paging';
-import { orderByName, pageAmong } from '../../core/lists/sorting';
+import { pageAmong } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { BasketsArgs, LinesArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
@@ -138,7 +138,7 @@ async function listMembers(
     const filter = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
     const { entries } = await models.directory.enterprises(wholeList, filter);
     const membersWithoutAnswer = entries.filter(({ id }) => isListed(id) && !round.baskets.has(id));
-    const order = args.orderBy ? await orderByName(membersWithoutAnswer, models) : undefined;
+    const order = args.orderBy ? await orderMembersByName(membersWithoutAnswer, args, models) : undefined;
     return pageToConnection(pageAmong(membersWithoutAnswer, args, order), ({ id }) => id);
   }
   const matchesFilters = (candidate: Basket): boolean => {

@@ -21,11 +21,12 @@ import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { pageToConnection, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
-import { orderByName, sortedPage, type Order } from '../../core/lists/sorting';
+import { sortedPage, type Order } from '../../core/lists/sorting';
 import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadDelegateNames } from './delegates';
 import { requireLatest } from '../../core/queries/stopped-models';
+import { orderMembersByName } from '../../core/lists/by-member';
 
 export const enterpriseOrders = {
   REGISTERED: 'By when they were registered.',
@@ -123,13 +124,13 @@ async function readSortedEnterprises(viewer: Viewer, args: EnterprisesArgs, mode
 
 async function chooseOrder(
   viewer: Viewer,
-  { byName, orderBy }: EnterprisesArgs,
+  args: EnterprisesArgs,
   entries: readonly EnterpriseDocument[],
   models: ReadModels,
 ): Promise<Order<EnterpriseDocument>> {
-  const order = orderBy ?? (byName ? 'NAME' : 'REGISTERED');
+  const order = args.orderBy ?? (args.byName ? 'NAME' : 'REGISTERED');
   if (order === 'REGISTERED') return { keyOf: ({ since }) => since };
-  if (order === 'NAME') return orderByName(entries, models);
+  if (order === 'NAME') return orderMembersByName(entries, args, models);
   const figures = await loadFigures(viewer, order, models);
   return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
 }
