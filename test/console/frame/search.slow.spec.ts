@@ -8,6 +8,9 @@ import { giveRole } from '../../support/scenes/village';
 import { flawsOf } from '../browser/browser';
 import { signIn, type Page } from '../driver';
 import type { HttpPage } from '../driver/http-page';
+import { noReference } from '../../../apps/console/src/parts/money/reference';
+import { caughtUp } from '../../support/harness/caught-up';
+import { verdict } from '../../support/harness/client';
 
 const textOf = (page: Page) => page.getByRole('main').innerText();
 
@@ -73,6 +76,26 @@ test('The search box leads each person to entries that they may open, and to no 
     expect(await textOf(treasurer)).toMatch(/Part 1[^]*Waiting for approval/);
     await treasurer.getByRole('link', { name: 'All results' }).click();
     expect(await textOf(treasurer)).toContain('Show all 6');
+  });
+
+  await step('marks a withdrawn payment, and leaves out the reason', async () => {
+    const entered = await paid(village, 0, '41', 'Slip W7', '2027-01-25');
+    await village.by.treasurer.does('decide', verdict(entered, 'AGAINST', 'Typed twice'));
+    await caughtUp(server);
+    const results = await find(treasurer, 'w7');
+    expect(results).toMatch(/Slip W7[^]*Withdrawn/);
+    expect(results).not.toContain('Typed twice');
+  });
+
+  await step('shows no reference for a payment without one, in the hit, on its page or in the history', async () => {
+    await paid(village, 0, '873', noReference, '2027-01-25');
+    await caughtUp(server);
+    expect(await find(treasurer, '873')).not.toContain(noReference);
+    await treasurer.getByRole('link', { name: 'Presser 0' }).click();
+    expect(await textOf(treasurer)).not.toMatch(/Reference\s+–/);
+    await treasurer.goto(`${server.url}/village/audit/history`);
+    expect(await textOf(treasurer)).toMatch(/entered.*873/);
+    expect(await textOf(treasurer)).not.toContain(`“${noReference}”`);
   });
 
   await step('shows typed markup as text, and explains itself without a text', async () => {

@@ -6,6 +6,7 @@ import { PaperLink, Row } from '../../components';
 import { valueFields, valueInWords } from '../../parts/approvals/change-words';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
+import { noReference } from '../../parts/money/reference';
 
 export const entryFields = graphql(
   `
@@ -84,11 +85,12 @@ export function describeEntry(visit: Visit, { type, values, sequence, decisions 
   const rejection = isRejection && decisions.find((decision) => decision.sequence === sequence);
   if (rejection && isWithdrawal(rejection, decisions))
     return visit.t('audit.entry.withdrawal', { name: describeActor(visit, rejection.person) });
+  const shownValues = values.filter(({ field, text }) => field !== 'reference' || text !== noReference);
   // Each type of event has a sentence with placeholders, which are named after the event's fields. A value with a
   // `text`, such as a code or a number, is passed on as it is, because the sentence puts it into words itself.
   // The text of an amount is in minor units, and is not for people.
   const fillPlaceholder = (name: string) =>
-    values
+    shownValues
       .filter(({ field }) => field === name)
       .map((value) => visit.format.name(value.money || value.text === null ? valueInWords(visit, value) : value.text))
       .join(', ');

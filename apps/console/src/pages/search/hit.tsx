@@ -8,6 +8,7 @@ import { entryName } from '../../parts/money/entry-name';
 import { joinWithCommas } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import type { Hit, Subject } from './search.query';
+import { getReference } from '../../parts/money/reference';
 
 function Member({ of }: { readonly of: Subject<'Enterprise'> }) {
   const { t, format, linkTo } = useMemberVisit();
@@ -84,7 +85,7 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
   const details = joinWithCommas(
     party && !isNumberedInvoice && name,
     billFor(visit, of),
-    reference,
+    getReference(of),
     !of.isWithdrawn && reason !== reference && reason,
     format.dayAndYear(of.datedAt),
     isReduced && t('search.originally', { amount: format.money(originalAmount) }),

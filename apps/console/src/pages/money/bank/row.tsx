@@ -22,6 +22,7 @@ import { toPartyFields } from '../payments/pay';
 import type { Match } from './bank.query';
 import { isOnlyRemembered, Recorded } from './recorded';
 import { isAddedTill, listTills } from '../till';
+import { noReference } from '../../../parts/money/reference';
 
 type Row = TakenRow<Match>;
 
@@ -193,7 +194,7 @@ function encodePayment({ value, original }: Row, { format }: MemberVisit, book: 
     ...(book.consortium && { book: book.consortium }),
     ...(original && { correctedFrom: rowText(original).slice(0, 1_000) || '–' }),
     direction,
-    reference: reference || '–',
+    reference: reference || noReference,
     'paidAt.start': day,
     'amount.amount': format.typed(amount.amount),
     'amount.currency': amount.currency,

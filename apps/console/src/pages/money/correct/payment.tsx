@@ -2,12 +2,12 @@
 import { Hidden, Input } from '../../../components';
 import { loadActiveSuppliers, loadMembers, type Named } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
-import { noReference, toPaymentValues } from '../payments/pay';
-import { getReference } from '../payments/payments';
+import { toPaymentValues } from '../payments/pay';
 import { TillField, nameTill } from '../till';
 import { ownDate, type CorrectedProps } from './correct.query';
 import { CorrectionForm, previewed } from './correction-form';
 import { mayChangeAccount } from './offer';
+import { getReference, noReference } from '../../../parts/money/reference';
 
 /** `enterPayments` takes a list, and this form fills in its first payment. */
 const prefix = 'payments.0.';

@@ -2,9 +2,10 @@
 import { Card, Facts, Form, Input, MenuForm, PaperLink, Stack } from '../../../components';
 import { AboutItem, type ItemProps } from './item-forms';
 import type { PaymentNotice } from '../account/notice.query';
-import { noReference, toPaymentValues } from '../payments/pay';
+import { toPaymentValues } from '../payments/pay';
 import { useVisit } from '../../../visit';
 import { TillField } from '../till';
+import { noReference } from '../../../parts/money/reference';
 
 type NoticeProps = ItemProps & { readonly notice: PaymentNotice };
 

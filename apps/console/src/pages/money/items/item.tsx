@@ -24,6 +24,7 @@ import { withCostNotes } from './unnamed-costs';
 import { waitingFor, loadWaiting } from './waiting';
 import { withHeader } from '../../../parts/page-content';
 import { nameTill, toTill } from '../till';
+import { getReference } from '../../../parts/money/reference';
 
 const document = graphql(
   `
@@ -175,7 +176,7 @@ function showFacts(visit: MemberVisit, book: Book, item: ItemDetails) {
           [t('money.transfer.account'), !item.fromAccount && nameBanksOfItem(visit, book, item)],
           [t('money.transfer.from'), nameAccount(item.fromAccount)],
           [t('money.transfer.to'), nameAccount(item.toAccount)],
-          [t('money.reference'), item.reference ?? (isOpen && item.paymentReference)],
+          [t('money.reference'), getReference(item) ?? (isOpen && item.paymentReference)],
           [t('money.reason'), item.reason !== item.reference && item.reason],
           [t('money.item.enteredBy'), namePerson(item.enteredBy)],
           [decisionLabel, !item.isWithdrawn && namePerson(item.decidedBy)],

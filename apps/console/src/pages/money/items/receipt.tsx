@@ -5,9 +5,9 @@ import type { PageContent } from '../../../frame';
 import { keepsBooks, type MemberVisit } from '../../../visit';
 import { differenceFields, factsOfDifference } from './difference';
 import { billFor } from '../../../parts/money/bill';
-import { noReference } from '../payments/pay';
 import { printPage } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
+import { getReference } from '../../../parts/money/reference';
 
 const document = graphql(
   `
@@ -67,7 +67,7 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
   if (item?.__typename !== 'AccountItem' || item.status !== 'POSTED' || !item.paidAt) return undefined;
   // The amount of a payment that was reversed is zero.
   if (isZero(item.amount)) return undefined;
-  const { party, amount, paidAt, kind, reference, action, settles, book, enteredBy, decidedBy } = item;
+  const { party, amount, paidAt, kind, action, settles, book, enteredBy, decidedBy } = item;
   const isIn = kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
   const message = t('money.cash.receiptMessage', {
     who: format.name(party),
@@ -104,7 +104,7 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
           [t(isIn ? 'print.receivedFrom' : 'print.paidTo'), party && format.name(party)],
           [t('money.columns.purpose'), (settles && billFor(visit, settles)) || action?.title],
           ...factsOfDifference(visit, item),
-          [t('money.reference'), reference !== noReference && reference],
+          [t('money.reference'), getReference(item)],
           [t('money.item.enteredBy'), format.name(enteredBy)],
           [t('common.approvedBy'), format.name(decidedBy)],
         ]}

@@ -18,8 +18,8 @@ import { getTransferSign, nameChangedAccount } from './transfer';
 import { nameTaxTransfer } from '../till';
 import { findActionPage, findPaidSale } from '../ticking/action-page';
 import { findSharedOrigin, OriginOfAll, OriginOfRow, type SharedOrigin } from './origin';
-import { noReference } from './pay';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
+import { noReference } from '../../../parts/money/reference';
 
 const document = graphql(
   `

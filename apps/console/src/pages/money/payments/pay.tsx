@@ -5,6 +5,7 @@ import { useVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Item } from '../items/items.query';
 import { TillField, type tills } from '../till';
+import { noReference } from '../../../parts/money/reference';
 
 /**
  * Returns the fields that name the party in a payment's input. If an item has no party, money that goes out is a cost
@@ -26,9 +27,6 @@ export const toPaymentValues = (
     { ...toPartyFields(book, party, direction), book: book.consortium, direction, ...otherFields },
     (_, name) => `payments.0.${name}`,
   );
-
-/** The placeholder for a payment without a reference, such as one in cash. The API requires a reference. */
-export const noReference = '–';
 
 /** Whether a payment with today's date would count against a member's record. */
 export const isLateToday = ({ party, inFavourOf, dueAt }: MembersBill, now: string): boolean =>

@@ -13,9 +13,9 @@ import { describeCorrection, findFlaw, hasReceipt, getPartyName, getItemWords } 
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { beginLatestFirst } from '../items/latest-first';
 import { withWhoApproves } from '../items/who-approves';
-import { noReference } from './pay';
 import { withHeader } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
+import { getReference } from '../../../parts/money/reference';
 
 const moneyIn = ['PAYMENT_IN', 'DEPOSIT', 'INCOME', 'EXPENSE_REFUND'] as const;
 const moneyOut = ['PAYMENT_OUT', 'ADVANCE', 'EXPENSE', 'INCOME_REFUND'] as const;
@@ -105,9 +105,6 @@ function findDirectionByKind(item: Item): 'in' | 'out' | undefined {
 }
 
 const signs = { in: '+', out: '−' };
-
-export const getReference = ({ reference }: Pick<Item, 'reference'>) =>
-  reference === noReference ? undefined : reference;
 
 /** Returns the reference and the reason of an item. If they are the same, as after a bank import, it returns one. */
 export const getTexts = (item: Pick<Item, 'reference' | 'reason'>) => uniq([getReference(item), item.reason]);

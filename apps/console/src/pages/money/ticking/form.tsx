@@ -7,8 +7,9 @@ import { nameDebtor, type OpenDebt } from '../../../parts/money/open-debts';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { isLateToday, noReference, toPartyFields } from '../payments/pay';
+import { isLateToday, toPartyFields } from '../payments/pay';
 import { TillField } from '../till';
+import { noReference } from '../../../parts/money/reference';
 
 type Debt = OpenDebt & { readonly note?: string | undefined };
 
