@@ -2,7 +2,7 @@
 import { countBy, maxBy, orderBy, partition, uniq } from 'es-toolkit';
 import { readListHeadings } from '@jointly/languages';
 import type { Cell } from './cell';
-import { isContainer, isCurrencyCode, isMeasured, usualDecimals } from './units';
+import { isUnit, isCurrencyCode } from './units';
 
 /** The indexes of the columns that have each meaning. */
 export type Columns<Meaning extends string> = Readonly<Partial<Record<Meaning, readonly number[] | undefined>>>;
@@ -27,8 +27,6 @@ export const wordsOf = (text: string): string =>
     .trim();
 
 const harmlessWords = new Set('in of the en de du des del la el em van di euro euros dollar dollars'.split(' '));
-
-const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
 
 /** Whether a word leaves the meaning of a heading as it is, as a filler word, a number, a currency or a unit does. */
 const isHarmless = (word: string): boolean =>

@@ -142,3 +142,5 @@ function writtenNames(currency: string): string[] {
     .map(plainLetters)
     .filter(Boolean);
 }
+
+export const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;

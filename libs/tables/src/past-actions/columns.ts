@@ -6,9 +6,10 @@ import { writtenFigure } from '../figure';
 import type { Columns } from '../headings';
 import { nameFinder } from '../member-numbers';
 import { mentions, pricedPer } from '../price-list/words';
-import { findUnit, isMeasure, isUnit } from './figures';
+import { findUnit, isMeasure } from './figures';
 import { meanings, type Meaning, type PastActionsKnown, type Table } from './meanings';
 import { isTick } from './ticks';
+import { isUnit } from '../units';
 
 /** Returns the function that splits a heading such as "Alder (kg)" into a name, and a unit or a currency. */
 export function headingSplitter(table: Table, { members, currency }: PastActionsKnown) {

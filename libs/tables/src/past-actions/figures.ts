@@ -3,7 +3,7 @@ import { Decimal } from 'decimal.js';
 import { compact, memoize, once, uniq } from 'es-toolkit';
 import { figureReader, type Figure } from '../list/figures';
 import { pricedPer } from '../price-list/words';
-import { isContainer, isMeasured, namesMeasure, namesOtherCurrency, usualDecimals } from '../units';
+import { isUnit, isContainer, isMeasured, namesMeasure, namesOtherCurrency } from '../units';
 import {
   figureMeanings,
   moneyMeanings,
@@ -23,8 +23,6 @@ export const isBlank = (text: string): boolean => /^(?:\p{Sc}? ?[-–—−]+ ?\
 
 /** Whether a cell is empty, or says "as above". */
 export const isDitto = (text: string): boolean => /^(?:["“”„〃]|''|[ií]dem|ditto)?$/i.test(text);
-
-export const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
 
 export const isOwnCurrency = (words: string, currency: string): boolean =>
   words !== '' && namesMeasure(words, { currency });

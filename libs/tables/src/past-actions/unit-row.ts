@@ -1,7 +1,6 @@
 // Some lists have a row of units below their headings. A member's name then often spans the columns "kg" and "€".
 import { isFilled, textIn, type Cell, type Rows } from '../cell';
-import { isCurrencyCode } from '../units';
-import { isUnit } from './figures';
+import { isUnit, isCurrencyCode } from '../units';
 
 const searchedRows = 20;
 

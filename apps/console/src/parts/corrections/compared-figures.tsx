@@ -9,6 +9,7 @@ import { question, type Question } from '../../forms/questions';
 import { toDecimal, type GivenFigure } from '../../components/expected';
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
+import { isPlainDecimal } from '../../texts/decimals';
 
 /** What a typed figure is compared with. It travels in a hidden field of the form. */
 interface Comparison {
@@ -56,13 +57,11 @@ export function Planned({ name, amount: { amount, currency } }: { readonly name:
   return <Hidden values={{ plannedFigure: JSON.stringify(planned) }} />;
 }
 
-const isDecimal = (text: unknown): text is string => typeof text === 'string' && /^\d+(\.\d+)?$/.test(text);
-
 /** Compares the typed figure with the hidden one. Undefined if one is unclear: the API then says what is wrong. */
 function compare(form: FormData, comparison: Partial<Comparison>, { format }: Visit) {
   const { path = '', figure, currency, unit = '', follows = '' } = comparison;
   const typedFigure = format.read(readText(form, path), currency ? { currency, isPrice: true } : {});
-  if (!isDecimal(typedFigure) || !isDecimal(figure)) return undefined;
+  if (!isPlainDecimal(typedFigure) || !isPlainDecimal(figure)) return undefined;
   const difference = new Decimal(typedFigure).minus(figure);
   const formatFigure = (value: string) => format.quantity({ value, unit: currency ?? unit }).trim();
   const figures = {

@@ -4,6 +4,7 @@ import { readText } from '../../forms/form-text';
 import { question, type Question } from '../../forms/questions';
 import { joinWithCommas } from '../../texts/join';
 import type { Visit } from '../../visit';
+import { isPlainDecimal } from '../../texts/decimals';
 
 /** Whether the form corrects an earlier entry. A correction replaces that entry, so it is never a repeat. */
 export const isCorrection = (form: FormData): boolean => readText(form, 'corrects') !== '';
@@ -18,7 +19,7 @@ export function hasFigure(form: FormData, { format }: Visit, path: string, recor
     ? { currency: readText(form, path.replace(/amount$/, 'currency')) }
     : { unit: readText(form, path.replace(/value$/, 'unit')) };
   const typed = format.read(readText(form, path), measure);
-  return typeof typed === 'string' && /^\d+(\.\d+)?$/.test(typed) && new Decimal(typed).eq(recorded);
+  return isPlainDecimal(typed) && new Decimal(typed).eq(recorded);
 }
 
 /**

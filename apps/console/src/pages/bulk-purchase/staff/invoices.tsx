@@ -11,6 +11,7 @@ import { question } from '../../../forms/questions';
 import { isZero, padToCurrencyDigits, subtract, sum, withoutSign } from '../../../parts/money/amounts';
 import { CostInputs } from '../cost-inputs';
 import { ReturnHint } from '../../../parts/returns/signposts';
+import { isPlainDecimal } from '../../../texts/decimals';
 
 /** The fields of the supplier's invoice, or of a credit note for an earlier one. */
 export function NewInvoice({ purchase }: OfPurchase) {
@@ -84,9 +85,8 @@ export function readTotal(form: FormData, { format }: Visit, currency: string): 
  */
 export const askAboutTotal: Ask = (form, visit) => {
   const agreed = { amount: readText(form, 'agreed.amount'), currency: readText(form, 'agreed.currency') };
-  const isDecimalNumber = /^\d+(\.\d+)?$/.test(agreed.amount);
   const isCreditNote = Boolean(readText(form, 'credits'));
-  if (!isDecimalNumber || agreed.currency === '' || isCreditNote) return [];
+  if (!isPlainDecimal(agreed.amount) || agreed.currency === '' || isCreditNote) return [];
   const typedTotal = readTotal(form, visit, agreed.currency);
   if (!typedTotal || isZero(subtract(typedTotal, agreed))) return [];
   const amounts = { typed: typedTotal, agreed, difference: withoutSign(subtract(typedTotal, agreed)) };

@@ -16,6 +16,7 @@ import { invoiceCorrectionPage } from './invoice-correction';
 import { draftDocument } from './invoice.query';
 import type { StaffProps } from './query';
 import { isReturn } from './return';
+import { isPlainDecimal } from '../../../texts/decimals';
 
 const document = graphql(
   `
@@ -51,10 +52,6 @@ const document = graphql(
 );
 type Paper = NonNullable<ResultField<typeof document, 'orderRound'>['invoices']>[number];
 type Draft = NonNullable<ResultField<typeof draftDocument, 'orderRound'>['invoiceDraft']>;
-
-/** Whether a field was read as a decimal without a sign, such as "12.50". */
-const isPlainDecimal = (figure: unknown): figure is string =>
-  typeof figure === 'string' && /^\d+(\.\d+)?$/.test(figure);
 
 /**
  * Adjusts the invoice's total to the corrected price before the form is sent, since the API checks the total against

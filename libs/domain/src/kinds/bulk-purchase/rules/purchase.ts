@@ -116,3 +116,7 @@ export interface Correcting {
  * is undefined.
  */
 export const correctedId = ({ ...data }: Correcting): string | undefined => data.corrects;
+
+/** `accepted` has each member's part of the goods. It is set once the delivery is complete. */
+export const deliveryIsIncomplete: PurchaseRule = ({ accepted }) =>
+  accepted ? refusal('DELIVERY_COMPLETE') : undefined;

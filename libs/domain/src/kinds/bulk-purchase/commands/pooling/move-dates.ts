@@ -11,6 +11,7 @@ import { purchaseCommand } from '../purchase-command';
 import { prepaymentRefusal } from './open';
 import { areBidsSealed } from '../../tender/tender';
 import { hasNoWaitingPrice } from '../../known-price/rules';
+import { deliveryIsIncomplete } from '../../rules/purchase';
 
 type Dates = FieldValues<typeof movedDates>;
 
@@ -39,9 +40,6 @@ function findMovedDates(purchase: Purchase, dates: Dates) {
     deliveryAt: ifChanged(dates.deliveryAt, purchase.deliveryAt),
   });
 }
-
-/** `accepted` has each member's part of the goods. It is set once the delivery is complete. */
-const isNotDelivered: PurchaseRule = ({ accepted }) => (accepted ? refusal('DELIVERY_COMPLETE') : undefined);
 
 /**
  * Deadlines can move only until the goods are ordered (`confirmation`), and the day of delivery only afterwards. The
@@ -96,7 +94,14 @@ export const MovePurchaseDates = purchaseCommand({
     'A coordinator moves the deadlines for demand and commitments until the order, and then the day of delivery. A date that is left out stays. Members are told, and their answers stay. One person is enough: every member can withdraw until the new deadline.',
   fields: movedDates,
   allowed: [requiresRole('COORDINATOR')],
-  rules: [hasNoWaitingPrice, isNotDelivered, datesCanMove, datesAreAhead, deadlinesStayInOrder, leavesTimeToWithdraw],
+  rules: [
+    hasNoWaitingPrice,
+    deliveryIsIncomplete,
+    datesCanMove,
+    datesAreAhead,
+    deadlinesStayInOrder,
+    leavesTimeToWithdraw,
+  ],
   decide: ({ data }, purchase) => {
     const changedDates = findMovedDates(purchase, data);
     if (Object.keys(changedDates).length === 0) return accept();

@@ -27,6 +27,7 @@ import { changesWhoPays } from '../../rules/allocation';
 import { closingEvents } from '../../rules/closing';
 import { sumQuantities } from '../../rules/pricing';
 import {
+  deliveryIsIncomplete,
   everyMemberIsRecorded,
   isNotCalledOff,
   isOrdered,
@@ -172,9 +173,6 @@ export function isAllInspected({ deliveries, confirmation }: Purchase): boolean 
   );
 }
 
-/** `accepted` contains the members' quantities. It exists once the delivery is complete. */
-const isIncomplete: PurchaseRule = ({ accepted }) => (accepted ? refusal('DELIVERY_COMPLETE') : undefined);
-
 const nothingWaitsForInspection: PurchaseRule = ({ deliveries }) =>
   deliveries.some(isUninspected) ? refusal('UNINSPECTED_DELIVERY') : undefined;
 
@@ -183,7 +181,7 @@ export const DeclareDeliveryComplete = purchaseCommand({
   description:
     'A coordinator completes a delivery although some goods are missing. What arrived is shared by the shortage rule. One person is enough: only inspected goods are billed.',
   allowed: coordinatorsOnly,
-  rules: [isOrdered, isIncomplete, nothingWaitsForInspection, belowReturnedRefusal],
+  rules: [isOrdered, deliveryIsIncomplete, nothingWaitsForInspection, belowReturnedRefusal],
   decide: (_command, purchase) => accept(...deliveryCompletedEvents(purchase, 'COORDINATOR')),
 });
 
