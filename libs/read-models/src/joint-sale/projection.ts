@@ -1,6 +1,7 @@
 // Computes the read model of joint sales. After each event, the documents are built again from the sale's state, and
 // from some times and papers that the state does not keep.
 import {
+  totalGradedQuantity,
   changesWhatMembersRelyOn,
   creditedTo,
   getOrThrow,
@@ -12,21 +13,12 @@ import {
   type ChangeEvent,
   poolValue,
   salePhase,
-  sumGradedQuantities,
   taxOfLot,
   type JointSaleEvent,
   type JointSaleState,
   type Sale,
 } from '@jointly/domain';
-import {
-  ifSet,
-  money,
-  orThrow,
-  quantityFromDecimal,
-  type EnterpriseId,
-  type Instant,
-  type Quantity,
-} from '@jointly/kernel';
+import { ifSet, money, orThrow, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates, type Writers } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import { listed, withSealPlaces } from '../documents';
@@ -166,9 +158,6 @@ function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras[
   }
 }
 
-const totalQuantity = ({ item }: Sale, entries: readonly { readonly quantity: Quantity }[]): Quantity =>
-  quantityFromDecimal(sumGradedQuantities(entries), item.unit);
-
 function toDocument(sale: Sale, { papers: _, rejectionReason: _reason, ...times }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
   return {
@@ -187,8 +176,8 @@ function toDocument(sale: Sale, { papers: _, rejectionReason: _reason, ...times 
     gainProof: judgeGainProof(sale),
     // `told` is the coarse step of progress that was published to members. An exact figure could reveal a quantity.
     progress: progress.told,
-    promised: totalQuantity(sale, [...promises.values()].flat()),
-    handedOver: totalQuantity(sale, [...deliveries.values()]),
+    promised: totalGradedQuantity(sale.item, [...promises.values()].flat()),
+    handedOver: totalGradedQuantity(sale.item, [...deliveries.values()]),
     contract: sale.contract ?? null,
   };
 }

@@ -2,7 +2,6 @@ import { uniq } from 'es-toolkit';
 import {
   gatePrice,
   neutral,
-  quantityFromDecimal,
   quantityOutcome,
   type EnterpriseId,
   type NewFact,
@@ -13,7 +12,7 @@ import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable } from '../../framework/fact-table';
 import type { JointSaleEvent } from './events';
 import { isPaidAsBilled } from './phase';
-import { isReleased, participants, noPrices, sumGradedQuantities, wasApprovedLate } from './rules';
+import { totalGradedQuantity, isReleased, participants, noPrices, sumGradedQuantities, wasApprovedLate } from './rules';
 import {
   estimatedGains,
   expectedGains,
@@ -124,7 +123,7 @@ function promiseFacts(
     saleFact(sale, {
       fact: 'intended',
       enterprise,
-      quantity: quantityFromDecimal(sumGradedQuantities(promised), item.unit),
+      quantity: totalGradedQuantity(item, promised),
     }),
   );
   // The promise was entered for this member by mistake, so the member has not responded after all.
@@ -192,9 +191,7 @@ function deliveryObligation(
   const wasBoundTooLate = wasApprovedLate(sale) && sumGradedQuantities(timelyDeliveries).lt(quantity.value);
   const isNeutral = isReleased(sale, enterprise) || tookNoPart || wasBoundTooLate;
   if (!ended && !isNeutral) return [due];
-  const outcome = isNeutral
-    ? neutral
-    : quantityOutcome(quantityFromDecimal(sumGradedQuantities(timelyDeliveries), item.unit), quantity);
+  const outcome = isNeutral ? neutral : quantityOutcome(totalGradedQuantity(item, timelyDeliveries), quantity);
   // The outcome is about the whole obligation, so its share is 1.
   const observation = { outcome, share: '1', observedAt: dueAt };
   return [due, saleFact(sale, { fact: 'obligationDischarged', obligation, enterprise, ...observation })];

@@ -2,7 +2,6 @@
 import {
   gatePrice,
   money,
-  quantityFromDecimal,
   type EnterpriseId,
   type NewFact,
   type RecordedEvent,
@@ -13,7 +12,7 @@ import type { FactWithoutAction } from '../../framework/fact-table';
 import type { PriceList, SaleData } from './events';
 import { isPaidAsBilled } from './phase';
 import { isGainProven, isGainVerified } from './proof';
-import { calculateGradedWorth, findBindingPromises, noPrices, sumGradedQuantities } from './rules';
+import { totalGradedQuantity, calculateGradedWorth, findBindingPromises, noPrices } from './rules';
 import { expectedCosts } from './sharing';
 import { latestShares, type JointSaleState, type Sale } from './state';
 
@@ -69,7 +68,7 @@ export function promisedGain(sale: Sale, enterpriseId: EnterpriseId, prices: Pri
   return {
     saleId,
     enterpriseId,
-    quantity: quantityFromDecimal(sumGradedQuantities(bindingPromises), item.unit),
+    quantity: totalGradedQuantity(item, bindingPromises),
     alone,
     due: calculateGradedWorth(sale, bindingPromises, prices),
   };

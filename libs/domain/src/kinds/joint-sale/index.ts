@@ -2,7 +2,7 @@ export { jointSale } from './aggregate';
 export * from './commands';
 export * from './events';
 export { salePhase, salePhases, type JointSalePhase } from './phase';
-export { isUnweighed, poolValue, sumGradedQuantities } from './rules';
+export { isUnweighed, poolValue, totalGradedQuantity } from './rules';
 export { listShares } from './sharing';
 export { listSaleSteps } from './steps';
 export { creditedTo, dateStandings, type JointSaleState, type Sale } from './state';

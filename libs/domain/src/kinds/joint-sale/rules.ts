@@ -4,6 +4,7 @@ import { isEqual } from 'es-toolkit';
 import {
   Decimal,
   orThrow,
+  quantityFromDecimal,
   roundMoney,
   sumDecimalsBy,
   sumMoney,
@@ -122,6 +123,10 @@ export const calculateGradedWorth = ({ currency }: Sale, graded: readonly Graded
 
 export const sumGradedQuantities = (entries: readonly Pick<Graded, 'quantity'>[]): Decimal =>
   sumDecimalsBy(entries, ({ quantity }) => quantity.value);
+
+/** The sum as a quantity in the unit of what is sold. */
+export const totalGradedQuantity = (item: Sale['item'], entries: readonly Pick<Graded, 'quantity'>[]): Quantity =>
+  quantityFromDecimal(sumGradedQuantities(entries), item.unit);
 
 /** Lists the grades of a member's promise that bind it: those for which these prices reach its least price. */
 export const findBindingPromises = (

@@ -1,16 +1,16 @@
 // What a confirmed weighing sheet records, and what its approver is shown.
 import { compact, uniq } from 'es-toolkit';
-import { daysAfter, defineIdKind, groupBy, newId, quantityFromDecimal, type Command } from '@jointly/kernel';
+import { daysAfter, defineIdKind, groupBy, newId, type Command } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../../authority';
 import { advanceFor } from '../advances';
 import { deliveredEvent } from '../commands/delivery';
 import type { JointSaleEvent } from '../events';
 import { describeTax } from '../invoice';
 import {
+  totalGradedQuantity,
   calculateGradedWorth,
   findBindingPromises,
   findShortMembers,
-  sumGradedQuantities,
   wasApprovedLate,
 } from '../rules';
 import { requireContract, type Delivery, type Sale } from '../state';
@@ -64,9 +64,6 @@ export function recordSheet(sale: Sale, command: Command<Sheet>, known: Associat
   ];
 }
 
-const sumWeights = ({ item }: Sale, entries: Parameters<typeof sumGradedQuantities>[0]) =>
-  quantityFromDecimal(sumGradedQuantities(entries), item.unit);
-
 function describeRow(sale: Sale, row: Sheet['deliveries'][number]) {
   const { enterpriseId, grade, quantity, weighedAt, plots } = row;
   const isOfGrade = (entry: { readonly grade: string }) => entry.grade === grade;
@@ -75,11 +72,11 @@ function describeRow(sale: Sale, row: Sheet['deliveries'][number]) {
     enterpriseId,
     grade: sale.terms.grades.length > 1 ? grade : undefined,
     quantity,
-    promisedQuantity: sumWeights(
-      sale,
+    promisedQuantity: totalGradedQuantity(
+      sale.item,
       findBindingPromises(sale, requireContract(sale), enterpriseId).filter(isOfGrade),
     ),
-    deliveredBefore: earlier.some(isOfGrade) ? sumWeights(sale, earlier.filter(isOfGrade)) : undefined,
+    deliveredBefore: earlier.some(isOfGrade) ? totalGradedQuantity(sale.item, earlier.filter(isOfGrade)) : undefined,
     advance: sale.terms.advance && advanceFor(sale, row),
     weighedAt,
     plots,
@@ -119,11 +116,11 @@ export function describeSheet(sheet: Sheet, sale: Sale) {
     })),
     notOnSheet: leftOut.map((id) => ({
       notOnSheetId: id,
-      promisedQuantity: sumWeights(sale, findBindingPromises(sale, contract, id)),
+      promisedQuantity: totalGradedQuantity(sale.item, findBindingPromises(sale, contract, id)),
     })),
     lots: [...groupBy(brought, ({ grade }) => grade)].map(([grade, rows]) => ({
       grade,
-      lotWeight: sumWeights(sale, rows),
+      lotWeight: totalGradedQuantity(sale.item, rows),
       unitPrice: contract.prices.find((price) => price.grade === grade)?.unitPrice,
       lotValue: calculateGradedWorth(sale, rows, contract),
     })),
