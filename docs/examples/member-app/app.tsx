@@ -24,7 +24,7 @@ function SignIn() {
   );
 }
 
-function Enterprise({ firm: { id, name, baskets, bills, savings }, reload }: { firm: Firm; reload: () => void }) {
+function Enterprise({ firm: { id, name, baskets, bills, results }, reload }: { firm: Firm; reload: () => void }) {
   useEffect(
     () => listen(`subscription ($id: ID!) { enterpriseChanged(id: $id) { ${firmFields} } }`, { id }, reload),
     [id],
@@ -38,14 +38,7 @@ function Enterprise({ firm: { id, name, baskets, bills, savings }, reload }: { f
       {bills?.map((bill) => (
         <OpenBill key={bill.id} bill={bill} />
       ))}
-      {savings?.map(
-        ({ basis, realised }) =>
-          realised && (
-            <p>
-              Saved: {money(realised.saving)} ({basis.toLowerCase()})
-            </p>
-          ),
-      )}
+      {results && <p>Saved: {money(results.saved)}</p>}
     </>
   );
 }

@@ -1,6 +1,6 @@
 // The one query that fills the first screen, and its answer.
 export const firmFields = `id name
-  savings { basis realised { saving { amount currency } } }
+  results { saved { amount currency } }
   baskets { id status isPaidAhead limitWithTax { amount currency } round { id title closesAt }
     lines { article { code name unit } quantity amount { amount currency } } }
   bills { id purpose dueAt open { amount currency } paymentReference payTo { provider number holder }
@@ -39,7 +39,7 @@ export interface Bill {
 export interface Firm {
   id: string;
   name: string | null;
-  savings: { basis: string; realised: { saving: Money } | null }[] | null;
+  results: { saved: Money } | null;
   baskets: Basket[] | null;
   bills: Bill[] | null;
 }
