@@ -25,19 +25,14 @@ const example = (name: string): string => readFileSync(join(examples, `${name}.g
 
 describe('The demo installation', () => {
   const directory = freshDirectory();
-  const readme = readFileSync(join(root, 'README.md'), 'utf8');
-  const [, readmeQuery, readmeAnswer] = /```graphql\n(.*?)```\s*```json\n(.*?)```/s.exec(readme)!;
   const visitors = new Map<string, Visitor>();
   let ready: Ready;
   let stop: () => Promise<unknown>;
-  let firstAnswer: Answer;
 
   beforeAll(async () => {
     // What is set for an installation of the person's own is not for a demonstration, except where it listens.
     const own = { JOINTLY_PORT: '0', JOINTLY_EVENT_STORE_URL: 'esdb://nowhere', JOINTLY_MASTER_KEY: 'x' };
     ({ ready, stop } = await playDemo({ TMPDIR: directory, ...own }));
-    // This comes first, as it does for newcomers: figures age until the last event, and tests add events.
-    firstAnswer = await ask(readmeQuery!, coordinator());
     for (const [role, link] of Object.entries(ready.links)) visitors.set(role, await visitWith(link));
   });
 
@@ -71,10 +66,6 @@ describe('The demo installation', () => {
       const token = ready.tokens[visitor.home.pathname.slice(1)]?.['coordinator'] ?? '';
       await expectBillsToAddUp(visitor, (query) => ask(query, token));
     }
-  });
-
-  it('answers the query of the README as the README says', () => {
-    expect(firstAnswer).toEqual(JSON.parse(readmeAnswer!));
   });
 
   it('has three closed purchases, one that failed below its threshold, and one that is still collecting commitments', async () => {
@@ -135,7 +126,7 @@ describe('The demo installation', () => {
       ready.tokens['bosawas']!['coordinator']!,
       ready.variables,
     );
-    const { phase, lots, savings, parts } = data!['jointSale'];
+    const { phase, lots, parts } = data!['jointSale'];
     expect(phase).toBe('CLOSED');
     expect(lots.filter(({ result }: { result: { accepted: object } }) => result.accepted)).toHaveLength(4);
     type Amount = { amount: string };
@@ -144,7 +135,7 @@ describe('The demo installation', () => {
       [contracted.saving, verified.saving, leakage['volume']!, leakage['price']!, leakage['market']!].map(
         ({ amount }) => amount,
       );
-    expect(savings.map(amounts)).toEqual([['92080.00', '46324.00', '15396.00', '30360.00', '0.00']]);
+    expect(data!['savings'].map(amounts)).toEqual([['92080.00', '46324.00', '15396.00', '30360.00', '0.00']]);
     expect(parts.nodes).toHaveLength(8);
   });
 
@@ -171,13 +162,13 @@ describe('The demo installation', () => {
       ready.tokens['atuntaqui']!['coordinator']!,
       ready.variables,
     );
-    const { phase, fundings, savings } = data!['campaign'];
+    const { phase, fundings } = data!['campaign'];
     expect([phase, fundings[0].grants[0]]).toMatchObject([
       'CLOSED',
       { isPaid: true, borne: { amount: '2400.00' }, bridge: { name: 'Cámara de Comercio de Antonio Ante' } },
     ]);
     // Of six members: alone 900 each, 300 paid, 400 of the municipality.
-    expect(savings).toMatchObject([
+    expect(data!['savings']).toMatchObject([
       { basis: 'CAMPAIGN_SALES', class: 'SOFT', realised: { saving: { amount: '7300.00' } } },
       {
         basis: 'STANDALONE',
@@ -235,18 +226,11 @@ describe('The demo installation', () => {
   });
 
   const files = readdirSync(examples).flatMap((file) => /^.*(?=\.graphql$)/.exec(file) ?? []);
-  const page = readFileSync(join(root, 'docs/graphql.md'), 'utf8');
-  const onPage = [...page.matchAll(/```graphql\n(# .*?(?:query|mutation) (\w+).*?)```/gs)];
-  const isBooking = ([name]: string[]): number => Number(name === 'Book');
-  // Whoever has booked something finds it among what is booked.
-  const all = [...files.map((name) => [name, example(name)]), ...onPage.map(([, query, name]) => [name!, query!])].sort(
-    (a, b) => isBooking(b) - isBooking(a),
-  );
 
   async function expectAnswer(query: string): Promise<void> {
     const asDelegate = query.split('\n')[0]!.includes('delegate');
     const { variables, tokens, members } = ready;
-    const isShared = /\$assetId|myBookings|hiring/.test(query);
+    const isShared = query.includes('$assetId');
     const others = { $consortiumId: 'pressers', $saleId: 'bosawas', $markId: 'medina', $campaignId: 'atuntaqui' };
     const other = Object.entries(others).find(([variable]) => query.includes(variable))?.[1];
     const association = isShared ? 'atuntaqui' : (other ?? ready.association);
@@ -256,14 +240,13 @@ describe('The demo installation', () => {
     expect(errors).toBeUndefined();
     for (const [field, answer] of Object.entries(data!)) {
       expect([field, answer]).not.toEqual([field, null]);
-      expect(answer.userErrors ?? []).toEqual([]);
       expect(answer.nodes ?? ['something']).not.toEqual([]);
     }
     await expectSameAnswerCompiled((document) => ask(document, asked, variables), query);
   }
 
   it('answers each example query of the manual, with the same answer when the query is compiled', async () => {
-    for (const [name, query] of all) await step(name!, () => expectAnswer(query!));
+    for (const name of files) await step(name, () => expectAnswer(example(name)));
   });
 
   it('lets a visitor sign in as the treasurer of the association that shares a machine', () => {
@@ -279,7 +262,7 @@ describe('The demo installation', () => {
   it('prints one link, to a page from which a visitor can sign in with any role', () => expectStartPage(ready));
 
   it('prints the example query, and a working token for each person', async () => {
-    expect(ready.query).toBe(example('results'));
+    expect(ready.query).toBe(example('jobs/03-results'));
     const { tokens, members } = ready;
     expect(Object.values(members).map(({ length }) => length)).toEqual([50, 6, 4, 8, 50, 17, 10, 8, 22]);
     for (const [association, ids] of Object.entries(members)) {

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { buildSchema, parse, validate, type GraphQLSchema } from 'graphql';
+import { readJobs } from '../../apps/api/src/core/http/jobs';
 
 const root = resolve(__dirname, '../..');
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
@@ -16,6 +17,7 @@ const documents: [page: string, at: number, document: string][] = pages.flatMap(
     ([, document], at): [string, number, string] => [relative(root, page), at + 1, document!],
   ),
 );
+for (const { file, text } of readJobs()) documents.push([file, 1, text]);
 
 const mistakes = (against: GraphQLSchema, document: string): string[] =>
   validate(against, parse(document)).map(({ message }) => message);
@@ -23,6 +25,18 @@ const mistakes = (against: GraphQLSchema, document: string): string[] =>
 describe('GraphQL in the documentation', () => {
   it.each(documents)('%s, number %i, is valid against the schema', (_page, _at, document) => {
     expect(mistakes(schema, document)).toEqual([]);
+  });
+
+  it('has no fragment in a job, since GraphiQL would also send it with operations that do not use it', () => {
+    expect(readJobs().filter(({ text }) => /^fragment/m.test(text))).toEqual([]);
+  });
+
+  it('shows the typed client’s own configuration, and its packages are those that the tests run', () => {
+    const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+    expect(read('docs/graphql.md')).toContain(read('docs/examples/typed-client/codegen.ts'));
+    const { dependencies, devDependencies } = JSON.parse(read('package.json'));
+    const client = JSON.parse(read('docs/examples/typed-client/package.json'));
+    expect({ ...dependencies, ...devDependencies }).toMatchObject(client.devDependencies);
   });
 
   it('is checked in more than 20 documents, and the check fails for an unknown field', () => {

@@ -8,7 +8,7 @@ import { requireMember, type Cast } from './founding';
 import { listCasts, listGuests, findUndecidedMember, type Played } from './guests';
 import { requestOwnSignInCode } from './sign-in';
 
-const queryFile = join(__dirname, '../../../../docs/examples/results.graphql');
+const queryFile = join(__dirname, '../../../../docs/examples/jobs/03-results.graphql');
 
 const hourMs = 3_600_000;
 

@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { ApolloClient, gql, HttpLink, InMemoryCache, type OperationVariables } from '@apollo/client';
-import { parse, print, type OperationDefinitionNode } from 'graphql';
+import { print } from 'graphql';
+import { readJobs } from '../../../apps/api/src/core/http/jobs';
 import { eventually } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { agreed, billed, opened } from '../../support/scenes/mill';
@@ -9,13 +8,9 @@ import { found, kg, opening, type Village } from '../../support/scenes/village';
 import { pressInService, slot } from '../../support/scenes/workshop';
 
 /** The queries of the screens, as the documentation shows them. */
-const page = readFileSync(join(__dirname, '../../../docs/graphql.md'), 'utf8');
-const screens = [...page.matchAll(/```graphql\n(.*?)```/gs)].flatMap(([, text]) => parse(text!).definitions);
+const screens = readJobs().flatMap(({ operations }) => operations);
 type Screen = 'Home' | 'PriceList' | 'Order' | 'Paid' | 'Purchase' | 'Week';
-const queryOf = (screen: Screen) =>
-  screens.find(
-    (definition): definition is OperationDefinitionNode => 'name' in definition && definition.name?.value === screen,
-  )!;
+const queryOf = (screen: Screen) => screens.find(({ name }) => name?.value === screen)!;
 
 interface Round {
   readonly basket: { id: string; lines: [{ article: { id: string } }] };
@@ -66,7 +61,7 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
     const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
     await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [enterpriseId] });
     const part = { purchaseId, enterpriseId };
-    const asked = { underwayId: purchaseId, enterpriseId };
+    const asked = { purchaseId, enterpriseId };
     const demand = { ...part, quantity: kg(200), termsVersion: 1 };
     expect(await staysRight('Purchase', asked, 'registerDemand', demand)).toMatchObject({
       bulkPurchase: { part: { demand: { quantity: { value: '200' } } } },
@@ -120,7 +115,7 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
   it('updates a machine’s week and the member’s home screen when a booking is made or given back', async () => {
     const assetId = await pressInService(village);
     const { start: bookFrom, end: bookUntil } = slot(8, '09:00', '11:00');
-    const week = { assetId, date: '2026-01-07', bookerId: enterpriseId, bookFrom, bookUntil };
+    const week = { assetId, date: '2026-01-07', enterpriseId, bookFrom, bookUntil };
     await staysRight('Home', {}, 'requestBooking', { assetId, enterpriseId, ...slot(7, '09:00', '11:00') });
     const shown = await staysRight('Week', week, 'requestBooking', {
       assetId,

@@ -1,6 +1,7 @@
 // Makes the pages of docs/reference/api.
-import { kebabCase, uniq } from 'es-toolkit';
-import { getNamedType, isInputObjectType, isObjectType, type GraphQLSchema } from 'graphql';
+import { kebabCase, partition, uniq } from 'es-toolkit';
+import { getNamedType, isInputObjectType, isObjectType, Kind, type GraphQLSchema } from 'graphql';
+import { readJobs, type Job } from '../../../apps/api/src/core/http/jobs';
 import { givenByAll } from './listed';
 import { operationsOf, type Operation } from './operations';
 import { subjects } from './subjects';
@@ -29,7 +30,11 @@ export function referencePages(schema: GraphQLSchema): Record<string, string> {
 const renderIndexPage = (pages: readonly (readonly [string, readonly Operation[]])[]): string =>
   paragraphs(
     '# API reference',
-    'All operations by subject. `npm run generated` makes these pages from the code. Begin with the [ten operations of a member’s app](../../graphql.md#a-members-app). The fields of each type are described in GraphiQL and in [schema.graphql](../../../schema.graphql).',
+    '## What most apps need',
+    'Each job links to an example, which is also a tab in [GraphiQL](../../graphql.md#start). The short ways come first.',
+    renderJobs(pages.flatMap(([, operations]) => operations)),
+    '## All operations by subject',
+    '`npm run generated` makes these pages from the code. The fields of each type are described in GraphiQL and in [schema.graphql](../../../schema.graphql). Deprecated operations keep working, and are at the end of their subject’s page.',
     `Every mutation takes an \`idempotencyKey\`, has the [common payload](../../graphql.md#mutations), and can be refused with ${inCode(givenByAll)}. Its other refusals are listed with it, and [errors](../errors.md#refusals) has their messages. Later versions add codes, so show \`message\` for one that you don’t know.`,
     ...pages.flatMap(([subject, operations]) => [
       `## [${subject}](${fileOf(subject)})`,
@@ -37,15 +42,37 @@ const renderIndexPage = (pages: readonly (readonly [string, readonly Operation[]
     ]),
   );
 
-const renderSubjectPage = (subject: string, operations: readonly Operation[]): string =>
-  paragraphs(
+const listRootFields = ({ operations }: Job): string[] =>
+  operations
+    .flatMap(({ selectionSet }) => selectionSet.selections)
+    .filter((selection) => selection.kind === Kind.FIELD)
+    .map(({ name }) => name.value);
+
+function renderJobs(operations: readonly Operation[]): string {
+  function linkTo(name: string): string {
+    const { subject } = operations.find(({ field }) => field.name === name)!;
+    return `[\`${name}\`](${fileOf(subject)}#${name.toLowerCase()})`;
+  }
+  const entries = readJobs().map((job) => {
+    const links = listRootFields(job).map(linkTo);
+    return `- **[${job.title}](../../examples/jobs/${job.file}):** ${links.join(', ')}`;
+  });
+  return entries.join('\n');
+}
+
+function renderSubjectPage(subject: string, operations: readonly Operation[]): string {
+  const [current, deprecated] = partition(operations, ({ field }) => !field.deprecationReason);
+  const currentOf = (root: string) => current.filter((operation) => operation.root === root);
+  return paragraphs(
     `# ${subject}`,
     'Part of the [API reference](README.md). [Errors](../errors.md#refusals) explains each refusal.',
-    ...Object.entries(headings).flatMap(([root, heading]) => {
-      const entries = operations.filter((operation) => operation.root === root).map(renderOperation);
-      return entries.length > 0 ? [`## ${heading}`, ...entries] : [];
-    }),
+    ...Object.entries(headings).flatMap(([root, heading]) => renderSection(heading, currentOf(root))),
+    ...renderSection('Deprecated', deprecated),
   );
+}
+
+const renderSection = (heading: string, operations: readonly Operation[]): string[] =>
+  operations.length > 0 ? [`## ${heading}`, ...operations.map(renderOperation)] : [];
 
 function renderOperation({
   root,

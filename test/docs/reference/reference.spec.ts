@@ -5,15 +5,26 @@ import { allRefusals } from '@jointly/domain';
 import { referenceFolder, requireListed } from './listed';
 
 const schema = buildSchema(readFileSync(join(__dirname, '../../../schema.graphql'), 'utf8'));
+const roots = [schema.getQueryType()!, schema.getMutationType()!, schema.getSubscriptionType()!];
+const operations = roots.flatMap((root) => Object.values(root.getFields()));
 const text = readdirSync(referenceFolder)
   .map((file) => readFileSync(join(referenceFolder, file), 'utf8'))
   .join('');
 
 describe('The reference of the API', () => {
   it('has each query, mutation and subscription once', () => {
-    const roots = [schema.getQueryType()!, schema.getMutationType()!, schema.getSubscriptionType()!];
-    const names = roots.flatMap((root) => Object.keys(root.getFields()));
+    const names = operations.map(({ name }) => name);
     expect(text.match(/(?<=^### ).*/gm)!.sort()).toEqual(names.sort());
+  });
+
+  it('sets the deprecated operations apart, each with its successor', () => {
+    const apart = text
+      .split(/^##? /m)
+      .filter((section) => section.startsWith('Deprecated'))
+      .join('');
+    const deprecated = operations.filter(({ deprecationReason }) => deprecationReason);
+    const expected = deprecated.map(({ name, deprecationReason }) => `${name}\n\nDeprecated. ${deprecationReason}`);
+    expect(apart.match(/(?<=^### ).*\n\n.*/gm)!.sort()).toEqual(expected.sort());
   });
 
   it('mentions every refusal code, apart from five known exceptions', () => {

@@ -3,7 +3,7 @@ const { default: Sequencer } = require('@jest/test-sequencer');
 /** Specs that take minutes, the longest first. */
 const longSpecs = [
   /demo\.slow/,
-  /(laws|secrets|released|forms)\.slow/,
+  /(laws|secrets|released|forms|first-steps)\.slow/,
   /simulation|permissions|accounts|backup|frame|next-steps|replay-of-kinds/,
 ];
 

@@ -44,7 +44,7 @@ const Person = ({ role, who, by }: Guest) => (
 );
 
 /** The roles to try first, and GraphiQL. */
-function Tours({ played, visitors }: SectionProps) {
+function Tours({ visitors, graphiqlLink }: { readonly visitors: readonly Guest[]; readonly graphiqlLink: string }) {
   const guides = Object.keys(tours).map((tourRole) => {
     const visitor = visitors.find(({ role }) => role === tourRole);
     return orThrow(visitor, `the ${tourRole}`);
@@ -55,15 +55,15 @@ function Tours({ played, visitors }: SectionProps) {
         <Person {...guide} />
       ))}
       <li>
-        <a href={`${played.url}/graphiql#token=${played.cast.by.coordinator.token}`}>GraphiQL</a>
+        <a href={graphiqlLink}>GraphiQL</a>
         <small>For developers</small>
-        Query the same data as the coordinator.
+        Record a purchase, approve it and read the results. Each job has a tab that is ready to run.
       </li>
     </ul>
   );
 }
 
-export function startPage(played: Played): string {
+export function startPage(played: Played, graphiqlLink: string): string {
   const { url, mark } = played;
   const visitors = listVisitors(played);
   return `<!doctype html>${render(
@@ -77,7 +77,7 @@ export function startPage(played: Played): string {
         <main>
           <h1>Jointly demo</h1>
           <p>Choose a role. Come back to this page to try another. All names and figures are invented.</p>
-          <Tours played={played} visitors={visitors} />
+          <Tours visitors={visitors} graphiqlLink={graphiqlLink} />
           <h2>What members do together</h2>
           <ul class="cards">
             {listSights(played).map(({ name, title, who, about }) => (
@@ -103,12 +103,21 @@ export function startPage(played: Played): string {
   )}`;
 }
 
+const listClientSettings = ({ url, cast, now }: Played): string[] => [
+  `API_URL=${url}/graphql`,
+  `COORDINATOR_TOKEN=${cast.by.coordinator.token}`,
+  `TREASURER_TOKEN=${cast.by.treasurer.token}`,
+  `TODAY=${now}`,
+];
+
 const ForDevelopers = ({ played, visitors }: SectionProps) => (
   <>
     <h2>For developers and auditors</h2>
     <p>Send GraphQL requests with a bearer token to</p>
     <pre>{played.url}/graphql</pre>
-    <p>The examples in docs/graphql.md and docs/examples take these variables:</p>
+    <p>Save these lines as .env in your copy of docs/examples/typed-client:</p>
+    <pre id="env">{listClientSettings(played).join('\n')}</pre>
+    <p>The queries in docs/examples take these variables:</p>
     <pre>{JSON.stringify(buildExampleVariables(played), null, 2)}</pre>
     <p>Verify the log without the server:</p>
     <pre>npx jointly audit verify {played.directory}</pre>

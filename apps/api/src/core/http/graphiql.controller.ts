@@ -4,32 +4,7 @@ import { gzip } from 'node:zlib';
 import { Controller, Get, Header, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { graphqlPath } from '../graphql/execution/options';
-
-const firstQuery = `# Give your token as a header below, {"Authorization": "Bearer ..."},
-# or open this page as /graphiql#token=...
-{
-  # A member adds its own id: results(enterpriseId: "...")
-  results {
-    total {
-      saved { amount currency }
-      participants { k n }
-      kept { k n }
-    }
-  }
-}
-`;
-
-/**
- * A script for the page. It takes the token from `#token=…` in the address, and adds it to each request of the editor.
- * Browsers don't send that part of an address to the server.
- */
-const tokenScript = `
-const token = new URLSearchParams(location.hash.slice(1)).get('token');
-if (token) {
-  const plain = window.fetch;
-  window.fetch = (input, init = {}) =>
-    plain(input, { ...init, headers: { authorization: 'Bearer ' + token, ...init.headers } });
-}`;
+import { addStartScript, listTabs } from './graphiql-tabs';
 
 /** Matches the code between `<script>` and `</script>`. */
 const inlineScripts = /(?<=<script>)[\s\S]*?(?=<\/script>)/g;
@@ -69,10 +44,7 @@ interface GraphiqlPage {
 async function render(): Promise<GraphiqlPage> {
   // Loaded at first use, since the editor has several megabytes.
   const { renderGraphiQL } = await import('@graphql-yoga/render-graphiql');
-  const html = renderGraphiQL({ endpoint: graphqlPath, title: 'Jointly', defaultQuery: firstQuery }).replace(
-    '<div id="root"></div>',
-    () => `<div id="root"></div><script>${tokenScript}</script>`,
-  );
+  const html = addStartScript(renderGraphiQL({ endpoint: graphqlPath, title: 'Jointly', defaultTabs: listTabs() }));
   const etag = `"${hash('sha256', html, 'base64url')}"`;
   return { html, packed: await promisify(gzip)(html), etag, policy: contentSecurityPolicy(html) };
 }

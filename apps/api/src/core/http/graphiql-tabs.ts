@@ -1,0 +1,76 @@
+// What GraphiQL shows when it opens. The page is the same for everybody: only the link to it can have tokens and ids.
+import { readJobs } from './jobs';
+
+interface Tab {
+  /** The name of the job's file. */
+  readonly file: string;
+  readonly query: string;
+  readonly variables: string;
+}
+
+/** Makes a tab for each job. Its variables are null, so that no stray click writes an example into a real log. */
+export function listTabs(): Tab[] {
+  return readJobs().map(({ file, text, operations }) => {
+    const definitions = operations.flatMap(({ variableDefinitions = [] }) => variableDefinitions);
+    const variables = Object.fromEntries(definitions.map(({ variable }) => [variable.name.value, null]));
+    return { file, query: text, variables: JSON.stringify(variables, null, 2) };
+  });
+}
+
+const tokenHint = `# Give your token under Headers, {"Authorization": "Bearer ..."},
+# or open this page as /graphiql#token=...
+# Then fill in the variables, and use your own figures and currency.
+
+`;
+
+/**
+ * A script for the page. It reads the address after `#`, which browsers don't send to the server:
+ * - `token` goes with each request that has no token of its own.
+ * - `tabs` comes from the demo. It is JSON with a token and variables for each job's file.
+ */
+const startScript = `
+function startEditor(root, options) {
+  const link = new URLSearchParams(location.hash.slice(1));
+  if (link.get('token')) sendByDefault(link.get('token'));
+  else options.defaultTabs[0].query = ${JSON.stringify(tokenHint)} + options.defaultTabs[0].query;
+  if (link.has('tabs')) fillTabs(options, JSON.parse(link.get('tabs')));
+  prepareFirstVisit(options);
+  addEventListener('hashchange', () => location.reload());
+  YogaGraphiQL.renderYogaGraphiQL(root, options);
+}
+
+// GraphiQL fills its editors from the storage, and would lose the first tab's variables and headers.
+function prepareFirstVisit({ storage = localStorage, defaultTabs: [firstTab] }) {
+  if (storage.getItem('graphiql:tabState')) return;
+  for (const part of ['query', 'variables', 'headers']) storage.setItem('graphiql:' + part, firstTab[part] ?? '');
+}
+
+function sendByDefault(token) {
+  const plainFetch = window.fetch;
+  window.fetch = (input, init = {}) => {
+    const headers = new Headers(init.headers);
+    if (!headers.has('authorization')) headers.set('authorization', 'Bearer ' + token);
+    return plainFetch(input, { ...init, headers });
+  };
+}
+
+function fillTabs(options, presets) {
+  for (const tab of options.defaultTabs) {
+    const { token, variables } = presets[tab.file];
+    tab.headers = JSON.stringify({ Authorization: 'Bearer ' + token }, null, 2);
+    tab.variables = JSON.stringify(variables, null, 2);
+  }
+  // Each run of the demo has new tokens, so its tabs must not outlive its link.
+  if (sessionStorage.getItem('graphiql:link') !== location.hash) sessionStorage.clear();
+  sessionStorage.setItem('graphiql:link', location.hash);
+  options.storage = sessionStorage;
+}`;
+
+/** Without this, a tab jumps away when it gets the focus, and the first click on it is lost. */
+const steadyTabs = '.graphiql-tab { transform: none !important }';
+
+/** Makes the page start the editor through our script. */
+export const addStartScript = (html: string): string =>
+  html
+    .replace('YogaGraphiQL.renderYogaGraphiQL(', 'startEditor(')
+    .replace('<div id="root"></div>', (root) => `${root}<style>${steadyTabs}</style><script>${startScript}</script>`);

@@ -1,0 +1,77 @@
+// The link that opens GraphiQL with a token and variables for each file in docs/examples/jobs.
+import { hash } from 'node:crypto';
+import { days, later, orThrow } from '@jointly/kernel';
+import type { Actor, Nodes, WithId } from '../actor';
+import { buildExampleVariables } from '../announcement';
+import { requireMember, type Cast } from '../founding';
+import { findUndecidedMember, type Played } from '../guests';
+import type { Money } from '../play/questions';
+
+/** The proposal that the first tab will make. Every run of the demo derives the same ids. */
+const proposalOfRecord = 'proposal_change_f7eea35f81735d89b9824117c3bf07b4';
+
+const tab = ({ token }: Actor, variables: object = {}) => ({ token, variables });
+
+/** Cites an invented paper that is kept outside Jointly. */
+const cite = (name: string) => ({ uri: `file:${name}.pdf`, sha256: hash('sha256', name) });
+
+export async function buildGraphiqlLink(played: Played): Promise<string> {
+  const shoemakers = played.consortia.guarantees.cast;
+  const tabs = {
+    ...buildOfficerTabs(played),
+    ...buildMemberTabs(played),
+    ...(await buildRoundTab(shoemakers)),
+    ...(await buildPaymentTabs(shoemakers, played.now)),
+  };
+  const fragment = new URLSearchParams({ token: played.cast.by.coordinator.token, tabs: JSON.stringify(tabs) });
+  return `${played.url}/graphiql#${fragment.toString()}`;
+}
+
+function buildOfficerTabs({ cast, now }: Played) {
+  const { coordinator, treasurer } = cast.by;
+  const rows = cast.members.slice(-2).map(({ enterpriseId }) => ({ enterpriseId, quantity: '50' }));
+  const papers = { invoice: cite('invoice'), receipt: cite('receipt') };
+  const offer = { supplierId: cast.suppliers.union, closesAt: later(now, days(7)), offer: cite('offer') };
+  const names = { memberName: 'Entoto Oil Mill', supplierName: 'Adama Bottles' };
+  return {
+    '01-record.graphql': tab(coordinator, { key: 'record-1', day: later(now, days(-1)), rows, ...papers }),
+    '02-approve.graphql': tab(treasurer, { key: 'approve-1', proposalId: proposalOfRecord }),
+    '03-results.graphql': tab(coordinator),
+    '04-buy.graphql': tab(coordinator, { key: 'buy-1', ...offer }),
+    '05-members.graphql': tab(coordinator, { key: 'register-1', text: 'Abay', ...names }),
+  };
+}
+
+function buildMemberTabs(played: Played) {
+  const { underwayId, enterpriseId, assetId, date, bookFrom, bookUntil } = buildExampleVariables(played);
+  const oilPresser = findUndecidedMember(played.cast);
+  const garmentMaker = requireMember(played.equipment.cuttingTable.cast, 0);
+  const booking = { assetId, enterpriseId: garmentMaker.enterpriseId, date, bookFrom, bookUntil };
+  return {
+    '06-home.graphql': tab(garmentMaker.by),
+    '07-purchase.graphql': tab(oilPresser.by, { key: 'commit-1', purchaseId: underwayId, enterpriseId }),
+    '09-machines.graphql': tab(garmentMaker.by, { key: 'book-1', ...booking }),
+  };
+}
+
+async function buildRoundTab(shoemakers: Cast) {
+  const { by, enterpriseId } = requireMember(shoemakers, 0);
+  const { nodes } = await by.read<Nodes<WithId>>('{ orderRounds(first: 1, phases: [OPEN]) { nodes { id } } }');
+  const roundId = orThrow(nodes[0], 'the open round').id;
+  const input = { idempotencyKey: 'order-1', roundId, enterpriseId, lines: [{ article: 'S1', quantity: '12' }] };
+  return { '08-rounds.graphql': tab(by, { roundId, search: 'soles', input }) };
+}
+
+async function buildPaymentTabs(shoemakers: Cast, paidAt: string) {
+  const { by, enterpriseId } = requireMember(shoemakers, 0);
+  const { bills } = await by.read<{ bills: { id: string; open: Money }[] }>(
+    'query Bills($id: ID!) { enterprise(id: $id) { bills { id open { amount currency } } } }',
+    { id: enterpriseId },
+  );
+  const bill = orThrow(bills[0], 'the bill of the first round');
+  const payment = { enterpriseId, amount: bill.open, paidAt };
+  return {
+    '10-bills.graphql': tab(by, { key: 'paid-1', billId: bill.id, ...payment }),
+    '11-debts.graphql': tab(shoemakers.by.treasurer, { key: 'payment-1', reference: 'Transfer 4471', ...payment }),
+  };
+}
