@@ -115,6 +115,7 @@ test('A bulk purchase goes from its opening to its last payment, and shows what 
     expect(Object.keys(member)).not.toContain('closeDemand');
     const coordinator = await codes(village.by.coordinator, {});
     expect(coordinator).toMatchObject({ cancelBulkPurchase: null, recordDelivery: 'NOT_ORDERED' });
+    expect(coordinator).toMatchObject({ correctEntry: null, correctCluster: null });
     expect(Object.keys(coordinator)).not.toContain('makeCommitment');
   });
 

@@ -3,7 +3,7 @@ import { allProposals, lookUp, type Proposal } from '@jointly/domain';
 import { decidingCommand, delegateOf, paper, type Answer } from '@jointly/domain/testing';
 import { days, later } from '@jointly/kernel';
 import type { AnyCommandDefinition, CommandDefinition, DomainEvent, EnterpriseId } from '@jointly/kernel';
-import type { Instant, PersonId, Refusal, StreamState } from '@jointly/kernel';
+import type { Instant, PersonId, RecordedEvent, Refusal, StreamState } from '@jointly/kernel';
 import { Dice, NothingToDo } from './dice';
 import { found, officers } from './founding';
 import type { SimulatedWorld } from './simulated-world';
@@ -24,6 +24,8 @@ export interface Deed {
   readonly actor: PersonId;
   readonly type: string;
   readonly data: unknown;
+  /** The first event that the command recorded, if it recorded any. */
+  readonly firstEvent: RecordedEvent | undefined;
 }
 
 /** Sends a command from the people for whom it was meant, with this input. */
@@ -133,7 +135,8 @@ export class Play {
       answer = this.world.ask(definition, data, actor, occurredAt);
       if (!answer.refusal) {
         this.refusals.delete(type);
-        this.story.push({ at: this.now, actor, type, data: occurredAt ? [data, { occurredAt }] : data });
+        const firstEvent = answer.events.find(({ metadata }) => metadata.commandId);
+        this.story.push({ at: this.now, actor, type, firstEvent, data: occurredAt ? [data, { occurredAt }] : data });
         return answer;
       }
       // That this person may not send the command says little, so it does not replace another refusal.

@@ -6223,6 +6223,7 @@ export type introspection_types = {
     'ValueType': { name: 'ValueType'; enumValues: 'CODE' | 'FLAG' | 'MONEY' | 'NUMBER' | 'QUANTITY' | 'REFERENCE' | 'SHARE' | 'TEXT' | 'TIME' | 'UNIT_PRICE'; };
     'Verdict': { name: 'Verdict'; enumValues: 'AGAINST' | 'FOR' | 'WITHDRAW'; };
     'ViewerAction': { kind: 'OBJECT'; name: 'ViewerAction'; fields: { 'command': { name: 'command'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'dependsOn': { name: 'dependsOn'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'refusal': { name: 'refusal'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } }; }; };
     'VoidAssetCostInput': { kind: 'INPUT_OBJECT'; name: 'VoidAssetCostInput'; isOneOf: false; inputFields: [{ name: 'costId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };

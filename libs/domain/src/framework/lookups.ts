@@ -63,9 +63,10 @@ export const bookField = {
 /** The book that a command names, or that its joint action or dispute belongs to; by default the association's. */
 export function bookOfCommand(data: unknown): string {
   const fields = data as NamesBook;
-  const { book, disputeId, line, action = line?.action, advanceFor } = fields;
   // Rules are also run before a form is filled in, to find out who may use it. `data` is then a proxy that can throw
   // when a missing field is read, so `in` is checked first.
+  const line = 'line' in fields ? fields.line : undefined;
+  const { book, disputeId, action = line?.action, advanceFor } = fields;
   const idField = ownedIdFields.find((field) => field in fields && fields[field] !== undefined);
   // The id of something that a consortium owns ends in the consortium's id. `bookOf` reads the book from that ending.
   const ownedId = idField && fields[idField];

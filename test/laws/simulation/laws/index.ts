@@ -15,6 +15,7 @@ import { recordedAgain } from './recorded-again';
 import { explainedSavings, signedYear } from './signed-year';
 import { storedTotals } from './stored-totals';
 import { verdict } from './verdict';
+import { wasOffered } from './was-offered';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
 const startingOver: Law = {
@@ -48,5 +49,6 @@ export const laws: readonly Law[] = [
   verdict,
   deedsAndDebts,
   anyWay,
+  wasOffered,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -1,14 +1,20 @@
 // What officers and members have to do in campaigns.
-import { campaign } from '@jointly/domain';
+import { campaign, type Campaign } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { sumAmounts } from '@jointly/kernel';
 import { wholeList, type CampaignDocument } from '@jointly/read-models';
 import { reachOfOffices } from '../../core/rights/offices';
-import type { CommandTarget, Steps } from '../joint-actions/kind';
+import type { CommandTarget, Steps, FurtherParts } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import type { FindTasks } from '../joint-actions/tasks';
 
-export const campaignCommands: CommandTarget = { aggregate: campaign, id: 'campaignId' };
+export const campaignCommands: CommandTarget = {
+  aggregate: campaign,
+  id: 'campaignId',
+  furtherParts: {
+    costId: ({ costs }) => costs.keys(),
+  } satisfies FurtherParts<Campaign>,
+};
 
 /**
  * Lists the names of the mutations that are due in a campaign. A step that is not due is `false`. Officers first agree

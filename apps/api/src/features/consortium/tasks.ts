@@ -8,12 +8,13 @@ import {
   RecordMinutes,
   ReportVotes,
   SignStatutes,
+  type Consortium,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type MeetingDocument } from '@jointly/read-models';
 import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
-import type { CommandTarget, Listed, Steps } from '../joint-actions/kind';
+import type { CommandTarget, Listed, Steps, FurtherParts } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { askToAnswer, type FindTasks, type FoundTask, type PossibleTask } from '../joint-actions/tasks';
 import { partsOfConsortium } from './consortium.fields';
@@ -22,6 +23,13 @@ export const consortiumCommands: CommandTarget = {
   aggregate: consortium,
   id: 'consortiumId',
   parts: partsOfConsortium,
+  furtherParts: {
+    buyerId: ({ signatures }, member) => signatures.filter(({ sellerId }) => sellerId === member).keys(),
+    decisionId: ({ officerDecisions }) => officerDecisions?.keys(),
+    enterpriseId: ({ signatures }) => signatures.keys(),
+    guaranteeId: ({ guarantees, earlierGuarantees = [] }) =>
+      [...guarantees, ...earlierGuarantees].map(([guaranteeId, { enterpriseId }]) => ({ guaranteeId, enterpriseId })),
+  } satisfies FurtherParts<Consortium>,
 };
 
 /** Finds the invitations to meetings. An invitation is a task until the meeting begins or the member names a proxy. */

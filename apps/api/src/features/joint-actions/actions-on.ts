@@ -11,7 +11,6 @@ import {
   type AnyCommandDefinition,
   type FutureState,
   type Instant,
-  type Refusal,
   type StreamId,
 } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
@@ -20,12 +19,14 @@ import { fieldName } from '../../core/graphql/types/field-name';
 import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
 import { draftCommand, refusalInState } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
-import type { CommandTarget } from './kind';
+import type { CommandTarget, Ids } from './kind';
+import { withExplainedRefusals, type ExplainedRefusal } from './optional-fields';
 
 export interface ViewerAction {
   readonly command: string;
   readonly dueAt: Instant | null;
   readonly refusal: UserError | null;
+  readonly dependsOn: readonly string[];
 }
 
 /** The number of coming deadlines that are checked. Later ones do not matter today. */
@@ -35,7 +36,7 @@ const deadlinesChecked = 3;
  * The states that a joint action will have after its coming deadlines. They are cached, since a deadline can calculate
  * the price of every member, and a page asks for the same joint action several times.
  */
-const statesAtDeadlines = oncePerState((state: object, aggregate: AnyAggregate, stream: StreamId) => [
+export const statesAtDeadlines = oncePerState((state: object, aggregate: AnyAggregate, stream: StreamId) => [
   ...futureStates(aggregate, stream, state, deadlinesChecked),
 ]);
 
@@ -45,7 +46,16 @@ interface Candidate {
   readonly inputs: readonly object[];
 }
 
-type Ids = Readonly<Record<string, unknown>>;
+/** The commands of an aggregate that people can send as mutations. */
+export const listCommands = ({ aggregate }: CommandTarget): AnyCommandDefinition[] =>
+  aggregate.commands.filter(({ type, policies }) => isOffered(type) && !policies.includes(systemOnly));
+
+/** The fields for required ids that are not given, such as `deliveryId`. */
+export function listMissingIds({ input }: AnyCommandDefinition, ids: Ids): string[] {
+  const { properties, required = [] } = input;
+  const isId = (field: string) => orThrow(properties[field], 'the schema of a required field').title === 'ID';
+  return required.filter((field) => isId(field) && !(field in ids));
+}
 
 /**
  * The commands on a joint action that the viewer may send. `refusal` says why a command is not possible now. `dueAt` is
@@ -54,16 +64,18 @@ type Ids = Readonly<Record<string, unknown>>;
  * @param onlyMutations the mutations to check; all if absent
  */
 export async function actionsOn(
-  { aggregate, id: idField, parts, wholeInputs }: CommandTarget,
+  target: CommandTarget,
   ids: Ids,
   viewer: Viewer,
   models: ReadModels,
   onlyMutations?: readonly string[],
 ): Promise<ViewerAction[]> {
+  const { aggregate, id: idField, parts, wholeInputs } = target;
   const partIds = (await parts?.(ids[idField] as string, models, viewer)) ?? {};
   const inputsByType = await wholeInputs?.(ids[idField] as string, models);
-  const candidates = aggregate.commands
-    .filter(({ type, policies }) => isOffered(type) && !policies.includes(systemOnly))
+  const candidates = listCommands(target)
+    // A command that takes none of the ids sets up something new.
+    .filter(({ type, input }) => Object.keys(ids).some((field) => field in input.properties) || inputsByType?.[type])
     .filter(({ type }) => !onlyMutations || onlyMutations.includes(fieldName(type)))
     .map((definition) => ({
       definition,
@@ -87,13 +99,10 @@ export async function actionsOn(
 
 /**
  * The inputs with which a command is tried: one for each part that it can name. A command that needs ids of two
- * different parts gets none, since there could be too many combinations.
+ * different parts gets none, and is left to `findFurtherActions`.
  */
-function listInputs({ input }: AnyCommandDefinition, ids: Ids, partIds: Readonly<Record<string, Iterable<string>>>) {
-  const { properties, required = [] } = input;
-  const isId = (field: string) => orThrow(properties[field], 'the schema of a required field').title === 'ID';
-  // The fields for required ids that are not given, such as `deliveryId`.
-  const [partField, ...furtherFields] = required.filter((field) => isId(field) && !(field in ids));
+function listInputs(definition: AnyCommandDefinition, ids: Ids, partIds: Readonly<Record<string, Iterable<string>>>) {
+  const [partField, ...furtherFields] = listMissingIds(definition, ids);
   const hasAllIds = partField === undefined;
   if (hasAllIds) return [ids];
   if (furtherFields.length > 0) return [];
@@ -111,19 +120,28 @@ async function checkCandidate(
   viewer: Viewer,
   models: ReadModels,
 ): Promise<ViewerAction | undefined> {
+  const explained = withExplainedRefusals(definition);
   /** Returns undefined if any of the inputs is accepted, and otherwise the refusal of the first input. */
-  const findRefusal = async (state: FutureState): Promise<Refusal | undefined> => {
-    const refusals = await mapAsync(inputs, (input) => refusalInState(definition, input, viewer, models, state));
+  const findRefusal = async (state: FutureState): Promise<ExplainedRefusal | undefined> => {
+    const refusals = await mapAsync(inputs, (input) => refusalInState(explained, input, viewer, models, state));
     const isAnyAccepted = refusals.some((inputRefusal) => inputRefusal === undefined);
     return isAnyAccepted ? undefined : refusals[0];
   };
   const command = fieldName(definition.type);
   const refusal = await findRefusal(presentState);
   if (refusal?.code === 'NOT_PERMITTED') return undefined;
-  if (refusal) return { command, dueAt: null, refusal: userError(refusal) };
-  for (const state of futureStatesAtDeadlines) {
-    const isRefusedThen = (await findRefusal(state)) !== undefined;
-    if (isRefusedThen) return { command, dueAt: state.due, refusal: null };
+  if (refusal) return { command, dueAt: null, refusal: userError(refusal), dependsOn: refusal.dependsOn ?? [] };
+  const dueAt = await findDueAt(futureStatesAtDeadlines, async (state) => !(await findRefusal(state)));
+  return { command, dueAt, refusal: null, dependsOn: [] };
+}
+
+/** The first deadline after which an action is no longer possible. */
+export async function findDueAt(
+  states: readonly FutureState[],
+  isPossibleIn: (state: FutureState) => Promise<boolean>,
+): Promise<Instant | null> {
+  for (const state of states) {
+    if (!(await isPossibleIn(state))) return state.due;
   }
-  return { command, dueAt: null, refusal: null };
+  return null;
 }

@@ -1,6 +1,6 @@
 // What the API has to know about each kind of joint action.
 import type { Static } from '@sinclair/typebox';
-import { funding, sharingOut } from '@jointly/domain';
+import { funding, sharingOut, type FundingHistory } from '@jointly/domain';
 import { enumSchema, type AnyAggregate, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/types/connection';
@@ -32,6 +32,17 @@ export type ActionStage = Static<typeof actionStageSchema>;
  */
 export type Steps = readonly (string | false)[];
 
+/** Some fields of a command's input, mostly ids. */
+export type Ids = Readonly<Record<string, unknown>>;
+
+/**
+ * For each input field, lists the ids that it can take in a state, the likeliest first. An entry can also be several
+ * ids that belong together. `member` is the enterprise that the viewer acts for.
+ */
+export type FurtherParts<State> = Readonly<
+  Record<string, (state: State, member: string | undefined) => Iterable<string | Ids> | undefined>
+>;
+
 /** An aggregate whose commands act on a joint action, with the ids that are needed to try these commands. */
 export interface CommandTarget {
   readonly aggregate: AnyAggregate;
@@ -43,6 +54,8 @@ export interface CommandTarget {
     models: ReadModels,
     viewer: Viewer,
   ) => Promise<Readonly<Record<string, Iterable<string>>>>;
+  /** Like `parts`, but commands on these are listed only while they are possible, and are never a next step. */
+  readonly furtherParts?: FurtherParts<never>;
   /** Returns the inputs for commands that can't be tried with ids alone, by the command's type. */
   readonly wholeInputs?: (id: string, models: ReadModels) => Promise<Readonly<Record<string, readonly object[]>>>;
 }
@@ -86,5 +99,20 @@ export interface Kind {
 }
 
 /** Commands that several kinds have besides their own. */
-export const fundingCommands: CommandTarget = { aggregate: funding, id: 'actionId' };
+export const fundingCommands: CommandTarget = {
+  aggregate: funding,
+  id: 'actionId',
+  furtherParts: {
+    enterpriseId: ({ fundings }) =>
+      fundings
+        .valueSeq()
+        .reverse()
+        .flatMap(({ contributions }) => contributions.keys()),
+    grantId: ({ fundings }) =>
+      fundings
+        .valueSeq()
+        .reverse()
+        .flatMap(({ grants }) => grants.keys()),
+  } satisfies FurtherParts<FundingHistory>,
+};
 export const sharingOutCommands: CommandTarget = { aggregate: sharingOut, id: 'actionId' };

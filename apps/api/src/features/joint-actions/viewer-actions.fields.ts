@@ -1,13 +1,17 @@
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { flatMapAsync } from 'es-toolkit';
+import type { ReadModels } from '@jointly/installation';
 import { described, instantSchema, nullable } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { defineField } from '../../core/fields/define-field';
 import { userErrorShape } from '../../core/graphql/types/mutation-payload';
+import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn, type ViewerAction } from './actions-on';
+import { findCommonActions, findFurtherActions } from './further-actions';
+import type { CommandTarget } from './kind';
 import { kindOf } from './kinds';
 import { inReleasedOrder } from './order-of-actions';
 
@@ -18,6 +22,10 @@ export const viewerActionShape = defineDocument('ViewerAction', 'An action, and 
     'Until when the viewer can do it. Null if there is no deadline or the action is refused.',
   ),
   refusal: nullable(userErrorShape, 'Why it would be refused now. Null if it is allowed.'),
+  dependsOn: described(
+    Type.Array(Type.String()),
+    'The optional input fields, such as "corrects" or "evidence", that may lift the refusal. It was found without them.',
+  ),
 });
 
 export class ViewerActionsArgs {
@@ -27,22 +35,36 @@ export class ViewerActionsArgs {
 
 /**
  * What the viewer may do with a joint action now, until when, and why other actions are not possible. This is found out
- * by checking the rules of each command. An action on a part, such as a delivery, is listed if there is such a part.
+ * by checking the rules of each command.
  */
 export const viewerActions = defineField(JointAction, 'viewerActions', {
   description:
-    'What the viewer can do here now and until when, and why other actions are refused. Actions on a part, such as one booking, are not included.',
+    'What the viewer can do here now and until when, and why other actions are refused. An action on a part or a member, such as one booking, is allowed if it is possible for one of them. Otherwise it may be absent.',
   type: [viewerActionShape],
   args: ViewerActionsArgs,
   cost: 300,
   // Some actions name a supplier, which is looked up in the directory.
   waitsFor: [directory],
-  async answer(viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> {
-    const actions = await flatMapAsync(kindOf(id).targets, (target) => {
-      // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
-      const ids = { [target.id]: id, ...(enterpriseId && { enterpriseId }) };
-      return actionsOn(target, ids, viewer, models);
-    });
-    return inReleasedOrder(actions);
-  },
+  answer: (viewer, args, models) => listViewerActions(viewer, args, models),
 });
+
+/** @param onlyMutations the mutations of the kind to check; all if absent */
+export async function listViewerActions(
+  viewer: Viewer,
+  { id, enterpriseId }: ViewerActionsArgs & { readonly id: string },
+  models: ReadModels,
+  onlyMutations?: readonly string[],
+): Promise<ViewerAction[]> {
+  const { targets } = kindOf(id);
+  // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
+  const idsFor = (target: CommandTarget) => ({ [target.id]: id, ...(enterpriseId && { enterpriseId }) });
+  const actions = await flatMapAsync(targets, (target) =>
+    actionsOn(target, idsFor(target), viewer, models, onlyMutations),
+  );
+  const isWanted = (mutation: string) =>
+    (onlyMutations?.includes(mutation) ?? true) && !actions.some(({ command }) => command === mutation);
+  const furtherActions = await flatMapAsync(targets, (target) =>
+    findFurtherActions(target, idsFor(target), isWanted, viewer, models),
+  );
+  return [...inReleasedOrder(actions), ...furtherActions, ...(await findCommonActions(id, viewer, models))];
+}

@@ -1,14 +1,22 @@
 // What officers and members have to do in joint sales.
-import { AnswerSaleDate, jointSale, NoteGatePrices, PromiseToSell } from '@jointly/domain';
+import { AnswerSaleDate, jointSale, NoteGatePrices, PromiseToSell, type Sale } from '@jointly/domain';
 import { wholeList, type JointSaleDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { reachOfOffices } from '../../core/rights/offices';
-import type { CommandTarget } from '../joint-actions/kind';
+import type { CommandTarget, FurtherParts } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
 import { partsOfSale } from './sale.fields';
 
-export const saleCommands: CommandTarget = { aggregate: jointSale, id: 'saleId', parts: partsOfSale };
+export const saleCommands: CommandTarget = {
+  aggregate: jointSale,
+  id: 'saleId',
+  parts: partsOfSale,
+  furtherParts: {
+    enterpriseId: ({ promises }) => promises.keys(),
+    fromEnterpriseId: ({ promises }) => promises.keys(),
+  } satisfies FurtherParts<Sale>,
+};
 
 /** Open sales that one of the viewer's enterprises has not answered, and the next steps of officers. */
 export const findSaleTasks: FindTasks = async (search) => {

@@ -6,6 +6,7 @@ import {
   orderRound,
   SetBasket,
   standingPapers,
+  type Round,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { flatMapAsync } from 'es-toolkit';
@@ -13,7 +14,7 @@ import { idsOf } from '@jointly/kernel';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
-import type { CommandTarget } from '../joint-actions/kind';
+import type { CommandTarget, FurtherParts } from '../joint-actions/kind';
 import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
 import { handOutsToConfirm } from './confirmation.fields';
 import { figuresToAccept } from './figures.fields';
@@ -28,6 +29,12 @@ import { wholeList } from '@jointly/read-models';
 export const roundCommands: CommandTarget = {
   aggregate: orderRound,
   id: 'roundId',
+  furtherParts: {
+    // Members who are asked to confirm a taking come first, since few are.
+    enterpriseId: ({ asked, baskets }) => [...(asked?.keys() ?? []), ...baskets.keys()],
+    fromEnterpriseId: ({ baskets }) => baskets.keys(),
+    placeId: ({ places }) => places?.map(({ placeId }) => placeId),
+  } satisfies FurtherParts<Round>,
   parts: async (id, models) => {
     const { round } = await loadRound(id, models);
     const invoiceId = [...standingPapers(round).values()].map(({ owed }) => owed.invoiceId);

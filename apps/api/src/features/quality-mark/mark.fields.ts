@@ -1,17 +1,5 @@
 // The queries on quality marks. A member applies for a mark, is audited, and then holds a licence to use the mark.
-import {
-  AnswerMarkNotice,
-  ApplyForMark,
-  CallOffQualityMark,
-  ChangeMarkCriteria,
-  EditMarkProducts,
-  EditMarkRequirements,
-  licenceAt,
-  qualityMark,
-  RecordMarkAudit,
-  wasLicensed,
-  WithdrawMarkLicence,
-} from '@jointly/domain';
+import { licenceAt, qualityMark, wasLicensed } from '@jointly/domain';
 import {
   directory,
   markHolderShape,
@@ -21,7 +9,6 @@ import {
   type QualityMarkDocument,
 } from '@jointly/read-models';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
-import { fieldName } from '../../core/graphql/types/field-name';
 import { actionsOn, type ViewerAction } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import { ViewerActionsArgs, viewerActionShape } from '../joint-actions/viewer-actions.fields';
@@ -50,23 +37,10 @@ export const markActions = defineField(qualityMarkShape, 'viewerActions', {
   waitsFor: [],
   async answer(viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> {
     const ids = { markId: id, ...(enterpriseId && { enterpriseId }) };
-    return inReleasedOrder(await actionsOn(target, ids, viewer, models, actions));
+    return inReleasedOrder(await actionsOn(target, ids, viewer, models));
   },
 });
 
-/** Everything that people do with an existing mark. */
-const actions = [
-  ChangeMarkCriteria,
-  ApplyForMark,
-  RecordMarkAudit,
-  AnswerMarkNotice,
-  CallOffQualityMark,
-  EditMarkProducts,
-  EditMarkRequirements,
-  WithdrawMarkLicence,
-].map(({ type }) => fieldName(type));
-
-/** Tells `actionsOn` how to try the commands on a mark: which input field has its id, and which members to try. */
 const target: CommandTarget = {
   aggregate: qualityMark,
   id: 'markId',

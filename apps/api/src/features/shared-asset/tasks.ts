@@ -8,8 +8,9 @@ import { reachOfOffices } from '../../core/rights/offices';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
+import { assetParts } from './parts';
 
-export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'assetId' };
+export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'assetId', furtherParts: assetParts };
 
 export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;

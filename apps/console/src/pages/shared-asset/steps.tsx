@@ -60,10 +60,9 @@ export function AssetSteps({ next = [], buttons = [], ...props }: StepsProps) {
   const { asset } = props;
   const fields = buildStepFields(visit, props);
   const mayTake = (step: Step): boolean => {
-    // The API tries each step without input, and so lists `setTariff` and `commissionAsset` as refused: a higher price
-    // needs a later day, and a meter needs its first reading. The people who may change the rules may also take these
-    // two steps, so that right is checked instead.
-    const isRefusedWithoutInput = step === 'setTariff' || step === 'commissionAsset';
+    // The API tries each step without input, and so refuses `commissionAsset` if a meter needs its first reading. The
+    // people who may change the rules may also take this step, so that right is checked instead.
+    const isRefusedWithoutInput = step === 'commissionAsset';
     return maySend(asset, isRefusedWithoutInput ? 'changeAccessRules' : step);
   };
   return (

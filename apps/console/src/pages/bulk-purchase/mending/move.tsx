@@ -18,7 +18,7 @@ type OfMember = OfPurchase & { readonly member: Participant };
 
 /**
  * Whether the viewer may move orders or give leftover goods to a member. Only coordinators and treasurers may.
- * `viewerActions` lists the commands for the viewer's role, but none that is about one member. So the role is
+ * `viewerActions` lists the commands for the viewer's role, but a move only while it is possible. So the role is
  * recognised by `absorbExcessCost`, which is listed for coordinators and treasurers.
  */
 export function mayPassOnGoods(purchase: StaffPurchase): boolean {

@@ -27,7 +27,7 @@ function mayCorrectOrder({ who }: MemberVisit, purchase: StaffPurchase, member: 
   const isMinimumDecided = thresholdMet !== null;
   const hasEndedEarly = phase === 'FAILED' || phase === 'CANCELLED';
   if (!hasOrder || !isMinimumDecided || hasEndedEarly) return false;
-  // `viewerActions` lists no command that is about one member, so the viewer's role is recognised by another one.
+  // `viewerActions` lists a correction only while it is possible, so the viewer's role is told by another command.
   const isCoordinatorOrTreasurer = viewerActions.some(({ command }) => command === 'absorbExcessCost');
   const isOwnFirm = who.me?.enterprises.some(({ id }) => id === member.enterprise?.id);
   if (!isCoordinatorOrTreasurer || isOwnFirm) return false;

@@ -110,12 +110,8 @@ export interface Correcting {
   readonly corrects?: string;
 }
 
-/**
- * Returns the id of the record that the command corrects. To find out which actions to offer, the server also runs
- * rules with an empty input, which throws when a field is read. `{ ...data }` copies the input, so that a missing field
- * is undefined.
- */
-export const correctedId = ({ ...data }: Correcting): string | undefined => data.corrects;
+/** Returns the id of the record that the command corrects. */
+export const correctedId = (data: Correcting): string | undefined => data.corrects;
 
 /** `accepted` has each member's part of the goods. It is set once the delivery is complete. */
 export const deliveryIsIncomplete: PurchaseRule = ({ accepted }) =>

@@ -123,7 +123,8 @@ export const CorrectAgendaItem = consortiumCommand({
     'An officer or a coordinator corrects a motion before its meeting begins. Anything but a lower amount needs the whole notice period, and ends the proxies. One person is enough: only the members’ votes decide.',
   fields: { itemId, motion: described(motionSchema, 'The whole motion, as it should be.') },
   lookups: ({ association, data }) => {
-    const motions = data.motion ? [data.motion] : [];
+    // `viewerActions` checks the sender's rights without a motion.
+    const motions = 'motion' in data && data.motion ? [data.motion] : [];
     return { ...lookUpNamed(association, motions), ...withAssociation({ association, data }) };
   },
   allowed: [isNotClusterAgent],

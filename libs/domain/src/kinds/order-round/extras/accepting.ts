@@ -28,9 +28,7 @@ function unacceptedRefusal({ kind, article: { code, name, unit }, taken, receive
 
 /** A rule of the billing: each figure must have been accepted already, or be named in the command's `accepts`. */
 export const acceptsAllFigures: RoundRule<Accepting> = (round, { actor, data }, known) => {
-  // Rules also run before a form is filled in, to find out whether to offer it. `data` then throws if a missing field
-  // is read. A plain copy returns undefined instead.
-  const { accepts } = { ...data };
+  const { accepts } = data;
   return findFirstRefusal(listOpenFigures(round, known), (figure) => {
     if (!accepts) return unacceptedRefusal(figure);
     if (!accepts.includes(figure.key)) return refusal('FIGURES_CHANGED');

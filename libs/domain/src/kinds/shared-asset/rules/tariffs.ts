@@ -30,7 +30,7 @@ export interface Priced {
  * Whether any price or fee of the tariff is higher than in the former one. A tariff with another unit counts as dearer,
  * since the two can't be compared.
  */
-export function isDearer(tariff: TariffTerms, formerTariff: TariffTerms): boolean {
+export function isDearer(tariff: Omit<TariffTerms, 'startsAt'>, formerTariff: TariffTerms): boolean {
   if (tariff.basis !== formerTariff.basis) return true;
   const hasHigherPrice =
     new Decimal(tariff.member.amount).gt(formerTariff.member.amount) ||

@@ -13,7 +13,10 @@ export function tariffAt(asset: Pick<Asset, 'tariffs' | 'commissionedAt'>, at: I
 }
 
 /** The tariff's fees in minor units; 0 where it has none. */
-export const feesByCause = ({ noShowFee, lateReleaseFee }: TariffTerms): Readonly<Record<FeeCause, number>> => ({
+export const feesByCause = ({
+  noShowFee,
+  lateReleaseFee,
+}: Omit<TariffTerms, 'startsAt'>): Readonly<Record<FeeCause, number>> => ({
   NO_SHOW: noShowFee?.minor ?? 0,
   LATE_RELEASE: lateReleaseFee?.minor ?? 0,
 });

@@ -51,7 +51,7 @@ const isReliedOn = (asset: Asset): boolean =>
 function earliestStart(asset: Asset, terms: TariffInput, now: Instant): Instant {
   const startsAt = latest(now, terms.startsAt ?? now);
   const replacedTariff = tariffAt(asset, startsAt);
-  const needsNotice = replacedTariff && isDearer({ ...terms, startsAt }, replacedTariff) && isReliedOn(asset);
+  const needsNotice = replacedTariff && isDearer(terms, replacedTariff) && isReliedOn(asset);
   return needsNotice ? latest(startsAt, later(now, tariffNoticePeriod(asset))) : startsAt;
 }
 
