@@ -85,7 +85,9 @@ export function describeEntry(visit: Visit, { type, values, sequence, decisions 
   const rejection = isRejection && decisions.find((decision) => decision.sequence === sequence);
   if (rejection && isWithdrawal(rejection, decisions))
     return visit.t('audit.entry.withdrawal', { name: describeActor(visit, rejection.person) });
-  const shownValues = values.filter(({ field, text }) => field !== 'reference' || text !== noReference);
+  const isMissingReference = ({ field, text }: Entry['values'][number]) =>
+    type === 'ItemEntered' && field === 'reference' && text === noReference;
+  const shownValues = values.filter((value) => !isMissingReference(value));
   // Each type of event has a sentence with placeholders, which are named after the event's fields. A value with a
   // `text`, such as a code or a number, is passed on as it is, because the sentence puts it into words itself.
   // The text of an amount is in minor units, and is not for people.
