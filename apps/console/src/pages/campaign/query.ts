@@ -7,6 +7,7 @@ import { fundingFields } from '../../parts/funding/query';
 import { dueFields } from '../../parts/tasks/due';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
+import { foundSupplierFields } from '../../parts/pickers/find-supplier';
 
 const budgetFields = graphql(
   `
@@ -107,14 +108,7 @@ export const campaignDocument = graphql(
         }
       }
       suppliers(first: 100, search: $supplier) @include(if: $runs) {
-        pageInfo {
-          hasNextPage
-        }
-        nodes {
-          id
-          name
-          status
-        }
+        ...FoundSuppliers
       }
       sharedAssets(first: 50) @include(if: $runs) {
         nodes {
@@ -136,6 +130,7 @@ export const campaignDocument = graphql(
     savingFields,
     actionSavingFields,
     proposalFields,
+    foundSupplierFields,
   ],
 );
 

@@ -3,6 +3,7 @@ import { proposalFields } from '../../parts/approvals/decisions';
 import { dueFields } from '../../parts/tasks/due';
 import { stageFields } from '../../parts/money/gain';
 import { savingFields } from '../../parts/results/calculation';
+import { priceFields, termsFields } from './fields.query';
 
 /**
  * A joint sale as the member `$firm` sees it. `part` has that member's promise, deliveries and share, and `results` and
@@ -27,11 +28,7 @@ export const saleDocument = graphql(
             name
           }
           prices {
-            grade
-            unitPrice {
-              amount
-              currency
-            }
+            ...PriceFields
           }
         }
         item {
@@ -39,27 +36,12 @@ export const saleDocument = graphql(
           unit
         }
         terms {
-          grades
-          advance
-          priceAlone
-          taxRate
-          advancesFrom
-          overpaid
-          rejectsBorneBy
-          countedWeight
-          target {
-            value
-            unit
-          }
+          ...SaleTermsFields
         }
         gatePrices {
           isCorrectedAfterOffer
           prices {
-            grade
-            unitPrice {
-              amount
-              currency
-            }
+            ...PriceFields
           }
         }
         contract {
@@ -68,11 +50,7 @@ export const saleDocument = graphql(
             rate
           }
           prices {
-            grade
-            unitPrice {
-              amount
-              currency
-            }
+            ...PriceFields
           }
         }
         part(enterpriseId: $firm) {
@@ -136,7 +114,7 @@ export const saleDocument = graphql(
       }
     }
   `,
-  [dueFields, savingFields, stageFields, proposalFields],
+  [dueFields, savingFields, stageFields, proposalFields, termsFields, priceFields],
 );
 
 export type Sale = ResultField<typeof saleDocument, 'jointSale'>;

@@ -11,16 +11,7 @@ import { actionSavingFields } from '../../parts/results/action-savings';
 import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 import { partsDocument } from './parts.query';
 import { sheetFields } from './sheet.query';
-
-const priceFields = graphql(`
-  fragment PriceFields on GradePrice {
-    grade
-    unitPrice {
-      amount
-      currency
-    }
-  }
-`);
+import { priceFields, termsFields } from './fields.query';
 
 /**
  * A sale with everything that officers need, and the actions that they can take now. Gate prices are those that traders
@@ -41,18 +32,7 @@ const staffDocument = graphql(
           unitDecimals
         }
         terms {
-          grades
-          advance
-          priceAlone
-          taxRate
-          advancesFrom
-          overpaid
-          rejectsBorneBy
-          countedWeight
-          target {
-            value
-            unit
-          }
+          ...SaleTermsFields
         }
         promised {
           value
@@ -271,7 +251,16 @@ const staffDocument = graphql(
       }
     }
   `,
-  [actionSavingFields, dueFields, earlierPaperFields, priceFields, proposalFields, rejectedPaperFields, sheetFields],
+  [
+    actionSavingFields,
+    dueFields,
+    earlierPaperFields,
+    priceFields,
+    proposalFields,
+    rejectedPaperFields,
+    sheetFields,
+    termsFields,
+  ],
 );
 
 /** Loads what officers see of a sale, and the list of all members. Returns undefined if the sale does not exist. */

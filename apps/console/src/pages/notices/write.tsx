@@ -6,31 +6,30 @@ import type { Page } from '../../page';
 import { findPathOfAction } from '../../parts/joint-actions/folders';
 import { formPage } from '../../parts/page-content';
 import { useVisit } from '../../visit';
+import { refusalFields } from '../../api/refusal.query';
 import { loadBoard } from './board';
 
-const document = graphql(`
-  query NoticePreview($actionId: ID, $text: String!) {
-    noticePreview(actionId: $actionId, text: $text) {
-      memberCount
-      unreachedNames
-      mailCount
-      phoneCount
-      textMessage
-      segmentsPerPhone
-      textMessageCount
-      waitsForMorning
-      refusal {
-        code
-        message
-        path
-        values {
-          name
-          text
+const document = graphql(
+  `
+    query NoticePreview($actionId: ID, $text: String!) {
+      noticePreview(actionId: $actionId, text: $text) {
+        memberCount
+        unreachedNames
+        mailCount
+        phoneCount
+        textMessage
+        segmentsPerPhone
+        textMessageCount
+        waitsForMorning
+        refusal {
+          ...RefusalFields
+          path
         }
       }
     }
-  }
-`);
+  `,
+  [refusalFields],
+);
 
 type Messages = ResultField<typeof document, 'noticePreview'>;
 

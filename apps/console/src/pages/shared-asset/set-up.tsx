@@ -9,7 +9,7 @@ import { Contributors, loadFormOptions } from '../../parts/funding/contributors'
 import type { Suppliers } from '../../parts/funding/creditor';
 import { Raised } from '../../parts/funding/raised';
 import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/steps';
-import { searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
+import { foundSupplierFields, searchedSupplier, WithSupplierSearch } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import {
   AssetSteps,
@@ -23,20 +23,16 @@ import { Prices } from './prices';
 import type { Asset } from './asset.query';
 import { Waiting } from '../../parts/tasks/due';
 
-const suppliersDocument = graphql(`
-  query SuppliersOfEquipment($search: String) {
-    suppliers(first: 100, search: $search) {
-      pageInfo {
-        hasNextPage
-      }
-      nodes {
-        id
-        name
-        status
+const suppliersDocument = graphql(
+  `
+    query SuppliersOfEquipment($search: String) {
+      suppliers(first: 100, search: $search) {
+        ...FoundSuppliers
       }
     }
-  }
-`);
+  `,
+  [foundSupplierFields],
+);
 
 /** Loads the suppliers for the forms of officers. Somebody who acts for a member has no such forms. */
 export async function loadSuppliersForOfficer(visit: MemberVisit) {

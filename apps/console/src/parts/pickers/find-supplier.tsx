@@ -1,7 +1,22 @@
+import { graphql } from '../../api/graphql';
 import type { Mutation } from '../../api/mutations';
 import { AboveForm, type WithChildren } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { Search } from './search';
+
+/** What a form needs to offer suppliers, and `FindSupplier` to know that there are more. */
+export const foundSupplierFields = graphql(`
+  fragment FoundSuppliers on SupplierConnection {
+    pageInfo {
+      hasNextPage
+    }
+    nodes {
+      id
+      name
+      status
+    }
+  }
+`);
 
 /** The parameter of the page's address with the searched name. */
 const parameterName = 'supplier';

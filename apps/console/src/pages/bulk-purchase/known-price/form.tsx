@@ -8,7 +8,7 @@ import type { PageContent } from '../../../frame';
 import { bookValue } from '../../../parts/joint-actions/book';
 import { withHeader } from '../../../parts/page-content';
 import { loadClusters } from '../../../parts/pickers/clusters';
-import { FindSupplier, searchedSupplier } from '../../../parts/pickers/find-supplier';
+import { foundSupplierFields, FindSupplier, searchedSupplier } from '../../../parts/pickers/find-supplier';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import { onlyActive } from '../../../parts/pickers/parties';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
@@ -16,20 +16,16 @@ import { loadEarlierPurchase, readWholePurchase, type Earlier } from './earlier'
 import { Comparison, Goods, Orders, Price, RareFields, Tiers } from './fields';
 import { linkWithAddedSupplier } from '../add-supplier';
 
-const suppliersDocument = graphql(`
-  query SuppliersToBuyFrom($supplier: String) {
-    suppliers(first: 100, search: $supplier, isBuyer: false) {
-      pageInfo {
-        hasNextPage
-      }
-      nodes {
-        id
-        name
-        status
+const suppliersDocument = graphql(
+  `
+    query SuppliersToBuyFrom($supplier: String) {
+      suppliers(first: 100, search: $supplier, isBuyer: false) {
+        ...FoundSuppliers
       }
     }
-  }
-`);
+  `,
+  [foundSupplierFields],
+);
 
 /** @param purchaseId the purchase that is corrected */
 export async function buildPriceForm(visit: MemberVisit, earlier: Earlier, purchaseId?: string) {

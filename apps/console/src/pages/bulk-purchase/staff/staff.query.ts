@@ -2,6 +2,7 @@ import { graphql } from '../../../api/graphql';
 import { dueFields } from '../../../parts/tasks/due';
 import { proposalFields } from '../../../parts/approvals/decisions';
 import { rejectedPaperFields } from '../../../parts/approvals/rejected-papers';
+import { foundSupplierFields } from '../../../parts/pickers/find-supplier';
 import { recordFields } from './records.query';
 
 /**
@@ -224,16 +225,9 @@ export const staffDocument = graphql(
         ...ProposalFields
       }
       suppliers(first: 100, search: $supplier, isBuyer: false) {
-        pageInfo {
-          hasNextPage
-        }
-        nodes {
-          id
-          name
-          status
-        }
+        ...FoundSuppliers
       }
     }
   `,
-  [dueFields, proposalFields, recordFields, rejectedPaperFields],
+  [dueFields, proposalFields, recordFields, rejectedPaperFields, foundSupplierFields],
 );

@@ -2,6 +2,7 @@ import { graphql } from '../../../api/graphql';
 import { loadClusters } from '../../../parts/pickers/clusters';
 import { searchedSupplier } from '../../../parts/pickers/find-supplier';
 import type { MemberVisit } from '../../../visit';
+import { priceFields, termsFields } from '../fields.query';
 import { loadPastSale } from './past-sale';
 
 const buyersDocument = graphql(`
@@ -27,74 +28,54 @@ const buyersDocument = graphql(`
 `);
 
 /** What "Do this again" copies. Dates and papers are never copied. */
-const earlierDocument = graphql(`
-  query SaleToRepeat($id: ID!) {
-    jointSale(id: $id) {
-      title
-      hasSeveralLots
-      cluster {
-        id
-      }
-      item {
-        name
-        unit
-        unitDecimals
-        specification
-      }
-      terms {
-        grades
-        advance
-        priceAlone
-        taxRate
-        advancesFrom
-        overpaid
-        rejectsBorneBy
-        countedWeight
-        target {
-          value
+const earlierDocument = graphql(
+  `
+    query SaleToRepeat($id: ID!) {
+      jointSale(id: $id) {
+        title
+        hasSeveralLots
+        cluster {
+          id
+        }
+        item {
+          name
           unit
+          unitDecimals
+          specification
         }
-      }
-      gatePrices {
-        prices {
-          grade
-          unitPrice {
-            amount
-            currency
+        terms {
+          ...SaleTermsFields
+        }
+        gatePrices {
+          prices {
+            ...PriceFields
           }
         }
-      }
-      contract {
-        buyer {
-          id
-          name
-          status
-        }
-        prices {
-          grade
-          unitPrice {
-            amount
-            currency
+        contract {
+          buyer {
+            id
+            name
+            status
+          }
+          prices {
+            ...PriceFields
           }
         }
-      }
-      offers {
-        buyer {
-          id
-          name
-          status
-        }
-        prices {
-          grade
-          unitPrice {
-            amount
-            currency
+        offers {
+          buyer {
+            id
+            name
+            status
+          }
+          prices {
+            ...PriceFields
           }
         }
       }
     }
-  }
-`);
+  `,
+  [termsFields, priceFields],
+);
 
 const loadEarlier = async (visit: MemberVisit, id: string) =>
   id.startsWith('recorded_') ? loadPastSale(visit, id) : (await visit.query(earlierDocument, { id })).jointSale;

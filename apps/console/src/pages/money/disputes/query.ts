@@ -2,6 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../../api/graphql';
 import { proposalFields } from '../../../parts/approvals/decisions';
+import { refusalFields } from '../../../api/refusal.query';
 
 const disputeFields = graphql(`
   fragment DisputeFields on Dispute {
@@ -124,12 +125,7 @@ export const disputeDocument = graphql(
       lineActions(id: $id, enterpriseId: $firm) @include(if: $isLine) {
         command
         refusal {
-          code
-          message
-          values {
-            name
-            text
-          }
+          ...RefusalFields
         }
       }
       proposals(aboutRecords: false) {
@@ -137,7 +133,7 @@ export const disputeDocument = graphql(
       }
     }
   `,
-  [disputeFields, proposalFields],
+  [disputeFields, proposalFields, refusalFields],
 );
 
 export type Dispute = ResultOf<typeof disputeFields>;

@@ -6,6 +6,7 @@ import { chunk, mapAsync } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
+import { refusalFields } from '../../../api/refusal.query';
 import { articleFields } from '../fields.query';
 import { readDraft, readLine, applyStep, toDraft, type Draft, type SavedLine } from './draft';
 import { applyChanges, findChanges, readFirstLines, type EditedBasket } from './changes';
@@ -42,41 +43,39 @@ const articlesDocument = graphql(
   [articleFields],
 );
 
-const quoteDocument = graphql(`
-  query BasketQuote($id: ID!, $lines: [BasketLineInput!]!) {
-    orderRound(id: $id) {
-      basketQuote(lines: $lines) {
-        limitWithTax {
-          amount
-          currency
-        }
-        provenSavingOnGoods {
-          amount
-          currency
-        }
-        lines {
-          quantity
-          article {
-            code
-          }
-          amount {
+const quoteDocument = graphql(
+  `
+    query BasketQuote($id: ID!, $lines: [BasketLineInput!]!) {
+      orderRound(id: $id) {
+        basketQuote(lines: $lines) {
+          limitWithTax {
             amount
             currency
           }
-        }
-        refusal {
-          code
-          message
-          path
-          values {
-            name
-            text
+          provenSavingOnGoods {
+            amount
+            currency
+          }
+          lines {
+            quantity
+            article {
+              code
+            }
+            amount {
+              amount
+              currency
+            }
+          }
+          refusal {
+            ...RefusalFields
+            path
           }
         }
       }
     }
-  }
-`);
+  `,
+  [refusalFields],
+);
 
 /** The most lines that the API prices at once. */
 const mostLines = 200;

@@ -4,6 +4,7 @@ import { proposalFields } from '../../../parts/approvals/decisions';
 import { takingFields } from '../extras/takings.query';
 import { basketFields, roundFields } from '../fields.query';
 import { actionSavingFields } from '../../../parts/results/action-savings';
+import { refusalFields } from '../../../api/refusal.query';
 
 export const memberDocument = graphql(
   `
@@ -23,12 +24,7 @@ export const memberDocument = graphql(
         viewerActions(enterpriseId: $enterpriseId) {
           command
           refusal {
-            code
-            message
-            values {
-              name
-              text
-            }
+            ...RefusalFields
           }
         }
         basket(enterpriseId: $enterpriseId) {
@@ -79,7 +75,7 @@ export const memberDocument = graphql(
       }
     }
   `,
-  [actionSavingFields, roundFields, basketFields, proposalFields, takingFields],
+  [actionSavingFields, roundFields, basketFields, proposalFields, takingFields, refusalFields],
 );
 
 export type MemberRound = ResultField<typeof memberDocument, 'orderRound'>;

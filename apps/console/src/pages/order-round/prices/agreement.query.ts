@@ -6,6 +6,7 @@ import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
 import { idOfBook, type MemberVisit } from '../../../visit';
 import { proposalFields } from '../../../parts/approvals/decisions';
+import { refusalFields } from '../../../api/refusal.query';
 import { termsFields } from '../fields.query';
 
 const agreementFields = graphql(
@@ -33,12 +34,7 @@ const agreementFields = graphql(
           name
         }
         refusal {
-          code
-          message
-          values {
-            name
-            text
-          }
+          ...RefusalFields
         }
       }
       versions {
@@ -71,7 +67,7 @@ const agreementFields = graphql(
       }
     }
   `,
-  [termsFields],
+  [termsFields, refusalFields],
 );
 export type Agreement = ResultOf<typeof agreementFields>;
 

@@ -1,6 +1,7 @@
 import { graphql, type ResultField } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import type { MemberVisit } from '../../../visit';
+import { refusalFields } from '../../../api/refusal.query';
 import { articleFields, termsFields } from '../fields.query';
 import type { StaffRound } from './query';
 
@@ -36,12 +37,7 @@ const document = graphql(
             currency
           }
           refusal {
-            code
-            message
-            values {
-              name
-              text
-            }
+            ...RefusalFields
           }
           orderedArticles {
             outcome
@@ -57,7 +53,7 @@ const document = graphql(
       }
     }
   `,
-  [articleFields, termsFields],
+  [articleFields, termsFields, refusalFields],
 );
 
 export type NewerPrices = NonNullable<ResultField<typeof document, 'orderRound'>['newerPrices']>;

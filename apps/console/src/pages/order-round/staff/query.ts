@@ -8,6 +8,7 @@ import { confirmationFields } from './confirmation.query';
 import { paperFields } from './invoice.query';
 import { dueFields } from '../../../parts/tasks/due';
 import { actionSavingFields } from '../../../parts/results/action-savings';
+import { refusalFields } from '../../../api/refusal.query';
 
 const document = graphql(
   `
@@ -65,12 +66,7 @@ const document = graphql(
         order(without: $without, roundUp: $roundUp) {
           basketCount
           refusal {
-            code
-            message
-            values {
-              name
-              text
-            }
+            ...RefusalFields
           }
           goods {
             amount
@@ -157,12 +153,7 @@ const document = graphql(
         }
         ...HandOutsToConfirmFields
         billingRefusal {
-          code
-          message
-          values {
-            name
-            text
-          }
+          ...RefusalFields
         }
         billDifferences {
           articles
@@ -221,7 +212,7 @@ const document = graphql(
       }
     }
   `,
-  [actionSavingFields, dueFields, roundFields, waitingFields, paperFields, confirmationFields],
+  [actionSavingFields, dueFields, roundFields, waitingFields, paperFields, confirmationFields, refusalFields],
 );
 
 type Answer = ResultField<typeof document, 'orderRound'>;

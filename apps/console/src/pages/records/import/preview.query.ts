@@ -6,6 +6,7 @@ import { graphql, type ResultField } from '../../../api/graphql';
 import { loadList } from '../../../parts/lists/load-list';
 import { loadSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
+import { refusalFields } from '../../../api/refusal.query';
 
 const membersDocument = graphql(`
   query MembersOfPastActions($after: String) {
@@ -25,54 +26,52 @@ const membersDocument = graphql(`
   }
 `);
 
-const planDocument = graphql(`
-  query PastActionList($text: String, $file: String, $choices: ListChoicesInput) {
-    pastActionList(text: $text, file: $file, choices: $choices) {
-      actions {
-        row
-        kind
-        title
-        happenedAt
-        memberCount
-        status
-        isSent
-        similarRow
-        total {
-          amount
-          currency
-        }
-        saved {
-          amount
-          currency
-        }
-        recordedAction {
-          id
+const planDocument = graphql(
+  `
+    query PastActionList($text: String, $file: String, $choices: ListChoicesInput) {
+      pastActionList(text: $text, file: $file, choices: $choices) {
+        actions {
+          row
+          kind
+          title
+          happenedAt
+          memberCount
+          status
+          isSent
+          similarRow
           total {
             amount
             currency
           }
-        }
-        question {
-          code
-          options
-          answer
-        }
-        refusal {
-          code
-          message
-          values {
-            name
-            text
+          saved {
+            amount
+            currency
           }
-        }
-        similarActions {
-          id
-          title
+          recordedAction {
+            id
+            total {
+              amount
+              currency
+            }
+          }
+          question {
+            code
+            options
+            answer
+          }
+          refusal {
+            ...RefusalFields
+          }
+          similarActions {
+            id
+            title
+          }
         }
       }
     }
-  }
-`);
+  `,
+  [refusalFields],
+);
 
 export type PlannedAction = ResultField<typeof planDocument, 'pastActionList'>['actions'][number];
 

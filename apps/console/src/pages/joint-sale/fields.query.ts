@@ -1,0 +1,29 @@
+// The fields that several queries about a sale share.
+import { graphql } from '../../api/graphql';
+
+export const termsFields = graphql(`
+  fragment SaleTermsFields on SaleTerms {
+    grades
+    advance
+    priceAlone
+    taxRate
+    advancesFrom
+    overpaid
+    rejectsBorneBy
+    countedWeight
+    target {
+      value
+      unit
+    }
+  }
+`);
+
+export const priceFields = graphql(`
+  fragment PriceFields on GradePrice {
+    grade
+    unitPrice {
+      amount
+      currency
+    }
+  }
+`);
