@@ -25,4 +25,8 @@ export class UnreadableTable extends Error {
   constructor(readonly reason: UnreadableReason) {
     super(sentences[reason]);
   }
+
+  get isTooLong(): boolean {
+    return this.reason === 'TOO_LARGE' || this.reason === 'TOO_MANY_ROWS';
+  }
 }

@@ -31,10 +31,10 @@ import { domainData } from '../../../core/graphql/types/input';
 import type { Envelope } from '../../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../../core/queries/query';
 import { refusalNow } from '../../../core/queries/refusal';
+import { listContentFields } from '../../../core/fields/list-content';
 import { EvidenceFiles } from '../../papers/evidence-files.service';
 import { findKnownArticles } from './known-articles.fields';
 import { readingFields } from './payload';
-import { mostCharacters } from './price-list-columns.fields';
 import { listImportRefusals, toArticle, tooLong, type PriceReading } from './refusals';
 
 const maxProblems = 50;
@@ -54,12 +54,7 @@ const sectionTaxRate = named(
 const input = objectSchema({
   supplierId: supplierIdSchema,
   ...bookField,
-  text: optional(
-    Type.String({ maxLength: mostCharacters, must: 'have 10 million characters at most' }),
-    'Pasted cells, or the text of a .csv file.',
-  ),
-  file: optional(
-    Type.String({ maxLength: mostCharacters, must: 'be a file of 7 MB at most, as Base64' }),
+  ...listContentFields(
     'In place of `text`: an .xlsx, .xls, .ods, .csv or BNN file of 7 MB at most, as Base64. It is kept as the supplier’s offer.',
   ),
   choices: optional(listChoicesSchema, 'What the person says about columns and cells. See `priceListColumns`.'),
@@ -115,8 +110,7 @@ async function readArticles(data: Input, known: PriceListKnown) {
   };
   const reading = await readListInThread(prices, list).catch((error: unknown) => {
     if (!(error instanceof UnreadableTable)) throw error;
-    const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
-    throw new MalformedCommand([isTooLong ? tooLong(field) : roundRefusal('PRICE_FILE_UNREADABLE', { field })]);
+    throw new MalformedCommand([error.isTooLong ? tooLong(field) : roundRefusal('PRICE_FILE_UNREADABLE', { field })]);
   });
   const refusals = listImportRefusals(reading, known.currency, field);
   if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, maxProblems));

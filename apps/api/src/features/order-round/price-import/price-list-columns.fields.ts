@@ -1,6 +1,5 @@
 // Shows how a price list is understood, before it is imported.
 import { Type } from '@sinclair/typebox';
-import { MaxLength } from 'class-validator';
 import { described } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { prices, readListInThread } from '@jointly/tables';
@@ -14,11 +13,9 @@ import {
 } from '../../../core/fields/list-choices';
 import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
+import { MaxListLength } from '../../../core/fields/list-content';
 import { BookArgs } from '../../accounts/book.args';
 import { isCoordinatorOfBook } from '../reading';
-
-export const mostCharacters = 10_000_000;
-const tooLong = { message: 'must have 10 million characters at most' };
 
 export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. It is left out.', {
   sheet: described(Type.String(), 'The name of the sheet.'),
@@ -27,11 +24,11 @@ export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. 
 
 class PriceListColumnsArgs extends BookArgs {
   @OptionalArg(String, 'Pasted cells, or the text of a .csv file.')
-  @MaxLength(mostCharacters, tooLong)
+  @MaxListLength()
   text?: string | null;
 
   @OptionalArg(String, 'In place of `text`: an .xlsx, .xls, .ods, .csv or BNN file, as Base64.')
-  @MaxLength(mostCharacters, tooLong)
+  @MaxListLength()
   file?: string | null;
 
   @ChoicesArg()

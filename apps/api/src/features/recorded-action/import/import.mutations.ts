@@ -1,6 +1,5 @@
 // Imports a spreadsheet of past actions. Each action is one command, so it is entered wholly or not at all.
 import { setImmediate as letOthersGo } from 'node:timers/promises';
-import { Type } from '@sinclair/typebox';
 import { chunk } from 'es-toolkit';
 import { objectSchema, RecordJointAction, refusal, roundRefusal as listRefusal } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
@@ -14,8 +13,9 @@ import { listChoicesSchema } from '../../../core/fields/list-choices';
 import { domainData } from '../../../core/graphql/types/input';
 import type { Envelope } from '../../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../../core/queries/query';
+import { listContentFields } from '../../../core/fields/list-content';
 import { actionsAtOnce, modelsOfPlan, planImport, type Plan } from './plan';
-import { mostCharacters, type SentList } from './reading';
+import type { SentList } from './reading';
 
 const name = 'ImportPastActions';
 const mostRefusals = 50;
@@ -24,14 +24,7 @@ const mostProposals = 50;
 const limits = `${pastActionLimits.rows} rows, and ${pastActionLimits.figures} figures in members’ columns`;
 
 const input = objectSchema({
-  text: optional(
-    Type.String({ maxLength: mostCharacters, must: 'have 10 million characters at most' }),
-    'Pasted cells, or the text of a .csv file.',
-  ),
-  file: optional(
-    Type.String({ maxLength: mostCharacters, must: 'be a file of 7 MB at most, as Base64' }),
-    'In place of `text`: an .xlsx, .xls, .ods or .csv file of 7 MB at most, as Base64.',
-  ),
+  ...listContentFields('In place of `text`: an .xlsx, .xls, .ods or .csv file of 7 MB at most, as Base64.'),
   choices: optional(listChoicesSchema, 'What the person says about columns, cells and names. See `pastActionList`.'),
 });
 
@@ -67,8 +60,7 @@ const checkedActions = defineQuery({
     const field = list.file === undefined ? 'text' : 'file';
     const plan = await planImport(viewer, list, models).catch((error: unknown) => {
       if (!(error instanceof UnreadableTable)) throw error;
-      const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
-      throw new MalformedCommand([isTooLong ? tooLong(field) : listRefusal('PRICE_FILE_UNREADABLE', { field })]);
+      throw new MalformedCommand([error.isTooLong ? tooLong(field) : listRefusal('PRICE_FILE_UNREADABLE', { field })]);
     });
     const refusals = listRefusals(plan, field);
     if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, mostRefusals));

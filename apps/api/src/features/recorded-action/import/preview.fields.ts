@@ -1,7 +1,6 @@
 // Shows what the import of a spreadsheet of past actions would do.
 import { setImmediate as letOthersGo } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
-import { MaxLength } from 'class-validator';
 import { compact } from 'es-toolkit';
 import { calculateRecordShares, calculateRecordTotal, idSchema, recordStatementFields } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -13,21 +12,19 @@ import { defineField } from '../../../core/fields/define-field';
 import { checkedChoices, ChoicesArg, listColumnShape, refuseUnreadable } from '../../../core/fields/list-choices';
 import { userError, userErrorShape } from '../../../core/graphql/types/mutation-payload';
 import { forbidden } from '../../../core/http/fault';
+import { MaxListLength } from '../../../core/fields/list-content';
 import { findSimilarIds } from '../repeats/similar';
 import { statusSchema } from './earlier';
 import { actionsAtOnce, modelsOfPlan, planImport, type Plan, type PlannedAction } from './plan';
-import { mostCharacters } from './reading';
 import { loadSimilarRowFinder } from './twins';
-
-const tooLong = { message: 'must have 10 million characters at most' };
 
 class PastActionListArgs {
   @OptionalArg(String, 'Pasted cells, or the text of a .csv file.')
-  @MaxLength(mostCharacters, tooLong)
+  @MaxListLength()
   text?: string | null;
 
   @OptionalArg(String, 'In place of `text`: an .xlsx, .xls, .ods or .csv file, as Base64.')
-  @MaxLength(mostCharacters, tooLong)
+  @MaxListLength()
   file?: string | null;
 
   @ChoicesArg()

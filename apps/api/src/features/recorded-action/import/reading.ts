@@ -8,8 +8,6 @@ import { wholeList } from '@jointly/read-models';
 import { pastActions, readListInThread, type ListChoices, type ListedAction } from '@jointly/tables';
 import { decodeContent } from '../../../core/fields/list-choices';
 
-export const mostCharacters = 10_000_000;
-
 export interface SentList {
   readonly text?: string | null;
   readonly file?: string | null;
