@@ -1,14 +1,12 @@
-import { limits } from '../../../apps/api/src/core/graphql/execution/options';
 import { caughtUp } from '../../support/harness/caught-up';
 import { eventually, moveClock, proposals, verdict, type Client } from '../../support/harness/client';
 import { jointly } from '../../support/harness/command-line';
 import { signedIn } from '../../support/harness/sign-in';
-import { freshDirectory, SpawnedServer } from '../../support/harness/spawned-server';
-import { afterTest, step } from '../../support/harness/story';
+import { step } from '../../support/harness/story';
 import { flour, recordRows } from '../../support/scenes/flour';
 import { birr, evidence, found, giveRole } from '../../support/scenes/village';
 import { personOf } from '../../support/scenes/workshop';
-import { answersTo, everyQuestion, filesIn, pagesFor } from './reading';
+import { answersTo, everyQuestion, filesIn, pagesFor, serverForLongQuestions } from './reading';
 import { patternOf, upload } from './secrets';
 
 /** The third member's quantity and cost, the total, and the bill. */
@@ -33,12 +31,7 @@ async function readTask(person: Client) {
 }
 
 test('A recorded action shows each person only what they need', async () => {
-  jest.replaceProperty(limits, 'cost', Infinity);
-  jest.replaceProperty(limits, 'tokens', Infinity);
-  jest.replaceProperty(limits, 'usesBeforeCompiling', 0);
-  afterTest(() => jest.restoreAllMocks());
-  const server = await SpawnedServer.here(freshDirectory(), { JOINTLY_WORK_PER_PERSON: '1000000' });
-  afterTest(() => server.discard());
+  const server = await serverForLongQuestions();
   const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
   const { coordinator, treasurer } = village.by;
   for (const [index, officer] of (['coordinator', 'treasurer'] as const).entries()) {
