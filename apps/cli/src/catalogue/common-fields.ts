@@ -7,10 +7,11 @@ const fewestUses = 5;
 
 /** Returns the meaning of each common field by its name. Of two meanings for one name, the more frequent is kept. */
 export function findCommonMeanings(definitions: readonly EventDefinition[]): ReadonlyMap<string, string> {
-  const meanings = definitions
-    .flatMap(({ schema }) => fieldsOf(schema as FieldSchema))
-    .flatMap(({ name, field }) => (field.says ? [[name, field.says] as const] : []));
-  const usesOfEach = [...groupBy(meanings, ([name, meaning]) => `${name} ${meaning}`).values()];
-  const common = usesOfEach.filter((uses) => uses.length >= fewestUses);
-  return new Map(sortBy(common, ['length']).flat());
+  const fields = definitions.flatMap(({ schema }) => fieldsOf(schema as FieldSchema));
+  const uses = fields.flatMap(({ name, field }) => (field.says ? { name, meaning: field.says } : []));
+  const groups = [...groupBy(uses, ({ name, meaning }) => `${name} ${meaning}`).values()];
+  const commonGroups = groups.filter((group) => group.length >= fewestUses);
+  // A later entry of a map replaces an earlier one.
+  const rarestFirst = sortBy(commonGroups, ['length']).flat();
+  return new Map(rarestFirst.map(({ name, meaning }) => [name, meaning]));
 }
