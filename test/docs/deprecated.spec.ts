@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { difference, groupBy, memoize } from 'es-toolkit';
+import { compact, difference, groupBy, memoize } from 'es-toolkit';
 import { deprecations } from '../../apps/api/src/core/graphql/deprecations';
 import {
   current,
@@ -112,4 +112,23 @@ it('Every deprecated part names its successor by a coordinate, and names only cu
     return !names[0]?.includes('.') || !names.every((name) => currentNames.has(name));
   });
   expect(wrong.map(({ coordinate }) => coordinate)).toEqual([]);
+});
+
+it('Each role that may use a deprecated operation may also use one that its reason names', () => {
+  const rows = read('docs/reference/permissions.md')
+    .split('\n')
+    .filter((line) => line.includes('| ✓'))
+    .map((line) => line.split('|'));
+  const rootType = /^(Query|Mutation)\./;
+  const findRow = (name: string) => rows.find(([, title]) => title!.includes(`\`${name.replace(rootType, '')}\``));
+  const operations = deprecated.filter(({ coordinate }) => findRow(coordinate));
+  expect(operations.length).toBeGreaterThan(5);
+
+  const withStrandedRole = operations.filter(({ coordinate, deprecationReason }) => {
+    const successors = compact(namesIn(deprecationReason!).map(findRow));
+    const hasSuccessor = (column: number) => successors.some((row) => row[column]!.includes('✓'));
+    return findRow(coordinate)!.some((cell, column) => cell.includes('✓') && !hasSuccessor(column));
+  });
+  // Its successor is no operation, but a field that every delegate may read.
+  expect(withStrandedRole.map(({ coordinate }) => coordinate)).toEqual(['Query.myObligations']);
 });

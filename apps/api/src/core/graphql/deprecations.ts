@@ -6,8 +6,14 @@ const withReason = (coordinates: readonly string[], reason: string): Record<stri
 
 const countsBillsOnce = 'It counts each bill once, after disputes and write-offs.';
 const countsActivity = 'It counts the members that did something, whether or not they have paid.';
+const countsActions = 'It counts the joint actions in which the member did something, whether or not it has paid.';
+const countsCommitments = 'It counts single commitments, and a late one is not kept.';
 const countsOnTime = 'It counts a commitment as kept only if it was met in full and on time.';
 const countsLikeResults = 'It takes savings, participation and kept commitments from `results`.';
+
+// Roles such as the commission and development agents may not ask `Query.results`, so they need another successor.
+const forTotalsOnly = (successors: string): string => `Roles that see only totals use ${successors}.`;
+const keptInTotals = forTotalsOnly('`JointAction.results` or `Cluster.quarters`');
 
 const savings = {
   'Enterprise.savings': `Use \`Enterprise.results\`. ${countsBillsOnce} \`Query.savings\` has the stages and bases.`,
@@ -20,31 +26,29 @@ const participation = {
   'Enterprise.participation':
     'Use `Enterprise.results`. It counts what the member did, paid or not. `Query.participation` has the invitations.',
   'JointAction.participation': `Use \`JointAction.results\`. ${countsActivity} \`Query.participation\` has the invitations.`,
-  'Query.participationRate': `Use \`ResultRow.participants\` in \`results\`. ${countsActivity} Short memberships count too.`,
+  'Query.participationRate': `Use \`ResultRow.participants\` in \`results\`. ${countsActivity} Short memberships count too. ${forTotalsOnly('`quarterTotals` or `Cluster.quarters`')}`,
   'PeriodResults.tookPart': `Use \`ResultRow.participants\` in \`total\`. ${countsActivity}`,
   'MonthResults.tookPart': `Use \`ResultRow.participants\` in \`byMonth\`. ${countsActivity}`,
   'PeriodResults.inactive':
-    'Use `PeriodResults.byMember` and `invitations`. A member has no `actions` if it did nothing, whatever it has paid.',
-  'MemberParticipation.tookPart':
-    'Use `ResultRow.actions`. It counts the joint actions in which the member did something, whether or not it has paid.',
+    'Use `PeriodResults.byMember` and `invitations`. `actions` is 0 for a member that did nothing, whether or not it has paid.',
+  'MemberParticipation.tookPart': `Use \`ResultRow.actions\` in \`Enterprise.results\`. ${countsActions}`,
   'ActionResult.members': `Use \`ActionResult.participants\`. ${countsActivity}`,
   'ClusterMonth.takingPart': `Use \`ClusterMonth.participants\`. ${countsActivity}`,
   'QuarterTotals.takingPart': `Use \`QuarterTotals.participants\`. ${countsActivity}`,
   'QuarterTotals.members': 'Use `QuarterTotals.participants`. Its `n` counts short memberships too.',
+  'EnterpriseOrder.TOOK_PART': `Use \`EnterpriseOrder.ACTIONS\`. ${countsActions}`,
+  'EnterpriseFilter.NOT_TAKEN_PART':
+    'Use `EnterpriseFilter.IDLE`. It lists the members that never did anything, whether or not they have paid.',
 };
 
 const commitments = {
-  ...withReason(
-    ['Participation.obligations', 'MemberParticipation.obligations'],
-    `Use \`ResultRow.kept\`. ${countsOnTime}`,
-  ),
-  ...withReason(
-    ['Funnel.fulfilled', 'MemberParticipation.fulfilled'],
-    'Use `ResultRow.kept`. It counts single commitments, and a late one is not kept.',
-  ),
+  'Participation.obligations': `Use \`ResultRow.kept\` in \`results\`. ${countsOnTime} ${keptInTotals}`,
+  'Funnel.fulfilled': `Use \`ResultRow.kept\` in \`results\`. ${countsCommitments} ${keptInTotals}`,
+  'MemberParticipation.obligations': `Use \`ResultRow.kept\` in \`Enterprise.results\`. ${countsOnTime}`,
+  'MemberParticipation.fulfilled': `Use \`ResultRow.kept\` in \`Enterprise.results\`. ${countsCommitments}`,
   'MemberParticipation.paymentsOnTime':
-    'Use `MemberRecord.byKind`. It counts payments by the same rules as `ResultRow.kept`.',
-  'PeriodResults.kept': 'Use `ResultRow.kept` in `total`. It has this figure beside the other two.',
+    'Use `MemberRecord.byKind` in `Enterprise.record`. It counts payments by the same rules as `ResultRow.kept`.',
+  'PeriodResults.kept': 'Use `ResultRow.kept` in `total`. It stands beside savings and participation there.',
   'ClusterMonth.kept': `Use \`ClusterMonth.keptOnTime\`. ${countsOnTime}`,
   ...withReason(
     ['AssociationRules', 'AssociationRulesInput', 'ChangeRulesInput'].map((type) => `${type}.paymentReference`),
@@ -53,14 +57,13 @@ const commitments = {
 };
 
 const periods = {
-  'Query.figuresByMonth':
-    'Use `PeriodResults.byMonth`, and `reliability` with `asOf`. Each row has one month, in place of a running total.',
+  'Query.figuresByMonth': `Use \`PeriodResults.byMonth\`, and \`reliability\` with \`asOf\`. Each row has one month, in place of a running total. ${forTotalsOnly('`Cluster.months`, or `Query.savings` and `Query.participation` with `asOf`')}`,
   'PeriodResults.months': `Use \`PeriodResults.byMonth\`, which has all three figures of each month. ${countsActivity}`,
   'Query.results(start:)': 'Use `Query.results(periodStartsAt:)`. Things then count by when they happened.',
   'Query.results(end:)': 'Use `Query.results(periodEndsAt:)`. Later entries then count too, unless you give `asOf`.',
 };
 
-const tieFigures = ['actions', 'density', 'enterprises', 'linked', 'members', 'withoutAgent', 'withoutFirst'];
+const tieFigures = ['density', 'enterprises', 'linked', 'members', 'withoutAgent', 'withoutFirst'];
 
 const clusters = {
   'TargetResult.reached': `Use \`TargetResult.achieved\`. ${countsLikeResults}`,

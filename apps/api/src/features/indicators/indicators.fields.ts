@@ -27,7 +27,8 @@ import { listWithheldActions, withoutWithheld } from '../programme/withheld-acti
 const waitsFor = [facts, directory, ...jointActions.waitsFor];
 
 export const participation = defineField('Query', 'participation', {
-  description: 'How members answered invitations to joint actions. `results` has who did something in a period.',
+  description:
+    'How members answered invitations to joint actions. Use `results` instead to show how many members took part.',
   type: participationShape,
   args: ScopeArgs,
   cost: 300,
@@ -74,7 +75,7 @@ export const participationRate = defineField('Query', 'participationRate', {
 
 export const savings = defineField('Query', 'savings', {
   description:
-    'What acting together saved, by basis and stage, as the joint actions billed it. The entries can’t be added up. `results` has the total, after disputes and write-offs. See also `hasIncompleteSums`.',
+    'What acting together saved, by basis and stage, as the joint actions billed it. The entries can’t be added up. Use `results` instead to show how much was saved: it has the total, after disputes and write-offs. See also `hasIncompleteSums`.',
   type: [savingsShape],
   args: ScopeArgs,
   cost: 400,
@@ -128,7 +129,7 @@ class ReliabilityArgs {
 
 export const reliability = defineField('Query', 'reliability', {
   description:
-    'How well an enterprise keeps its commitments, weighed by amount and age. `results` has the plain count.',
+    'How well an enterprise keeps its commitments, weighed by amount and age. Use `results` instead to show how many commitments were kept.',
   type: reliabilityShape,
   args: ReliabilityArgs,
   cost: 100,

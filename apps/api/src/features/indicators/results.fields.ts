@@ -73,7 +73,7 @@ function addUpInTurns(loadSheet: () => Promise<ResultSheet>): Answer['addUp'] {
 /** @throws Fault */
 export const results = defineField('Query', 'results', {
   description:
-    'Savings, participation and trust in a period, by default the last 12 months. This is the recommended way to all three. For coordinators and treasurers, a consortium’s officers, and auditors within their permit. Members get their own figures.',
+    'Savings, participation and trust in a period, by default the last 12 months. This is the recommended way to all three. For coordinators and treasurers, a consortium’s officers, and auditors within their permit. Members get their own figures. Roles that see only totals use `quarterTotals`, `Cluster.quarters` or `JointAction.results`.',
   type: resultsShape,
   args: ResultsArgs,
   cost: 2_000,
@@ -189,7 +189,7 @@ export const resultsOfEnterprise = defineField(enterpriseShape, 'results', {
 export const resultsInAction = defineField(JointAction, 'results', {
   ...rowField,
   description:
-    'The savings, participation and kept commitments of one member or of all. Null if the viewer may not see them.',
+    'The savings, participation and kept commitments of one member or of all. Null if the viewer may not see them. Roles that see only totals get null until three members have taken part, and can use `Query.savings` and `Query.participation`.',
   args: SavingsArgs,
   async answer(viewer, { id: actionId, ...args }, models): Promise<ResultRow | null> {
     if (!args.enterpriseId && viewer.seesTotals) {

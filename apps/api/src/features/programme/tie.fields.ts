@@ -59,7 +59,7 @@ const tiesShape = defineDocument('Ties', 'Who acted together with whom in a clus
         ),
       }),
     ),
-    'The joint actions that link them.',
+    'The joint actions that link members, without the members’ names. Viewers who may see the names use `Cluster.network`.',
   ),
   partners: described(Type.Array(partnerShape), 'The institutions, suppliers and buyers that members worked with.'),
 });
@@ -72,7 +72,7 @@ export async function readTiesIn(period: ReportPeriod, models: ReadModels): Prom
 }
 
 export const ties = defineField(clusterShape, 'ties', {
-  description: `Who acted together with whom in a period. ${nullIfHidden}`,
+  description: `The partners and joint actions of its members in a period. Use \`network\` for who acted with whom. ${nullIfHidden}`,
   type: tiesShape,
   nullable: true,
   args: ReportPeriodArgs,
