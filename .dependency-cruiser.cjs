@@ -264,7 +264,10 @@ module.exports = {
       comment:
         'The build puts the packages of the verifier into its one file, so they need not be installed. Generators run only in development.',
       severity: 'error',
-      from: { path: '^(apps|libs)/', pathNot: [...tests, '^apps/verifier/src/without-node/', '^apps/console/write-'] },
+      from: {
+        path: '^(apps|libs)/',
+        pathNot: [...tests, '^apps/verifier/src/without-node/', '^apps/console/(write|find)-'],
+      },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['type-only'] },
     },
     {
