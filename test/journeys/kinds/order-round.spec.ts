@@ -261,7 +261,11 @@ test('An order round goes from the price list to the members’ bills over HTTP'
     const fields = `lastBasket { goods { amount } missingArticles } viewerActions(enterpriseId: "${bekele.enterpriseId}") { command dueAt }`;
     expect(await round(bekele.by, fields)).toEqual({
       lastBasket: { goods: amount('220.00'), missingArticles: ['S1'] },
-      viewerActions: [{ command: 'setBasket', dueAt: closesAt }, ...answers],
+      viewerActions: [
+        { command: 'setBasket', dueAt: closesAt },
+        ...answers,
+        { command: 'setBaskets', dueAt: closesAt },
+      ],
     });
   });
 

@@ -4,6 +4,8 @@ import {
   answersUntil,
   areBidsSealed,
   bulkPurchase,
+  findOrder,
+  isTakenOut,
   bulkPurchaseStream,
   commitmentCounts,
   hasUndecidedExcess,
@@ -22,7 +24,7 @@ import { idsOf, indexBy, sumAmounts, type EnterpriseId } from '@jointly/kernel';
 import { refusalNow } from '../../core/queries/refusal';
 import { stateLoader } from '../../core/queries/states';
 import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
-import type { CommandTarget, Steps, FurtherParts } from '../joint-actions/kind';
+import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
 import { partsOfPurchase } from './purchase.fields';
@@ -31,10 +33,12 @@ export const purchaseCommands: CommandTarget = {
   aggregate: bulkPurchase,
   id: 'purchaseId',
   parts: partsOfPurchase,
-  furtherParts: {
-    enterpriseId: ({ commitments }) => commitments.keys(),
-    fromEnterpriseId: ({ commitments, demands }) => commitments.keySeq().concat(demands.keys()),
-  } satisfies FurtherParts<Purchase>,
+  memberTraits: (purchase: Purchase) => (member) => [
+    findOrder(purchase, member) !== undefined,
+    isTakenOut(purchase, member),
+    purchase.demands.has(member),
+    purchase.invitations.has(member),
+  ],
   async wholeInputs(purchaseId, models) {
     const { knownPrice } = await loadPurchase(purchaseId, models);
     return { BuyAtKnownPrice: knownPrice ? [{ purchaseId }] : [] };

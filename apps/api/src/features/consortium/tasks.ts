@@ -23,10 +23,14 @@ export const consortiumCommands: CommandTarget = {
   aggregate: consortium,
   id: 'consortiumId',
   parts: partsOfConsortium,
+  memberTraits({ charges, shares, signatures }: Consortium) {
+    const correctableCharges = charges.valueSeq().filter(({ isCorrectable }) => isCorrectable);
+    const correctable = new Set(correctableCharges.map(({ enterpriseId }) => enterpriseId));
+    return (member) => [signatures.has(member), shares.has(member), correctable.has(member)];
+  },
   furtherParts: {
     buyerId: ({ signatures }, member) => signatures.filter(({ sellerId }) => sellerId === member).keys(),
     decisionId: ({ officerDecisions }) => officerDecisions?.keys(),
-    enterpriseId: ({ signatures }) => signatures.keys(),
     guaranteeId: ({ guarantees, earlierGuarantees = [] }) =>
       [...guarantees, ...earlierGuarantees].map(([guaranteeId, { enterpriseId }]) => ({ guaranteeId, enterpriseId })),
   } satisfies FurtherParts<Consortium>,

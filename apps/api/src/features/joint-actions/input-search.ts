@@ -4,7 +4,7 @@ import { listMissingIds } from './actions-on';
 import type { Ids } from './kind';
 
 /** The search gives up after so many inputs, so that its time does not grow with the joint action. */
-const maxTrials = 60;
+const maxTrials = 300;
 
 /** These refusals are about the sender, so it is no use trying further members. */
 const refusalsOfSender = ['NOT_PERMITTED', 'NO_MANDATE'];
@@ -33,7 +33,8 @@ export function hasAcceptedInput({ definition, listChoices, findRefusal }: Searc
     const field = missingIds.find((name) => name !== 'enterpriseId') ?? missingIds[0];
     if (field === undefined) return true;
     for (const choice of await listChoices(field)) {
-      if (trialsLeft > 0 && (await canBeCompleted({ ...choice, ...input }))) return true;
+      if (trialsLeft <= 0) break;
+      if (await canBeCompleted({ ...choice, ...input })) return true;
     }
     return false;
   };

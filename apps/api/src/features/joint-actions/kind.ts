@@ -1,7 +1,7 @@
 // What the API has to know about each kind of joint action.
 import type { Static } from '@sinclair/typebox';
 import { funding, sharingOut, type FundingHistory } from '@jointly/domain';
-import { enumSchema, type AnyAggregate, type Instant } from '@jointly/kernel';
+import { enumSchema, type AnyAggregate, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
@@ -56,6 +56,11 @@ export interface CommandTarget {
   ) => Promise<Readonly<Record<string, Iterable<string>>>>;
   /** Like `parts`, but commands on these are listed only while they are possible, and are never a next step. */
   readonly furtherParts?: FurtherParts<never>;
+  /**
+   * Returns what the rules tell members apart by, such as whether they have an order. Of members with equal traits,
+   * only a few are tried.
+   */
+  readonly memberTraits?: (state: never) => (member: EnterpriseId) => readonly (boolean | undefined)[];
   /** Returns the inputs for commands that can't be tried with ids alone, by the command's type. */
   readonly wholeInputs?: (id: string, models: ReadModels) => Promise<Readonly<Record<string, readonly object[]>>>;
 }
@@ -102,12 +107,10 @@ export interface Kind {
 export const fundingCommands: CommandTarget = {
   aggregate: funding,
   id: 'actionId',
+  memberTraits:
+    ({ fundings }: FundingHistory) =>
+    (member) => [fundings.some(({ contributions }) => contributions.has(member))],
   furtherParts: {
-    enterpriseId: ({ fundings }) =>
-      fundings
-        .valueSeq()
-        .reverse()
-        .flatMap(({ contributions }) => contributions.keys()),
     grantId: ({ fundings }) =>
       fundings
         .valueSeq()

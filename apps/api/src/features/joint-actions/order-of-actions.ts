@@ -1,9 +1,11 @@
 // Keeps the order of the list `viewerActions` stable, since clients may rely on an action's position.
-import { sortBy } from 'es-toolkit';
+// A new command needs no entry: it follows all of these.
+import { partition, sortBy } from 'es-toolkit';
 import type { ViewerAction } from './actions-on';
 
-/** The actions that were listed up to release 0.5, in their order. A new command needs no entry. */
-const releasedActions = `
+const words = (text: string) => text.trim().split(/\s+/);
+
+const actionsUpTo05 = words(`
   changeTerms inviteEnterprises declineInvitation registerDemand closeDemand declareBaseline recordOffer awardDirectly
   makeCommitment withdrawFromPurchase confirmPurchase recordDelivery inspectDelivery withdrawInspection
   declareDeliveryComplete recordInvoice voidInvoice absorbExcessCost cancelBulkPurchase withdrawAward
@@ -26,12 +28,26 @@ const releasedActions = `
   correctSalePromise correctSaleTerms callOffAsset withdrawShare correctAssetDetails recordPastUse correctShares
   addAgendaItems correctAgendaItem withdrawAgendaItem correctFoundersPayee callOffConsortium correctRegistration
   moveRegistrationDate moveMeeting moveFundingDeadline correctFundingTarget correctPledge addLateGrant
-  callOffQualityMark editMarkProducts editMarkRequirements withdrawMarkLicence`
-  .trim()
-  .split(/\s+/);
+  callOffQualityMark editMarkProducts editMarkRequirements withdrawMarkLicence`);
 
-const positions = new Map(releasedActions.map((command, position) => [command, position]));
+const actionsOf06 = words(`
+  buyAtKnownPrice movePurchaseOrder moveRoundBasket setBaskets recordSaleDeliveries moveSalePromise transferShare
+  voidAssetCost confirmBooking releaseBooking changeBooking extendBooking excuseBooking recordHandOver recordReturn
+  correctMeterReading billBooking withdrawDamageReport reportBreakdown moveMaintenance cancelMaintenance
+  withdrawMaintenanceRecord moveRun joinRun leaveRun cancelRun completeRun correctRunCost correctRunTerms
+  correctCompletedRun correctUse withdrawUse disputeUse upholdUse recordPastUses countVotes agreeToShareTransfer
+  recordGuaranteedDebt callGuarantee correctGuaranteedDebt withdrawGuaranteeClaim withdrawOfficerDecision
+  voidCampaignCost correctGrant bridgeGrant withdrawGrant withdrawRecordedAction objectToRecordedAction
+  confirmRecordedAction recordPhoneOrders correctEntry correctCluster`);
 
-/** Puts the released actions first. All others follow in the order in which they are given. */
-export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>
-  sortBy(actions, [({ command }) => positions.get(command) ?? positions.size]);
+const positions = new Map([...actionsUpTo05, ...actionsOf06].map((command, position) => [command, position]));
+const positionOf = ({ command }: ViewerAction) => positions.get(command) ?? positions.size;
+
+/** @param furtherActions those whose ids were searched for. Release 0.5 listed none, so they follow its actions. */
+export function inReleasedOrder(
+  actions: readonly ViewerAction[],
+  furtherActions: readonly ViewerAction[] = [],
+): ViewerAction[] {
+  const [earlier, later] = partition(actions, (action) => positionOf(action) < actionsUpTo05.length);
+  return [...sortBy(earlier, [positionOf]), ...sortBy([...later, ...furtherActions], [positionOf])];
+}

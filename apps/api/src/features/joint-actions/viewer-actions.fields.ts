@@ -1,6 +1,6 @@
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { flatMapAsync } from 'es-toolkit';
+import { flatMapAsync, uniqBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { described, instantSchema, nullable } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
@@ -24,7 +24,7 @@ export const viewerActionShape = defineDocument('ViewerAction', 'An action, and 
   refusal: nullable(userErrorShape, 'Why it would be refused now. Null if it is allowed.'),
   dependsOn: described(
     Type.Array(Type.String()),
-    'The optional input fields, such as "corrects" or "evidence", that may lift the refusal. It was found without them.',
+    'Actions are checked without their optional input fields. Sending one of these, such as "corrects" or "evidence", may lift the refusal.',
   ),
 });
 
@@ -39,7 +39,7 @@ export class ViewerActionsArgs {
  */
 export const viewerActions = defineField(JointAction, 'viewerActions', {
   description:
-    'What the viewer can do here now and until when, and why other actions are refused. An action on a part or a member, such as one booking, is allowed if it is possible for one of them. Otherwise it may be absent.',
+    'What the viewer can do here now and until when, and why other actions are refused. An action on a part or a member, such as one booking, is allowed if it is possible for one of them. Otherwise it may be absent. Figures are checked only when they are sent. The list leaves out decisions on proposals, and mutations on other things, such as payments, disputes, notices and supply agreements.',
   type: [viewerActionShape],
   args: ViewerActionsArgs,
   cost: 300,
@@ -66,5 +66,7 @@ export async function listViewerActions(
   const furtherActions = await flatMapAsync(targets, (target) =>
     findFurtherActions(target, idsFor(target), isWanted, viewer, models),
   );
-  return [...inReleasedOrder(actions), ...furtherActions, ...(await findCommonActions(id, viewer, models))];
+  // An asset takes both bookings and pledges by phone.
+  const distinctActions = uniqBy(furtherActions, ({ command }) => command);
+  return inReleasedOrder(actions, [...distinctActions, ...(await findCommonActions(id, viewer, models))]);
 }

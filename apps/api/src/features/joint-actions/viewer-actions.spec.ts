@@ -5,7 +5,8 @@ import { difference, uniq } from 'es-toolkit';
 import { Kind as NodeKind, parse } from 'graphql';
 import { fieldName } from '../../core/graphql/types/field-name';
 import { listCommands, listMissingIds } from './actions-on';
-import { commonCommands, memberFields } from './further-actions';
+import { memberFields } from './choices';
+import { commonCommands, listMutations } from './further-actions';
 import type { CommandTarget } from './kind';
 import { kinds } from './kinds';
 import { inReleasedOrder } from './order-of-actions';
@@ -56,21 +57,27 @@ describe('viewerActions', () => {
   it('can offer every mutation that acts on a joint action', async () => {
     const offerable = (await Promise.all(targets.map(listOfferable))).flat();
     const common = [...commonCommands.keys()].map(({ type }) => fieldName(type));
-    const listsOfOfferedSteps = ['recordPastUses', 'recordPhoneOrders', 'setBaskets'];
+    const lists = listMutations.map(({ mutation }) => mutation);
     const changingNoJointAction = ['sendNotice', 'showPaymentRecord'];
     // If another name appears here, add the ids that its command needs to the `furtherParts` of its kind.
-    expect(difference(listMutationsOnJointActions(), [...offerable, ...common]).toSorted()).toEqual(
-      [...listsOfOfferedSteps, ...changingNoJointAction].toSorted(),
+    expect(difference(listMutationsOnJointActions(), [...offerable, ...common, ...lists]).toSorted()).toEqual(
+      changingNoJointAction,
     );
   });
 
   it('puts a new action after the released ones', () => {
-    const actions = ['doSomethingNew', 'movePurchaseDates', 'closeDemand'].map((command) => ({
-      command,
-      dueAt: null,
-      refusal: null,
-      dependsOn: [],
-    }));
-    expect(inReleasedOrder(actions)).toEqual(actions.toReversed());
+    const toActions = (...commands: string[]) =>
+      commands.map((command) => ({ command, dueAt: null, refusal: null, dependsOn: [] }));
+    const actions = toActions('doSomethingNew', 'buyAtKnownPrice', 'giveLeftoverGoods', 'closeDemand');
+    expect(inReleasedOrder(actions, toActions('correctEntry', 'correctCommitment'))).toEqual(
+      toActions(
+        'closeDemand',
+        'giveLeftoverGoods',
+        'correctCommitment',
+        'buyAtKnownPrice',
+        'correctEntry',
+        'doSomethingNew',
+      ),
+    );
   });
 });

@@ -3,7 +3,7 @@ import { AnswerSaleDate, jointSale, NoteGatePrices, PromiseToSell, type Sale } f
 import { wholeList, type JointSaleDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { reachOfOffices } from '../../core/rights/offices';
-import type { CommandTarget, FurtherParts } from '../joint-actions/kind';
+import type { CommandTarget } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
 import { partsOfSale } from './sale.fields';
@@ -12,10 +12,7 @@ export const saleCommands: CommandTarget = {
   aggregate: jointSale,
   id: 'saleId',
   parts: partsOfSale,
-  furtherParts: {
-    enterpriseId: ({ promises }) => promises.keys(),
-    fromEnterpriseId: ({ promises }) => promises.keys(),
-  } satisfies FurtherParts<Sale>,
+  memberTraits: (sale: Sale) => (member) => [sale.promises.has(member)],
 };
 
 /** Open sales that one of the viewer's enterprises has not answered, and the next steps of officers. */

@@ -3,6 +3,7 @@ import {
   AnswerNewPrices,
   AnswerRoundTaking,
   linesAwaitingYes,
+  isInOrder,
   orderRound,
   SetBasket,
   standingPapers,
@@ -29,10 +30,14 @@ import { wholeList } from '@jointly/read-models';
 export const roundCommands: CommandTarget = {
   aggregate: orderRound,
   id: 'roundId',
+  memberTraits: (round: Round) => (member) => [
+    round.baskets.has(member),
+    isInOrder(round.baskets.get(member)),
+    Boolean(round.baskets.get(member)?.byPhone),
+    round.handOuts.has(member),
+    round.asked?.has(member),
+  ],
   furtherParts: {
-    // Members who are asked to confirm a taking come first, since few are.
-    enterpriseId: ({ asked, baskets }) => [...(asked?.keys() ?? []), ...baskets.keys()],
-    fromEnterpriseId: ({ baskets }) => baskets.keys(),
     placeId: ({ places }) => places?.map(({ placeId }) => placeId),
   } satisfies FurtherParts<Round>,
   parts: async (id, models) => {

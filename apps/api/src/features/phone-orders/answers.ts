@@ -29,7 +29,7 @@ export interface AnswerKind {
   readonly withdrawal?: readonly [AnyCommandDefinition, JsonObject];
 }
 
-const answerKinds: readonly AnswerKind[] = [
+export const answerKinds: readonly AnswerKind[] = [
   {
     kind: 'BASKET',
     prefixes: ['round'],

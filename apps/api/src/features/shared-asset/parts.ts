@@ -25,7 +25,6 @@ export const assetParts: FurtherParts<Asset> = {
   bookingId: listBookings,
   costId: ({ costs }) => costs.keys(),
   damageId: ({ damages }) => damages?.keys(),
-  enterpriseId: ({ shares }) => shares.keys(),
   maintenanceId: ({ maintenance, lastMaintenance }) => [
     ...(lastMaintenance ? [lastMaintenance.maintenanceId] : []),
     ...maintenance.keys(),

@@ -1,6 +1,14 @@
 // What officers, custodians and members have to do with shared assets. Most functions return a `PossibleTask`: a
 // command (`definition`) with its input. It becomes a task only if the rules would accept it from the viewer now.
-import { ConfirmBooking, CorrectRunCost, RecordHandOver, RecordReturn, sharedAsset, UpholdUse } from '@jointly/domain';
+import {
+  ConfirmBooking,
+  CorrectRunCost,
+  RecordHandOver,
+  RecordReturn,
+  sharedAsset,
+  UpholdUse,
+  type Asset,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type AssetDocument } from '@jointly/read-models';
 import { flatMapAsync, uniqBy } from 'es-toolkit';
@@ -10,7 +18,12 @@ import { findNextSteps } from '../joint-actions/next-step';
 import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
 import { assetParts } from './parts';
 
-export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'assetId', furtherParts: assetParts };
+export const assetCommands: CommandTarget = {
+  aggregate: sharedAsset,
+  id: 'assetId',
+  furtherParts: assetParts,
+  memberTraits: (asset: Asset) => (member) => [asset.shares.has(member), asset.issues?.has(member)],
+};
 
 export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;

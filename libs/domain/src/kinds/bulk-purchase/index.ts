@@ -23,3 +23,4 @@ export { uninvoicedLines } from './rules/contract';
 export { termsWithDates } from './state/evolve/terms';
 export { isOpenToAllMembers, isPriceBeingCorrected, judgeBasis } from './known-price/rules';
 export { findKeptQuantity, sumBilledReturns } from './state/returns';
+export { findOrder, isTakenOut } from './state/evolve/commitment';

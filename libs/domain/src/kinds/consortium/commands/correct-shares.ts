@@ -84,9 +84,11 @@ function addedSharesEvent(
   return sharesIssuedEvent(consortium, enterpriseId, addedShares, { decisionId, now, isHeld });
 }
 
-const isCorrectable: ConsortiumRule<Correction> = (consortium, { data: { enterpriseId, shares } }) => {
-  const charges = [...correctableCharges(consortium, enterpriseId).values()];
+const isCorrectable: ConsortiumRule<Correction> = (consortium, { data }) => {
+  const charges = [...correctableCharges(consortium, data.enterpriseId).values()];
   if (charges.length === 0 || consortium.status !== 'FOUNDED') return refusal('SHARES_STAND');
+  // The number is read only now, since `viewerActions` runs this rule without one.
+  const { enterpriseId, shares } = data;
   const currentShares = consortium.shares.get(enterpriseId, 0);
   if (shares === currentShares) return refusal('SAME_SHARES');
   const sharesToRemove = currentShares - shares;

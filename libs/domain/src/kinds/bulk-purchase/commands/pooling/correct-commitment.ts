@@ -28,8 +28,10 @@ import { belowReturnedRefusal } from '../../rules/returns';
 type CorrectionRule = PurchaseRule<CorrectedQuantity, MemberLookups>;
 
 /** The member must have an order, or come back after a correction to zero. Commitments must be closed. */
-const hasFixedCommitment: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
-  const comesBack = isTakenOut(purchase, enterpriseId) && !quantityToDecimal(quantity).isZero();
+const hasFixedCommitment: CorrectionRule = (purchase, { data }) => {
+  // The quantity is read only where it matters, since `viewerActions` runs this rule without one.
+  const { enterpriseId } = data;
+  const comesBack = isTakenOut(purchase, enterpriseId) && !quantityToDecimal(data.quantity).isZero();
   if (!findOrder(purchase, enterpriseId) && !comesBack) return refusal('NOT_COMMITTED');
   return purchase.thresholdMet === undefined ? refusal('COMMITMENTS_STILL_OPEN') : undefined;
 };

@@ -25,7 +25,10 @@ interface Issue {
 
 const enoughSharesAreLeft: AssetRule<Issue> = (asset, { data }) => {
   const availableShares = (asset.shareCapital?.shares ?? 0) - sharesIssued(asset);
-  return data.shares <= availableShares ? undefined : refusal('NOT_ENOUGH_SHARES', { left: availableShares });
+  // The first check lets `viewerActions` refuse without a number.
+  return availableShares > 0 && data.shares <= availableShares
+    ? undefined
+    : refusal('NOT_ENOUGH_SHARES', { left: availableShares });
 };
 
 export const withFunding = (command: Command<ByEnterprise & { readonly assetId: string }>) => ({
@@ -90,7 +93,8 @@ const receiverIsMember: AssetRule<unknown, ReceiverLookups> = (asset, command, {
 const hasEnoughShares: AssetRule<Transfer> = ({ shares }, { data }) => {
   if (data.to === data.enterpriseId) return refusal('SAME_HOLDER');
   const heldShares = shares.get(data.enterpriseId, 0);
-  return data.shares <= heldShares ? undefined : refusal('NOT_ENOUGH_SHARES', { left: heldShares });
+  // The first check lets `viewerActions` refuse without a number.
+  return heldShares > 0 && data.shares <= heldShares ? undefined : refusal('NOT_ENOUGH_SHARES', { left: heldShares });
 };
 
 const transferFields = { to, shares };

@@ -1,0 +1,47 @@
+// Chooses the parts and members with which `viewerActions` tries a command.
+import type { ReadModels } from '@jointly/installation';
+import { groupBy, idsOf } from '@jointly/kernel';
+import { wholeList } from '@jointly/read-models';
+import type { Viewer } from '../../core/rights/viewer';
+import type { CommandTarget, Ids } from './kind';
+
+/** Fields that can name any enterprise, whether or not it takes part yet. */
+export const memberFields = ['enterpriseId', 'fromEnterpriseId', 'to'];
+
+/** One is not enough, since the viewer may once have acted for it. */
+const membersPerGroup = 3;
+
+/** Lists the ways to fill in a field. One way may fill in several fields. */
+export async function findChoices(
+  field: string,
+  target: CommandTarget,
+  state: { readonly status: string },
+  ids: Ids,
+  viewer: Viewer,
+  models: ReadModels,
+): Promise<Ids[]> {
+  if (state.status === 'ABSENT') return [];
+  const member = ids['enterpriseId'] as string | undefined;
+  const own: readonly unknown[] = await viewer.ownEnterprises();
+  const parts = memberFields.includes(field)
+    ? await sampleMembers(target, state, own, models)
+    : (target.furtherParts?.[field]?.(state as never, member) ?? []);
+  const choices = [...parts].map((part) => (typeof part === 'string' ? { [field]: part } : part));
+  // What the viewer can do for their own enterprise is listed only if that enterprise is given.
+  return member ? choices : choices.filter((choice) => !own.includes(choice['enterpriseId']));
+}
+
+/** Divides the whole register into groups that the rules treat alike, and takes a few enterprises from each. */
+async function sampleMembers(
+  { memberTraits }: CommandTarget,
+  state: object,
+  own: readonly unknown[],
+  { directory }: ReadModels,
+): Promise<string[]> {
+  const { entries } = await directory.enterprises(wholeList);
+  const traitsOf = memberTraits?.(state as never);
+  const groups = groupBy(entries, ({ id, membership, kind }) =>
+    [membership === 'MEMBER', kind === 'CONSORTIUM', own.includes(id), traitsOf?.(id)].join(),
+  );
+  return [...groups.values()].flatMap((group) => idsOf(group.slice(0, membersPerGroup)));
+}
