@@ -16,7 +16,7 @@ WORKDIR /jointly
 COPY --from=build /jointly/package.json ./
 COPY --from=build /jointly/node_modules node_modules
 COPY --from=build /jointly/dist dist
-# `jointly demo` sends one of these queries.
+# GraphiQL makes its tabs from these examples, and `jointly demo` sends one of them.
 COPY docs/examples docs/examples
 RUN ln -s /jointly/dist/apps/cli/src/main.js /usr/local/bin/jointly
 # The code belongs to root and the server runs as somebody else: it can change its data and backups, and nothing besides.

@@ -71,7 +71,7 @@ it('Every operation of every job runs with the token and variables of its tab', 
     });
 });
 
-it('The typed client records a purchase and prints the three figures, and a wrong type stops it', async () => {
+it('The typed client records a purchase once and prints the three figures, and a loss or a wrong type stops it', async () => {
   const client = copyTypedClient(startPage);
   const before = (await readFigures()).data.results.total;
   const { stdout } = await client.run('npm start');
@@ -83,7 +83,16 @@ it('The typed client records a purchase and prints the three figures, and a wron
     `Kept: ${kept.k} of ${kept.n} commitments`,
   ]);
 
-  client.edit("amount: '3000'", 'amount: 3000');
+  const runAgain = () => client.run('node_modules/.bin/tsx --env-file=.env main.ts');
+  expect((await runAgain()).stdout).toContain(`Saved: ${saved.amount} ETB`);
+
+  client.edit('B-1042', 'B-1043');
+  client.edit("amount: '3000'", "amount: '30000'");
+  await expect(runAgain()).rejects.toMatchObject({
+    stderr: expect.stringContaining('It may repeat "Bottles".\nIt cost more than buying alone.'),
+  });
+
+  client.edit("amount: '30000'", 'amount: 3000');
   await expect(client.run('node_modules/.bin/tsc')).rejects.toMatchObject({
     stdout: expect.stringContaining("Type 'number' is not assignable to type 'string'"),
   });
@@ -122,5 +131,13 @@ describeInBrowser('GraphiQL', () => {
     await page.goto(`${ready.url}/graphiql#token=mine`);
     expect(await runTab(page, 'Approve')).toEqual({ token: 'mine', variables: { key: null, proposalId: null } });
     expect(await page.locator('.graphiql-tab').count()).toBe(readJobs().length);
+  });
+
+  it('keeps answers wide enough to read on a phone, which can scroll to them', async () => {
+    const page = await newPhone(await browser(), { viewport: { width: 360, height: 640 }, isMobile: false });
+    await page.goto(link);
+    const answer = await page.locator('.graphiql-response').boundingBox();
+    expect(answer!.width).toBeGreaterThan(300);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeGreaterThan(answer!.x + answer!.width);
   });
 });

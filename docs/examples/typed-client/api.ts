@@ -3,7 +3,7 @@ import type { TypedDocumentString } from './gql/graphql';
 /** Returns a function that sends operations as one person. Each operation brings the types of its variables and result. */
 export function connect(token: string | undefined) {
   const url = process.env.API_URL;
-  if (!url || !token) throw new Error('Copy the lines for .env from the demo’s page.');
+  if (!url || !token) throw new Error('Set API_URL and both tokens in .env. The demo’s page has these lines.');
 
   return async <Result, Variables>(
     query: TypedDocumentString<Result, Variables>,

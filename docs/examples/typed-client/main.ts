@@ -1,5 +1,5 @@
 // Records a purchase, has it approved, and prints the three figures.
-import { hash, randomUUID } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { connect, throwIfAny } from './api';
 import { graphql } from './gql';
 
@@ -16,8 +16,19 @@ const membersQuery = graphql(`
 const recordMutation = graphql(`
   mutation Record($input: RecordJointActionInput!) {
     recordJointAction(input: $input) {
+      recordedAction {
+        saved {
+          amount
+        }
+        similarActions {
+          title
+        }
+      }
       proposals {
         id
+        warnings {
+          rule
+        }
       }
       userErrors {
         message
@@ -58,9 +69,10 @@ const approveMutation = graphql(`
 const asCoordinator = connect(process.env.COORDINATOR_TOKEN);
 const asTreasurer = connect(process.env.TREASURER_TOKEN);
 
-// The demo's clock stands still, so its .env says what day it is there.
-const today = process.env.TODAY ?? new Date().toISOString();
-const invoiceNumber = String(Date.now());
+// The keys and the input come from the invoice, never from the clock. So a second run records nothing new.
+const invoiceNumber = 'B-1042';
+const invoiceDate = process.env.INVOICE_DATE;
+if (!invoiceDate) throw new Error('Set INVOICE_DATE in .env.');
 
 /** Cites an invented paper. A real app sends the file to POST /evidence, which answers with these two fields. */
 const cite = (name: string) => ({ uri: `file:${name}.pdf`, sha256: hash('sha256', name) });
@@ -71,10 +83,10 @@ if (!enterprises) throw new Error('This person may not see the members.');
 // Two members paid 3,000 birr for 200 bottles. A shop asks 20 birr for one, so they saved 1,000 birr.
 const { recordJointAction } = await asCoordinator(recordMutation, {
   input: {
-    idempotencyKey: randomUUID(),
+    idempotencyKey: `record-${invoiceNumber}`,
     kind: 'PURCHASE',
     title: 'Bottles',
-    happenedAt: today,
+    happenedAt: invoiceDate,
     settlement: 'OUTSIDE',
     unit: 'piece',
     rows: enterprises.nodes.map(({ id }) => ({ enterpriseId: id, quantity: '100' })),
@@ -83,15 +95,24 @@ const { recordJointAction } = await asCoordinator(recordMutation, {
     evidence: cite(`invoice-${invoiceNumber}`),
     priceAlone: { amount: '20', currency: 'ETB' },
     comparisonEvidence: cite(`shop-receipt-${invoiceNumber}`),
-    comparedAt: today,
+    comparedAt: invoiceDate,
   },
 });
-throwIfAny(recordJointAction.userErrors);
+const { userErrors, proposals, recordedAction } = recordJointAction;
+throwIfAny(userErrors);
+
+// A real app shows these to the treasurer, who then decides. This one prints them and stops.
+const warnings = [
+  ...proposals.flatMap((proposal) => proposal.warnings).map(({ rule }) => `Warning: ${rule}`),
+  ...(recordedAction?.similarActions ?? []).map(({ title }) => `It may repeat "${title}".`),
+];
+if (Number(recordedAction?.saved?.amount) < 0) warnings.push('It cost more than buying alone.');
+if (warnings.length > 0) throw new Error(`The purchase needs a closer look.\n${warnings.join('\n')}`);
 
 const { decide } = await asTreasurer(approveMutation, {
   input: {
-    idempotencyKey: randomUUID(),
-    decisions: recordJointAction.proposals.map(({ id }) => ({ proposalId: id, verdict: 'FOR' as const })),
+    idempotencyKey: `approve-${invoiceNumber}`,
+    decisions: proposals.map(({ id }) => ({ proposalId: id, verdict: 'FOR' as const })),
   },
 });
 throwIfAny(decide.userErrors);

@@ -7,7 +7,8 @@ import { requireMember, type Cast } from '../founding';
 import { findUndecidedMember, type Played } from '../guests';
 import type { Money } from '../play/questions';
 
-/** The proposal that the first tab will make. Every run of the demo derives the same ids. */
+/** The record and proposal that the first tab will make. Every run of the demo derives the same ids. */
+const recordId = 'recorded_purchase_1373d48d8f9651c4867788e8a572a15f';
 const proposalOfRecord = 'proposal_change_f7eea35f81735d89b9824117c3bf07b4';
 
 const tab = ({ token }: Actor, variables: object = {}) => ({ token, variables });
@@ -39,6 +40,7 @@ function buildOfficerTabs({ cast, now }: Played) {
     '03-results.graphql': tab(coordinator),
     '04-buy.graphql': tab(coordinator, { key: 'buy-1', ...offer }),
     '05-members.graphql': tab(coordinator, { key: 'register-1', text: 'Abay', ...names }),
+    '12-correct.graphql': tab(coordinator, { key: 'withdraw-1', recordId }),
   };
 }
 

@@ -107,7 +107,7 @@ const listClientSettings = ({ url, cast, now }: Played): string[] => [
   `API_URL=${url}/graphql`,
   `COORDINATOR_TOKEN=${cast.by.coordinator.token}`,
   `TREASURER_TOKEN=${cast.by.treasurer.token}`,
-  `TODAY=${now}`,
+  `INVOICE_DATE=${now}`,
 ];
 
 const ForDevelopers = ({ played, visitors }: SectionProps) => (

@@ -17,9 +17,11 @@ export function listTabs(): Tab[] {
   });
 }
 
-const tokenHint = `# Give your token under Headers, {"Authorization": "Bearer ..."},
+const tokenHint = `# Give your token under Headers,
+# {"Authorization": "Bearer ..."},
 # or open this page as /graphiql#token=...
-# Then fill in the variables, and use your own figures and currency.
+# Then fill in the variables, and use
+# your own figures and currency.
 
 `;
 
@@ -66,11 +68,14 @@ function fillTabs(options, presets) {
   options.storage = sessionStorage;
 }`;
 
-/** Without this, a tab jumps away when it gets the focus, and the first click on it is lost. */
-const steadyTabs = '.graphiql-tab { transform: none !important }';
+const styles = `
+/* Without this, a tab jumps away when it gets the focus, and the first click on it is lost. */
+.graphiql-tab { transform: none !important }
+/* A phone scrolls sideways, so that answers stay wide enough to read. */
+.graphiql-container { min-width: 900px }`;
 
 /** Makes the page start the editor through our script. */
 export const addStartScript = (html: string): string =>
   html
     .replace('YogaGraphiQL.renderYogaGraphiQL(', 'startEditor(')
-    .replace('<div id="root"></div>', (root) => `${root}<style>${steadyTabs}</style><script>${startScript}</script>`);
+    .replace('<div id="root"></div>', (root) => `${root}<style>${styles}</style><script>${startScript}</script>`);
