@@ -198,11 +198,11 @@ async function respondForAssociation(
 
 /** The answer to a form that was carried out. Its field `then` names the next page. */
 async function redirectAfterForm(member: MemberVisit, path: string[], received: Received): Promise<Response> {
-  const { form, awaitsApproval, waitingIds = [], cookie } = received;
+  const { form, waitingIds = [], cookie } = received;
   const approvers = await loadApproverNames(member, waitingIds);
   const answer = redirectTo(
     readText(form, 'then') || member.linkTo(...path),
-    buildDoneHeader(member, form, awaitsApproval, approvers),
+    buildDoneHeader(member, form, received, approvers),
   );
   return cookie ? withCookie(answer, cookie) : answer;
 }

@@ -70,6 +70,8 @@ export interface Sent {
   readonly awaitsApproval?: boolean | 'unknown' | 'nobody';
   /** The ids of the proposals in the answer that wait for a second person. */
   readonly waitingIds?: readonly string[] | undefined;
+  /** The kinds of these proposals. */
+  readonly waitingKinds?: readonly string[] | undefined;
   /** How many members a list added and changed. */
   readonly listed?: Readonly<Record<'entered' | 'updated', number>> | null;
 }

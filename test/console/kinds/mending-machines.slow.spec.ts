@@ -92,7 +92,7 @@ test('Officers call off a planned machine, and correct a machine’s shares, pri
     await coordinator.goto(address);
     await choose(coordinator, 'Correct the purchase');
     expect(await correct(coordinator, { 'Purchase price': '9,360' })).toContain('297 ETB more');
-    expect(await coordinator.locator('#done').innerText()).toContain('The correction is saved.');
+    expect(await coordinator.locator('#done').innerText()).toContain('Saved. A second person now has to approve it.');
     await approve(treasurer, address);
     await shows(coordinator, `${address}/funding`, /Bought[^]*9,360\.00 ETB/);
 

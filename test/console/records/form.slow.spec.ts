@@ -110,6 +110,9 @@ describe('The form for a past action, without scripts', () => {
       expect(await send()).toBe('');
     };
     await correct('40');
+    await treasurer.goto(page.url());
+    const papers = await treasurer.locator('.approval a.paper').allInnerTexts();
+    expect(papers.filter((name) => name.includes('price alone'))).toHaveLength(1);
     await village.by.treasurer.does('decide', verdict(await load(proposals), 'AGAINST', 'Wrong freight'));
     await correct('50');
     await approve();

@@ -20,13 +20,19 @@ function writeCookie({ address }: Visit, text: string, seconds = 60): string {
 /** Whether a second person has to approve. It is `unknown` if that is not known yet, and `nobody` if nobody could. */
 type AwaitsApproval = Sent['awaitsApproval'];
 
+type Waiting = Pick<Sent, 'awaitsApproval' | 'waitingKinds'>;
+
+/** These proposals hold back the effect that a form's usual text announces. CHANGE and WORD hold a whole command. */
+const kindsThatHoldBack = new Set(['CHANGE', 'INVOICE', 'ROLE', 'VOTE_COUNT', 'WORD']);
+
 /** Says what happened. The most specific text that exists is used, and "Saved." is the last resort. */
-function describeOutcome({ t }: MemberVisit, form: FormData, awaitsApproval: AwaitsApproval): string {
+function describeOutcome({ t }: MemberVisit, form: FormData, { awaitsApproval, waitingKinds = [] }: Waiting): string {
   const mutation = readText(form, 'do');
   if (awaitsApproval && awaitsApproval !== 'unknown') {
     const waitingText = readText(form, 'notice.waiting') || t.optional(`done.waiting.${mutation}`);
     if (waitingText) return waitingText;
   }
+  if (waitingKinds.some((kind) => kindsThatHoldBack.has(kind))) return t('frame.saved');
   const textOfForm = readText(form, 'notice.done');
   if (textOfForm) return textOfForm;
   return t.optional(`done.${mutation}`) ?? t('frame.saved');
@@ -52,10 +58,11 @@ function describeWhomToAsk({ t }: MemberVisit, form: FormData, approvers: readon
 export function buildDoneHeader(
   visit: MemberVisit,
   form: FormData,
-  awaitsApproval: AwaitsApproval,
+  waiting: Waiting,
   approvers: readonly string[] = [],
 ): HeadersInit {
-  const outcome = describeOutcome(visit, form, awaitsApproval).slice(0, mostLetters);
+  const { awaitsApproval } = waiting;
+  const outcome = describeOutcome(visit, form, waiting).slice(0, mostLetters);
   const approval = describeApproval(visit, form, awaitsApproval);
   const namesApprovers = awaitsApproval === true && !form.has('notice.saysWhoApproves');
   const request = namesApprovers && describeWhomToAsk(visit, form, approvers);

@@ -30,7 +30,7 @@ export function findDeclaration(
   return takesPart(member) || name === 'signOutEverywhere' ? forms.get(name) : undefined;
 }
 
-export interface Outcome extends Pick<Sent, 'awaitsApproval' | 'waitingIds'> {
+export interface Outcome extends Pick<Sent, 'awaitsApproval' | 'waitingIds' | 'waitingKinds'> {
   /** Empty if everything was done. */
   readonly reasons: readonly Refusal[];
   /** The secret of a key that the form created. It is shown only once. */
@@ -56,6 +56,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
   let hasCreated = false;
   const waitingIds: string[] = [];
+  const waitingKinds: string[] = [];
   for (const request of splitIntoRequests(checkedForm)) {
     // A row can name a mutation of its own, which is sent in place of the form's mutation.
     const { mutation } = findDeclaration(sender, request) ?? declaration;
@@ -67,6 +68,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
     const hasAdded = result.refused.length === 0 && declaration.addsToTotal?.(request) === true;
     hasCreated ||= hasAdded || Boolean(result.createdId);
     waitingIds.push(...(result.waitingIds ?? []));
+    waitingKinds.push(...(result.waitingKinds ?? []));
     completeNextPage(form, result);
     // A form that was not split is its own request, and names a row only by the row's own field `about`.
     const isWholeForm = request === checkedForm;
@@ -75,7 +77,7 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   }
   const isFullyDone = reasons.length === 0 && !awaitsApproval;
   const sendsFollowUp = isFullyDone && form.has('followUp');
-  if (!sendsFollowUp) return { reasons, awaitsApproval, waitingIds, hasCreated, savedMutations };
+  if (!sendsFollowUp) return { reasons, awaitsApproval, waitingIds, waitingKinds, hasCreated, savedMutations };
   const followUpOutcome = await sendFollowUp({ ...sender, aboutRepeat: [] }, form);
   return { ...followUpOutcome, hasCreated };
 }

@@ -64,10 +64,12 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
     if (consistencyToken) cookies.noteWrite(consistencyToken);
     // If the proposals could not be read, their list is empty, and the response has an error with their path.
     const areProposalsUnknown = errors.some(({ path }) => path?.[1] === 'proposals');
+    const waiting = proposals.filter(isBlocking).filter(({ status }) => status === 'OPEN');
     return {
       refused: userErrors.map(parsed.placeInForm),
       awaitsApproval: areProposalsUnknown ? 'unknown' : findAwaitedApproval(proposals),
-      waitingIds: proposals.filter(isBlocking).flatMap(({ id, status }) => (status === 'OPEN' ? id : [])),
+      waitingIds: waiting.map(({ id }) => id),
+      waitingKinds: waiting.map(({ kind }) => kind),
       createdId,
       secret,
       listed: listed === undefined ? null : { entered: 0, updated: 0, ...listed },

@@ -23,6 +23,8 @@ interface EntryProps {
   readonly row?: string | undefined;
   /** For a frequent step: a button with this look stands at the entry's own place, and the menu does not have it. */
   readonly button?: Look | undefined;
+  /** The page has its own link to the step, so the menu does not have it. */
+  readonly isLinkedElsewhere?: boolean | undefined;
   readonly isWide?: boolean | undefined;
 }
 
@@ -71,6 +73,7 @@ export function MenuStep(props: MenuStepProps, contexts: object) {
     );
     page.candidates.push({ fit, step: { title, note, body, isWide, contexts } });
   }
+  if (props.isLinkedElsewhere) return null;
   if (!button) return <MenuLink {...{ href, label, isDangerous }} />;
   return (
     <LinkButton href={href} look={button}>
@@ -88,10 +91,21 @@ interface MenuFormProps extends EntryProps, Omit<FormProps, 'submit' | 'look' | 
 
 /** An entry that opens a form. Saving and "Cancel" lead back to the page. */
 export function MenuForm(props: MenuFormProps) {
-  const { title, heading, note, row, button, isWide, isDangerous = false, submit = title, ...form } = props;
+  const {
+    title,
+    heading,
+    note,
+    row,
+    button,
+    isLinkedElsewhere,
+    isWide,
+    isDangerous = false,
+    submit = title,
+    ...form
+  } = props;
   const visit = useVisitOfEntry();
   const back = addressWithForm(visit);
-  const entry = { title, heading, note, button, isWide, isDangerous };
+  const entry = { title, heading, note, button, isLinkedElsewhere, isWide, isDangerous };
   return (
     <MenuStep {...entry} name={form.mutation} row={row ?? fingerprint(form)} fit={measureFit(visit, form)}>
       <Card>

@@ -3,6 +3,7 @@ import { graphql } from '../../api/graphql';
 import { loadPage, MenuLink, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { isViewer, type MemberVisit } from '../../visit';
+import { askAboutEntry } from '../../parts/approvals/entry-question';
 import { linkToForm } from '../../parts/approvals/form-place';
 import { getQuestion } from '../../parts/approvals/decisions';
 import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
@@ -68,7 +69,7 @@ export async function decidedRequests(visit: MemberVisit) {
       columns={{
         request: {
           label: t('tasks.request'),
-          value: (request) => t(`approval.question.${getQuestion(request)}`),
+          value: (request) => askAboutEntry(visit, request) ?? t(`approval.question.${getQuestion(request)}`),
           href: (request) => {
             const path = getDecisionPath(request);
             // A request without a page of its own has the path `['tasks']`.

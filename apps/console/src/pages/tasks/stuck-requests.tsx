@@ -2,6 +2,7 @@
 import { graphql, type ResultRow } from '../../api/graphql';
 import { RowMenu, Task } from '../../components';
 import { RejectForm } from '../../parts/approvals/decisions';
+import { askAboutEntry } from '../../parts/approvals/entry-question';
 import { joinWithCommas } from '../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
@@ -10,6 +11,10 @@ const document = graphql(`
     proposals(first: $first, statuses: [OPEN], aboutRecords: $aboutRecords) {
       id
       kind
+      terms(first: 1) {
+        field
+        value
+      }
       noApprover
       mayReject
       waitsFor {
@@ -56,10 +61,12 @@ export async function loadStuckRequests({ query, who }: MemberVisit, tasks: read
 
 /** Says whom a request waits for, or that nobody can approve it. In that case, the viewer may be able to reject it. */
 export function StuckRequest({ request }: { readonly request: OpenRequest }) {
-  const { t, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
   const { id, kind, enterprise, noApprover, mayReject, waitsFor, recordedAction: record } = request;
   const approvers = waitsFor.slice(0, maxNamedApprovers).map(({ name }) => name);
-  const title = record?.title ?? joinWithCommas(enterprise?.name, t(`approval.question.${kind}`));
+  const question = askAboutEntry(visit, request) ?? t(`approval.question.${kind}`);
+  const title = record?.title ?? joinWithCommas(enterprise?.name, question);
   const note = noApprover ? t('frame.noApprover') : t('tasks.approvers', { names: joinWithCommas(...approvers) });
   return (
     <Task

@@ -109,7 +109,7 @@ export function ApprovalCard({ proposal, aside, doubt, ...shown }: CardProps) {
   // An `obstacle` is the reason why the proposal can't be approved at present.
   const { kind, amount, changes, obstacle, warnings = [] } = proposal;
   const { title, stated } = buildTitle(visit, proposal);
-  const invoiceNumber = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
+  const invoiceNumber = getNewValue(changes ?? [], kind === 'INVOICE' ? 'number' : 'invoice.number')[0]?.text;
   const pricePaper = proposal.comparisonEvidence?.path;
   // Only a basket binds by silence. Any other order by phone has the effect of a signed paper.
   const isLikePaper = kind === 'PHONE_ORDER' && !proposal.round;

@@ -1,7 +1,7 @@
 // The request to approve one record, its correction or its withdrawal.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Checks, Notice, PaperLink } from '../../components';
+import { Checks, Notice } from '../../components';
 import { useMemberVisit, type Visit } from '../../visit';
 import { ApprovalCard } from '../approvals/approval-card';
 import { getNewValue, proposalFields } from '../approvals/proposal';
@@ -110,7 +110,6 @@ function Objections({ of: { recordedAction } }: RequestProps) {
 export function RecordApprovalCard({ of: request }: RequestProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const pricePaper = request.comparisonEvidence?.path;
   return (
     <ApprovalCard
       {...arrangeChanges(visit, request)}
@@ -119,7 +118,6 @@ export function RecordApprovalCard({ of: request }: RequestProps) {
       doubt={listSimilarActions(request).length > 0 && <SimilarActions of={request} />}
       aside={
         <>
-          {pricePaper && <PaperLink href={pricePaper}>{t('recorded.page.pricePaper')}</PaperLink>}
           <ApprovalsSoFar of={request} />
           <Objections of={request} />
         </>

@@ -3,6 +3,7 @@
 import { orThrow } from '@jointly/kernel';
 import { fingerprint } from '../../components/form-identity';
 import { isStaff, type MemberVisit } from '../../visit';
+import { askAboutEntry } from '../approvals/entry-question';
 import { getQuestion } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
 import { billFor } from '../money/bill';
@@ -116,10 +117,12 @@ function openExchange(mutation: string | null, bookingId: string): Record<string
 }
 
 /** Returns the title of an approval task. A proposal of the kind CHANGE has one term: the command to approve. */
-function askApproval({ t }: MemberVisit, proposal: Proposal): string {
+function askApproval(visit: MemberVisit, proposal: Proposal): string {
+  const { t } = visit;
   if (proposal.terms[0]?.value === 'RetireAsset' && proposal.asset?.retiredAt) return t('approval.ask.assetSale');
   const command = proposal.kind === 'CHANGE' && t.optional(`code.${proposal.terms[0]?.value}`);
-  return command ? t('approval.ask.change', { command }) : t(`approval.question.${getQuestion(proposal)}`);
+  if (command) return t('approval.ask.change', { command });
+  return askAboutEntry(visit, proposal) ?? t(`approval.question.${getQuestion(proposal)}`);
 }
 
 /**

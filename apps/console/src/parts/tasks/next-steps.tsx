@@ -1,9 +1,11 @@
+import { difference } from 'es-toolkit';
 import { orThrow } from '@jointly/kernel';
 import type { NameIn } from '@jointly/languages';
 import type { ComponentChildren, ComponentProps } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Badge, Card, Form, MenuForm, Row } from '../../components';
-import { useVisit } from '../../visit';
+import { useMemberVisit, useVisit } from '../../visit';
+import { ownEntriesHere } from '../approvals/own-entries.query';
 
 type Titled<Name> = Name extends `${infer Step extends Mutation}.title` ? Step : never;
 
@@ -35,6 +37,12 @@ export const NextStepCard = (props: ComponentProps<typeof Card>) => (
   <Card {...props} action={<Badge tone="wait">{useVisit().t('common.nextStep')}</Badge>} />
 );
 
+/** A step that the viewer has sent stays due until it is approved. It moves to the menu, and none takes its place. */
+function useSentSteps<Step extends TitledStep>(steps: readonly Step[]): Step[] {
+  const entries = ownEntriesHere(useMemberVisit());
+  return steps.filter((step) => entries.some(({ kind, mutation }) => kind === 'CHANGE' && mutation === step));
+}
+
 /** Shows the form of the viewer's next step, and a button for each further step that is due. */
 export function NextSteps<Step extends TitledStep>({
   steps = [],
@@ -45,8 +53,9 @@ export function NextSteps<Step extends TitledStep>({
   fieldsOf,
 }: NextStepsProps<Step>) {
   const { t } = useVisit();
-  const [nextStep] = steps;
-  const laterSteps = [...steps.slice(1), ...buttons];
+  const sentSteps = useSentSteps(steps);
+  const [nextStep] = difference(steps.slice(0, 1), sentSteps);
+  const laterSteps = [...difference(steps.slice(1), sentSteps), ...buttons];
   const text = (step: Step, name: string) => textOf?.(step, name) ?? t.optional(`step.${step}.${name}`);
   const buildFormProps = (step: Step) => ({
     mutation: step,
@@ -74,7 +83,7 @@ export function NextSteps<Step extends TitledStep>({
           ))}
         </Row>
       )}
-      {also.map((step) => (
+      {[...sentSteps, ...also].map((step) => (
         <MenuForm {...buildEntryProps(step)} isDangerous={endingStep.test(step)} />
       ))}
     </>

@@ -14,7 +14,7 @@ import { agreedAndInvoiced, valueReturnedGoods } from './rules/contract';
 import { correctionEffects, describeCommitment, type CorrectedQuantity } from './rules/corrected-order';
 import type { Purchase, Offer } from './state/purchase';
 import { findCreditNotes } from './rules/corrected-invoices';
-import { inspectionEffects } from './rules/corrected-inspection';
+import { describeInspection } from './inspection-changes';
 import { calculateExcess } from './rules/excess';
 import { leftoverEffects, type Leftover } from './rules/leftover';
 import { moveEffects, type Move } from './rules/moved-order';
@@ -210,7 +210,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     WithdrawFromPurchase: { before: presentCommitment },
     ChangeTerms: { before: (_, { terms }) => ({ terms }) },
     MoveBidDeadline: { before: (_, { tender }) => ({ closesAt: tender?.closesAt }) },
-    InspectDelivery: { effects: inspectionEffects },
+    InspectDelivery: { effects: describeInspection },
     VoidInvoice: { effects: voidedInvoice },
     RecordOffer: { effects: () => ({ corrects: undefined }), before: correctedOffer },
     WithdrawAward: { effects: endedAward },

@@ -32,6 +32,7 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
         done={t('purchase.onPaper.done', { count })}
         then={then}
       >
+        <Hidden values={{ 'notice.waiting': t('purchase.onPaper.done', { count }) }} />
         <Facts of={answers.map((answer) => [getMemberName(visit, answer), describeAnswer(visit, answer, item.unit)])} />
         {answers.map((answer, index) => (
           // Fields that begin with `each..<number>.` are sent as a request of their own; see `splitIntoRequests`.

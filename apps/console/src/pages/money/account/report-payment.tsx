@@ -33,7 +33,7 @@ export function ReportStatus({ name, paymentNotice: notice }: Bill & { readonly 
   return <Notice tone={hasFailed ? 'bad' : 'wait'}>{t(`money.notice.status.${notice.status}`, values)}</Notice>;
 }
 
-/** The entries of a bill's menu that report a payment, or correct and withdraw the report. */
+/** The form that `ReportLink` opens, or the entries of a bill's menu that correct and withdraw the report. */
 export function ReportForms(bill: Bill) {
   const { t } = useVisit();
   const { id: itemId, paymentNotice: notice } = bill;
@@ -85,6 +85,7 @@ function ReportForm({ id: itemId, open: { amount, currency }, paymentNotice }: B
       title={t('money.notice.iHavePaid')}
       note={t('money.notice.help')}
       row={itemId}
+      isLinkedElsewhere
       values={{ itemId }}
       submit={t('money.notice.submit')}
       done={t(paymentNotice ? 'money.notice.doneAgain' : 'money.notice.done')}

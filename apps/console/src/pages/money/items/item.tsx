@@ -20,6 +20,7 @@ import { itemFields } from './items.query';
 import { noticeFields } from '../account/notice.query';
 import { isAboveZero } from '../../../parts/money/amounts';
 import { debtFields, OtherParts } from './debt';
+import { loadReversalReasons } from './reversal-reasons';
 import { withCostNotes } from './unnamed-costs';
 import { waitingFor, loadWaiting } from './waiting';
 import { withHeader } from '../../../parts/page-content';
@@ -40,6 +41,10 @@ const document = graphql(
           }
           debt {
             ...DebtFields
+          }
+          originalAmount {
+            amount
+            currency
           }
           paymentReference
           memberInvoice {
@@ -90,6 +95,8 @@ const document = graphql(
 
 type ItemDetails = Extract<ResultField<typeof document, 'node'>, { __typename: 'AccountItem' }>;
 
+const isReduced = ({ amount, originalAmount }: ItemDetails): boolean => amount.amount !== originalAmount.amount;
+
 export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format } = visit;
   const { node } = await visit.query(document, { id });
@@ -104,6 +111,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
     await loadWaiting(visit, book.id, item.party?.id ?? book.id),
     idsOf(node.debt.bills),
   );
+  const reversalReasons = isReduced(node) ? await loadReversalReasons(visit, book.id, item) : [];
   const { name, kind, details } = getItemWords(visit, book, item);
   // A flaw is the reason why the item does not count, for example because it was rejected or reversed.
   const flaw = findFlaw(item);
@@ -137,7 +145,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
         </Notice>
       )}
       {hasWaitingCorrection && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
-      {showFacts(visit, book, node)}
+      {showFacts(visit, book, node, reversalReasons)}
       <OtherParts debt={node.debt} itemId={id} />
       {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
       {isChangeable && node.countedAt && item.status === 'POSTED' && (
@@ -158,7 +166,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
 }
 
 /** Shows the details of the item. `Facts` leaves out the lines that have no value. */
-function showFacts(visit: MemberVisit, book: Book, item: ItemDetails) {
+function showFacts(visit: MemberVisit, book: Book, item: ItemDetails, reversalReasons: readonly string[]) {
   const { t, format } = visit;
   const isOpen = isAboveZero(item.open);
   const namePerson = (person: ItemDetails['decidedBy']) => person && format.name(person);
@@ -180,6 +188,8 @@ function showFacts(visit: MemberVisit, book: Book, item: ItemDetails) {
           [t('money.reason'), item.reason !== item.reference && item.reason],
           [t('money.item.enteredBy'), namePerson(item.enteredBy)],
           [decisionLabel, !item.isWithdrawn && namePerson(item.decidedBy)],
+          [t('money.item.originalAmount'), isReduced(item) && item.originalAmount],
+          [t('money.item.reversalReason'), reversalReasons.length > 0 && joinWithCommas(...reversalReasons)],
           [t('common.amount'), item.amount],
           [t('benefits.writtenOff'), isAboveZero(item.debt.writtenOff) && item.debt.writtenOff],
           [t('change.field.aboveLimit'), item.aboveLimit],

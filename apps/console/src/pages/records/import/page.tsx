@@ -1,6 +1,6 @@
 // Imports past actions from a spreadsheet. The officer sees a preview, and sends all its actions for approval at once.
 import { pastActionLimits, type ActionLine } from '@jointly/tables';
-import { Card, Download, Notice, type TableColumns } from '../../../components';
+import { Card, Download, Hidden, Notice, type TableColumns } from '../../../components';
 import { listHeadings } from '../../../downloads/columns';
 import type { Page } from '../../../page';
 import { ListForm } from '../../../parts/lists/list-form';
@@ -60,6 +60,7 @@ function ImportPreview(preview: Preview) {
       then={linkTo('recorded')}
       done={t('recorded.import.done', { count })}
     >
+      <Hidden values={{ 'notice.waiting': t('recorded.import.done', { count }) }} />
       <p>{t(isEmpty ? 'recorded.import.empty' : 'recorded.import.effect')}</p>
       {keptCount > 0 && <p>{t('recorded.import.kept', { count: keptCount })}</p>}
       {similarCount > 0 && <Notice tone="wait">{t('recorded.import.similarCount', { count: similarCount })}</Notice>}
