@@ -34,6 +34,7 @@ function listSharedPurchases(world: SimulatedWorld): Purchase[] {
     const states = [bulkPurchase.initial];
     for (const event of world.log)
       if (event.stream === stream) states.push(bulkPurchase.evolve(states.at(-1)!, event as never));
+    if (states.at(-1)!.status === 'CANCELLED') return [];
     return (states as Purchase[]).findLast(({ accepted }) => accepted) ?? [];
   });
 }

@@ -45,7 +45,11 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
   },
 
   CommitmentCorrected: (_before, { data: { enterpriseId: enterprise, quantity } }, purchase) =>
-    Number(quantity.value) === 0 ? [{ fact: 'tookPart', action: actionOf(purchase), enterprise, times: [] }] : [],
+    Number(quantity.value) === 0 ? [tookNoPart(purchase, enterprise)] : [],
+
+  // A withdrawn inspection counts until the goods are inspected again, which will now never happen.
+  BulkPurchaseCancelled: (_before, _event, purchase) =>
+    purchase.confirmation ? [...purchase.commitments.keys()].map((member) => tookNoPart(purchase, member)) : [],
 
   CostsAllocated: (before, { occurredAt }, purchase) => {
     const leftovers = calculateSurplusCost(purchase);
@@ -68,6 +72,13 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
 };
 
 const actionOf = ({ purchaseId: id }: Purchase) => ({ kind: 'bulkPurchase', id });
+
+const tookNoPart = (purchase: Purchase, enterprise: EnterpriseId): ResultFact => ({
+  fact: 'tookPart',
+  action: actionOf(purchase),
+  enterprise,
+  times: [],
+});
 
 const prepaidFact = (purchase: Purchase, enterprise: EnterpriseId): ResultFact => ({
   fact: 'prepaid',
