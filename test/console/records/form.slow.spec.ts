@@ -86,7 +86,9 @@ describe('The form for a past action, without scripts', () => {
     await fill(rowOf(page, 'Presser 0'), { Quantity: '300' });
     await fill(page, { 'Shop price': '55' });
     expect(await send()).toContain('That gap is unusually large');
-    await fill(page, { 'Shop price': '1.10' });
+    await fill(page, { 'Shop price': '1.10', 'Cost of goods': '4800' });
+    expect(await send()).toContain('That gap is unusually large');
+    await fill(page, { 'Cost of goods': '480' });
     expect(await send()).toBe('');
     expect(await load('supplier { name } rows { enterprise { name } }')).toEqual({
       supplier: { name: 'Seed Union' },

@@ -131,11 +131,12 @@ export async function loadOutputs(visit: MemberVisit, form: FormData): Promise<O
   return { ...Object.fromEntries(ofMembers), shares: t('recorded.form.allShares', { count: shares.length, figures }) };
 }
 
-/** Catches the price of a sack that was entered for one kilo. */
+/** Catches the price of a sack that was entered for one kilo, and a cost with a zero too many. */
 export const askAboutPriceAlone: Ask = async (form, visit) => {
   const shares = (await loadShares(visit, form)).shares.filter(({ alone }) => alone);
   const alone = { amount: sumAmounts(shares.map((share) => share.alone)).toNumber(), path: 'priceAlone.amount' };
   const together = { amount: sumAmounts(shares.flatMap(({ amount, subsidy }) => [amount, subsidy])).toNumber() };
   const isSale = readKind(form) === 'SALE';
-  return askAboutGaps(visit, [{ name: readText(form, 'title'), alone: [alone], together: [together], isSale }]);
+  const name = readText(form, 'title');
+  return askAboutGaps(visit, [{ name, alone: [alone], together: [together], isSale, isLossDoubtful: true }]);
 };
