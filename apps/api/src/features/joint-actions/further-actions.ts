@@ -7,7 +7,7 @@ import { orThrow, streamId, type AnyCommandDefinition, type FutureState } from '
 import { fieldName } from '../../core/graphql/types/field-name';
 import { draftCommand, refusalInState, refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
-import { answerKinds } from '../phone-orders/answers';
+import { answerKinds } from './phone-answers';
 import { findDueAt, listCommands, listMissingIds, statesAtDeadlines, type ViewerAction } from './actions-on';
 import { findChoices } from './choices';
 import { hasAcceptedInput } from './input-search';

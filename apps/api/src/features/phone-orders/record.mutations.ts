@@ -30,7 +30,7 @@ import { domainData } from '../../core/graphql/types/input';
 import { userError, type Envelope } from '../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../core/queries/query';
 import { loadPurchase } from '../../core/queries/states';
-import { listAnswerKinds } from './answers';
+import { listAnswerKinds } from '../joint-actions/phone-answers';
 
 const rowSchema = named(
   'PhoneOrderRow',

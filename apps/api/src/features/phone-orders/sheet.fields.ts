@@ -10,7 +10,7 @@ import { JointAction } from '../../core/graphql/types/interfaces';
 import { draftCommand, refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { startOfNews } from '../joint-actions/news';
-import { answerKindSchema, listAnswerKinds, type AnswerKind } from './answers';
+import { answerKindSchema, listAnswerKinds, type AnswerKind } from '../joint-actions/phone-answers';
 import { phoneOrderShape, readPhoneOrder } from './entered';
 
 const sheetShape = defineDocument('PhoneOrderSheet', 'The orders by phone of one kind in a joint action.', {
