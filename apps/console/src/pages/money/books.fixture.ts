@@ -17,7 +17,8 @@ const unpaidBill = (differences: object) => ({
 /** An unpaid bill of 100.00, with these differences. It is its debt's only bill. */
 export function item(differences: object) {
   const bill = unpaidBill(differences);
-  return { ...bill, debt: { amount: bill.amount, open: bill.open, writtenOff: etb('0.00'), bills: [bill] } };
+  const debt = { amount: bill.amount, open: bill.open, writtenOff: etb('0.00'), bills: [bill] };
+  return { originalAmount: bill.amount, ...bill, debt };
 }
 
 export const page = (nodes: readonly object[]) => ({ nodes, pageInfo: noMore });
