@@ -158,12 +158,28 @@
     if (isOtherForm) await fetch(unsentBasket.action, { method: 'post', body }).catch(() => {});
   };
 
+  /** Before Chrome 112 and Safari 16.4, `FormData` can't be given the pressed button. So a field stands in for it. */
+  const readForm = (form: HTMLFormElement, button: HTMLButtonElement | null): FormData => {
+    if (!button?.name) return new FormData(form);
+    const { name, value } = button;
+    const field = Object.assign(document.createElement('input'), { type: 'hidden', name, value });
+    const formId = button.getAttribute('form');
+    if (formId) field.setAttribute('form', formId);
+    button.after(field);
+    // A browser that adds the button by itself must not send it twice.
+    button.name = '';
+    const data = new FormData(form);
+    button.name = name;
+    field.remove();
+    return data;
+  };
+
   document.addEventListener('submit', (event) => {
     const form = event.target as HTMLFormElement;
     // The browser itself sends forms for other pages, and those marked with `data-plain` below.
     if (event.defaultPrevented || 'plain' in form.dataset || withoutHash(form.action) !== shownAddress) return;
     event.preventDefault();
-    const data = new FormData(form, event.submitter);
+    const data = readForm(form, event.submitter as HTMLButtonElement | null);
     // A list that is too large is refused before it uses up a phone's data.
     const { mostBytes, tooLarge = '' } = form.dataset;
     if (mostBytes && (data.get('file') as File).size > Number(mostBytes)) return explain([tooLarge]);
