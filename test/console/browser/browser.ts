@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Browser, BrowserContextOptions, Page as BrowserPage } from 'playwright-core';
 import { requireSoundText } from '../../support/harness/broken-text';
 import { caughtUp } from '../../support/harness/caught-up';
+import { reportMissing } from '../../support/harness/missing';
 import { executablePath, newPhone, openBrowser } from './chromium';
 import type { Page } from '../driver';
 import { axeFaultsOf } from './faults';
@@ -13,15 +14,19 @@ let started: Promise<Browser> | undefined;
 /** The browser of this spec file. Its phones are closed after each test. */
 export const browser = (): Promise<Browser> => (started ??= openBrowser());
 
+/** Phones that `lookAt` has used in this test. A new one costs half as much as a check with axe. */
+const idlePhones: BrowserPage[] = [];
+
 afterEach(async () => {
+  idlePhones.length = 0;
   for (const phone of (await started)?.contexts() ?? []) await phone.close();
 });
 afterAll(async () => (await started)?.close());
 
-/** Whether this machine has a browser. If not, it prints what is skipped. */
+/** Whether this machine has a browser. If not, it prints what is skipped, or fails in CI. */
 export function hasBrowser(skipped: string): boolean {
-  const missing = 'no Chromium or Chrome found; install one, or run: npx playwright-core install --with-deps chromium';
-  if (!executablePath) process.stderr.write(`Skipped: ${skipped} (${missing})\n`);
+  const remedy = 'install Chromium or Chrome, or run: npx playwright-core install --with-deps chromium';
+  if (!executablePath) reportMissing('chromium', `${skipped} (${remedy})`);
   return executablePath !== undefined;
 }
 
@@ -31,14 +36,20 @@ export function describeInBrowser(title: string, tests: () => void): void {
   (hasBrowser(title) ? describe : describe.skip)(title, tests);
 }
 
-/** Opens a phone in Chromium with the cookies of this page, so that the same person is signed in. */
-export async function openPhoneLike(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
-  const phone = await newPhone(await browser(), { serviceWorkers: 'block', ...options });
+/** Gives a phone the cookies of this page, so that the same person is signed in. */
+async function copyCookies(page: HttpPage, phone: BrowserPage): Promise<void> {
   const domain = new URL(page.url()).hostname;
   const cookies = page.cookies.getCookiesSync(page.url(), { allPaths: true });
+  await phone.context().clearCookies();
   await phone
     .context()
     .addCookies(cookies.map(({ key, value, path, httpOnly }) => ({ name: key, value, path, httpOnly, domain })));
+}
+
+/** Opens a phone in Chromium for the person who is signed in on this page. */
+export async function openPhoneLike(page: HttpPage, options: BrowserContextOptions = {}): Promise<BrowserPage> {
+  const phone = await newPhone(await browser(), { serviceWorkers: 'block', ...options });
+  await copyCookies(page, phone);
   return phone;
 }
 
@@ -58,11 +69,17 @@ export async function withScript(page: Page): Promise<Page> {
 export async function lookAt<Seen>(page: Page, look: (shown: BrowserPage) => Promise<Seen>): Promise<Seen | undefined> {
   if (!(page instanceof HttpPage)) return look(page as BrowserPage);
   if (!hasBrowser(`the look of ${page.url()}`)) return undefined;
-  const phone = await openPhoneLike(page);
+  const phone = idlePhones.pop() ?? (await newPhone(await browser(), { serviceWorkers: 'block' }));
+  const size = phone.viewportSize()!;
+  await copyCookies(page, phone);
   const body = await page.content();
   await phone.route('**', (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }), { times: 1 });
   await phone.goto(page.url());
-  return look(phone).finally(() => phone.context().close());
+  const seen = await look(phone);
+  await phone.setViewportSize(size);
+  await phone.emulateMedia({ media: null });
+  idlePhones.push(phone);
+  return seen;
 }
 
 /** Lists the accessibility faults that axe finds. The window is very tall, so that a sticky footer covers nothing. */

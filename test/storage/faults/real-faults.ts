@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, rmSync, statfsSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { openDatabase } from '@jointly/sqlite';
+import { reportMissing } from '../../support/harness/missing';
 
 // Causes real faults, such as a full disk, and skips tests whose tools this machine lacks. The tools come from Debian's
 // packages strace, mount and libfaketime, and from the package seaweedfs of conda-forge.
@@ -28,10 +29,10 @@ const availabilityChecks = {
   libfaketime: () => existsSync(fakeTimeLibrary),
 };
 
-/** Whether this machine has all that is needed. If not, it prints what is skipped. */
+/** Whether this machine has all that is needed. If not, it prints what is skipped, or fails in CI. */
 export function machineHas(needed: readonly (keyof typeof availabilityChecks)[], skipped: string): boolean {
   const missing = needed.filter((tool) => !availabilityChecks[tool]());
-  if (missing.length > 0) process.stderr.write(`Skipped, for want of ${missing.join(' and ')}: ${skipped}\n`);
+  for (const tool of missing) reportMissing(tool, skipped);
   return missing.length === 0;
 }
 
