@@ -2,22 +2,25 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { sumBy } from 'es-toolkit';
 import { root } from './tree';
 
 /** Runs Jest in a process of its own. */
 const runJest = (...args: string[]): Promise<{ failed: boolean; stdout: string; stderr: string }> =>
   new Promise((done) => {
-    execFile(process.execPath, ['node_modules/jest/bin/jest.js', '-i', ...args], (error, stdout, stderr) =>
+    const env = { ...process.env, SPEC_TIMES: '' };
+    execFile(process.execPath, ['node_modules/jest/bin/jest.js', '-i', ...args], { env }, (error, stdout, stderr) =>
       done({ failed: error !== null, stdout, stderr }),
     );
   });
+
+const specsOf = async (...args: string[]): Promise<string[]> =>
+  JSON.parse((await runJest('--listTests', '--json', ...args)).stdout);
 
 const freshFolder = (): string => mkdtempSync(join(tmpdir(), 'jointly-jest-'));
 
 describe('Jest', () => {
   it('assigns each spec file to exactly one of its projects', async () => {
-    const specsOf = async (...args: string[]): Promise<string[]> =>
-      JSON.parse((await runJest('--listTests', '--json', ...args)).stdout);
     const quick = await specsOf('--ignoreProjects=slow');
     const rest = await specsOf('--selectProjects=slow');
     const all = await specsOf(
@@ -26,6 +29,14 @@ describe('Jest', () => {
     );
     expect([...quick, ...rest].sort()).toEqual(all.sort());
     expect(quick.map((path) => relative(root, path))).toContain(join('test/journeys/kinds/bulk-purchase.spec.ts'));
+  });
+
+  it('divides the slow specs into parts that take equally long', async () => {
+    const { estimateSeconds } = jest.requireActual('../support/jest/spec-times.cjs');
+    const parts = await Promise.all([1, 2, 3].map((part) => specsOf('--selectProjects=slow', `--shard=${part}/3`)));
+    expect(parts.flat().sort()).toEqual((await specsOf('--selectProjects=slow')).sort());
+    const seconds = parts.map((specs) => sumBy(specs, estimateSeconds));
+    expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.01);
   });
 
   it('reports the functions that a spec called as covered, and no others', async () => {

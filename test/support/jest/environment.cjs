@@ -3,6 +3,7 @@ const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
 const { countCoverage, resetCoverage } = require('./coverage.cjs');
 const { serverLog, takeLog } = require('./server-log.cjs');
+const { startTiming } = require('./spec-times.cjs');
 
 const { exit } = process;
 
@@ -45,7 +46,9 @@ function disableStorages() {
  */
 module.exports = class extends TestEnvironment {
   constructor(config, context) {
+    const endTiming = startTiming(context.testPath);
     super(config, context);
+    this.endTiming = endTiming;
     const { collectCoverage, coverageProvider } = config.globalConfig;
     if (collectCoverage && coverageProvider === 'v8')
       throw new Error('The provider v8 does not see the code that Node loads. Run jest --coverage without it.');
@@ -80,6 +83,7 @@ module.exports = class extends TestEnvironment {
 
   async teardown() {
     await super.teardown();
+    this.endTiming();
     disableStorages();
     // Otherwise, Jest would tell each test's steps to the handlers of all earlier test files, too.
     delete globalThis[Symbol.for('EVENT_HANDLERS')];

@@ -11,8 +11,17 @@ const roomIn = (path) => {
 /** Memory is faster than a disk, which every command would wait for. No test cuts the power. */
 const fastPlace = () => (existsSync('/dev/shm') && roomIn('/dev/shm') > 2 ** 31 ? '/dev/shm' : tmpdir());
 
-/** Options of Node for Jest's workers. Tests make much garbage, and most of their code runs too briefly to repay inlining. */
-const workerOptions = ['--max-semi-space-size=64', '--no-turbo-inlining', '--no-flush-bytecode'];
+/**
+ * Options of Node for Jest's workers. Tests make much garbage, and no core is idle to help collect it. Most of their
+ * code runs too briefly to repay optimising. Node 20 optimises sooner than later versions, which lack its option for that.
+ */
+const workerOptions = [
+  '--max-semi-space-size=64',
+  '--single-threaded-gc',
+  '--no-turbo-inlining',
+  '--no-flush-bytecode',
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
+];
 
 /**
  * Tests run the built code, so what has changed is compiled first. All tests write their files into one folder,
