@@ -1,4 +1,5 @@
-# Runs .ci/run. A runner is not root, so the tests that mount a disk, make a namespace or change the user are skipped here.
+# Runs .ci/run in three parts, and the README's two commands on macOS and Windows.
+# A runner is not root, so the tests that mount a disk, make a namespace or change the user are skipped here.
 name: CI
 
 on:
@@ -17,7 +18,11 @@ jobs:
   test:
     # It comes with Chrome, nginx and systemd-analyze.
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1/3, 2/3, 3/3]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -32,4 +37,33 @@ jobs:
           init-shell: none
       - name: Install the programs that only root can
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends strace faketime hledger
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
+
+  readme:
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    defaults:
+      run:
+        # PowerShell would drop the `--` before the demo's option.
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm test
+      # With --json, the demo prints its line only after all stories. The end of the job stops it.
+      - name: Play the demo
+        if: ${{ !cancelled() }}
+        run: |
+          exec 3< <(npm run --silent demo -- --json)
+          read -r ready <&3
+          curl --fail --silent --show-error --output /dev/null "$(jq --join-output .startPage <<<"$ready")"

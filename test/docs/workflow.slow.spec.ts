@@ -2,17 +2,25 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { itWith } from '../storage/faults/real-faults';
 
-const { load } = jest.requireActual<{ load(text: string): unknown }>('js-yaml');
+const { load } = jest.requireActual('js-yaml');
 const file = '.github/workflows/ci.yml';
 
 describe('The CI workflow', () => {
-  it('calls .ci/run, and may only read the repository', () => {
-    expect(load(readFileSync(file, 'utf8'))).toEqual(
-      expect.objectContaining({
-        permissions: { contents: 'read' },
-        jobs: { test: expect.objectContaining({ steps: expect.arrayContaining([{ run: '.ci/run' }]) }) },
-      }),
-    );
+  const { permissions, jobs } = load(readFileSync(file, 'utf8'));
+
+  it('may only read the repository', () => {
+    expect(permissions).toEqual({ contents: 'read' });
+  });
+
+  it('runs all parts of .ci/run', () => {
+    expect(jobs.test.strategy.matrix).toEqual({ part: ['1/3', '2/3', '3/3'] });
+    expect(jobs.test.steps).toContainEqual({ run: '.ci/run ${{ matrix.part }}' });
+  });
+
+  it('runs the README’s commands on macOS and Windows', () => {
+    expect(jobs.readme.strategy.matrix).toEqual({ system: ['macos-latest', 'windows-latest'] });
+    const commands = jobs.readme.steps.flatMap(({ run }: { run?: string }) => run ?? []);
+    expect(commands).toEqual(['npm ci', 'npm test', expect.stringContaining('npm run --silent demo')]);
   });
 
   itWith(['actionlint'], 'passes actionlint', async () => {
