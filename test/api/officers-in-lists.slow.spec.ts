@@ -1,11 +1,9 @@
-import { SpawnedServer } from '../support/harness/spawned-server';
-import { afterTest, step } from '../support/harness/story';
-import { evidence, found, giveRole } from '../support/scenes/village';
+import { step } from '../support/harness/story';
+import { foundOnSharedServer } from '../support/scenes/shared-server';
+import { evidence, giveRole } from '../support/scenes/village';
 
 test('A list of members is refused if it names the cluster’s impartial agent as a member’s contact person', async () => {
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
+  const { server, village } = await foundOnSharedServer(0, ['coordinator', 'treasurer']);
   const { coordinator } = village.by;
   await giveRole(server, village, 'sara', { role: 'CDA' }, { name: 'Sara Alemu', email: 'sara@example.org' });
   const enter = (member: object) => coordinator.does('registerEnterprises', { members: [member], evidence });
@@ -22,9 +20,7 @@ test('A list of members is refused if it names the cluster’s impartial agent a
 });
 
 test('A coordinator’s member list can make another officer the contact of the coordinator’s firm, once a second person confirms', async () => {
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
+  const { server, village } = await foundOnSharedServer(0, ['coordinator', 'treasurer']);
   const { coordinator, treasurer } = village.by;
   await giveRole(server, village, 'hawi', { role: 'INSPECTOR' }, { name: 'Hawi Tola', email: 'hawi@example.org' });
   const { me } = await coordinator.ask('{ me { person { id } } }');
@@ -44,9 +40,7 @@ test('A coordinator’s member list can make another officer the contact of the 
 });
 
 test('A list of members gives nobody the contacts or the mandate of a namesake', async () => {
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  const village = await found(server, 'village', 0, ['coordinator', 'treasurer']);
+  const { server, village } = await foundOnSharedServer(0, ['coordinator', 'treasurer']);
   const { coordinator } = village.by;
   await giveRole(server, village, 'hawi', { role: 'INSPECTOR' }, { name: 'Hawi Tola', phone: '+251911000001' });
   const officerId = (await coordinator.ask('{ me { person { id } } }')).me.person.id;

@@ -2,26 +2,33 @@ import { caughtUp } from '../../support/harness/caught-up';
 import { moveClock } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { afterTest } from '../../support/harness/story';
+import { foundOnSharedServer } from '../../support/scenes/shared-server';
 import { birr, found } from '../../support/scenes/village';
 import { hourly, local, personOf, press, slot } from '../../support/scenes/workshop';
 import { choose, send, signIn } from '../driver';
 
-async function start() {
+const officers = ['coordinator', 'treasurer'] as const;
+
+async function foundOnOwnServer() {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
-  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  return { server, village: await found(server, 'village', 2, officers) };
+}
+
+async function start({ movesClock = false } = {}) {
+  const { server, village } = await (movesClock ? foundOnOwnServer() : foundOnSharedServer(2, officers));
   const { coordinator } = village.by;
   const [page] = await signIn(server, village, [coordinator]);
   const open = async (path: string) => {
     await caughtUp(server);
-    return page.goto(`${server.url}/village${path}`);
+    return page.goto(`${server.url}/${village.association}${path}`);
   };
   const valueOf = (name: string) => page.locator(`main [name="${name}"]`).inputValue();
   return { server, village, coordinator, page, open, valueOf, read: () => page.locator('main').innerText() };
 }
 
-async function startWithPress() {
-  const scene = await start();
+async function startWithPress({ movesClock = false } = {}) {
+  const scene = await start({ movesClock });
   const { village, coordinator } = scene;
   const { assetId } = await coordinator.does('registerAsset', press(village, await personOf(coordinator)), 'assetId');
   await coordinator.does('recordAcquisition', { assetId, price: birr('10'), salvage: birr('0'), lifeYears: 10 });
@@ -55,7 +62,7 @@ test('A role that is entered again keeps its person and its limit', async () => 
 });
 
 test('The task for a hand-over opens the form of its own booking', async () => {
-  const { server, village, assetId, page, open, valueOf } = await startWithPress();
+  const { server, village, assetId, page, open, valueOf } = await startWithPress({ movesClock: true });
   const bookingIds = [];
   for (const [index, { by, enterpriseId }] of village.members.entries()) {
     const booking = { assetId, enterpriseId, ...slot(5, `${12 + index}:00`, `${13 + index}:00`) };
@@ -87,9 +94,9 @@ test('A firm’s form says which part was saved if the other is refused', async 
 });
 
 test('An association’s link with a full stop is not found, and leads on', async () => {
-  const { page, open } = await start();
+  const { village, page, open } = await start();
   expect((await open('.'))?.status()).toBe(404);
-  expect(await page.locator('main a[href="/village"]').count()).toBe(1);
+  expect(await page.locator(`main a[href="/${village.association}"]`).count()).toBe(1);
 });
 
 test('An officer’s new name is hidden from members while it waits', async () => {

@@ -1,15 +1,12 @@
 import { proposals, verdict } from '../../support/harness/client';
-import { SpawnedServer } from '../../support/harness/spawned-server';
-import { afterTest, step } from '../../support/harness/story';
-import { found } from '../../support/scenes/village';
+import { step } from '../../support/harness/story';
+import { foundOnSharedServer } from '../../support/scenes/shared-server';
 import { choose, menuEntries, openTask, send, signIn } from '../driver';
 import { mend, rowOf } from './mend';
 
 test('Two officers and a member create a quality mark in the pages, and give, correct, renew and suspend its licence', async () => {
   let mark: string;
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  const village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
+  const { server, village, home } = await foundOnSharedServer(1, ['coordinator', 'treasurer']);
   const { by, members } = village;
   const [coordinator, treasurer, member] = await signIn(server, village, [
     by.coordinator,
@@ -23,7 +20,7 @@ test('Two officers and a member create a quality mark in the pages, and give, co
   };
 
   await step('is created, applied for and given', async () => {
-    await coordinator.goto(`${server.url}/village/marks`);
+    await coordinator.goto(`${home}/marks`);
     await coordinator.getByRole('link', { name: 'Create a quality mark' }).click();
     const criteria = { 'Name of the mark': 'Pure oil', Requirements: 'No additives.' };
     await send(coordinator, 'Create mark', criteria);
@@ -108,7 +105,7 @@ test('Two officers and a member create a quality mark in the pages, and give, co
     await coordinator.goto(mark);
     const holder = coordinator.getByRole('row').filter({ hasText: 'given up' });
     const shown = await holder.first().innerText();
-    await coordinator.goto(`${server.url}/village/audit/replay?of=${/mark_\w+/.exec(mark)?.[0]}`);
+    await coordinator.goto(`${home}/audit/replay?of=${/mark_\w+/.exec(mark)?.[0]}`);
     expect(shown).toContain(await holder.last().innerText());
   });
 
@@ -116,23 +113,21 @@ test('Two officers and a member create a quality mark in the pages, and give, co
     await coordinator.goto(mark);
     await send(coordinator, 'Save requirements', { Requirements: 'Cold pressed.' });
     expect(await coordinator.getByRole('main').innerText()).toContain('Cold pressed.');
-    await coordinator.goto(`${server.url}/village/marks/new`);
+    await coordinator.goto(`${home}/marks/new`);
     await send(coordinator, 'Create mark', { 'Name of the mark': 'Fine soap', Requirements: 'No additives.' });
     await send(coordinator, 'Call off this mark', { Why: 'Not needed.' });
-    await member.goto(`${server.url}/village/marks`);
+    await member.goto(`${home}/marks`);
     expect(await member.getByRole('main').innerText()).toMatch(/^(?![^]*Fine soap)[^]*Pure oil/);
   });
 });
 
 test('A licence that was given to the wrong member is withdrawn by two officers', async () => {
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  const village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
+  const { server, village, home } = await foundOnSharedServer(1, ['coordinator', 'treasurer']);
   const { by, members } = village;
   const people = [by.coordinator, by.treasurer, ...members.map((member) => member.by)];
   const [coordinator, treasurer, member] = await signIn(server, village, people);
   if (!coordinator || !treasurer || !member) throw new Error('The village needs three people.');
-  await coordinator.goto(`${server.url}/village/marks/new`);
+  await coordinator.goto(`${home}/marks/new`);
   await send(coordinator, 'Create mark', { 'Name of the mark': 'Pure oil', Requirements: 'No additives.' });
   const mark = coordinator.url();
   await member.goto(mark);
@@ -159,16 +154,14 @@ test('A licence that was given to the wrong member is withdrawn by two officers'
 });
 
 test('An inspector who acts for a member checks the products of other members', async () => {
-  const server = await SpawnedServer.here();
-  afterTest(() => server.discard());
-  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { server, village, home } = await foundOnSharedServer(2, ['coordinator', 'treasurer']);
   const { by, members } = village;
   const [own, other] = members;
   if (!own || !other) throw new Error('The village needs two members.');
   const granted = await by.coordinator.does('grantRole', { personId: own.personId, role: 'INSPECTOR' }, proposals);
   await by.treasurer.does('decide', verdict(granted, 'FOR', undefined, own.login));
   const [coordinator, inspector, applicant] = await signIn(server, village, [by.coordinator, own.by, other.by]);
-  await coordinator.goto(`${server.url}/village/marks/new`);
+  await coordinator.goto(`${home}/marks/new`);
   await send(coordinator, 'Create mark', { 'Name of the mark': 'Pure oil', Requirements: 'No additives.' });
   await applicant.goto(coordinator.url());
   await send(applicant, 'Apply for these products', { 'Product 1': 'Niger seed oil' });
