@@ -14,12 +14,13 @@ import {
   type GraphQLNamedType,
   type GraphQLType,
 } from 'graphql';
+import { findDeprecationReason } from '../../apps/api/src/core/graphql/execution/mark-deprecated';
 
 /** A field, an argument, an input field or an enum value. */
 interface Part {
   readonly name: string;
   readonly description: string | null | undefined;
-  readonly deprecationReason: string | null | undefined;
+  deprecationReason: string | null | undefined;
   readonly args?: readonly Part[];
 }
 
@@ -38,6 +39,11 @@ const partsOf = (type: GraphQLNamedType) =>
   });
 
 const types = Object.values(schema.getTypeMap()).filter((type) => !isIntrospectionType(type));
+
+// Arguments and input fields have their reason in the description, where GraphQL's own rule would not find it.
+for (const member of types.flatMap(membersOf))
+  for (const part of [member, ...(member.args ?? [])]) part.deprecationReason = findDeprecationReason(part);
+
 export const [deprecated, current] = partition(types.flatMap(partsOf), (part) => Boolean(part.deprecationReason));
 
 export const currentNames = new Set(current.flatMap(({ name, coordinate }) => [name, coordinate]));

@@ -1,6 +1,7 @@
 // Makes the pages of docs/reference/api.
 import { kebabCase, partition, uniq } from 'es-toolkit';
 import { getNamedType, isInputObjectType, isObjectType, Kind, type GraphQLSchema } from 'graphql';
+import { findDeprecationReason } from '../../../apps/api/src/core/graphql/execution/mark-deprecated';
 import { readJobs, type Job } from '../../../apps/api/src/core/http/jobs';
 import { givenByAll } from './listed';
 import { operationsOf, type Operation } from './operations';
@@ -97,12 +98,13 @@ function renderOperation({
 interface Typed {
   readonly name: string;
   readonly type: { toString(): string };
+  readonly description?: string | null | undefined;
   readonly deprecationReason?: string | null | undefined;
 }
 
 const signatures = (fields: readonly Typed[], without = commonFields): string =>
   inCode(
     fields
-      .filter(({ name, deprecationReason }) => !deprecationReason && !without.includes(name))
+      .filter((field) => !findDeprecationReason(field) && !without.includes(field.name))
       .map(({ name, type }) => `${name}: ${type.toString()}`),
   );
