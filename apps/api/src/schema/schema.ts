@@ -15,10 +15,15 @@ const listClasses = (module: Type, list: 'imports' | 'providers'): Type[] =>
     (entry): entry is Type => typeof entry === 'function',
   );
 
+/** The classes that the modules provide, with all resolvers among them. */
+export const listProviders = (): Type[] => [
+  ...listClasses(AppModule, 'imports').flatMap((module) => listClasses(module, 'providers')),
+  ...listDerivedFields(),
+];
+
 /** The schema, in an order that does not depend on the order of the code. */
 export async function buildSortedSchema(): Promise<GraphQLSchema> {
-  const providers = listClasses(AppModule, 'imports').flatMap((module) => listClasses(module, 'providers'));
-  providers.push(...listDerivedFields());
+  const providers = listProviders();
   const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: ['error'] });
   completeObjectTypes();
   const schema = await builder.get(GraphQLSchemaFactory).create([...providers]);

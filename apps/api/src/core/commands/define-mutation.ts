@@ -2,7 +2,7 @@ import type { Type } from '@nestjs/common';
 import { Type as Schema } from '@sinclair/typebox';
 import type { AnyCommandDefinition, JsonObject } from '@jointly/kernel';
 import { fieldName } from '../graphql/types/field-name';
-import { inputType } from '../graphql/types/input';
+import { domainData, inputType } from '../graphql/types/input';
 import { envelope, type Envelope } from '../graphql/types/mutation-payload';
 import { payloadType } from './payload';
 import { defineField, type Instances } from '../fields/define-field';
@@ -26,6 +26,7 @@ interface MutationField<Input, Services extends readonly Provided[]> {
   readonly cost?: number;
   /** The providers that Nest injects. `resolve` gets them after `request`, in this order. */
   readonly inject?: Services;
+  /** `input` is converted as commands need it: amounts are in minor units, and no field is null unless it is invalid. */
   resolve(input: Input, request: MutationRequest, ...services: Instances<Services>): Promise<Answer>;
 }
 
@@ -51,7 +52,8 @@ export function defineMutation<Input extends Envelope, const Services extends re
     type,
     cost,
     inject: providers,
-    resolve(input: Input, request, mutations, ...services) {
+    resolve(sentInput: object, request, mutations, ...services) {
+      const input = domainData(inputSchema, sentInput) as unknown as Input;
       const run: MutationRequest['run'] = (...args) => mutations.run(request.context, ...args);
       return resolve(input, { ...request, run }, ...(services as Instances<Services>));
     },

@@ -4,10 +4,9 @@
 //   @Module({ providers: [mutation(PrepareSignInSheet, { creates: ['sheetId', newSheetId] })] })
 import type { Type } from '@nestjs/common';
 import { Type as Schema, type TObject, type TProperties } from '@sinclair/typebox';
-import { omit } from 'es-toolkit';
+import { omit, pick } from 'es-toolkit';
 import { MalformedCommand } from '@jointly/event-store';
 import { inputRefusals, parseStreamId, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
-import { domainData } from '../graphql/types/input';
 import { occurredAtField, type Envelope } from '../graphql/types/mutation-payload';
 import { payloadType, type PayloadField } from './payload';
 import type { Ask } from '../queries/query';
@@ -68,8 +67,9 @@ export function mutation(
     { ...command, input: inputSchema },
     {
       type: payloadType({ name: command.type, returns, created: createdIdField }),
-      async resolve(input: Envelope, { run }): Promise<Answer> {
-        const answer = await run(input, domainData(schema, input), handler, { created: toCreatedId, founds });
+      async resolve(input: Envelope & JsonObject, { run }): Promise<Answer> {
+        const data = pick(input, Object.keys(schema.properties));
+        const answer = await run(input, data, handler, { created: toCreatedId, founds });
         if (!part) return answer;
         return { ...answer, userErrors: answer.userErrors.map((error) => reportedForPart(part, error)) };
       },

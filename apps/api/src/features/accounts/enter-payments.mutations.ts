@@ -37,7 +37,6 @@ import { decodeText, findChosenEncoding, isWorkbook, type ListChoices } from '@j
 import { defineMutation } from '../../core/commands/define-mutation';
 import { carryOutEach } from '../../core/commands/each';
 import { allOrNothing, type Answer, type MutationHandler } from '../../core/commands/handler';
-import { domainData } from '../../core/graphql/types/input';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import { listChoicesSchema } from '../../core/fields/list-choices';
 import type { FieldRequest } from '../../core/fields/resolver';
@@ -141,20 +140,20 @@ const enterRow: MutationHandler = (context, row) => {
 
 /** One payment of the input, as far as this mutation reads it. */
 interface PaymentInput extends ListedPayment {
-  readonly book?: string | null;
-  readonly through?: string | null;
-  readonly evidence?: Evidence | null;
-  readonly correctedFrom?: string | null;
+  readonly book?: string;
+  readonly through?: string;
+  readonly evidence?: Evidence;
+  readonly correctedFrom?: string;
 }
 
 interface Input {
   readonly idempotencyKey: string;
   readonly payments: readonly PaymentInput[];
-  readonly evidence?: Evidence | null;
-  readonly bankList?: string | null;
-  readonly bankFile?: string | null;
-  readonly choices?: object | null;
-  readonly leftOutRows?: string | null;
+  readonly evidence?: Evidence;
+  readonly bankList?: string;
+  readonly bankFile?: string;
+  readonly choices?: object;
+  readonly leftOutRows?: string;
 }
 
 const description =
@@ -211,7 +210,7 @@ export const enterPayments = defineMutation(
       };
       // `path` is the payment's place in the input, such as "payments.3", which errors name.
       const enterOne = (item: PaymentInput, itemEnvelope: Envelope, path: string): Promise<Answer> =>
-        request.run(itemEnvelope, domainData(paymentSchema, item), enterRow, {
+        request.run(itemEnvelope, { ...item }, enterRow, {
           created: newItemId,
           within: path,
         });

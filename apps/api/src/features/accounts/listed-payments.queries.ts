@@ -1,7 +1,7 @@
 // Finds out which payments a bank's list has. The list is stored as the evidence of only those payments.
 import { partyFinderAmong } from '@jointly/bank-statements';
 import type { ReadModels } from '@jointly/installation';
-import { millisecondsBetween } from '@jointly/kernel';
+import { formatMoney, millisecondsBetween, type Money } from '@jointly/kernel';
 import { accounts, directory } from '@jointly/read-models';
 import { Fault } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/query';
@@ -12,7 +12,8 @@ import { compareList } from './compare-list';
 export interface ListedPayment {
   readonly party: { readonly kind: string; readonly id: string };
   readonly direction: string;
-  readonly amount: { readonly amount: string };
+  /** Null if the amount is invalid. The payment is refused later. */
+  readonly amount: Money | null;
   readonly paidAt: string;
 }
 
@@ -31,7 +32,8 @@ async function readRows(viewer: Viewer, list: BankRowsArgs, models: ReadModels) 
 type Row = Awaited<ReturnType<typeof readRows>>[number];
 
 function isRowOfPayment(row: Row, { party, direction, amount, paidAt }: ListedPayment): boolean {
-  const isSameMoney = !row.currency && row.direction === direction && Number(row.amount) === Number(amount.amount);
+  if (!amount || row.currency) return false;
+  const isSameMoney = row.direction === direction && Number(row.amount) === Number(formatMoney(amount));
   if (!isSameMoney) return false;
   const isSameDay = Math.abs(millisecondsBetween(paidAt, `${row.day}T12:00Z`)) <= maxDistanceFromNoon;
   const { namedPartyIds } = row;

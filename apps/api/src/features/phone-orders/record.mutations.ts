@@ -26,7 +26,6 @@ import {
 import { defineMutation } from '../../core/commands/define-mutation';
 import { carryOutEach } from '../../core/commands/each';
 import { unknownId, type Answer, type MutationHandler } from '../../core/commands/handler';
-import { domainData } from '../../core/graphql/types/input';
 import { userError, type Envelope } from '../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../core/queries/query';
 import { loadPurchase } from '../../core/queries/states';
@@ -102,7 +101,7 @@ const enterRow: MutationHandler = async ({ send, ask }, { actionId, version, isW
   return send(answer.command, { ...data, termsVersion });
 };
 
-type Row = { readonly enterpriseId: string; readonly start?: unknown };
+type Row = { readonly enterpriseId: string; readonly start?: string };
 
 /** A second row would silently replace the first. Only bookings can stand side by side. */
 const repeatsMember = (row: Row, rows: readonly Row[]): boolean =>
@@ -117,10 +116,9 @@ export const recordPhoneOrders = defineMutation(
   {
     cost: 2_000,
     async resolve(
-      { idempotencyKey, rows, ...fields }: Envelope & { readonly rows: readonly Row[] },
+      { idempotencyKey, rows, ...action }: Envelope & { readonly rows: readonly Row[] },
       { run },
     ): Promise<Answer> {
-      const action = domainData(actionSchema, fields);
       const userErrors = inputRefusals(actionSchema, action).map((refusal) => userError(refusal));
       if (userErrors.length > 0) return { userErrors, consistencyToken: null, createdId: null };
       const answers: Answer[] = [];
@@ -128,7 +126,7 @@ export const recordPhoneOrders = defineMutation(
       const list = { field: 'rows', items: rows, idempotencyKey, nameOf, groupOf: () => 'all' };
       const { answer } = await carryOutEach(list, async (row, envelope, within) => {
         const handle = repeatsMember(row, rows) ? refuseRepeated : enterRow;
-        const rowAnswer = await run(envelope, { ...action, ...domainData(rowSchema, row) }, handle, { within });
+        const rowAnswer = await run(envelope, { ...action, ...row }, handle, { within });
         answers.push(rowAnswer);
         return rowAnswer;
       });

@@ -6,7 +6,6 @@ import { formatSecret, hashSecret } from '../../core/auth/program-keys';
 import { defineMutation } from '../../core/commands/define-mutation';
 import type { Answer, MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import { domainData } from '../../core/graphql/types/input';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import { payloadType } from '../../core/commands/payload';
 
@@ -24,9 +23,9 @@ const createProgramKey = defineMutation(
   { ...CreateProgramKey, input: keySchema },
   {
     type: Payload,
-    async resolve(input: Envelope, { run }): Promise<Answer & { secret: string | null }> {
+    async resolve({ idempotencyKey, ...key }: Envelope, { run }): Promise<Answer & { secret: string | null }> {
       let secretToShow: string | null = null;
-      const create: MutationHandler = async ({ send, keys, association, actor, idempotencyKey }, data) => {
+      const create: MutationHandler = async ({ send, keys, association, actor }, data) => {
         // The secret is derived from the idempotency key, and is not random. A repeated request must send the same
         // hash, or it would be refused as a different command.
         const secret = formatSecret(association, keys.secrets.programKey(association, actor, idempotencyKey));
@@ -34,8 +33,7 @@ const createProgramKey = defineMutation(
         if (!outcome.repeated) secretToShow = secret;
         return outcome;
       };
-      const data = domainData(keySchema, input);
-      const answer = await run(input, data, create, { created: newProgramKeyId });
+      const answer = await run({ idempotencyKey }, key, create, { created: newProgramKeyId });
       return { ...answer, secret: secretToShow };
     },
   },

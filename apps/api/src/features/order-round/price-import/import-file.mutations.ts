@@ -27,7 +27,6 @@ import type { MutationContext } from '../../../core/commands/handler';
 import { idOfStream } from '../../../core/commands/mutation';
 import { changedEntity, payloadType } from '../../../core/commands/payload';
 import { decodeContent, listChoicesSchema, withAnswers } from '../../../core/fields/list-choices';
-import { domainData } from '../../../core/graphql/types/input';
 import type { Envelope } from '../../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../../core/queries/query';
 import { refusalNow } from '../../../core/queries/refusal';
@@ -176,10 +175,10 @@ export const importPriceListFile = defineMutation(
   {
     type: payloadType({ name, returns: [changedEntity(priceListShape), ...readingFields], created: 'priceListId' }),
     inject: [EvidenceFiles],
-    resolve(envelope: Envelope, { run }, papers) {
+    resolve({ idempotencyKey, ...list }: Envelope, { run }, papers) {
       const handle = (work: MutationContext, data: object) =>
         importList(work, data as Input, (file) => papers.keepFile(work.holder, work.association, file));
-      return run(envelope, domainData(input, envelope), handle, { created: idOfStream });
+      return run({ idempotencyKey }, list, handle, { created: idOfStream });
     },
   },
 );

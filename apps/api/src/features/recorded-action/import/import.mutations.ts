@@ -10,7 +10,6 @@ import { inParallel } from '../../../core/commands/each';
 import type { MutationContext } from '../../../core/commands/handler';
 import { payloadType } from '../../../core/commands/payload';
 import { listChoicesSchema } from '../../../core/fields/list-choices';
-import { domainData } from '../../../core/graphql/types/input';
 import type { Envelope } from '../../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../../core/queries/query';
 import { listContentFields } from '../../../core/fields/list-content';
@@ -91,8 +90,8 @@ export const importPastActions = defineMutation(
   },
   {
     type: payloadType({ name }),
-    async resolve(envelope: Envelope, { run }) {
-      const answer = await run(envelope, domainData(input, envelope), (work, data) => importActions(work, data));
+    async resolve({ idempotencyKey, ...list }: Envelope, { run }) {
+      const answer = await run({ idempotencyKey }, list, (work, data) => importActions(work, data));
       return { ...answer, commands: answer.commands?.slice(0, mostProposals) ?? [] };
     },
   },
