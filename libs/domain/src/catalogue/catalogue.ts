@@ -55,6 +55,7 @@ import { ownFirmProposals } from './own-firm/changes';
 import { withOwnFirmRule } from './own-firm/rule';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './own-firm/waiting';
 import { withRefundsShown } from './refunds';
+import { withKeptValues } from './restating';
 import { withWithdrawal } from '../authority/withdrawing';
 import { withPhoneOrders } from './phone-orders/aggregate';
 
@@ -105,15 +106,17 @@ export const allAggregates: readonly AnyAggregate[] = [
 ]
   .map(({ commands, ...aggregate }: AnyAggregate) => ({
     ...aggregate,
-    // Every command passes through four wrappers, which leave it unchanged where they don't apply. In their order, they
-    // keep officers from favouring their own firm, show refunds to the approver, let a proposer withdraw a proposal, and
-    // let somebody stand in as the second person. `steps` are the commands that approve and reject a command.
+    // Every command passes through five wrappers, which leave it unchanged where they don't apply. In their order, they
+    // keep officers from favouring their own firm, show refunds to the approver, let a proposer withdraw a proposal,
+    // let somebody stand in as the second person, and keep the values of absent fields.
+    // `steps` are the commands that approve and reject a command.
     commands: commands
       .flatMap((command) => [command, ...(command.steps ?? [])])
       .map(withOwnFirmRule)
       .map(withRefundsShown)
       .map(withWithdrawal)
-      .map(withStandIn),
+      .map(withStandIn)
+      .map(withKeptValues),
   }))
   .map(withPhoneOrders);
 

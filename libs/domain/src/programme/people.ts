@@ -1,5 +1,5 @@
 // People whom a cluster's records name: who reports a target, who came to a training, and who led it.
-import { orThrow, type AssociationId, type PersonId, type Refusal, type StreamState } from '@jointly/kernel';
+import type { AssociationId, PersonId, Refusal, StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -22,8 +22,9 @@ export function definePeopleCheck<Data>(listPeople: (data: Data) => readonly (Pe
       ...withAssociation({ association, data }),
     }),
     areKnown: (_cluster: unknown, { data }: { readonly data: Data }, known: PeopleLookups): Refusal | undefined => {
-      const getPerson = (id: PersonId) => orThrow(known[`person ${id}`], 'the lookup of a person').state as PersonState;
-      return namedPeople(data).some((id) => getPerson(id).status === 'ABSENT') ? noSuch('person') : undefined;
+      // People who are kept from an earlier record are not looked up. They were checked with that record.
+      const findPerson = (id: PersonId) => known[`person ${id}`]?.state as PersonState | undefined;
+      return namedPeople(data).some((id) => findPerson(id)?.status === 'ABSENT') ? noSuch('person') : undefined;
     },
   };
 }

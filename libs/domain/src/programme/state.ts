@@ -1,6 +1,7 @@
 // The state of a cluster.
-import { Set } from 'immutable';
-import type { EventOf, PersonId } from '@jointly/kernel';
+import { pick } from 'es-toolkit';
+import { Map, Set } from 'immutable';
+import type { DataOfType, EventOf, PersonId } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../framework/fold-table';
 import type { TitleEvent } from '../party-states/entry/events';
 import { collectEvents } from '../framework/collect';
@@ -28,6 +29,8 @@ export const clusterEvents = collectEvents(
 
 export type ClusterEvent = EventOf<typeof clusterEvents> | TitleEvent;
 
+type Training = Pick<DataOfType<ClusterEvent, 'TrainingCorrected'>, 'trainingId' | 'guestIds' | 'trainerId'>;
+
 export interface Cluster {
   readonly status: 'CREATED';
   readonly clusterId: string;
@@ -44,6 +47,10 @@ export interface Cluster {
   readonly activities: readonly string[];
   /** The targets of its latest plan that have a reporter. Absent if no plan ever named a reporter. */
   readonly reporters?: readonly { readonly name: string; readonly reporterId: PersonId }[];
+  /** The next three fields have what a new plan, a new study or a corrected training keeps unless it restates it. */
+  readonly targets?: DataOfType<ClusterEvent, 'ClusterPlanAdopted'>['targets'];
+  readonly study?: Pick<DataOfType<ClusterEvent, 'ClusterStudied'>, 'capacities' | 'demand'>;
+  readonly trainings?: Map<string, Omit<Training, 'trainingId'>>;
   /** Which members would take part in which activities. Each entry is an enterprise's id and an activity's name. */
   readonly ready: Set<string>;
 }
@@ -62,6 +69,11 @@ export const publishedYear = (year: number): string => `year_${year}`;
 
 const withRecord = (cluster: Cluster, id: string): Cluster => ({ ...cluster, records: cluster.records.add(id) });
 const withoutRecord = (cluster: Cluster, id: string): Cluster => ({ ...cluster, records: cluster.records.delete(id) });
+
+function withTraining(cluster: Cluster, training: Training): Cluster {
+  const trainings: Cluster['trainings'] = cluster.trainings ?? Map();
+  return { ...cluster, trainings: trainings.set(training.trainingId, pick(training, ['guestIds', 'trainerId'])) };
+}
 
 export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
   ClusterCreated: {
@@ -87,12 +99,12 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
     isStageConfirmed: cluster.isStageConfirmed || data.stageId !== undefined,
   }),
   ClusterStageRejected: ({ proposedStage: _, ...cluster }) => cluster,
-  ClusterStudied: unchanged,
+  ClusterStudied: (cluster, { data }) => ({ ...cluster, study: pick(data, ['capacities', 'demand']) }),
   ClusterPlanAdopted: (cluster, { data: { version: plans, activities, targets } }) => {
     const reporters = targets.flatMap(({ name, reporterId }) => (reporterId ? { name, reporterId } : []));
     // `reporters` stays absent until a plan names one. From then on, each plan replaces it.
     const reportersField = (reporters.length > 0 || cluster.reporters) && { reporters };
-    return { ...cluster, plans, activities: activities.map(({ name }) => name), ...reportersField };
+    return { ...cluster, plans, targets, activities: activities.map(({ name }) => name), ...reportersField };
   },
   ClusterActivityMarked: unchanged,
   ClusterReadinessStated: (cluster, { data }) => ({ ...cluster, ready: cluster.ready.add(toReadinessKey(data)) }),
@@ -105,8 +117,8 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
   ClusterBodySeated: unchanged,
   ClusterMinutesRecorded: (cluster, { data }) => withRecord(cluster, data.minutesId),
   ClusterMinutesVoided: (cluster, { data }) => withoutRecord(cluster, data.minutesId),
-  TrainingRecorded: (cluster, { data }) => withRecord(cluster, data.trainingId),
-  TrainingCorrected: unchanged,
+  TrainingRecorded: (cluster, { data }) => withTraining(withRecord(cluster, data.trainingId), data),
+  TrainingCorrected: (cluster, { data }) => withTraining(cluster, data),
   TrainingRemoved: (cluster, { data }) => withoutRecord(cluster, data.trainingId),
   ClusterTwinned: (cluster, { data }) => withRecord(cluster, data.twinId),
   TwinningResultRecorded: (cluster, { data }) => withRecord(cluster, data.resultId),

@@ -20,7 +20,7 @@ export function buildCommand(
   now: Instant,
   hash: KeyedHash,
 ): Command<JsonObject> {
-  const { type, association, actor, signInBy, cause, data, idempotencyKey } = request;
+  const { type, association, actor, signInBy, cause, data, keptFields, idempotencyKey } = request;
   const draft: Command<JsonObject> = {
     type,
     association,
@@ -31,7 +31,7 @@ export function buildCommand(
     correlationId: '',
     causationId: '',
     actor,
-    ...ifSet({ signInBy, cause }),
+    ...ifSet({ signInBy, cause, keptFields }),
   };
   // The id depends on the stream that the command is decided on. But if the command creates that stream, the stream's
   // name depends on the id. The draft's empty id breaks this circle.

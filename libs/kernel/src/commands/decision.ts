@@ -31,6 +31,8 @@ export interface Command<Data = JsonObject> {
   readonly causationId: string;
   /** The event that the command follows from, if a process sends it. */
   readonly cause?: Cause;
+  /** The paths of absent fields that keep their earlier value, such as "terms.packSize". See `addKeptValues`. */
+  readonly keptFields?: readonly string[];
   readonly data: Data;
 }
 
@@ -158,6 +160,8 @@ export interface CommandDefinition<
   lookupsOf?:
     | ((state: State, association: AssociationId, data?: JsonObject) => Readonly<Record<string, StreamId>>)
     | undefined;
+  /** For a command that restates something: returns its data with the earlier values of its `keptFields`. */
+  readonly addKeptValues?: (command: Command<Data>, state: State, known: Lookups) => object;
   readonly policies: readonly Policy<Data, State, Lookups>[];
   decide(command: Command<Data>, state: State, known: Lookups): Decision<E>;
 }
@@ -236,10 +240,12 @@ const refusal = refusals(commandRefusals);
  */
 export function decide(
   definition: AnyCommandDefinition,
-  command: Command,
+  sentCommand: Command,
   state: unknown,
   known: Record<string, StreamState>,
 ): Decision {
+  const data = sentCommand.keptFields && definition.addKeptValues?.(sentCommand, state, known);
+  const command = data ? { ...sentCommand, data: data as JsonObject } : sentCommand;
   const ruleRefusal =
     command.occurredAt > command.now
       ? refusal('OCCURRED_IN_THE_FUTURE')

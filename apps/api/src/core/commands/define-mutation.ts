@@ -8,9 +8,12 @@ import { payloadType } from './payload';
 import { defineField, type Instances } from '../fields/define-field';
 import type { FieldRequest, Provided } from '../fields/resolver';
 import type { Answer, MutationHandler, RunOptions } from './handler';
+import { describeKeptFields, listKeptFields } from './kept-fields';
 import { Mutations } from './mutations.service';
 
 interface MutationRequest extends FieldRequest {
+  /** The paths of the absent fields that keep their earlier value. */
+  readonly keptFields: readonly string[];
   /** Carries out the commands that `handle` sends. A mutation about a list calls it once for each entry. */
   readonly run: (
     envelope: Envelope,
@@ -47,7 +50,7 @@ export function defineMutation<Input extends Envelope, const Services extends re
   const inputSchema = Schema.Object({ ...envelope.properties, ...command.input.properties }, { description });
   const providers: readonly [typeof Mutations, ...Provided[]] = [Mutations, ...(inject ?? [])];
   return defineField('Mutation', fieldName(name), {
-    description,
+    description: describeKeptFields(name, description),
     input: inputType(`${name}Input`, inputSchema),
     type,
     cost,
@@ -55,7 +58,8 @@ export function defineMutation<Input extends Envelope, const Services extends re
     resolve(sentInput: object, request, mutations, ...services) {
       const input = domainData(inputSchema, sentInput) as unknown as Input;
       const run: MutationRequest['run'] = (...args) => mutations.run(request.context, ...args);
-      return resolve(input, { ...request, run }, ...(services as Instances<Services>));
+      const keptFields = listKeptFields(name, sentInput);
+      return resolve(input, { ...request, run, keptFields }, ...(services as Instances<Services>));
     },
   });
 }

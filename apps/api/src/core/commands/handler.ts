@@ -109,6 +109,8 @@ export function isRepeat(context: MutationContext, command: NamedCommand, data: 
 }
 
 export interface RunOptions {
+  /** The paths of the absent fields that keep their earlier value, as the commands name them. */
+  readonly keptFields?: readonly string[];
   /** Derives the id of the thing that the last command created. */
   readonly created?: CreatedId | undefined;
   /** For operators: the input field with the id of the association that the mutation founds. */

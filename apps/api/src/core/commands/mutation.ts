@@ -67,9 +67,9 @@ export function mutation(
     { ...command, input: inputSchema },
     {
       type: payloadType({ name: command.type, returns, created: createdIdField }),
-      async resolve(input: Envelope & JsonObject, { run }): Promise<Answer> {
+      async resolve(input: Envelope & JsonObject, { run, keptFields }): Promise<Answer> {
         const data = pick(input, Object.keys(schema.properties));
-        const answer = await run(input, data, handler, { created: toCreatedId, founds });
+        const answer = await run(input, data, handler, { created: toCreatedId, founds, keptFields });
         if (!part) return answer;
         return { ...answer, userErrors: answer.userErrors.map((error) => reportedForPart(part, error)) };
       },

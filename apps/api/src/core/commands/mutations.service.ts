@@ -59,7 +59,7 @@ export class Mutations {
     input: Envelope,
     data: JsonObject,
     handle: MutationHandler,
-    { created: toCreatedId, founds: foundedIdField, within }: RunOptions = {},
+    { created: toCreatedId, founds: foundedIdField, within, keptFields = [] }: RunOptions = {},
   ): Promise<Answer> {
     const envelopeRefusals = [...inputRefusals(envelope, domainData(envelope, input)), ...earlyTimeRefusals(input)];
     if (envelopeRefusals.length > 0) return toUndecidedAnswer(envelopeRefusals);
@@ -71,7 +71,7 @@ export class Mutations {
 
     const commands: CommandId[] = [];
     try {
-      const mutationContext = this.createContext(context, input, { ...sender, association }, commands);
+      const mutationContext = this.createContext(context, input, { ...sender, association }, commands, keptFields);
       const outcome = await handle(mutationContext, data);
       // Without an outcome there was nothing to do. The answer is then empty, and has no errors.
       const answer = outcome
@@ -104,11 +104,13 @@ export class Mutations {
     input: Envelope,
     sender: AssociationPerson,
     commands: CommandId[],
+    keptFields: readonly string[],
   ): MutationContext {
     const createSend = (execute: Execute): SendCommand => {
       return async ({ type }, data, keySuffix) => {
         const idempotencyKey = keySuffix === undefined ? input.idempotencyKey : `${input.idempotencyKey} ${keySuffix}`;
-        const outcome = await execute(toCommandRequest(context, { ...input, idempotencyKey }, sender, type, data));
+        const request = toCommandRequest(context, { ...input, idempotencyKey }, sender, type, data);
+        const outcome = await execute(keptFields.length > 0 ? { ...request, keptFields } : request);
         if (outcome.refusal) throw new CommandRefused(outcome);
         return outcome;
       };

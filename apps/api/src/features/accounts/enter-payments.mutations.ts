@@ -213,6 +213,7 @@ export const enterPayments = defineMutation(
         request.run(itemEnvelope, { ...item }, enterRow, {
           created: newItemId,
           within: path,
+          keptFields: listKeptOfRow(item, (field) => request.keptFields.includes(`${path}.${field}`)),
         });
       const { answer, created } = await carryOutEach(list, enterOne);
       // Each entered payment is a proposal until another person confirms it. The answer shows these proposals.
@@ -220,6 +221,14 @@ export const enterPayments = defineMutation(
     },
   },
 );
+
+/** Lists the bank accounts that a corrected row keeps, under their names in a payment and in a transfer. */
+function listKeptOfRow({ direction }: PaymentInput, isKept: (field: string) => boolean): string[] {
+  const ownSide = direction === 'IN' ? 'toBankAccount' : 'fromBankAccount';
+  const otherSide = direction === 'IN' ? 'fromBankAccount' : 'toBankAccount';
+  const ownFields = isKept('bankAccount') ? ['bankAccount', ownSide] : [];
+  return isKept('transferBankAccount') ? [...ownFields, otherSide] : ownFields;
+}
 
 type EvidenceSources = Pick<Input, 'evidence' | 'bankList' | 'bankFile' | 'choices'>;
 

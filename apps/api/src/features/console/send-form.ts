@@ -12,6 +12,7 @@ import { bidSchema, type Evidence } from '@jointly/domain';
 import { getOrAdd, orThrow, type JsonObject } from '@jointly/kernel';
 import { asSignedList, buildPaperReference, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import type { ApiError, BidLink, Refusal, Sent, Server } from '@jointly/console-contract';
+import { withEmptyFieldsCleared } from '../../core/commands/kept-fields';
 import { domainData } from '../../core/graphql/types/input';
 import { Fault, readKnown } from '../../core/http/fault';
 import { bidMutation, type Bidding } from '../tender/bidding.service';
@@ -54,9 +55,8 @@ export function sendingForms(schema: GraphQLSchema, ask: Server['ask'], cookies:
     const parsed = await readOrRefuse(findInputType(schema, mutation), form, { ...reader, keep });
     if ('refused' in parsed) return parsed;
 
-    const response = await ask(writeMutationText(schema, mutation), { input: parsed.input }).catch(
-      answerIncompleteForm,
-    );
+    const input = withEmptyFieldsCleared(mutation, parsed.input);
+    const response = await ask(writeMutationText(schema, mutation), { input }).catch(answerIncompleteForm);
     const { data, errors = [] } = response as MutationResponse;
     if (!data) return { refused: errors.map(({ message, extensions: { code } }) => refuseForm({ code, message })) };
 

@@ -44,6 +44,8 @@ export function domainData({ properties }: TObject, input: object): JsonObject {
   const data: Record<string, JsonValue> = {};
   for (const [field, value] of Object.entries(input)) {
     const schema = properties[field];
+    // Some flags are stored as true or not at all.
+    if (schema?.const === true && value === false) continue;
     if (schema && value !== null && value !== undefined) data[field] = toDomainValue(schema, value);
   }
   return data;

@@ -51,11 +51,7 @@ export const {
   stream: orderRoundStream,
   notFound,
   lookupsOf: ({ priceListId }, association) => ({ priceList: priceListStream(association, priceListId) }),
-  // A command may name an article by an alias. The rules see only its code.
-  resolve(data, known) {
-    const list = (known as Partial<PriceListLookups>).priceList?.state;
-    return list?.status === 'COMPLETE' ? withCodes(list.articles, data) : data;
-  },
+  resolve: resolveAliases,
   // This rule runs before a command's own rules, and refuses commands on a round that has ended.
   isUnderway: (round, { association }, known) => {
     // The price list was not looked up if the round was opened in the same moment.
@@ -133,4 +129,10 @@ export function overdrawnRefusal(round: Round, article: Article, taken: Decimal)
   if (taken.lte(mostToTake(article, received))) return undefined;
   const figures = { taken: { value: taken.toFixed(), unit }, received: { value: received, unit } };
   return refusal('MORE_THAN_RECEIVED', { code, name, ...figures });
+}
+
+/** A command may name an article by an alias. The rules see only its code. */
+export function resolveAliases<Data>(data: Data, known: unknown): Data {
+  const list = (known as Partial<PriceListLookups>).priceList?.state;
+  return list?.status === 'COMPLETE' ? withCodes(list.articles, data) : data;
 }

@@ -1,0 +1,26 @@
+// The input fields that keep their earlier value if they are absent. Null clears them.
+import { upperFirst } from 'es-toolkit';
+import { listAbsentFields, restatingCommands, withValueAt } from '@jointly/domain';
+
+const patternsByMutation = new Map([
+  ...restatingCommands.map(({ type, fields }) => [type, fields] as const),
+  // Each row of this mutation becomes one of several commands.
+  ['EnterPayments', ['payments.*.bankAccount', 'payments.*.transferBankAccount']],
+]);
+
+export const listKeptPatterns = (mutation: string) => patternsByMutation.get(upperFirst(mutation)) ?? [];
+
+/** The paths of the fields whose value this input keeps, as the client sent it. */
+export const listKeptFields = (mutation: string, input: object): string[] =>
+  listKeptPatterns(mutation).flatMap((pattern) => listAbsentFields(input, pattern));
+
+/** A form states the whole record, so what it leaves empty is cleared. */
+export const withEmptyFieldsCleared = (mutation: string, input: object): object =>
+  listKeptFields(mutation, input).reduce((cleared, path) => withValueAt(cleared, path, null), input);
+
+/** Adds the kept fields to a mutation's description. */
+export function describeKeptFields(mutation: string, description: string): string {
+  const names = listKeptPatterns(mutation).map((pattern) => `\`${pattern.replace('.*', '')}\``);
+  if (names.length === 0) return description;
+  return `${description} If it replaces an earlier entry, the following stays when absent, and null clears it: ${names.join(', ')}.`;
+}

@@ -1,0 +1,37 @@
+// A corrected entry stays in its bank account.
+import { EnterIncomeOrExpense, EnterPayment, EnterTransfer } from '../../accounts';
+import { isAddedBankAccount } from '../../accounts/chart';
+import { accountOfReplaced } from '../../accounts/commands/replacing';
+import { findItem } from '../../accounts/state/account';
+import { keeps } from './keeping';
+
+const ifStillInBank = (earlierAccount: string | undefined, place = 'BANK') =>
+  place === 'BANK' && isAddedBankAccount(earlierAccount) ? earlierAccount : undefined;
+
+export const ofAccounts = [
+  keeps(EnterPayment, {
+    fields: ['bankAccount'],
+    findEarlier(account, { data }, known) {
+      const replaced = findItem(accountOfReplaced(account, known), data.replaces);
+      return { bankAccount: ifStillInBank(replaced?.against, data.through) };
+    },
+  }),
+  keeps(EnterIncomeOrExpense, {
+    fields: ['bankAccount'],
+    findEarlier(account, { data }) {
+      const replaced = data.isUnpaid ? undefined : findItem(account, data.replaces);
+      return { bankAccount: ifStillInBank(replaced?.against, data.through) };
+    },
+  }),
+  keeps(EnterTransfer, {
+    fields: ['fromBankAccount', 'toBankAccount'],
+    findEarlier(account, { data: { from, to, replaces } }) {
+      const replaced = findItem(account, replaces);
+      const sides = [replaced?.against, replaced?.to];
+      // If only one side was in the bank, a correction of the direction takes its account to the other side.
+      const banks = sides.filter((side) => side === 'bank' || isAddedBankAccount(side));
+      const [source, target] = from === to ? sides : [banks.at(0), banks.at(-1)];
+      return { fromBankAccount: ifStillInBank(source, from), toBankAccount: ifStillInBank(target, to) };
+    },
+  }),
+];

@@ -1,0 +1,60 @@
+import { Decimal, later, millisecondsBetween } from '@jointly/kernel';
+import { ChangeTerms, RecordDelivery, RecordInvoice, type Terms } from '../../kinds/bulk-purchase';
+import { prepaymentRefusal } from '../../kinds/bulk-purchase/commands/pooling/open';
+import { RecordSaleLotResult } from '../../kinds/joint-sale';
+import { ChangeAccessRules, RecordAcquisition } from '../../kinds/shared-asset';
+import { ifExisting, keeps } from './keeping';
+
+/** If the prepayment's date no longer fits the deadline for commitments, it moves by as much as that deadline. */
+function findFittingPrepayment({ prepayment, commitmentsCloseAt }: Terms, newTerms: Terms) {
+  if (!prepayment || !prepaymentRefusal({ ...newTerms, prepayment })) return prepayment;
+  const timeToPay = millisecondsBetween(commitmentsCloseAt, prepayment.dueAt);
+  return { ...prepayment, dueAt: later(newTerms.commitmentsCloseAt, timeToPay) };
+}
+
+export const ofPurchases = [
+  keeps(ChangeTerms, {
+    fields: ['terms.packSize', 'terms.prepayment', 'terms.prepayment.waivedForGoodRecord'],
+    findEarlier(purchase, { data }) {
+      const terms = ifExisting(purchase)?.terms;
+      return terms && { terms: { ...terms, prepayment: findFittingPrepayment(terms, data.terms) } };
+    },
+  }),
+  keeps(RecordDelivery, {
+    fields: ['freeQuantity'],
+    findEarlier(purchase, { data: { corrects = '', quantity } }) {
+      const free = ifExisting(purchase)?.deliveries.get(corrects)?.freeQuantity;
+      if (!free || quantity.value === '0') return undefined;
+      return { freeQuantity: new Decimal(free.value).gt(quantity.value) ? quantity : free };
+    },
+  }),
+  keeps(RecordInvoice, {
+    fields: ['returned'],
+    findEarlier(purchase, { data: { corrects = '', credits, lines } }) {
+      const creditsGoods = credits !== undefined && lines.some(({ kind }) => kind === 'GOODS');
+      return creditsGoods ? ifExisting(purchase)?.invoices.get(corrects) : undefined;
+    },
+  }),
+];
+
+export const ofAssets = [
+  keeps(ChangeAccessRules, {
+    fields: ['rules.isBilledAsBooked', 'rules.isInvoicedMonthly'],
+    findEarlier: (asset) => ({ rules: ifExisting(asset)?.rules }),
+  }),
+  keeps(RecordAcquisition, {
+    fields: ['donated'],
+    findEarlier: (asset) => ifExisting(asset)?.recorded ?? ifExisting(asset)?.acquisition,
+  }),
+];
+
+export const ofSales = [
+  keeps(RecordSaleLotResult, {
+    fields: ['exchange'],
+    findEarlier(sale, { data }) {
+      const lot = ifExisting(sale)?.lots.get(data.lotId);
+      // A corrected contract may be in another currency.
+      return data.accepted && !lot?.correctedContract ? lot?.result : undefined;
+    },
+  }),
+];

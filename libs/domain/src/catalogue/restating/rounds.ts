@@ -1,0 +1,71 @@
+import { pick } from 'es-toolkit';
+import { Decimal } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import { ProposeSupplyTerms, RecordRoundInvoice, RecordRoundReceipt } from '../../kinds/order-round';
+import { findInvoice } from '../../kinds/order-round/commands/deciding-invoices';
+import type { InvoiceInput } from '../../kinds/order-round/commands/invoice-input';
+import { resolveAliases } from '../../kinds/order-round/commands/round-command';
+import type { ArticleQuantity } from '../../kinds/order-round/events/billing';
+import { getOrderedQuantity, getReceivedQuantity } from '../../kinds/order-round/rules/quantities';
+import type { Round, SupplierInvoice } from '../../kinds/order-round/state';
+import { ifExisting, keeps } from './keeping';
+
+interface Count {
+  readonly lines: readonly ArticleQuantity[];
+  readonly freeGoods?: readonly ArticleQuantity[];
+}
+
+/** An article without a line arrived as ordered. Free goods that came on top of the order still count. */
+function countUnlisted(round: Round, { article, quantity: free }: ArticleQuantity): string {
+  const ordered = getOrderedQuantity(round, article);
+  return new Decimal(getReceivedQuantity(round, article)).clamp(ordered, Decimal.sum(ordered, free)).toFixed();
+}
+
+/** Gives each article with free goods a line. No more of it stays free than has arrived. */
+function fitFreeGoods(round: Round, count: Count) {
+  const lines = [...count.lines];
+  const freeGoods: ArticleQuantity[] = [];
+  for (const free of count.freeGoods ?? []) {
+    const statedLine = lines.find(({ article }) => article === free.article);
+    const line = statedLine ?? { ...free, quantity: countUnlisted(round, free) };
+    if (!statedLine) lines.push(line);
+    freeGoods.push({ ...free, quantity: Decimal.min(free.quantity, line.quantity).toFixed() });
+  }
+  return { lines, freeGoods };
+}
+
+/** A credit note has either returned goods or figures of its own. Lines that only repeat the paper's are none. */
+function hasOwnFigures({ lines, freight, freeLines = [] }: InvoiceInput, paper: SupplierInvoice): boolean {
+  const isRepeated = ({ article, quantity, unitPrice, taxRate }: InvoiceInput['lines'][number]) => {
+    const line = paper.lines.find((earlier) => earlier.article === article);
+    if (!line) return false;
+    const hasSamePrice = !unitPrice || unitPrice.amount === line.unitPrice.amount;
+    return hasSamePrice && (quantity ?? line.quantity) === line.quantity && (taxRate ?? line.taxRate) === line.taxRate;
+  };
+  const changesFreight = freight !== undefined && freight.minor !== paper.freight;
+  return changesFreight || freeLines.length > 0 || !lines.every(isRepeated);
+}
+
+export const ofRounds = [
+  keeps(ProposeSupplyTerms, {
+    fields: ['terms.slipFrom'],
+    findEarlier: (agreement) => ifExisting(agreement)?.proposed ?? ifExisting(agreement)?.approved,
+  }),
+  keeps(RecordRoundReceipt, {
+    fields: ['freeGoods'],
+    findEarlier(round) {
+      const free = ifExisting(round)?.receipt?.free;
+      return free && { freeGoods: [...free].map(([article, { quantity }]) => ({ article, quantity })) };
+    },
+    adjust: (data, round, known) => ({ ...data, ...fitFreeGoods(requireExisting(round), resolveAliases(data, known)) }),
+  }),
+  keeps(RecordRoundInvoice, {
+    fields: ['returned'],
+    findEarlier(round, { data }, known) {
+      const paper = round.status === 'ABSENT' ? undefined : findInvoice(round, data.corrects ?? '');
+      if (!paper?.returned || !data.credits || hasOwnFigures(resolveAliases(data, known), paper)) return undefined;
+      return { returned: paper.returned.map((goods) => pick(goods, ['enterpriseId', 'article', 'quantity'])) };
+    },
+    adjust: ({ freight: _, ...data }) => ({ ...data, lines: [] }),
+  }),
+];

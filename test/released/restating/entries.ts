@@ -1,0 +1,133 @@
+// For each restating command: a story that is ready for it, and an input with all the fields that it keeps.
+import { ApproveSaleContract, RecordTraining, RegisterGuest, SetBankAccount } from '@jointly/domain';
+import { daysAfter, type PersonId } from '@jointly/kernel';
+import { article, AssetStory, PurchaseStory, RoundStory, SaleStory, Story } from '@jointly/domain/testing';
+import { committee, easyRules, etb, idIn, kg, memberId, morning, oilCluster } from '@jointly/domain/testing';
+import { paper as evidence, supplierId, treasurer, type Answer } from '@jointly/domain/testing';
+
+interface Entry {
+  readonly story: Story<string>;
+  readonly input: object;
+  readonly actor?: PersonId;
+  /** Lets the first entry take effect, and returns the fields with which the second one restates it. */
+  readonly prepareSecond?: (first: Answer) => object;
+}
+
+const correcting = (idField: string) => (first: Answer) => ({ corrects: idIn(first, idField) });
+
+function inSavingsAccount(input: object): Entry {
+  const story = new Story();
+  for (const name of ['savings', 'loans']) story.does(SetBankAccount, { account: `bank:${name}`, name }, treasurer);
+  const prepareSecond = (first: Answer) => {
+    story.confirm(first);
+    return { replaces: idIn(first, 'itemId'), amount: etb(90) };
+  };
+  return { story, actor: treasurer, input: { amount: etb(100), ...input }, prepareSecond };
+}
+
+const orderedRound = () =>
+  new RoundStory()
+    .agreed([article('RICE', '8', { aliases: ['1'] }), article('SALT', '2')], { freight: etb(0) })
+    .opened()
+    .closedWith({ RICE: 10, SALT: 5 })
+    .ordered();
+
+const addPerson = (story: Story) => idIn(story.does(RegisterGuest, { name: 'Almaz' }), 'personId') as PersonId;
+
+function withRole(role: 'AUDITOR' | 'CDA', limits: object): Entry {
+  const story = new Story();
+  const personId = addPerson(story);
+  const prepareSecond = () => {
+    story.world.tell(story.stream, { type: 'RoleConfirmed', data: { personId, role }, actor: treasurer });
+    return { end: daysAfter(morning, 60) };
+  };
+  return { story, input: { personId, role, end: daysAfter(morning, 30), ...limits }, prepareSecond };
+}
+
+const paid = { paidAt: morning, bankAccount: 'bank:savings' };
+
+export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
+  EnterPayment: () =>
+    inSavingsAccount({ ...paid, party: { kind: 'MEMBER', id: memberId(1) }, direction: 'IN', reference: 'Dues' }),
+  EnterIncomeOrExpense: () => inSavingsAccount({ ...paid, account: 'expense:rent', reason: 'January.', evidence }),
+  EnterTransfer() {
+    const accounts = { fromBankAccount: 'bank:savings', toBankAccount: 'bank:loans' };
+    return inSavingsAccount({ ...accounts, from: 'BANK', to: 'BANK', reason: 'For lending.' });
+  },
+  ChangeAccessRules: () => ({
+    story: new AssetStory(),
+    input: { rulesVersion: 1, rules: { ...easyRules, isBilledAsBooked: true, isInvoicedMonthly: true } },
+    prepareSecond: () => ({ rulesVersion: 2 }),
+  }),
+  RecordAcquisition: () => ({
+    story: new AssetStory(),
+    input: { price: etb(600), salvage: etb(0), lifeYears: 5, donated: etb(200), supplierId },
+  }),
+  AdoptClusterPlan() {
+    const story = new Story();
+    const newer = { isLowerBetter: true, forWhom: 'Pressers', every: 'YEAR', reporterId: addPerson(story) };
+    const targets = [{ name: 'Waste', level: 'IMPACT', value: '5', ...newer }];
+    const plan = { vision: 'Clean oil.', endsAt: daysAfter(morning, 365), objectives: [], activities: [], targets };
+    return { story, input: { clusterId: oilCluster, ...plan } };
+  },
+  RecordClusterStudy() {
+    const findings = { hindrances: [], strengths: [], weaknesses: [], opportunities: [], threats: [] };
+    const demand = [{ buyer: 'Hotels', product: 'Oil' }];
+    const capacities = [{ institution: 'Chamber', offers: 'Courses' }];
+    return { story: new Story(), input: { clusterId: oilCluster, ...findings, demand, capacities, evidence } };
+  },
+  CorrectTraining() {
+    const story = new Story();
+    const course = { clusterId: oilCluster, topic: 'Hygiene', place: 'Adama', heldAt: morning };
+    const training = { ...course, enterpriseIds: [memberId(1)], evidence };
+    const trainingId = idIn(story.does(RecordTraining, training), 'trainingId');
+    return { story, input: { ...training, trainingId, guestIds: [addPerson(story)], trainerId: addPerson(story) } };
+  },
+  GrantRole(field) {
+    if (field === 'clusterIds') return withRole('CDA', { clusterIds: [oilCluster] });
+    if (field === 'actionIds') return withRole('CDA', { actionIds: ['purchase_1'] });
+    return withRole('AUDITOR', { scope: { purpose: 'Annual audit.', end: morning, coversLateEntries: true } });
+  },
+  ChangeTerms() {
+    const story = new PurchaseStory().open();
+    const prepayment = { share: '0.5', dueAt: story.terms.commitmentsCloseAt, waivedForGoodRecord: true };
+    const input = { termsVersion: 1, terms: { ...story.terms, packSize: '25', prepayment } };
+    return { story, input, prepareSecond: () => ({ termsVersion: 2 }) };
+  },
+  RecordDelivery() {
+    const story = new PurchaseStory().order();
+    const input = { quantity: story.kg(50), freeQuantity: story.kg(5) };
+    return { story, input, prepareSecond: correcting('deliveryId') };
+  },
+  RecordInvoice() {
+    const story = new PurchaseStory().charge();
+    const returned = [{ enterpriseId: memberId(1), quantity: story.kg(1) }];
+    const note = { supplierId, number: 'C-1', credits: story.purchase.invoices.keySeq().first(), evidence };
+    const input = { ...note, returned, lines: [{ kind: 'GOODS', amount: etb(8) }] };
+    return { story, input, actor: treasurer, prepareSecond: correcting('invoiceId') };
+  },
+  ProposeSupplyTerms() {
+    const story = new RoundStory();
+    return { story, input: story.proposal([article('RICE', '8')], { slipFrom: etb(20) }) };
+  },
+  RecordRoundReceipt: () => ({
+    story: orderedRound(),
+    input: { lines: [{ article: 'RICE', quantity: '11' }], freeGoods: [{ article: 'RICE', quantity: '1' }] },
+  }),
+  RecordRoundInvoice() {
+    const story = orderedRound().received();
+    const credits = idIn(story.invoice(), 'invoiceId');
+    const returned = [{ enterpriseId: memberId(1), article: 'RICE', quantity: '2' }];
+    const input = { number: 'C-1', credits, returned, lines: [], total: etb(16), evidence };
+    return { story, input, actor: treasurer, prepareSecond: correcting('invoiceId') };
+  },
+  RecordSaleLotResult() {
+    const story = new SaleStory();
+    const prices = [{ grade: 'ordinary', unitPrice: { amount: '2', currency: 'EUR' } }];
+    story.promises(1, 100);
+    story.gate().offers('1', '1', { prices, exchange: { rate: '60', source: 'Bank' } });
+    story.does(ApproveSaleContract, { contractId: idIn(story.proposes(), 'contractId') }, committee);
+    const result = { accepted: kg(100), exchange: { rate: '50', source: 'Bank' }, evidence };
+    return { story, actor: treasurer, input: { lotId: story.sends(story.delivers(1, 100)), ...result } };
+  },
+};
