@@ -9,7 +9,7 @@ import { entries } from './entries';
 function restate(type: string, changes: Readonly<Record<string, unknown>>, field?: string) {
   const definition = allCommands.find((command) => command.type === type)!;
   const { story, input, actor = coordinator, prepareSecond } = entries[type]!(field);
-  const first = story.does(definition, input, actor);
+  const first = story.does(definition, input as never, actor);
   const ids = pick(story.named, Object.keys(definition.input.properties));
   let second = { ...ids, ...input, ...prepareSecond?.(first) };
   for (const [path, value] of Object.entries(changes)) second = withValueAt(second, path, value);
