@@ -108,7 +108,7 @@ export const AddLateGrant = needsSecondPerson(
   fundingCommand({
     type: 'AddLateGrant',
     description:
-      'A coordinator or treasurer adds a grant to the latest funding after its pledges were called. Members’ contributions are calculated again. It replaces the sender’s waiting grant with the same `grantorId` or, without one, with the same `grantor` and evidence. It takes two people.',
+      'A coordinator or treasurer adds a grant to the latest funding after its pledges were called. Members’ contributions are calculated again. It replaces the sender’s grant of the same grantor’s account that still waits. It takes two people.',
     fields,
     lookups: (command) => withGrantor(command, command.data.grantorId),
     allowed: coordinatorsAndTreasurers,

@@ -14,7 +14,6 @@ import { fundingShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
 import type { PayloadField } from '../../core/commands/payload';
 import type { Part } from '../../core/commands/parts';
-import { addLateGrant } from './add-late-grant';
 import { latestFunding } from './funding.queries';
 
 const fundingField: PayloadField = {
@@ -33,7 +32,7 @@ export const fundingMutations = [
   mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
   mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
   mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
-  mutation(AddLateGrant, { returns, creates: ['grantId', newGrantId], handle: addLateGrant }),
+  mutation(AddLateGrant, { returns, creates: ['grantId', newGrantId] }),
   mutation(CorrectGrant, { returns, part: grantPart }),
   mutation(BridgeGrant, { returns, part: grantPart }),
   mutation(WithdrawGrant, { returns, part: grantPart }),
