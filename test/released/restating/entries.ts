@@ -50,9 +50,8 @@ export const entries: Readonly<Record<string, (field?: string) => Entry>> = {
   EnterPayment: () =>
     inSavingsAccount({ ...paid, party: { kind: 'MEMBER', id: memberId(1) }, direction: 'IN', reference: 'Dues' }),
   EnterIncomeOrExpense: () => inSavingsAccount({ ...paid, account: 'expense:rent', reason: 'January.', evidence }),
-  EnterTransfer() {
-    const accounts = { fromBankAccount: 'bank:savings', toBankAccount: 'bank:loans' };
-    return inSavingsAccount({ ...accounts, from: 'BANK', to: 'BANK', reason: 'For lending.' });
+  EnterTransfer(field = 'toBankAccount') {
+    return inSavingsAccount({ [field]: 'bank:savings', from: 'BANK', to: 'BANK', reason: 'For lending.' });
   },
   ChangeAccessRules: () => ({
     story: new AssetStory(),

@@ -66,6 +66,12 @@ it('A payment that is corrected to cash keeps no bank account', () => {
   expect(recorded).toMatchObject([{ against: 'cash' }]);
 });
 
+it('A transfer from the main account to savings can be turned round by naming only its source', () => {
+  const turned = { fromBankAccount: 'bank:savings', toBankAccount: null };
+  const { recorded } = restate('EnterTransfer', turned);
+  expect(restate('EnterTransfer', { ...turned, toBankAccount: undefined })).toEqual({ recorded });
+});
+
 it('A role with new limits keeps none of its earlier ones', () => {
   const { recorded } = restate('GrantRole', { clusterIds: undefined, actionIds: ['sale_1'] }, 'clusterIds');
   expect(recorded[0]).not.toHaveProperty('clusterIds');

@@ -65,7 +65,7 @@ const paymentSchema = named(
     ),
     transferBankAccount: optional(
       bankAccountSchema,
-      'If `transferWith` is BANK: one of `bankAccounts`. Absent for the main one.',
+      'If `transferWith` is BANK: one of `bankAccounts`. Null for the main one.',
     ),
     incomeCategory: optional(
       incomeCategorySchema,

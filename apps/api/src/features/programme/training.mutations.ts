@@ -16,7 +16,7 @@ import { returns } from './programme.mutations';
 
 const newGuests = optional(
   listSchema(named('TrainingGuest', 'A trainer or a worker who came to a training.', guestSchema), maxGuests),
-  'Trainers and workers who came and are not entered yet. They are entered as people, and added to `guestIds`.',
+  'Trainers and workers who came and are not entered yet. They are entered as people, and added to `guestIds`. In a correction, the two replace all earlier guests.',
 );
 
 /** A mutation that first enters the `newGuests` as people, and then sends the command with their ids. */

@@ -40,7 +40,7 @@ export const SetBankAccount = yearCommand({
 
 /** The field that says which bank account is meant where the field `placeField` is BANK. */
 export const bankAccountFor = (placeField: string) =>
-  optional(bankAccountSchema, `If \`${placeField}\` is BANK: one of \`bankAccounts\`. Absent for the main one.`);
+  optional(bankAccountSchema, `If \`${placeField}\` is BANK: one of \`bankAccounts\`. Null for the main one.`);
 
 /** Where money is kept, as an input names it. */
 interface Place {

@@ -25,7 +25,9 @@ export const ofAccounts = [
   }),
   keeps(EnterTransfer, {
     fields: ['fromBankAccount', 'toBankAccount'],
-    findEarlier(account, { data: { from, to, replaces } }) {
+    findEarlier(account, { data: { from, to, replaces, fromBankAccount, toBankAccount } }) {
+      // A sender that names one account knows both fields, so the other side is the main account.
+      if (fromBankAccount ?? toBankAccount) return undefined;
       const replaced = findItem(account, replaces);
       const sides = [replaced?.against, replaced?.to];
       // If only one side was in the bank, a correction of the direction takes its account to the other side.

@@ -57,7 +57,7 @@ const idListSchema = Type.Array(idSchema, { minItems: 1, maxItems: 100, uniqueIt
 export const limitFields = {
   clusterIds: optional(
     idListSchema,
-    'The clusters that the role of a coordinator or a development agent is limited to, with their joint actions. Absent for all.',
+    'The clusters that the role of a coordinator or a development agent is limited to, with their joint actions. A role without any covers all.',
   ),
   actionIds: optional(idListSchema, 'The joint actions that the role is limited to, besides those of these clusters.'),
 };

@@ -94,7 +94,7 @@ export const lotResultFields = {
   deduction: optional(amountSchema, 'The deduction from the price for quality, in the buyer’s currency.'),
   exchange: optional(
     exchangeSchema,
-    'The rate at which the buyer pays in another currency. Absent for that of its contract.',
+    'The rate at which the buyer pays in another currency. Without one, that of its contract applies.',
   ),
 };
 
