@@ -4,7 +4,7 @@ WORKDIR /jointly
 COPY package.json package-lock.json ./
 # The package's own script would build it, and its sources are not there yet.
 RUN npm ci --ignore-scripts
-COPY .swcrc ./
+COPY .browserslistrc .swcrc ./
 COPY scripts scripts
 COPY apps apps
 COPY libs libs

@@ -27,7 +27,9 @@ export const sourceVersions = (folders) =>
 
 /** Returns the record of the last build. If settings or packages have changed since, it deletes dist/. */
 function resumeOrDiscardBuild() {
-  const settings = ['.swcrc', 'package-lock.json', 'scripts/compile.mjs', 'scripts/bundle.mjs'].map(readVersion).join();
+  const settings = ['.browserslistrc', '.swcrc', 'package-lock.json', 'scripts/compile.mjs', 'scripts/bundle.mjs']
+    .map(readVersion)
+    .join();
   const last = existsSync(record) ? JSON.parse(readFileSync(record, 'utf8')) : {};
   if (last.settings === settings) return last;
   rmSync('dist', { recursive: true, force: true });
@@ -40,6 +42,10 @@ async function compileFile(source) {
   if (source.endsWith('.json')) return writeFileSync(output, readFileSync(source));
   const { transformFile } = await import('@swc/core');
   const options = { configFile: resolve('.swcrc'), swcrc: false, outputPath: resolve(output) };
+  if (source.startsWith('apps/console/browser/')) {
+    const { oldestBrowsers } = await import('./browsers/oldest.mjs');
+    options.env = { targets: oldestBrowsers, bugfixes: true };
+  }
   const { code, map } = await transformFile(resolve(source), options);
   if (map === undefined) return writeFileSync(output, code);
   writeFileSync(`${output}.map`, map);

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { build } from 'esbuild';
+import { oldestBrowsers } from './browsers/oldest.mjs';
 
 /** A browser has no `node:crypto`. Of libs/privacy it needs only the part that opens a sealed name. */
 const alias = {
@@ -16,7 +17,11 @@ async function bundleForBrowser(entry, options) {
     entryPoints: [entry],
     bundle: true,
     write: false,
-    target: 'es2022',
+    target: Object.entries(oldestBrowsers).map(([name, version]) => name + version),
+    // A newer pattern, such as a lookbehind, can't be compiled, and would stop the whole script in the browser.
+    logOverride: { 'unsupported-regexp': 'error' },
+    // All these browsers know `\p{…}`. esbuild doubts it, because they lack the newest version of Unicode.
+    supported: { 'regexp-unicode-property-escapes': true },
     // Names stay, so that an auditor can read the code.
     minifyWhitespace: true,
     lineLimit: 200,

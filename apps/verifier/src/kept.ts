@@ -37,7 +37,7 @@ const keyPattern = /jointly\/[^\s+]+\+[0-9a-f]{8}\+[A-Za-z0-9+/]{44}/g;
 const notePattern = /(jointly\/\S+\/\d+)\s+(\d+)\s+(\S{43}=)\s+\S{1,3}\s+(jointly\/\S+)\s+(\S+)/g;
 
 /** Matches the short form of a checkpoint on paper: the number of events and 32 characters of the root. */
-const shortPattern = /(?<!\S)\d+\s+[A-Za-z0-9+/]{32}(?!\S)/g;
+const shortPattern = /(?:^|\s)\d+\s+[A-Za-z0-9+/]{32}(?!\S)/g;
 
 /**
  * Finds the checkpoints in a text. A signed one gets back its original line ends and dash, which copying may change.
@@ -46,7 +46,7 @@ function extractCheckpoints(text: string): string[] {
   const signedCheckpoints = [...text.matchAll(notePattern)].map(
     ([, origin, size, root, signer, signature]) => `${origin}\n${size}\n${root}\n\n— ${signer} ${signature}\n`,
   );
-  const shortCheckpoints = text.match(shortPattern) ?? [];
+  const shortCheckpoints = text.match(shortPattern)?.map((found) => found.trim()) ?? [];
   return [...signedCheckpoints, ...shortCheckpoints];
 }
 

@@ -1,5 +1,6 @@
 // The web worker that checks the chosen files, so that a long check does not freeze the page. It posts its progress as
 // numbers from 0 to 1, and then the report.
+import './without-node/newer-functions';
 import { IntlMessageFormat } from 'intl-messageformat';
 import type { Texts } from '@jointly/languages';
 import { check, type Chosen } from './check';

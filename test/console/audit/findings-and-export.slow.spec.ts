@@ -14,6 +14,7 @@ import { browser, download, flawsOf, hasBrowser, withScript } from '../browser/b
 import { newPhone } from '../browser/chromium';
 import { send, signIn, type Page } from '../driver';
 import { axeFaultsOf } from '../browser/faults';
+import { removeNewerFeatures } from '../browser/newer-features';
 
 let server: SpawnedServer;
 let village: Village;
@@ -188,6 +189,13 @@ test('Three purchases of 99,000 under a limit of 100,000 give warnings and findi
     const changed = (change: (log: string) => string) =>
       saved({ name: 'changed.ndjson', text: change(readFileSync(files.log, 'utf8')) });
 
+    const asInOldestBrowsers = ({ name, text }: { name: string; text: string }) => ({
+      name,
+      text: text
+        .replace('worker-src blob:;', '')
+        .replace(/<script id="worker".*?>/, `$&"use strict";${removeNewerFeatures}`),
+    });
+
     /** Opens the file without a connection, and returns its result. */
     async function verify(log: string, kept = [files.checkpoint, files.key], papers: string[] = [], locale = 'en') {
       const page = await newPhone(await browser(), { offline: true, locale });
@@ -209,7 +217,7 @@ test('Three purchases of 99,000 under a limit of 100,000 give warnings and findi
       log,
       checkpoint: await save('Save the checkpoint'),
       key: await save('Save the key'),
-      verifier: await save('Download the verifier'),
+      verifier: saved(asInOldestBrowsers(await download(page, 'Download the verifier'))),
     };
 
     await step('accepts a true export, and says what it checked and what it did not', async () => {

@@ -22,7 +22,7 @@ const plainText = /^[\x20\x21\x23-\x5b\x5d-\x7e]*$/;
 
 /** Characters that make a program or a person read another text than the one that is stored. */
 const misleadingText: readonly (readonly [RegExp, why: string])[] = [
-  [/[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/, 'it holds half of a surrogate pair'],
+  [/\p{Surrogate}/u, 'it holds half of a surrogate pair'],
   [/\0/, 'it holds the character U+0000'],
   [/[\u202A-\u202E\u2066-\u2069]/, 'it holds an invisible character that changes the direction of text'],
 ];

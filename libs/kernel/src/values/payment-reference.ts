@@ -19,8 +19,12 @@ function checkDigit(digits: string): number {
   return (11 - product) % 10;
 }
 
-/** Matches letters O that touch a digit and are no part of a word. */
-const lettersForZero = /(?<=\d)o+(?!\p{L})|(?<!\p{L})o+(?=\d)/giu;
+/** Replaces letters O that touch a digit and are no part of a word. */
+const replaceLettersForZero = (text: string): string =>
+  text.replace(/\p{L}+/giu, (word, start: number) => {
+    const neighbours = text.charAt(start - 1) + text.charAt(start + word.length);
+    return /^o+$/i.test(word) && /\d/.test(neighbours) ? '0'.repeat(word.length) : word;
+  });
 
 /** Matches a run of digits, or a word. */
 const digitsOrWord = /\d+|\p{L}+/gu;
@@ -41,7 +45,7 @@ const isReference = (digits: string): boolean =>
 /** Finds all payment references in a text, however it spaces them, and writes them as `writePaymentReference` does. */
 export function findPaymentReferences(text: string): string[] {
   // Some people type the letter O for a zero, or full-width digits.
-  const normalizedText = text.normalize('NFKC').replace(lettersForZero, (letters) => '0'.repeat(letters.length));
+  const normalizedText = replaceLettersForZero(text.normalize('NFKC'));
   const groups = normalizedText.match(digitsOrWord) ?? [];
   const candidates = groups.map((_group, start) => joinLeadingDigits(groups.slice(start, start + referenceLength)));
   return uniq(candidates.filter(isReference).map(formatReference));
