@@ -11,7 +11,8 @@
   const explain = (reasons: readonly (string | null)[]): void => {
     document.getElementById('why')?.remove();
     const why = document.createElement('div');
-    Object.assign(why, { id: 'why', className: 'notice bad', role: 'alert', tabIndex: -1 });
+    Object.assign(why, { id: 'why', className: 'notice bad', tabIndex: -1 });
+    why.setAttribute('role', 'alert');
     why.textContent = reasons.join(' ');
     const main = document.querySelector('main');
     if (!main) throw new Error('The page has no main part.');
@@ -89,7 +90,7 @@
     const next =
       document.querySelector<HTMLElement>('[role=alert], #done') ?? (focusedId && document.getElementById(focusedId));
     if (next) {
-      if (next.role) next.tabIndex = -1;
+      if (next.hasAttribute('role')) next.tabIndex = -1;
       next.focus();
     }
   };
@@ -99,7 +100,9 @@
     try {
       const photo = await createImageBitmap(file);
       const scale = Math.min(1, 2_000 / Math.max(photo.width, photo.height));
-      const canvas = new OffscreenCanvas(photo.width * scale, photo.height * scale);
+      const canvas = document.createElement('canvas');
+      canvas.width = photo.width * scale;
+      canvas.height = photo.height * scale;
       const context = canvas.getContext('2d');
       if (!context) return file;
       // JPEG would make transparent parts black.
@@ -107,7 +110,10 @@
       context.fillRect(0, 0, canvas.width, canvas.height);
       context.drawImage(photo, 0, 0, canvas.width, canvas.height);
       photo.close();
-      return await canvas.convertToBlob({ type: 'image/jpeg', quality: 0.7 });
+      const jpeg = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/jpeg', 0.7));
+      // This frees the memory before the next photo needs it.
+      canvas.width = 0;
+      return jpeg ?? file;
     } catch {
       return file;
     }
@@ -117,7 +123,7 @@
   const shrinkPhotos = async (form: HTMLFormElement, data: FormData): Promise<void> => {
     for (const { name, files } of form.querySelectorAll<HTMLInputElement>('[accept^=image]')) {
       if (!files || files.length < 2) continue;
-      document.body.ariaBusy = 'true';
+      document.body.setAttribute('aria-busy', 'true');
       data.delete(name);
       for (const file of files) data.append(name, await shrinkPhoto(file), file.name);
     }
@@ -131,14 +137,14 @@
     isAlwaysShown = false,
   ): Promise<void> => {
     const ownNumber = ++latestNumber;
-    document.body.ariaBusy = 'true';
+    document.body.setAttribute('aria-busy', 'true');
     try {
       const answer = await fetch(url, { ...options, headers: { accept: 'text/html' } });
       await showPage(answer, () => isAlwaysShown || ownNumber === latestNumber);
     } catch {
       onFailure();
     } finally {
-      document.body.ariaBusy = null;
+      document.body.removeAttribute('aria-busy');
     }
   };
 
@@ -159,8 +165,8 @@
   };
 
   /** Before Chrome 112 and Safari 16.4, `FormData` can't be given the pressed button. So a field stands in for it. */
-  const readForm = (form: HTMLFormElement, button: HTMLButtonElement | null): FormData => {
-    if (!button?.name) return new FormData(form);
+  const readForm = (form: HTMLFormElement, button: HTMLButtonElement): FormData => {
+    if (!button.name) return new FormData(form);
     const { name, value } = button;
     const field = Object.assign(document.createElement('input'), { type: 'hidden', name, value });
     const formId = button.getAttribute('form');
@@ -178,8 +184,11 @@
     const form = event.target as HTMLFormElement;
     // The browser itself sends forms for other pages, and those marked with `data-plain` below.
     if (event.defaultPrevented || 'plain' in form.dataset || withoutHash(form.action) !== shownAddress) return;
+    // The button decides whether a form asks or saves. If it is not known, the browser sends the form.
+    const button = event.submitter as HTMLButtonElement | null;
+    if (!button) return;
+    const data = readForm(form, button);
     event.preventDefault();
-    const data = readForm(form, event.submitter as HTMLButtonElement | null);
     // A list that is too large is refused before it uses up a phone's data.
     const { mostBytes, tooLarge = '' } = form.dataset;
     if (mostBytes && (data.get('file') as File).size > Number(mostBytes)) return explain([tooLarge]);
@@ -188,11 +197,11 @@
       const sendByBrowser = (): void => {
         form.dataset.plain = '';
         // The pressed button can have a value, such as the answer to a vote, so it is sent too.
-        form.requestSubmit(event.submitter);
+        button.click();
       };
       // The button `ask` only asks for the price of what is typed. The answer to every other button is always shown.
       const isPriceQuestion = data.has('ask');
-      const action = event.submitter?.getAttribute('formaction') ?? form.action;
+      const action = button.getAttribute('formaction') ?? form.action;
       void Promise.all([keepTyped(data), shrinkPhotos(form, data)]).then(() =>
         send(action, { method: 'post', body: data }, sendByBrowser, !isPriceQuestion),
       );
@@ -223,7 +232,7 @@
     const buttonId = dataset['now'];
     if (!form || !buttonId) return;
     setTimeout(() => {
-      if (ownNumber === latestNumber) form.requestSubmit(document.getElementById(buttonId));
+      if (ownNumber === latestNumber && form.isConnected) document.getElementById(buttonId)?.click();
     }, 250);
   });
 

@@ -55,6 +55,8 @@
   };
 
   link.addEventListener('click', (event) => {
+    // A browser that can't count the events follows the link.
+    if (!('TransformStream' in window)) return;
     event.preventDefault();
     if (!bar.hidden) return;
     bar.removeAttribute('value');

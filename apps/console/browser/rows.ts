@@ -16,13 +16,13 @@
     const { form, type } = target as HTMLInputElement;
     const rows = form?.querySelector('.shares');
     if (!form || !rows || /checkbox|radio|file|textarea/.test(type)) return;
-    rows.ariaBusy = 'true';
+    rows.setAttribute('aria-busy', 'true');
     clearTimeout(timer);
     const ownTimer = setTimeout(async () => {
       const texts = await loadOutputs(form);
       if (ownTimer !== timer) return;
       for (const output of rows.querySelectorAll('output')) output.value = texts[output.id] ?? '';
-      rows.ariaBusy = null;
+      rows.removeAttribute('aria-busy');
     }, 400);
     timer = ownTimer;
   });
@@ -34,6 +34,6 @@
     if (!field || field === event.target || !/[\t\n]/.test(text.trim())) return;
     event.preventDefault();
     field.value = text;
-    field.form?.requestSubmit(document.getElementById('update'));
+    document.getElementById('update')?.click();
   });
 }

@@ -1,5 +1,24 @@
 // Ticks many boxes at once, without asking the server.
 {
+  /** The style sheet shows "Select none" in place of "Select all" while all rows are ticked. */
+  const updateLinks = (table: Element): void => {
+    const areAllTicked = !table.querySelector('.pick input:not(:checked)');
+    table.querySelector('th.pick')?.classList.toggle('all-ticked', areAllTicked);
+  };
+
+  document.addEventListener('change', ({ target }) => {
+    const table = (target as Element).closest('table');
+    if (table) updateLinks(table);
+  });
+
+  // The text of a button follows the tick beside it, also where the style sheet can't see the tick.
+  document.addEventListener('change', ({ target }) => {
+    const { form, name, checked } = target as HTMLInputElement;
+    if (!form || name !== 'followUp') return;
+    for (const text of form.querySelectorAll<HTMLElement>('.if-ticked, .if-unticked'))
+      text.hidden = text.matches('.if-ticked') !== checked;
+  });
+
   // "Select all" and "Select none" have `data-ticks` if all rows of their table are on the page.
   document.addEventListener('click', (event) => {
     const link = (event.target as Element).closest?.<HTMLElement>('[data-ticks]');
@@ -8,7 +27,7 @@
     event.preventDefault();
     const isTicked = link.dataset['ticks'] === 'all';
     for (const box of table.querySelectorAll<HTMLInputElement>('.pick input')) box.checked = isTicked;
-    // The style sheet now shows the opposite link in its place.
+    updateLinks(table);
     table.querySelector<HTMLElement>(isTicked ? '.select-none' : '.select-all')?.focus();
   });
 

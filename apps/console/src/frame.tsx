@@ -103,7 +103,7 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
         <link rel="icon" href={assets.icon} />
         <script src={assets.script} defer />
       </head>
-      <body>
+      <body class={hasShell ? 'with-shell' : undefined}>
         <a class="skip" href="#main">
           {t('frame.skipToContent')}
         </a>
@@ -140,6 +140,9 @@ const policy = [
   "img-src 'self'",
   "connect-src 'self'",
   "worker-src 'self'",
+  // Before Safari 15.5, `child-src` decides about workers. It would also allow frames.
+  "child-src 'self'",
+  "frame-src 'none'",
   "manifest-src 'self'",
   "base-uri 'none'",
   "form-action 'self'",

@@ -7,10 +7,16 @@ const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><path 
 
 const builtScript = (name: string): string => readFileSync(join(__dirname, '../../browser', `${name}.js`), 'utf8');
 
-/** Each part has its own scope. `background` comes last, since it follows the links that the others change or handle. */
-const pageScript = ['figures', 'menus', 'preview', 'rows', 'shortcuts', 'ticks', 'background']
-  .map((name) => `(()=>{${builtScript(name)}})();`)
-  .join('');
+const inOwnScope = (name: string): string => `(()=>{${builtScript(name)}})();`;
+
+/** Joins scripts, which run only if the script `support` has found all that they need. */
+const ifSupported = (...names: string[]): string =>
+  `if(document.documentElement.hasAttribute('data-scripted')){${names.map(inOwnScope).join('')}}`;
+
+/** `background` comes last, since it follows the links that the others change or handle. */
+const pageScript =
+  inOwnScope('support') +
+  ifSupported('submitter', 'figures', 'menus', 'preview', 'rows', 'shortcuts', 'ticks', 'background');
 
 const styleType = 'text/css; charset=utf-8';
 const scriptType = 'text/javascript; charset=utf-8';
@@ -31,7 +37,7 @@ export const assets = {
   style: publish('style', 'css', styleType, style),
   icon: publish('icon', 'svg', 'image/svg+xml', icon),
   script: publish('script', 'js', scriptType, pageScript),
-  download: publish('download', 'js', scriptType, builtScript('download')),
+  download: publish('download', 'js', scriptType, ifSupported('download')),
 } as const;
 
 /**

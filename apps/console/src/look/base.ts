@@ -39,12 +39,12 @@ bdi { white-space: nowrap }
 a { color: var(--link); text-decoration-thickness: 1px; text-underline-offset: .2em }
 small, .small { font-size: var(--small); font-weight: 400; color: var(--soft) }
 small { display: block }
-code { display: inline-block; margin-block: .25rem; padding: 0 .375rem; border-radius: .25rem; background: var(--line); color: var(--ink); font: .75rem/1.25rem ui-monospace, monospace; overflow-wrap: anywhere }
+code { display: inline-block; margin-block: .25rem; padding: 0 .375rem; border-radius: .25rem; background: var(--line); color: var(--ink); font: .75rem/1.25rem ui-monospace, monospace; word-break: break-word }
 summary { list-style: none; cursor: pointer }
 summary::-webkit-details-marker { display: none }
 :focus-visible { outline: 2px solid var(--link); outline-offset: 2px }
 .icon { flex: none; inline-size: 1.125rem; block-size: 1.125rem; fill: none; stroke: currentColor; stroke-width: 1.75; stroke-linecap: round; stroke-linejoin: round }
-[dir=rtl] .flip { scale: -1 1 }
+[dir=rtl] .flip { transform: scaleX(-1) }
 .hide, .skip:not(:focus) { position: absolute; inline-size: 1px; block-size: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap }
 .skip { position: fixed; z-index: 9; padding: .75rem 1rem; background: var(--card) }
 .soft { color: var(--soft) } .good { color: var(--good) } .bad { color: var(--bad) }
@@ -53,28 +53,28 @@ summary::-webkit-details-marker { display: none }
 /* Layout */
 main { flex: 1; display: flex; flex-direction: column; gap: var(--gap); inline-size: 100%; max-inline-size: 76rem; margin-inline: auto; padding: 1.25rem 1rem 2rem }
 main.narrow { max-inline-size: 42rem }
-.stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; align-content: start }
+.stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; align-content: flex-start }
 .stack.tight { gap: .5rem }
 .row { display: flex; flex-wrap: wrap; align-items: center; gap: .5rem }
 .row.ends { justify-content: space-between; column-gap: 1rem }
-.cols { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); align-items: start }
+.cols { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); align-items: flex-start }
 .grow { flex: 1 }
 
 .lines { white-space: pre-line }
-html:not(.stale) .stale-note, .stale :is([method=post] button, .checkout) { display: none }
+html:not(.stale) .stale-note, .stale [method=post] button, .stale .checkout { display: none }
+[data-scripted] .without-script, html:not([data-scripted]) [data-print], html:not([data-scripted]) [data-copy] { display: none }
 @media screen and (min-width: 64rem) {
   main { padding: 1.75rem 2rem 3rem }
   .cols { grid-template-columns: repeat(2, minmax(0, 1fr)) }
   .cols.wraps { display: flex; flex-wrap: wrap }
   .cols.wraps > * { flex: 1 1 26rem; min-inline-size: min-content }
-  .cols.aside { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr) }
+  .cols.aside { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr); grid-auto-rows: auto 1fr }
   .aside-first > :first-child { order: 1 }
-  .cols.aside:has(> [data-kept]) { grid-template-rows: auto 1fr }
   .cols.aside > [data-kept] { grid-area: 1 / 1 / span 2 }
   /* A page that is projected on a wall, for everybody at a meeting. */
   .wall { font-size: 175% }
 }
 @media screen and (max-width: 47.99rem) { .wide-only { display: none !important } }
 @media print, (min-width: 48rem) { .narrow-only { display: none } }
-@media (forced-colors: active) { .badge, .notice, .change, .ticks i, .steps li::before { border: 1px solid } [aria-current] { text-decoration: underline !important } select { appearance: auto } }
+@media (forced-colors: active) { .badge, .notice, .change, .ticks i, .steps li::before { border: 1px solid } [aria-current] { text-decoration: underline !important } select { -webkit-appearance: auto; appearance: auto } }
 `;

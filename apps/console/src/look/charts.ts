@@ -5,7 +5,7 @@ export const charts = `
 .meter.gold { fill: var(--gold) }
 .meter.thick { block-size: 1.25rem; border-radius: .25rem }
 .meter.paid { background: var(--gold) }
-[dir=rtl] .meter { scale: -1 1 }
+[dir=rtl] .meter { transform: scaleX(-1) }
 .table .meter { inline-size: 5rem; margin-block-start: .25rem }
 .meter .limit { stroke: var(--ink); stroke-width: 2 }
 .meter.bad { fill: var(--bad) }
@@ -34,13 +34,17 @@ export const charts = `
 .chart .line { fill: none; stroke: var(--plot); stroke-width: 2; stroke-linejoin: round; vector-effect: non-scaling-stroke }
 .chart .dot { fill: var(--plot) }
 .stats.charts { grid-template-columns: repeat(auto-fill, minmax(min(17rem, 100%), 1fr)) }
-.charts .stat { grid-template-rows: auto auto 1fr; overflow-wrap: anywhere }
+.charts .stat { grid-template-rows: auto auto 1fr; word-break: break-word }
 .charts .figure { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; column-gap: .5rem; font-size: 1.375rem }
 .legend { display: flex; flex-wrap: wrap; gap: .25rem 1.25rem; color: var(--soft); font-size: var(--small) }
 .legend li::before { content: ""; display: inline-block; inline-size: .625rem; block-size: .625rem; margin-inline-end: .5rem; border-radius: 2px; background: var(--plot) }
 .legend .gold::before { background: var(--gold) }
 .legend b { color: var(--ink) }
 
-.chart { container-type: inline-size }
-@container (max-width: 36rem) { .chart .minor { display: none } }
+/* Minor labels are shown only where the chart is known to be wide enough. */
+.chart .minor { display: none }
+@supports (container-type: inline-size) {
+  .chart { container-type: inline-size }
+  @container (min-width: 36.01rem) { .chart .minor { display: inline } }
+}
 `;

@@ -11,14 +11,14 @@ export const forms = `
 :is(button, .btn):disabled { color: var(--field); box-shadow: none; cursor: default }
 .disclose { display: inline-flex; align-items: center; gap: .25rem; min-block-size: 1.75rem; color: var(--link); font-size: var(--small); text-decoration: none }
 .disclose:hover { text-decoration: underline }
-[open] > .disclose .icon { rotate: 180deg }
+[open] > .disclose .icon { transform: rotate(180deg) }
 
 /* Form */
-.field { display: grid; grid-template-columns: minmax(0, 1fr); gap: .25rem; align-content: start; min-inline-size: 0 }
+.field { display: grid; grid-template-columns: minmax(0, 1fr); gap: .25rem; align-content: flex-start; min-inline-size: 0 }
 fieldset { min-inline-size: 0; border: 0 }
 .field > label, legend { font-size: .875rem; font-weight: 600 }
 input, select, textarea { min-block-size: var(--control); min-inline-size: 0; max-inline-size: 100%; padding: .25rem .625rem; border: 1px solid var(--field); border-radius: .5rem; background: var(--card); color: inherit; font: inherit }
-select { appearance: none; padding-inline-end: 1.625rem; background: linear-gradient(45deg, #0000 50%, var(--soft) 0) right 14px center / 4px 4px no-repeat, linear-gradient(135deg, var(--soft) 50%, #0000 0) right 10px center / 4px 4px no-repeat var(--card); text-overflow: ellipsis }
+select { -webkit-appearance: none; appearance: none; padding-inline-end: 1.625rem; background: linear-gradient(45deg, #0000 50%, var(--soft) 0) right 14px center / 4px 4px no-repeat, linear-gradient(135deg, var(--soft) 50%, #0000 0) right 10px center / 4px 4px no-repeat var(--card); text-overflow: ellipsis }
 input.only { padding-inline: 0; border-color: #0000; background: none; text-overflow: ellipsis }
 [dir=rtl] select { background-position: 10px center, 14px center }
 ::placeholder { color: var(--soft) }
@@ -34,58 +34,64 @@ textarea { inline-size: 100%; padding-block: .5rem }
 [aria-invalid=true] { border-color: var(--bad); box-shadow: 0 0 0 1px var(--bad) }
 .errors { padding: 1rem; border: 2px solid var(--bad); border-radius: .625rem }
 .errors a { display: inline-block; padding-block: .25rem; color: var(--bad) }
-.inline { display: flex; flex-wrap: wrap; align-items: end; gap: .5rem }
+.inline { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .5rem }
 .inline .field { flex: 1 1 10rem; max-inline-size: 22rem }
 .inline .field > :is(input, select) { inline-size: 100% }
-.mapping { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(15rem, 100%), 1fr)); gap: 1rem 1.25rem; align-items: start }
+.mapping { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(15rem, 100%), 1fr)); gap: 1rem 1.25rem; align-items: flex-start }
 /* The sample cells stand below the chosen column, so that the lists of one row are level. */
-.mapping .field > div { order: 1; overflow-wrap: anywhere }
+.mapping .field > div { order: 1; word-break: break-word }
 .form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-inline-size: 36rem }
 :where(form:not([class], .card *, .sheet *)) > :where(* + :not([type=hidden])) { margin-block-start: .5rem }
 .form > button { justify-self: start }
-.weights { display: grid; grid-template-columns: repeat(auto-fill, minmax(8rem, 1fr)); gap: .75rem; align-items: end }
+.weights { display: grid; grid-template-columns: repeat(auto-fill, minmax(8rem, 1fr)); gap: .75rem; align-items: flex-end }
 .weights .field > input { inline-size: 100% }
 .group { padding: .75rem; border: 1px solid var(--line); border-radius: .625rem }
 .group > legend { padding-inline: .25rem }
 /* In a form with many rows, the next row is hidden until this one is filled in. */
-fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: none }
+@supports selector(:has(a)) { fieldset:has(:placeholder-shown) + fieldset:has([placeholder=" "]) { display: none } }
 
 /* Two short fields side by side, also on a phone. */
-.pair { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem .5rem; align-items: end }
+.pair { display: grid; grid-template-columns: 1fr 1fr; gap: .75rem .5rem; align-items: flex-end }
 .as.pair { display: grid; align-items: stretch }
-form:has([name$=isAlreadyOwned][value=plan]:checked) .unless-planned, form:not(:has([name$=isAlreadyOwned][value=false]:checked)) .if-bought { display: none }
-.pair > :has(.error) { grid-column: 1 / -1 }
+@supports selector(:has(a)) {
+  form:has([name$=isAlreadyOwned][value=plan]:checked) .unless-planned, form:not(:has([name$=isAlreadyOwned][value=false]:checked)) .if-bought { display: none }
+  .pair > :has(.error) { grid-column: 1 / -1 }
+}
 :is(.pair, .share) .field > input[name] { inline-size: 100% }
 
 /* A row for each member. Its own amounts are hidden until they are asked for or filled in. */
-.share { display: flex; flex-wrap: wrap; align-items: end; gap: .25rem .5rem; padding-block: .5rem; border-block-end: 1px solid var(--line) }
-.share > :first-child { flex: 99 1 11rem; align-self: center; min-inline-size: 0; overflow-wrap: anywhere }
+.share { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .25rem .5rem; padding-block: .5rem; border-block-end: 1px solid var(--line) }
+.share > :first-child { flex: 99 1 11rem; align-self: center; min-inline-size: 0; word-break: break-word }
 .share > .field { flex: 1 0 5.5rem }
-.share > :has([type=date]) { flex-basis: 9.5rem }
-.share > div:has(.error) { flex-basis: 100% }
+/* The day, which stands before the three figures. */
+.share > .field:nth-last-child(4) { flex-basis: 9.5rem }
+@supports selector(:has(a)) { .share > div:has(.error) { flex-basis: 100% } }
 .share :is(label, output) { display: block; color: var(--soft); font-size: var(--small); font-weight: 400 }
-.shares:not(:has([name=hasOwnAmounts]:checked, .own:not(:placeholder-shown))) .field:has(.own) { display: none }
-.shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
+@supports selector(:has(a)) {
+  .shares:not(:has([name=hasOwnAmounts]:checked, .own:not(:placeholder-shown))) .field:has(.own) { display: none }
+  .shares:not(:has([name=hasDays]:checked)) .field:has([type=date]) { display: none }
+}
 .shares output:empty { display: none }
 .shares[aria-busy] output { opacity: .5 }
-@media (scripting: enabled) { .without-script { display: none } }
 
 /* What one member said by phone. */
 .call, .call-lines { display: grid; grid-template-columns: minmax(0, 1fr); gap: .5rem }
-.call { padding-block-end: 1rem; border-block-end: 1px solid var(--line); overflow-wrap: anywhere }
+.call { padding-block-end: 1rem; border-block-end: 1px solid var(--line); word-break: break-word }
 .call label { color: var(--soft); font-size: var(--small); font-weight: 400 }
 .call .inline .field { flex-basis: 14rem }
 .call-lines > .pair { grid-template-columns: minmax(0, 1fr) 5.5rem }
 /* The next line appears once this one is begun. */
-.call-lines > .pair:not(:has(input:not([type=hidden], :placeholder-shown))) + :not(:has(input:not([type=hidden], :placeholder-shown))) { display: none }
+@supports selector(:has(a)) {
+  .call-lines > .pair:not(:has(input:not([type=hidden], :placeholder-shown))) + :not(:has(input:not([type=hidden], :placeholder-shown))) { display: none }
+}
 .call-lines > button { justify-self: start }
 
 /* A part that is folded until somebody needs it. */
 :where(details:not([class])) { min-inline-size: 0; border: 1px solid var(--line); border-radius: .625rem; padding-inline: .875rem; background: var(--card) }
 :where(details:not([class])) > summary { display: flex; align-items: center; justify-content: space-between; gap: 1rem; min-block-size: 2.75rem; padding-block: .25rem; font-weight: 600 }
-:where(details:not([class])) > summary::after { content: ""; flex: none; inline-size: .4375rem; block-size: .4375rem; border: solid var(--soft); border-width: 0 2px 2px 0; rotate: 45deg }
+:where(details:not([class])) > summary::after { content: ""; flex: none; inline-size: .4375rem; block-size: .4375rem; border: solid var(--soft); border-width: 0 2px 2px 0; transform: rotate(45deg) }
 :where(details:not([class]))[open] { padding-block-end: .875rem }
-:where(details:not([class]))[open] > summary::after { rotate: 225deg }
+:where(details:not([class]))[open] > summary::after { transform: rotate(225deg) }
 
 /* Basket. The total stays in view, in place of the bottom bar. */
 .product { display: flex; align-items: center; gap: .5rem; padding: .75rem; padding-inline-start: var(--pad); border-block-start: 1px solid var(--line) }

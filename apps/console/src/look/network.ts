@@ -14,10 +14,10 @@ export const network = `
 .network .hub { fill: var(--main) }
 .network .hub text { fill: var(--on-main) }
 .network .alone { stroke: var(--bad); stroke-dasharray: 3 2 }
-.network-key li::before { border: 1px solid var(--plot); border-radius: 50%; background: none; print-color-adjust: exact }
+.network-key li::before { border: 1px solid var(--plot); border-radius: 50%; background: none; -webkit-print-color-adjust: exact; print-color-adjust: exact }
 .network-key .key-action::before { border: 0; border-radius: 2px; background: var(--soft) }
 .network-key .key-hub::before { background: var(--main) }
 .network-key .key-linking::before { border: 2px solid var(--wait); border-radius: 0 }
 .network-key .key-alone::before { border: 1px dashed var(--bad) }
-.network-key .key-group::before { border: 0; background: var(--line); scale: 1.5 }
+.network-key .key-group::before { border: 0; background: var(--line); transform: scale(1.5) }
 `;

@@ -1,10 +1,10 @@
 /** Page header, tabs, cards, figures, badges, steps, tasks, approvals and timelines. */
 export const parts = `
 /* Fields that belong to a checkbox */
-.unfolds:not(:has(> .choice > :checked)) > .group { display: none }
+@supports selector(:has(a)) { .unfolds:not(:has(> .choice > :checked)) > .group { display: none } }
 
 /* Page header and tabs */
-.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: end; gap: .75rem 1rem }
+.head { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-end; gap: .75rem 1rem }
 .head > :first-child { flex: 1 1 16rem; min-inline-size: 0 }
 .head p { margin-block-start: .25rem; color: var(--soft); font-size: .875rem }
 .back { display: inline-flex; align-items: center; gap: .125rem; min-block-size: 2rem; margin-block-start: -.5rem; color: var(--soft); font-size: .875rem; text-decoration: none }
@@ -26,7 +26,7 @@ export const parts = `
 /* Stat card. Several small ones share a .strip. */
 .stats { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(14rem, 100%), 1fr)); gap: var(--gap) }
 .stats > .stat { border: 1px solid var(--line); border-radius: .75rem; background: var(--card); box-shadow: var(--lift) }
-.stat { display: grid; grid-template-columns: minmax(0, 1fr); gap: .125rem; align-content: start; padding: 1rem var(--pad) }
+.stat { display: grid; grid-template-columns: minmax(0, 1fr); gap: .125rem; align-content: flex-start; padding: 1rem var(--pad) }
 .stat > :first-child { color: var(--soft); font-size: .875rem; font-weight: 400 }
 .stat .chart { margin-block: .25rem -.375rem }
 .figure { font-size: 1.75rem; font-weight: 600; line-height: 1.2; letter-spacing: -.025em }
@@ -38,7 +38,7 @@ export const parts = `
 .stat > p > a:hover { color: var(--link); text-decoration: underline }
 .strip { display: flex; flex-wrap: wrap; overflow: hidden }
 .strip .stat { flex: 1 1 9.5rem; grid-template-columns: auto; min-inline-size: min-content; box-shadow: 0 0 0 1px var(--line); background: var(--card) }
-.strip .stat :where(:not(.figure, .figure > b)) { overflow-wrap: anywhere }
+.strip .stat :where(:not(.figure, .figure > b)) { word-break: break-word }
 .strip .stat.saved { background: var(--gold-bg) }
 .strip .figure { font-size: 1.25rem }
 
@@ -64,11 +64,12 @@ export const parts = `
 .steps .done::before { background: var(--plot) }
 .steps [aria-current] { color: var(--ink); font-weight: 600 }
 .steps [aria-current]::before { background: linear-gradient(90deg, var(--plot) 50%, var(--rim) 0) }
-[dir=rtl] .steps li::before { scale: -1 1 }
+[dir=rtl] .steps li::before { transform: scaleX(-1) }
 .steps .icon { inline-size: .875rem; block-size: .875rem; margin-inline-start: .25rem; color: var(--plot); stroke-width: 2.5; vertical-align: -.125rem }
 
 /* Task row. The link in its title covers the whole row. */
-.card > header > :is(.menu, :has(> .menu)) { margin-inline-start: auto }
+.card > header > .menu { margin-inline-start: auto }
+@supports selector(:has(a)) { .card > header > :has(> .menu) { margin-inline-start: auto } }
 .task { position: relative; display: flex; align-items: center; gap: .75rem; padding: .75rem var(--pad); border-block-start: 1px solid var(--line) }
 .card > ul:first-child > .task:first-child { border: 0 }
 .task > div { flex: 1; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: center; gap: .25rem .75rem; min-inline-size: 0 }
@@ -77,30 +78,30 @@ export const parts = `
 .task .row { position: relative }
 .task .title { color: inherit; font-weight: 600; text-decoration: none }
 .task a.title::after { content: ""; position: absolute; inset: 0 }
-.task:has(a.title):hover { background: var(--tint) }
+@supports selector(:has(a)) { .task:has(a.title):hover { background: var(--tint) } }
 .task:last-child { border-end-start-radius: .75rem; border-end-end-radius: .75rem }
 
 /* Label and value, with an optional total */
 .facts > div { display: flex; justify-content: space-between; gap: 1rem; padding-block: .5rem; font-size: .875rem }
 .facts > div + div { border-block-start: 1px solid var(--line) }
 .facts dt { min-inline-size: 0; color: var(--soft) }
-.facts dd { flex: none; max-inline-size: 65%; text-align: end; overflow-wrap: anywhere }
+.facts dd { flex: none; max-inline-size: 65%; text-align: end; word-break: break-word }
 .facts del { color: var(--soft) }
 .facts > .total { border-block-start: 1px solid var(--field); font-weight: 600 }
 .facts .total dt { color: inherit }
 
 /* Approval card */
-.approval > header { flex-wrap: nowrap; justify-content: start; gap: .75rem; padding-block: var(--pad) 1rem; align-items: start }
-.approval > header > div { flex: 1; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: start; gap: .375rem 1rem; min-inline-size: 0 }
+.approval > header { flex-wrap: nowrap; justify-content: flex-start; gap: .75rem; padding-block: var(--pad) 1rem; align-items: flex-start }
+.approval > header > div { flex: 1; display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-start; gap: .375rem 1rem; min-inline-size: 0 }
 .approval > .body > :nth-child(3) { grid-column: 1 / -1 }
 .approval > .body > :empty { display: none }
 .approval > .body { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem 2rem; font-size: .875rem }
-.approval > footer { justify-content: start; align-items: start; gap: .5rem; border-end-start-radius: .75rem; border-end-end-radius: .75rem; background: var(--tint) }
+.approval > footer { justify-content: flex-start; align-items: flex-start; gap: .5rem; border-end-start-radius: .75rem; border-end-end-radius: .75rem; background: var(--tint) }
 .card.approval > footer > small { flex: 1 1 16rem; align-self: center }
 .approval > footer [open] { flex-basis: 100% }
 .approval > footer [open] > form { margin-block-start: .75rem }
-.change { display: flex; flex-wrap: wrap; align-items: end; gap: .5rem .75rem; padding: .75rem 1rem; border-radius: .625rem; background: var(--sunk) }
-.change > div { min-inline-size: 0; overflow-wrap: anywhere }
+.change { display: flex; flex-wrap: wrap; align-items: flex-end; gap: .5rem .75rem; padding: .75rem 1rem; border-radius: .625rem; background: var(--sunk) }
+.change > div { min-inline-size: 0; word-break: break-word }
 .change > .icon { margin-block-end: .125rem; color: var(--soft) }
 .change :is(del, ins) { text-decoration: none }
 .change del { color: var(--soft) }
@@ -141,21 +142,25 @@ export const parts = `
   .head .actions { flex: 1 1 100% }
   .head .actions > .primary { flex: 1; order: -1 }
   .head .actions > .btn:not(:only-child) { flex: 1 1 9rem }
-  .head .actions:has(> :nth-child(3)) > .btn.primary { flex-basis: 100% }
-  .card > header > div:has(+ .badge) { display: contents }
-  .card > header > div:has(+ .badge) > h2 { flex: 1 1 9rem }
-  .card > header > div:has(+ .badge) > small { order: 1; flex-basis: 100%; margin-block-start: -.375rem }
+  @supports selector(:has(a)) {
+    .head .actions:has(> :nth-child(3)) > .btn.primary { flex-basis: 100% }
+    .card > header > div:has(+ .badge) { display: contents }
+    .card > header > div:has(+ .badge) > h2 { flex: 1 1 9rem }
+    .card > header > div:has(+ .badge) > small { order: 1; flex-basis: 100%; margin-block-start: -.375rem }
+  }
   .steps { flex-wrap: wrap }
   .steps li { display: contents }
   .steps li::before { flex: 1 }
   .steps::after { content: ""; flex-basis: 100% }
   .steps [aria-current] > * { order: 1; flex-basis: 100% }
   .task { gap: .625rem; font-size: .9375rem }
-  .task:has(.badge) > .icon { display: none }
-  .task .mark { align-self: start; margin-block-start: .125rem }
+  @supports selector(:has(a)) { .task:has(.badge) > .icon { display: none } }
+  .task .mark { align-self: flex-start; margin-block-start: .125rem }
   .task > div > :first-child { flex-basis: 9rem }
-  .task:has(.badge) > div > :first-child { display: contents }
-  .task:has(.badge) .title { flex-basis: 100% }
+  @supports selector(:has(a)) {
+    .task:has(.badge) > div > :first-child { display: contents }
+    .task:has(.badge) .title { flex-basis: 100% }
+  }
   .task > div { row-gap: 0; column-gap: .5rem }
   .card > footer > :not(.row, .download), .bulk :is(button, .btn) { flex-grow: 1 }
   .approval > footer > * > :is(button, .btn) { inline-size: 100% }

@@ -2,10 +2,9 @@
 export const print = `
 /* Print sheet: black on white in both themes. */
 .print { --ink: #000; --soft: #444; --line: #bbb; --link: #000; --tint: #fff; --card: #fff; --sunk: #eee; --bad: #a3301a; --good: #16643d; color-scheme: light; inline-size: 100%; max-inline-size: 52rem; padding: var(--pad); border-radius: .25rem; background: #fff; color: #000; box-shadow: 0 0 0 1px var(--rim); font-size: .8125rem }
-.print > header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: end; gap: .5rem 1rem; padding-block-end: .75rem; border-block-end: 2px solid }
+.print > header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: flex-end; gap: .5rem 1rem; padding-block-end: .75rem; border-block-end: 2px solid }
 .print > header :is(h1, h2) { font-size: 1.25rem }
 .print > header > :first-child { margin-inline-end: auto }
-@media (scripting: none) { [data-print] { display: none } }
 .print table, .print small { font-size: .8125rem }
 .print .table thead { background: none }
 .print .table tr { break-inside: avoid }
@@ -19,7 +18,7 @@ export const print = `
 .signs > * { flex: 1; padding-block-start: .25rem; border-block-start: 1px solid }
 
 /* A QR code beside its text: the seal of a sheet, and strips with sign-in codes. */
-.seal { display: grid; grid-template-columns: minmax(0, 10rem) minmax(50%, 1fr); gap: 1rem; align-items: end; break-inside: avoid }
+.seal { display: grid; grid-template-columns: minmax(0, 10rem) minmax(50%, 1fr); gap: 1rem; align-items: flex-end; break-inside: avoid }
 .codes li { display: grid; grid-template-columns: 7rem minmax(0, 1fr); gap: 1rem; align-items: center; padding-block: 1rem; border-block-start: 1px dashed var(--field); break-inside: avoid }
 
 @media screen and (max-width: 47.99rem) {
@@ -32,12 +31,12 @@ export const print = `
   .print { padding: 2.5rem }
   .print .table tr > :is(th, td) { padding: .4375rem .5rem; padding-inline-start: 0 }
   .print .table .lead { inline-size: 25% }
-  .print .table .lead:has(~ .end) { inline-size: 50% }
+  @supports selector(:has(a)) { .print .table .lead:has(~ .end) { inline-size: 50% } }
   .print .table tr > .sign { inline-size: 24%; padding-inline-end: 0; padding-inline-start: .5rem; border-inline-start: 1px solid var(--line) }
   /* A figure to write in, and room for a thumbprint. */
-  .print .table tr > .sign:has(+ .sign) { inline-size: 14% }
+  .print .table tr > .sign:not(:last-child) { inline-size: 14% }
   .print .table tr > .sign + .sign { inline-size: 40% }
-  .print .table .lead:has(+ .sign + .sign) { inline-size: auto }
+  @supports selector(:has(a)) { .print .table .lead:has(+ .sign + .sign) { inline-size: auto } }
   .print .table tbody tr:hover { background: none }
 }
 @page { size: A4; margin: 12mm }
@@ -45,17 +44,19 @@ export const print = `
   html { font-size: 15px }
   body, main { display: block; min-block-size: 0; padding: 0; background: none }
   main > * + * { margin-block-start: 1rem }
-  .shell, .as, .languages, .actions, .toolbar, .tabs, .back, .no-print, .head:has(~ .print) { display: none !important }
+  .shell, .as, .languages, .actions, .toolbar, .tabs, .back, .no-print { display: none !important }
+  @supports selector(:has(a)) { .head:has(~ .print) { display: none !important } }
   .card { box-shadow: none }
   .print { max-inline-size: none; margin: 0; padding: 0; box-shadow: none }
   tr, .chart { break-inside: avoid }
-  .meter, .ticks, .steps { print-color-adjust: exact }
+  .meter, .ticks, .steps { -webkit-print-color-adjust: exact; print-color-adjust: exact }
 }
 @media screen and (min-width: 48rem) { .report .table tbody :is(th, td) { padding-block: .3125rem } }
 @media print {
   .report { --pad: .625rem; --gap: .5rem; display: block }
   .report > * { margin-block-end: .5rem }
-  .report :is(details, footer:has(> details:only-child), .icon) { display: none }
+  .report :is(details, .icon) { display: none }
+  @supports selector(:has(a)) { .report footer:has(> details:only-child) { display: none } }
   .report :is(.table, .facts, small, .table thead th) { font-size: .75rem }
   .report .table tr > :is(th, td) { padding-block: .0625rem }
   .report .table small { display: inline; margin-inline-start: .5rem }
@@ -68,7 +69,7 @@ export const print = `
 .tight-sheets .stats.charts { grid-template-columns: repeat(auto-fill, minmax(min(14rem, 100%), 1fr)) }
 @media print, (min-width: 48rem) { .tight-sheets .print .table tr > :last-child { padding-inline: 1rem 0 } }
 @media print {
-  main:has(> .tight-sheets) > :not(.tight-sheets) { display: none }
+  @supports selector(:has(a)) { main:has(> .tight-sheets) > :not(.tight-sheets) { display: none } }
   .tight-sheets, .tight-sheets > .print { margin: 0; gap: .5rem; line-height: 1.25 }
   .tight-sheets .print > header { flex-wrap: nowrap; padding-block-end: .25rem; white-space: nowrap }
   .tight-sheets .print > p { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; overflow: hidden }

@@ -13,7 +13,7 @@ h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: 
 .shell > header .menu { position: static }
 .shell > header .sheet { inset-inline-end: .5rem }
 .brand, .account > summary { display: flex; align-items: center; gap: .625rem; min-inline-size: 0; min-block-size: 2.75rem; padding: .375rem .5rem; border-radius: .5rem; color: inherit; font-size: .875rem; line-height: 1.25; text-decoration: none }
-.brand b, .account > summary span { min-inline-size: 0; overflow-wrap: anywhere }
+.brand b, .account > summary span { min-inline-size: 0; word-break: break-word }
 .account > summary :is(small, .icon) { color: #b1c7bf }
 .account > summary small::first-letter { text-transform: uppercase }
 .account > summary:focus-visible { outline-color: #fff; outline-offset: -2px }
@@ -31,9 +31,14 @@ h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: 
 @media screen and (max-width: 63.99rem) {
   .account > summary > :not(.avatar, .hide) { display: none }
   .shell > nav { order: 1; position: sticky; inset-block-end: 0; z-index: 3; display: flex; border-block-start: 1px solid var(--line); background: var(--card) }
-  body:has(.checkout) .shell > nav { position: relative }
+  /* The total of an order stays above the bar. Newer browsers show it in place of the bar. */
+  .with-shell .checkout { inset-block-end: 3.5rem }
+  @supports selector(:has(a)) {
+    .with-shell .checkout { inset-block-end: 0 }
+    body:has(.checkout) .shell > nav { position: relative }
+  }
   .shell > nav > :is(a, details) { flex: 1 1 auto; min-inline-size: 3.5rem }
-  .shell > nav > a, .shell > nav summary { display: grid; align-content: start; justify-items: center; gap: .125rem; min-block-size: 3.5rem; padding: .25rem .125rem; color: var(--soft); font-size: .75rem; line-height: 1.2; text-align: center; text-decoration: none }
+  .shell > nav > a, .shell > nav summary { display: grid; align-content: flex-start; justify-items: center; gap: .125rem; min-block-size: 3.5rem; padding: .25rem .125rem; color: var(--soft); font-size: .75rem; line-height: 1.2; text-align: center; text-decoration: none }
   .shell > nav > a .icon, .shell > nav summary .icon { box-sizing: content-box; inline-size: 1.375rem; block-size: 1.375rem; padding: .1875rem .875rem; border-radius: 1rem }
   .shell > nav > a { position: relative }
   .shell > nav .count { position: absolute; inset-block-start: .125rem; inset-inline-start: calc(50% + .375rem); background: var(--main); color: var(--on-main) }
@@ -44,7 +49,7 @@ h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: 
 }
 /* On a laptop, both are a sidebar. Only what the association does not use yet is folded under "More". */
 @media screen and (min-width: 64rem) {
-  body:has(.shell) { display: grid; grid-template-columns: 15rem minmax(0, 1fr) }
+  .with-shell { display: grid; grid-template-columns: 15rem minmax(0, 1fr) }
   .shell { position: sticky; inset-block-start: 0; z-index: 4; display: flex; flex-direction: column; gap: .5rem; block-size: 100vh; padding: .75rem; background: var(--side); color: #fff }
   .shell > header, .shell > nav .sheet { display: contents }
   .shell > header .account { order: 2; position: relative }
@@ -60,6 +65,6 @@ h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: 
   .shell > nav :is(.sheet > :not(.further), details) { margin-block-start: 1rem }
   .shell > nav details { order: 1 }
   .shell > nav .sheet > div.unused { order: 2; margin: 0 }
-  .shell > nav details:not([open]) + .sheet > .unused, .shell > nav:not(:has(.unused)) details, .shell > nav .menu > summary::before { display: none }
+  .shell > nav details:not([open]) + .sheet > .unused, .shell .only-in-bar, .shell > nav .menu > summary::before { display: none }
 }
 `;

@@ -4,13 +4,14 @@ import { charts } from './charts';
 import { forms } from './forms';
 import { menu } from './menu';
 import { network } from './network';
+import { older } from './older';
 import { parts } from './parts';
 import { print } from './print';
 import { shell } from './shell';
 import { table } from './table';
 
 /** The only style sheet. It is embedded in a browser's first page, so that the page is readable after one request. */
-const sheet = [base, forms, menu, shell, parts, charts, network, table, print].join('');
+const sheet = [base, forms, menu, shell, parts, charts, network, table, older, print].join('');
 
 /** The style sheet without comments and unneeded spaces. */
 export const style = sheet

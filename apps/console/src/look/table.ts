@@ -22,8 +22,8 @@ thead .num { white-space: normal }
 .table tfoot tr { border-color: var(--rim); background: var(--tint) }
 .table tfoot :is(th, td) { font-weight: 600 }
 .card > .table:last-child tfoot tr { background: none }
-.table tbody tr:is(:target, :has(.pick :checked)) { background: var(--sunk) }
-.table tbody tr:target { scroll-margin-block: 6rem }
+@supports selector(:has(a)) { .table tbody tr:has(.pick :checked) { background: var(--sunk) } }
+.table tbody tr:target { background: var(--sunk); scroll-margin-block: 6rem }
 /* The form has no box, so that its bar also stays in view beside what follows the form. */
 .list-preview { display: contents }
 .bulk.pinned { position: sticky; z-index: 1; order: 1; gap: .25rem 1.5rem; margin: 0; box-shadow: var(--float) }
@@ -33,9 +33,11 @@ thead .num { white-space: normal }
 .bulk.pinned > button { min-inline-size: 12rem; padding-inline: .75rem }
 .list-preview * { scroll-margin-block-end: 14rem }
 .open-question .field > :is(input, select) { max-inline-size: min(24rem, 100%) }
-.pinned:has(:checked) .if-ticked, .pinned:not(:has(:checked)) .if-unticked { display: inline !important }
-.pinned:has(:checked) .if-unticked, .pinned:not(:has(:checked)) .if-ticked { display: none }
-.open-question { padding-inline-start: .875rem; border-inline-start: 3px solid var(--wait); overflow-wrap: anywhere }
+@supports selector(:has(a)) {
+  .pinned:has(:checked) .if-ticked, .pinned:not(:has(:checked)) .if-unticked { display: inline !important }
+  .pinned:has(:checked) .if-unticked, .pinned:not(:has(:checked)) .if-ticked { display: none }
+}
+.open-question { padding-inline-start: .875rem; border-inline-start: 3px solid var(--wait); word-break: break-word }
 .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }
 .card > .table:first-child thead, .card > .table:first-child thead tr { border: 0; background: none }
@@ -44,7 +46,7 @@ thead .num { white-space: normal }
 /* The links "Select all" and "Select none" look like one tick box. */
 .pick a::before { content: ""; box-sizing: border-box; inline-size: 1.125rem; block-size: 1.125rem; border: 1px solid; border-radius: 2px; line-height: 1rem; text-align: center }
 .pick .select-none::before { content: "✓"; border-color: var(--main); background: var(--main); color: var(--on-main) }
-.table:has(.pick input:not(:checked)) .select-none, .table:not(:has(.pick input:not(:checked))) .select-all { display: none }
+.table .pick:not(.all-ticked) .select-none, .table .all-ticked .select-all { display: none }
 .table .pick :is(label, a) { display: flex; align-items: center; gap: .75rem; min-block-size: 1.5rem }
 .bulk { inset-block-end: 4rem; display: flex; flex-wrap: wrap; align-items: center; gap: .5rem; margin: .5rem; padding: .5rem .75rem; border: 1px solid var(--rim); border-radius: .625rem; background: var(--card) }
 .bulk b { flex: 1 0 auto; font-size: .875rem }
@@ -59,21 +61,21 @@ thead .num { white-space: normal }
 .sums tbody th, .sums tr > :nth-child(3) { color: var(--soft) }
 .sums .subtotal > * { color: var(--ink); font-weight: 600 }
 .sums thead th:first-child, .sums tfoot tr > * { color: var(--ink); font-weight: 600; border-block-end: 0 }
-h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
+@supports selector(:has(a)) { h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem } }
 .sums thead th { border-block-end: 0 }
 .sums tbody tr:last-child > * { border-color: var(--field) }
 
-.select:has(.pick :checked) .bulk { position: sticky; box-shadow: var(--float) }
+@supports selector(:has(a)) { .select:has(.pick :checked) .bulk { position: sticky; box-shadow: var(--float) } }
 .table td.end > * { display: inline-block; text-align: start; white-space: normal }
 .table td.end > .row { display: inline-flex }
 .table small { white-space: normal }
 .table .field > label { font-weight: 400 }
 @media screen and (max-width: 47.99rem) {
-  .table thead th:not(.pick), .table thead:not(:has(.pick)), .table td:empty { display: none }
+  .table thead th:not(.pick), .table thead:not(.selects-all), .table td:empty { display: none }
   label.search, label.search ~ button { order: -1 }
   .download { inline-size: var(--control); padding: 0 }
   .download span { position: absolute; clip-path: inset(50%); inline-size: 1px; overflow: hidden; white-space: nowrap }
-  .table, .table :is(thead, tbody, tfoot) { display: block }
+  .table, .table thead, .table tbody, .table tfoot { display: block }
   .table tr { position: relative; display: flex; flex-wrap: wrap; gap: 0 .75rem; padding: .75rem var(--pad) }
   .table tr::after { content: ""; order: 2; flex-basis: 100% }
   .table td { order: 3; flex: 1 1 0; max-inline-size: 100%; margin-block-start: .375rem; text-align: start }
@@ -84,8 +86,10 @@ h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
   .table td:not(.num) { min-inline-size: min(6rem, 100%) }
   .table td.full { flex-basis: 100%; min-inline-size: 0; white-space: normal }
   .table td.brief { color: var(--soft); margin-block-start: .125rem }
-  .table td.end:has(> a:only-child) { flex-basis: auto }
-  .table td:has(details[open]) { flex-basis: 100% }
+  @supports selector(:has(a)) {
+    .table td.end:has(> a:only-child) { flex-basis: auto }
+    .table td:has(details[open]) { flex-basis: 100% }
+  }
   .table td.brief.num:last-child, .table td.brief.date ~ .brief, .table td.end { text-align: end }
   .select .meter { display: none }
   .table .ticks { max-inline-size: 6rem }
@@ -95,7 +99,7 @@ h3:has(+ .sums) { padding-block-start: .5rem; font-size: 1rem }
   .end .meter { margin-inline-start: auto }
   td .menu { display: inline-block }
   .table td.brief[data-label]::before { content: attr(data-label) " "; display: inline; font-size: inherit }
-  .table td.brief[data-label]:has(> .badge:only-child)::before { content: none }
+  @supports selector(:has(a)) { .table td.brief[data-label]:has(> .badge:only-child)::before { content: none } }
   .select tr:not(thead *) { padding-inline-start: 2.875rem }
   .table td.pick { min-inline-size: 0; position: absolute; inset-block-start: 0; inset-inline-start: 0; margin: 0 }
   .table td.pick label { padding: .875rem .75rem .875rem 1rem }

@@ -9,6 +9,6 @@ ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(17rem, 1fr))
 .cards li { position: relative; padding: 1rem; border: 1px solid #c9d3ce; border-radius: .75rem; background: #fff }
 .cards li:hover { border-color: #0f6551 }
 .cards a::after { content: ''; position: absolute; inset: 0 }
-pre { padding: .75rem; border-radius: .5rem; background: #e0e7e3; white-space: pre-wrap; overflow-wrap: anywhere; user-select: all }
+pre { padding: .75rem; border-radius: .5rem; background: #e0e7e3; white-space: pre-wrap; word-break: break-word; -webkit-user-select: all; user-select: all }
 summary { padding: .375rem 0; cursor: pointer }
 `;

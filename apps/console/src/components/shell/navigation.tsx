@@ -37,7 +37,7 @@ export function Navigation() {
     <nav aria-label={t('frame.mainNavigation')}>
       {barSections.map(renderLink)}
       {/* The menu's content (`sheet`) is outside `details`, so that a laptop can show it while "More" is closed. */}
-      <details class="menu">
+      <details class={unusedSections.length > 0 ? 'menu' : 'menu only-in-bar'}>
         <summary class={isCurrentUnderMore ? 'here' : undefined}>
           <Icon name="menu" />
           {t('common.more')}

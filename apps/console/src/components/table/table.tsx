@@ -99,7 +99,7 @@ function Rows<Row>({ select, rowId, menu, list }: Listed<Row>) {
   };
   return (
     <table class="table" aria-label={name}>
-      <thead>
+      <thead class={select && !select.isTicked ? 'selects-all' : undefined}>
         <tr>
           {/* A table that ticks rows by itself has no "Select all". */}
           {select && (select.isTicked ? <td /> : <SelectAll list={list} />)}
@@ -172,7 +172,7 @@ function SelectAll<Row>({ list: { state, shown, matching } }: { readonly list: L
     </a>
   );
   return (
-    <th scope="col" class="pick">
+    <th scope="col" class={state.isAllSelected ? 'pick all-ticked' : 'pick'}>
       {renderLink('all', t('table.selectAll'))}
       {renderLink('none', t('table.selectNone'))}
     </th>
