@@ -195,6 +195,15 @@ describeInBrowser('The console', () => {
     expect((await send(server.url)).status).toBe(303);
   });
 
+  it('judges a form without an origin by its referrer, as an old Firefox needs', async () => {
+    const send = async (headers: Record<string, string>) =>
+      (await fetch(`${server.url}/enter`, { method: 'POST', headers, body: new URLSearchParams() })).status;
+    expect(await send({})).toBe(403);
+    expect(await send({ referer: `${server.url}.evil.example/` })).toBe(403);
+    expect(await send({ referer: `${server.url}/enter`, origin: 'null' })).toBe(403);
+    expect(await send({ referer: `${server.url}/enter` })).toBe(await send({ origin: server.url }));
+  });
+
   it('answers 401 to a GraphQL request that has only the console’s session cookie', async () => {
     const cookie = await sessionCookie();
     const answer = await fetch(`${server.url}/graphql`, {

@@ -53,11 +53,17 @@ async function sendTooLarge(request: FastifyRequest, reply: FastifyReply) {
 
 const acceptsHtml = ({ headers }: FastifyRequest): boolean => headers.accept?.includes('text/html') ?? false;
 
+/** Before version 70, Firefox sends a form without `Origin`. The referrer then says which site it is from. */
+function comesFrom(origin: string, { headers }: FastifyRequest): boolean {
+  if (headers.origin !== undefined) return headers.origin === origin;
+  return headers.referer?.startsWith(`${origin}/`) ?? false;
+}
+
 function createPageHandler(parts: ConsoleParts, http: FastifyInstance): AnswerWithPage {
   const withLongImports = answeringEarly(http);
   return async (request, reply, takesAnyOrigin = false) => {
     const origin = parts.publicUrl ?? `${request.protocol}://${request.host}`;
-    const isFormFromElsewhere = request.method === 'POST' && request.headers.origin !== origin;
+    const isFormFromElsewhere = request.method === 'POST' && !comesFrom(origin, request);
     if (isFormFromElsewhere && !takesAnyOrigin) return sendPage(reply, await wrongAddressPage(parts, request, origin));
     const isHttps = origin.startsWith('https:');
     const plainServer = await serverFor(parts, http, request, reply, isHttps);
