@@ -1,6 +1,6 @@
 // Sends queries and mutations, and listens for changes.
 import { createClient } from 'graphql-ws';
-import { api, authorization } from './session';
+import { api, authorization, createKey } from './session';
 
 interface Answer<Data> {
   readonly data: Data;
@@ -39,7 +39,7 @@ const keys = new Map<string, string>();
 /** Sends a mutation, and throws its refusal. */
 export async function mutate(name: string, input: object): Promise<void> {
   const action = JSON.stringify([name, input]);
-  if (!keys.has(action)) keys.set(action, crypto.randomUUID());
+  if (!keys.has(action)) keys.set(action, createKey());
   const type = `${name.charAt(0).toUpperCase()}${name.slice(1)}Input`;
   const query = `mutation ($input: ${type}!) { done: ${name}(input: $input) { consistencyToken userErrors { message } } }`;
   const { done } = await send<{ done: Payload }>(query, { input: { ...input, idempotencyKey: keys.get(action) } });

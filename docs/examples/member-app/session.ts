@@ -41,16 +41,28 @@ async function getTokens(fields: Record<string, string>): Promise<void> {
   localStorage.setItem('tokens', JSON.stringify({ ...tokens, expiresAt: Date.now() + (expires_in - 30) * 1_000 }));
 }
 
+/** A random idempotency key. Older phones lack `randomUUID`. */
+export const createKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
 /** With the same key, a sign-in whose answer was lost can be repeated. */
-const idempotency_key = crypto.randomUUID();
+const idempotency_key = createKey();
 
 export const sendCode = (to: string) => oauth('code', { to });
 export const signIn = (code: string) => getTokens({ grant_type: 'authorization_code', code, idempotency_key });
 export const signOut = () => oauth('revoke', { token: requireTokens().refresh_token }).then(forget);
 
-/** The header for a request. Tabs take turns, so that a slow one never stores an older token over a newer one. */
+let lastTurn = Promise.resolve('');
+
+/** Tabs take turns, so that a slow one never stores an older token over a newer one. */
+function takeTurn(task: () => Promise<string>): Promise<string> {
+  // Before Safari 15.4, there are no locks. Only the requests of one tab take turns there.
+  lastTurn = navigator.locks?.request('tokens', task) ?? lastTurn.then(task, task);
+  return lastTurn;
+}
+
+/** The header for a request. */
 export const authorization = ({ isRefused = false } = {}) =>
-  navigator.locks.request('tokens', async () => {
+  takeTurn(async () => {
     const { refresh_token = '', expiresAt = 0 } = stored() ?? {};
     if (isRefused || expiresAt <= Date.now()) await getTokens({ grant_type: 'refresh_token', refresh_token });
     return `Bearer ${requireTokens().access_token}`;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { browser, describeInBrowser } from '../../console/browser/browser';
 import { newPhone } from '../../console/browser/chromium';
+import { removeNewerFeatures } from '../../console/browser/newer-features';
 import { proposals, verdict } from '../../support/harness/client';
 import { freePort } from '../../support/harness/free-port';
 import { codesFor } from '../../support/harness/sign-in';
@@ -53,8 +54,9 @@ describeInBrowser('A member who uses the example app on another origin', () => {
     await phone.getByRole('button', { name: 'Sign in' }).click();
   }
 
-  async function signedIn(): Promise<Page> {
+  async function signedIn({ isOld = false } = {}): Promise<Page> {
     const phone = await newPhone(await browser());
+    if (isOld) await phone.addInitScript(removeNewerFeatures);
     await phone.goto(origin);
     await enter(phone, 'wrong');
     await phone.getByText('This code is wrong').waitFor();
@@ -118,8 +120,8 @@ describeInBrowser('A member who uses the example app on another origin', () => {
     expect((await village.members[0]!.by.ask('{ sessions { id } }')).sessions).toEqual([]);
   });
 
-  it('is back at the sign-in form when the session is ended on another device', async () => {
-    const phone = await signedIn();
+  it('is back at the sign-in form when the session is ended on another device, also on an old phone', async () => {
+    const phone = await signedIn({ isOld: true });
     const { by } = village.members[0]!;
     const [session] = (await by.ask('{ sessions { id appName } }')).sessions;
     expect(session.appName).toBe('Members’ app');
