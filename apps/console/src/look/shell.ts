@@ -18,7 +18,7 @@ h2 .count { display: inline-block; margin-inline-start: .25rem; vertical-align: 
 .account > summary small::first-letter { text-transform: uppercase }
 .account > summary:focus-visible { outline-color: #fff; outline-offset: -2px }
 .find { grid-column: 1 / -1; display: flex; margin: 0 .5rem .375rem; border-radius: .5rem; background: #2a4c44 }
-.find :is(input, button), .find button:hover { border: 0; background: none; box-shadow: none; color: #fff; outline-color: #fff; outline-offset: -2px }
+.find input, .find button, .find button:hover { border: 0; background: none; box-shadow: none; color: #fff; outline-color: #fff; outline-offset: -2px }
 .find input { flex: 1; inline-size: 0; padding-inline-end: 0 }
 .find ::placeholder { color: #c9dad4 }
 .find button { padding-inline: .625rem }
