@@ -2,7 +2,9 @@
 import { createRequire } from 'node:module';
 import { oldestBrowsers } from './oldest.mjs';
 
-export const mdn = createRequire(import.meta.url)('@mdn/browser-compat-data');
+const require = createRequire(import.meta.url);
+
+export const mdn = require('@mdn/browser-compat-data');
 
 /** MDN also writes "≤37", "preview" and false. The last two give NaN. */
 const readVersion = (text) => Number.parseFloat(String(text).replace('≤', ''));
