@@ -37,6 +37,9 @@ type Diagnosis = readonly [problem: string, advice: string];
 
 const loginSettings = 'JOINTLY_SMTP_USER and JOINTLY_SMTP_PASSWORD';
 const useSubmissionPort = 'use smtp:// with port 587 in JOINTLY_SMTP_URL';
+const oftenBlockedPorts = new Set([25, 465, 587]);
+const useRelay =
+  'Rented servers often block ports 25, 465 and 587. Use smtp:// with a relay’s port 2525, as at Brevo or Mailgun, or ask your hosting company to open the port.';
 
 function diagnose(error: SmtpError, server: MailServer): Diagnosis {
   const { code, command, response = '' } = error;
@@ -66,8 +69,7 @@ function diagnoseConnection({ code, message }: SmtpError, { port, startsWithTls 
   if (/certificate/i.test(message))
     return ['has a certificate that is not trusted', 'Use the host name that your provider gives in JOINTLY_SMTP_URL.'];
   if (port === 465 && !startsWithTls)
-    return ['does not answer', `Port 465 needs smtps://. Write that, or ${useSubmissionPort}.`];
-  if (port === 25 || port === 465)
-    return ['can’t be reached', `Rented servers often block ports 25 and 465: ${useSubmissionPort}.`];
+    return ['does not answer', `Port 465 needs smtps:// in JOINTLY_SMTP_URL. ${useRelay}`];
+  if (oftenBlockedPorts.has(port)) return ['can’t be reached', `Check the host in JOINTLY_SMTP_URL. ${useRelay}`];
   return ['can’t be reached', 'Check the host and the port in JOINTLY_SMTP_URL, and that no firewall blocks the port.'];
 }
