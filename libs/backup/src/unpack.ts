@@ -1,7 +1,7 @@
 import { createReadStream, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { randomBytes, randomUUID } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { isTransient, verifyLog } from '@jointly/event-store';
@@ -11,7 +11,7 @@ import { BackupFailed } from './failure';
 import { findLostPapers, isPaper, stateOfPaper, type LostPaper, type PaperState } from './lost-papers';
 import { manifestName, readManifest, type Manifest } from './manifest';
 import type { FoundBackup } from './places/find';
-import { inWorkFolder } from './work-folder';
+import { inTemporaryFolder } from './work-folder';
 
 export interface BackupToOpen extends FoundBackup {
   readonly secret: string;
@@ -69,8 +69,7 @@ async function store(path: string, content: Bytes): Promise<void> {
 export function verifyBackup(backup: BackupToOpen): Promise<OpenedBackup> {
   // On Debian, /tmp is in memory.
   const temporary = process.platform === 'linux' && !process.env['TMPDIR'] ? '/var/tmp' : tmpdir();
-  const work = join(temporary, `jointly-verify-${randomUUID()}`);
-  return inWorkFolder(work, async () => {
+  return inTemporaryFolder(temporary, async (work) => {
     const openedBackup = await unpack(backup, work, ownFolders);
     // This opens every key, as a restore under another master key does.
     adoptMasterKey(join(work, 'keys'), randomBytes(32));

@@ -1,4 +1,7 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { lstatSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { attempt } from 'es-toolkit';
 import { writingTo } from './failure';
 
 /** Gives `work` an empty folder that only this user can read. It is removed afterwards, also at `process.exit`. */
@@ -16,4 +19,21 @@ export async function inWorkFolder<Result>(folder: string, work: () => Promise<R
     process.off('exit', remove);
     remove();
   }
+}
+
+/** Gives `work` a folder among other programs' files. Those of killed processes are removed first, since they hold keys. */
+export function inTemporaryFolder<Result>(parent: string, work: (folder: string) => Promise<Result>): Promise<Result> {
+  const [, names] = attempt(() => readdirSync(parent));
+  for (const name of names ?? []) attempt(() => removeIfAbandoned(join(parent, name)));
+  const folder = join(parent, `jointly-verify-${process.pid}_${randomUUID()}`);
+  return inWorkFolder(folder, () => work(folder));
+}
+
+function removeIfAbandoned(path: string): void {
+  const [, pid] = /jointly-verify-(\d+)_[\w-]+$/.exec(path) ?? [];
+  const isOwn = pid !== undefined && lstatSync(path).uid === (process.getuid?.() ?? 0);
+  if (!isOwn) return;
+  // The signal 0 only asks whether the process exists.
+  const [error] = attempt<boolean, NodeJS.ErrnoException>(() => process.kill(Number(pid), 0));
+  if (error?.code === 'ESRCH') rmSync(path, { recursive: true, force: true });
 }
