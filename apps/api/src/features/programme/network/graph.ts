@@ -2,7 +2,7 @@
 // has 40 edges, and not one for each of its 780 pairs.
 import { sortBy, sumBy } from 'es-toolkit';
 import { UndirectedGraph } from 'graphology';
-import betweennessCentrality from 'graphology-metrics/centrality/betweenness';
+import { computeBetweenness } from './betweenness';
 
 /** The members of one joint action, each by its place in the list of all members. */
 export type Places = readonly number[];
@@ -30,5 +30,5 @@ export function measureBetweenness(actions: readonly Places[]): Record<number, n
   if (actions.length === 0) return {};
   const graph = buildGraph(actions);
   if (graph.order * graph.size > mostNodesTimesEdges) return undefined;
-  return betweennessCentrality(graph, { getEdgeWeight: null });
+  return computeBetweenness(graph);
 }

@@ -10,6 +10,9 @@ type Groups = ReadonlyMap<number, number>;
 /** With the usual resolution of 1, the method also splits members that all do the same things. */
 const resolution = 0.6;
 
+/** With exactly so many edges, graphology's index overflows and loses a node's edges. A weightless edge avoids that. */
+const overflowingEdgeCounts = new Set([2 ** 7, 2 ** 15]);
+
 /** The method can make a group of the one or two members between larger groups. Each joins its partners instead. */
 function dissolveTinyGroups(communities: Map<number, number>, actions: readonly Places[], largestSize: number): void {
   const sizes = countBy([...communities.values()], (community) => community);
@@ -29,7 +32,8 @@ function dissolveTinyGroups(communities: Map<number, number>, actions: readonly 
 /** Finds groups by the Louvain method, without chance. The largest group gets the number 1. */
 export function findGroups(actions: readonly Places[]): Groups {
   const graph = buildGraph(actions);
-  const byNode = louvain(graph, { resolution, randomWalk: false, getEdgeWeight: null });
+  if (overflowingEdgeCounts.has(graph.size)) graph.mergeEdge('padding', 'more padding', { weight: 0 });
+  const byNode = louvain(graph, { resolution, randomWalk: false });
   const members = graph.nodes().map(Number).filter(Number.isInteger);
   const communities = new Map(members.map((place) => [place, byNode[place] ?? 0]));
   // Dissolving a pair can leave one of the two behind.

@@ -77,3 +77,29 @@ it('A very large network has exact counts and its groups, but no betweenness', (
   const { groups, nodes } = measure(members, rounds);
   expect([groups, nodes[0]]).toMatchObject([3, { actions: 20, partners: 199, betweenness: null }]);
 });
+
+/** Groups in a row, each of which shares one member with the next, and acts several times. */
+function measureChain(groups: number, times: number, size: number) {
+  const listMembers = (group: number) => range(size).map((index) => String(group * (size - 1) + index));
+  const actions = range(groups).flatMap((group) => range(times).map(() => listMembers(group)));
+  return measure([...new Set(actions.flat())], actions);
+}
+
+// The figures are from `betweenness_centrality` of NetworkX 3.6.1. The third chain has 128 edges, whose ends overflow a byte.
+it.each([
+  [8, 16, 3, ['0.003885', '0.22805', '0.511267']],
+  [9, 17, 3, ['0.003119', '0.204931', '0.50297']],
+  [4, 8, 4, ['0.0074', '0.39852', '0.526427']],
+  [100, 3, 2, ['0.000019', '0.019887', '0.501291']],
+])('A chain of %s groups that each act %s times has the right betweenness', (groups, times, size, expected) => {
+  const { nodes } = measureChain(groups, times, size);
+  const firstMembers = [0, 1, Math.floor(groups / 2)].map((group) => nodes[group * (size - 1)]);
+  expect(firstMembers.map((member) => member?.betweenness)).toEqual(expected);
+});
+
+it('Two groups are told apart in a network of exactly 128 edges', () => {
+  const smallGroup = range(7).map(String);
+  const largeGroup = range(7, 17).map(String);
+  const actions = [smallGroup, ...range(11).map(() => largeGroup), ['0', ...largeGroup]];
+  expect(measure([...smallGroup, ...largeGroup], actions)).toMatchObject({ groups: 2, linking: ['0'] });
+});
