@@ -14,7 +14,7 @@ test('The agent compares the network of a year with that of the year before', as
   await moveClock(server, '2027-06-01T08:00:00Z');
   await boughtTogether(village, 'Sacks', '2026-12-31T20:00:00Z', [0, 1, 7]);
   await boughtTogether(village, 'Seed, dry', '2026-12-31T21:00:00Z', [0, 1, 2, 3]);
-  await boughtTogether(village, 'Bottles', '2027-03-01T09:00:00Z', [3, 4, 5, 6]);
+  await boughtTogether(village, 'Bottles \\new\\', '2027-03-01T09:00:00Z', [3, 4, 5, 6]);
   await by.coordinator.does('registerEnterprise', {
     name: 'Newcomer',
     size: 'MICRO',
@@ -33,6 +33,7 @@ test('The agent compares the network of a year with that of the year before', as
   await step('without the right to names, there are only figures', async () => {
     expect(await readText(year)).toMatch(/Members in the period 9 8 Linked, directly or through others 7 3/);
     expect(await read(`${year}&download=csv`)).not.toMatch(/Presser \d|class="network"/);
+    expect(await read(`${year}&download=csv&for=gephi`)).not.toMatch(/Presser \d/);
     expect((await by.agent.ask(query)).cluster.network).toEqual({ linked: 8, nodes: [], ties: [] });
     expect((await members[0]?.by.ask(query))?.cluster.network).toBeNull();
   });
@@ -50,5 +51,11 @@ test('The agent compares the network of a year with that of the year before', as
     const [head, ...rows] = (await read(`${year}&download=csv`)).trim().split('\r\n');
     expect([head, rows.length]).toEqual(['Source,Target,Type,Weight,Member,Action', 8]);
     expect(rows).toContainEqual(expect.stringMatching(/^Presser 3,"Seed, dry",Undirected,1,/));
+  });
+
+  await step('only the file for Gephi has its backslashes escaped', async () => {
+    expect(await read(year)).toMatch(/for=gephi[^>]*>Gephi</);
+    expect(await read(`${year}&download=csv&for=gephi`)).toContain(String.raw`,Bottles \\new\\,Undirected`);
+    expect(await read(`${year}&download=csv`)).toContain(String.raw`,Bottles \new\,Undirected`);
   });
 });

@@ -19,6 +19,8 @@ interface DownloadProps {
   /** Only the button, for the header of a page. */
   readonly isBare?: boolean;
   readonly link?: (format: string) => string;
+  /** The addresses of files for certain programs, by the program's name. */
+  readonly furtherLinks?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -40,7 +42,7 @@ export function Download({ sheet, isBare, ...menu }: DownloadProps) {
  * A menu with a link for each format. Without `link`, the links lead to this page. They lack the attribute `download`,
  * because a browser would then hide a refusal.
  */
-export function DownloadMenu({ link }: { readonly link?: (format: string) => string }) {
+export function DownloadMenu({ link, furtherLinks = {} }: Pick<DownloadProps, 'link' | 'furtherLinks'>) {
   const visit = useVisit();
   return (
     <details class="menu end">
@@ -51,6 +53,9 @@ export function DownloadMenu({ link }: { readonly link?: (format: string) => str
       <div class="sheet">
         {Object.entries(formats).map(([format, name]) => (
           <a href={link?.(format) ?? withParameter(visit, 'download', format)}>{name}</a>
+        ))}
+        {Object.entries(furtherLinks).map(([name, address]) => (
+          <a href={address}>{name}</a>
         ))}
       </div>
     </details>

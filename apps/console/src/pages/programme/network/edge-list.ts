@@ -20,3 +20,9 @@ export function buildEdgeList(t: Translate, name: string, { nodes, ties }: Pick<
   );
   return { name, head: listHeadings(t, 'ties'), rows, isForPrograms: true };
 }
+
+/** Gephi reads a backslash in a CSV file as an escape, and other programs don't. So Gephi gets a file of its own. */
+export const escapeForGephi = (sheet: Sheet): Sheet => ({
+  ...sheet,
+  rows: sheet.rows.map((row) => row.map((cell) => (typeof cell === 'string' ? cell.replaceAll('\\', '\\\\') : cell))),
+});

@@ -6,9 +6,9 @@ import type { PageContent } from '../../../frame';
 import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
 import { getStartOfDay, lastTwelveMonths, periodBefore, type Period } from '../../../parts/results/months';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useVisit, type MemberVisit } from '../../../visit';
+import { useVisit, withParameter, type MemberVisit } from '../../../visit';
 import { ClusterHeader, type ChosenCluster } from '../header';
-import { buildEdgeList } from './edge-list';
+import { buildEdgeList, escapeForGephi } from './edge-list';
 import { Picture, PictureKey } from './picture';
 import { loadNetwork, roleNames, roles, type Compared, type Network, type Numbers } from './query';
 import { FiguresTable, MembersTable } from './tables';
@@ -72,6 +72,16 @@ function NamedNetworks({ current, previous }: Compared) {
   );
 }
 
+function EdgesDownload({ name, network }: { readonly name: string; readonly network: Network }) {
+  const visit = useVisit();
+  const buildSheet = () => {
+    const edges = buildEdgeList(visit.t, name, network);
+    return visit.address.searchParams.get('for') === 'gephi' ? escapeForGephi(edges) : edges;
+  };
+  const furtherLinks = { Gephi: `${withParameter(visit, 'download', 'csv')}&for=gephi` };
+  return <Download isBare sheet={buildSheet} furtherLinks={furtherLinks} />;
+}
+
 /** With such a day, the period before could begin outside the calendar. */
 const isOutOfReach = (at: string | null): boolean => at !== null && (at < '1899-12-31' || at > '2201-01-02');
 
@@ -95,9 +105,7 @@ export async function networkPage(visit: MemberVisit, cluster: ChosenCluster): P
   if (!current || !previous) return undefined;
   const title = t('programme.network.title');
   const hidesNames = [current, previous].some(({ members, nodes }) => nodes.length < members);
-  const download = !hidesNames && (
-    <Download isBare sheet={() => buildEdgeList(t, `${title} ${current.days}`, current)} />
-  );
+  const download = !hidesNames && <EdgesDownload name={`${title} ${current.days}`} network={current} />;
   const body = (
     <>
       <ClusterHeader cluster={cluster} actions={download} />
