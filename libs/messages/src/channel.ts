@@ -21,10 +21,18 @@ export class AddressRefused extends Error {}
 export interface Receipt {
   /** Set if it is unknown whether the provider accepted the letter, and says why. A retry could deliver it twice. */
   readonly doubt?: string;
-  /** Asks the provider whether the letter has arrived. */
-  readonly fetchReport?: () => Promise<'delivered' | 'lost' | 'unknown'>;
-  /** The id under which the provider posts its report, if it can't be asked. */
+  /** The id under which the provider reports whether the letter has arrived. */
   readonly reportId?: string | undefined;
+}
+
+/** A provider's last word on a letter. Without a `loss`, the letter has arrived. */
+export interface Report {
+  readonly loss?: {
+    /** Sentences for the operator, without contacts or secrets. */
+    readonly reason: string;
+    /** Whether the cause lies with this one telephone, which may be switched off. */
+    readonly isAboutRecipient: boolean;
+  };
 }
 
 /** The result of a successful check of a channel. */
@@ -43,6 +51,10 @@ export interface Channel {
   (to: string, id: string, letter: Letter): Promise<Receipt>;
   /** Tries the channel without sending anything. Its error says what to do, and contains no secret. */
   check(): Promise<Readiness>;
+  /** Asks whether a letter has arrived, and returns undefined while that is open. Not every provider can be asked. */
+  readonly fetchReport?: ((reportId: string) => Promise<Report | undefined>) | undefined;
+  /** Why the newest letter was not accepted. A wrong address does not count. */
+  fault?: string | undefined;
 }
 
 /** The time in milliseconds after which a server that does not answer counts as failed. */

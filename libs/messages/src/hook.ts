@@ -7,6 +7,7 @@ import { attempt } from 'es-toolkit';
 import { Webhook } from 'standardwebhooks';
 import { AddressRefused, patience, type Channel, type Letter, type Readiness, type Receipt } from './channel';
 import { post } from './post';
+import { findReason, redact, withReason } from './reasons';
 
 /** A secret is "whsec_" and at least 32 characters of base64. */
 export function isHookSecret(secret: string): boolean {
@@ -18,7 +19,7 @@ export function isHookSecret(secret: string): boolean {
 export function createHookChannel(address: string, secret: string): Channel {
   // The library signs in JavaScript, which is slower.
   const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
-  const { url, login } = splitLogin(address);
+  const { url, login, secrets } = splitLogin(address);
   const send = async (to: string, id: string, { type, language, short: text, parts }: Letter): Promise<Receipt> => {
     const now = new Date();
     const body = JSON.stringify({ type, timestamp: now.toISOString(), data: { to, language, text, parts } });
@@ -33,9 +34,11 @@ export function createHookChannel(address: string, secret: string): Channel {
       'webhook-timestamp': timestamp,
       'webhook-signature': `v1,${signature}`,
     };
-    const status = await post(url, headers, body);
+    const { status, text: answer } = await post(url, headers, body);
     if (status >= 200 && status < 300) return {};
-    const message = `The message hook answered with ${status}.`;
+    // The gateway may repeat the letter, which has names and codes.
+    const reason = redact(findReason(answer), [text, ...Object.values(parts), secret, ...secrets]);
+    const message = `The message hook ${withReason(`answered with ${status}`, reason)}.`;
     throw status === 422 ? new AddressRefused(message) : new Error(message);
   };
   return Object.assign(send, { check: () => checkConnection(url) });
@@ -43,13 +46,14 @@ export function createHookChannel(address: string, secret: string): Channel {
 
 /** Splits an address into a URL without the login, which an error could show, and an Authorization header. */
 function splitLogin(address: string) {
-  const { origin, pathname, search, username, password } = new URL(address);
+  const { origin, pathname, search, searchParams, username, password } = new URL(address);
   const encodedLogin = `${username}:${password}`;
   // `attempt` returns an error or a result. A login that can't be decoded is sent as it is.
   const [, decodedLogin] = attempt(() => decodeURIComponent(encodedLogin));
   const authorization = `Basic ${Buffer.from(decodedLogin ?? encodedLogin).toString('base64')}`;
   const hasLogin = username !== '' || password !== '';
-  return { url: new URL(origin + pathname + search), login: hasLogin ? { authorization } : {} };
+  const secrets = [decodedLogin ?? '', password, ...searchParams.values()].filter((secret) => secret.length > 1);
+  return { secrets, url: new URL(origin + pathname + search), login: hasLogin ? { authorization } : {} };
 }
 
 /** Checks that the gateway accepts a connection. Nothing is sent, since a gateway takes every request for a message. */

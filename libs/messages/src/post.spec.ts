@@ -20,7 +20,7 @@ async function postThrice(answer: RequestListener) {
   server.on('connection', () => connections++);
   const results = new Set<unknown>();
   for (const body of ['1', '2', '3']) {
-    results.add(await post(url, {}, body).catch(messageOf));
+    results.add(await post(url, {}, body).then(({ status }) => status, messageOf));
     await turn();
   }
   server.close().closeAllConnections();
@@ -47,7 +47,7 @@ describe('A post whose kept connection closes', () => {
     });
     await mapAsync(range(5), () => post(url, {}, ''));
     await turn();
-    const result = await post(url, { 'webhook-id': 'last' }, '').catch(messageOf);
+    const result = await post(url, { 'webhook-id': 'last' }, '').then(({ status }) => status, messageOf);
     server.close().closeAllConnections();
     return { result, attempts };
   }

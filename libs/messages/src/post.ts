@@ -1,17 +1,24 @@
 // Posts to a gateway over connections that are kept open for some seconds. `fetch` takes several times as much work.
-import http, { type ClientRequest, type OutgoingHttpHeaders } from 'node:http';
+import http, { type ClientRequest, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import https from 'node:https';
 import { patience } from './channel';
+import { readText } from './reasons';
 
-/** Returns the status of the answer. No redirect is followed. The receiver must recognise a repeated post. */
-export const post = (url: URL, headers: OutgoingHttpHeaders, body: string): Promise<number> =>
+interface Answer {
+  readonly status: number;
+  /** The body of a refusal. That of a success is not awaited. */
+  readonly text: string;
+}
+
+/** No redirect is followed. The receiver must recognise a repeated post. */
+export const post = (url: URL, headers: OutgoingHttpHeaders, body: string): Promise<Answer> =>
   postAtMostTwice(url, headers, body).catch((error: unknown) => {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason = code === 'ABORT_ERR' ? 'no answer' : (code ?? message);
     throw new Error(`The message hook can't be reached (${reason}).`);
   });
 
-async function postAtMostTwice(url: URL, headers: OutgoingHttpHeaders, body: string): Promise<number> {
+async function postAtMostTwice(url: URL, headers: OutgoingHttpHeaders, body: string): Promise<Answer> {
   const client = url.protocol === 'https:' ? https : http;
   const signal = AbortSignal.timeout(patience);
   const request = client.request(url, { method: 'POST', headers, signal });
@@ -32,7 +39,7 @@ function isClosedConnection(error: unknown): boolean {
   return code === 'ECONNRESET' || code === 'EPIPE';
 }
 
-function send(request: ClientRequest, body: string): Promise<number> {
+function send(request: ClientRequest, body: string): Promise<Answer> {
   return new Promise((resolve, reject) => {
     let isAnswered = false;
     request.on('close', () => {
@@ -40,9 +47,15 @@ function send(request: ClientRequest, body: string): Promise<number> {
     });
     request.on('response', (response) => {
       isAnswered = true;
-      response.resume();
-      resolve(response.statusCode ?? 0);
+      resolve(readAnswer(response));
     });
     request.on('error', reject).end(body);
   });
+}
+
+async function readAnswer(response: IncomingMessage): Promise<Answer> {
+  const { statusCode: status = 0 } = response;
+  if (status >= 300) return { status, text: await readText(response).catch(() => '') };
+  response.resume();
+  return { status, text: '' };
 }

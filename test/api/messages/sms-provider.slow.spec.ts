@@ -1,5 +1,3 @@
-import { join } from 'node:path';
-import { openDatabase } from '@jointly/sqlite';
 import { eventually, moveClock, proposals, verdict } from '../../support/harness/client';
 import { SpawnedServer } from '../../support/harness/spawned-server';
 import { signedIn } from '../../support/harness/sign-in';
@@ -7,16 +5,10 @@ import { afterTest, step } from '../../support/harness/story';
 import { agreed } from '../../support/scenes/mill';
 import { demanded } from '../../support/scenes/tender';
 import { found } from '../../support/scenes/village';
+import { countEvents } from './count-events';
 import { phoneOf } from './crowd';
 import { isReachedBy, Receivers } from './receivers';
 import { startSmsProvider } from './sms-stand-in';
-
-function countEvents(server: SpawnedServer, type: string): unknown {
-  const log = openDatabase(join(server.directory, 'log/log.db'), { readonly: true });
-  const count = log.prepare('SELECT count(*) FROM events WHERE body LIKE ?').pluck().get(`%"${type}"%`);
-  log.close();
-  return count;
-}
 
 test('An SMS is sent again only if it is certain that the provider did not accept it', async () => {
   const sms = await startSmsProvider();

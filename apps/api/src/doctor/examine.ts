@@ -7,7 +7,7 @@ import { checkClock } from './clock';
 import { checkDatabase } from './database';
 import { checkDataDirectory, checkRoom, measureFreeBytes } from './disk';
 import { runWithTimeLimit, failure, warning, type Finding } from './finding';
-import { checkMail, checkTexts, sendTest } from './messages';
+import { checkMail, checkTexts, sendTest, withSendingFault } from './messages';
 import { checkBackupPlace, checkForLostLog, checkLastBackup, checkPapers } from './places';
 import { checkMetrics, checkPublicAddress } from './public-address';
 import { checkReadModels } from './read-models';
@@ -52,8 +52,8 @@ function startChecks(settings: Settings): [string, Promise<Finding>][] {
     'Read models': () => checkReadModels(dataDir),
     'Public address': async () => checkPublicAddress(settings, await server),
     Metrics: () => checkMetrics(settings),
-    Mail: () => checkMail(channels),
-    'Text messages': () => checkTexts(channels),
+    Mail: async () => withSendingFault(await checkMail(channels), 'EMAIL', await server),
+    'Text messages': async () => withSendingFault(await checkTexts(channels), 'PHONE', await server),
     Papers: () => checkPapers(settings),
     'Last backup': async () => (await checkForLostLog(settings)) ?? checkLastBackup(settings),
     ...(backupTo && { 'Backup place': () => checkBackupPlace(backupTo, settings) }),

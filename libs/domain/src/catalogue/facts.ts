@@ -112,6 +112,8 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
     'MessageClaimed',
     'MessageSent',
     'MessageRefused',
+    'DeliveryReportAwaited',
+    'DeliveryReportClosed',
     'MessagesChosen',
     'LegalIdentityReserved',
     'SupplierRegistered',

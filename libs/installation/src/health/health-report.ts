@@ -8,6 +8,8 @@ export interface PartHealth extends Pick<ProcessStatus, 'state' | 'error'> {
   readonly lag: number;
   /** Set while a read model is being prepared: how much of that is done, from 0 to 99. */
   readonly percent?: number;
+  /** Set while messages fail: the reason for each failing channel. */
+  readonly channels?: { readonly EMAIL?: string; readonly PHONE?: string };
 }
 
 /** The health of a part without faults. */

@@ -1,6 +1,7 @@
 // The SMS API of Africa's Talking. It answers 201 even if it refuses a message; the outcome is in the body.
-import { AddressRefused, quoted, type Readiness, type Receipt } from '../channel';
-import { ProviderApi, type Account, type Provider } from './provider-api';
+import { AddressRefused, quoted, type Readiness, type Receipt, type Report } from '../channel';
+import { withReason } from '../reasons';
+import { ProviderApi, type Account, type Answer, type Provider } from './provider-api';
 
 interface Sent {
   readonly SMSMessageData: {
@@ -34,9 +35,18 @@ const adviceByCode: Readonly<Record<number, string>> = {
 
 const lostStatuses = new Set(['Failed', 'Rejected', 'AbsentSubscriber', 'Expired']);
 
-/** Reads a posted delivery report. Returns the message's id if it has not arrived. */
-export const findLostMessageId = (report: URLSearchParams): string | null =>
-  lostStatuses.has(report.get('status') ?? '') ? report.get('id') : null;
+/** Such as AbsentSubscriber, UserIsInactive and UserDoesNotExist. */
+const causeWithRecipient = /^(Absent|User|NotNetwork)/;
+
+/** Reads a posted delivery report. Returns undefined while the message is on its way. */
+export function readPostedReport(form: URLSearchParams): Report | undefined {
+  const status = form.get('status') ?? '';
+  if (!lostStatuses.has(status)) return status === 'Success' ? {} : undefined;
+  // Anybody can post a report, so only one word of it is kept.
+  const [cause = ''] = /^[a-z]{1,40}/i.exec(form.get('failureReason') ?? '') ?? [];
+  const reason = `${provider} reports ${withReason(status, cause)}. If this lasts, ask its support about your sender id.`;
+  return { loss: { reason, isAboutRecipient: [status, cause].some((word) => causeWithRecipient.test(word)) } };
+}
 
 export class AfricasTalking implements Provider {
   private readonly api: ProviderApi;
@@ -48,9 +58,9 @@ export class AfricasTalking implements Provider {
   async send(to: string, message: string): Promise<Receipt> {
     const { name: username, from } = this.account;
     const form = { username, to, message, ...(from && { from }) };
-    const { status, body } = await this.api.ask<Sent>('/version1/messaging', form);
-    if (status >= 300) throw this.unexpected(status);
-    const { Message: summary, Recipients: recipients } = body?.SMSMessageData ?? {};
+    const answer = await this.api.ask<Sent>('/version1/messaging', form);
+    if (answer.status >= 300) throw this.unexpected(answer);
+    const { Message: summary, Recipients: recipients } = answer.body?.SMSMessageData ?? {};
     if (recipients?.length === 0) throw this.api.fault(`refused the message (${this.api.quote(summary)})`, wrongSender);
     const code = Number(recipients?.[0]?.statusCode);
     if (!code) throw this.api.unknown('gave an answer that can’t be read');
@@ -63,9 +73,9 @@ export class AfricasTalking implements Provider {
   async check(): Promise<Readiness> {
     const { name } = this.account;
     const path = `/version1/user?username=${encodeURIComponent(name)}`;
-    const { status, body } = await this.api.ask<{ readonly UserData: { readonly balance?: string } }>(path);
-    if (status >= 300 || !body?.UserData) throw this.unexpected(status);
-    const { balance = 'unknown' } = body.UserData;
+    const answer = await this.api.ask<{ readonly UserData: { readonly balance?: string } }>(path);
+    if (answer.status >= 300 || !answer.body?.UserData) throw this.unexpected(answer);
+    const { balance = 'unknown' } = answer.body.UserData;
     const found = `${provider} accepts the sign-in. The balance is ${quoted(String(balance), [])}.`;
     if (name === 'sandbox') return { found, warning: 'The sandbox reaches no real telephone. Use a live app.' };
     // The amount is at the end of the balance, as in "KES 12.50".
@@ -73,7 +83,8 @@ export class AfricasTalking implements Provider {
     return amount <= 0 ? { found, warning: topUp } : { found };
   }
 
-  private unexpected(status: number): Error {
-    return this.api.fault(`answered with ${status}`, 'Check the settings that begin with JOINTLY_SMS_.');
+  private unexpected(answer: Answer<unknown>): Error {
+    const problem = this.api.explain(`answered with ${answer.status}`, answer);
+    return this.api.fault(problem, 'Check the settings that begin with JOINTLY_SMS_.');
   }
 }

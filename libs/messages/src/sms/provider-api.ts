@@ -3,7 +3,8 @@ import { request as plainRequest, type IncomingMessage } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { attempt } from 'es-toolkit';
-import { patience, quoted, type Readiness, type Receipt } from '../channel';
+import { patience, type Channel, type Readiness, type Receipt } from '../channel';
+import { findReason, readText, redact, withReason } from '../reasons';
 
 /** An account with a provider. */
 export interface Account {
@@ -13,7 +14,7 @@ export interface Account {
   readonly from: string | undefined;
 }
 
-export interface Provider {
+export interface Provider extends Pick<Channel, 'fetchReport'> {
   send(to: string, text: string): Promise<Receipt>;
   check(): Promise<Readiness>;
 }
@@ -22,6 +23,7 @@ export interface Answer<Body> {
   readonly status: number;
   /** Undefined if the answer is not JSON. */
   readonly body: Partial<Body> | undefined;
+  readonly text: string;
   readonly retryAfterMs: number;
 }
 
@@ -30,7 +32,6 @@ export class OutcomeUnknown extends Error {}
 
 const maxTries = 3;
 const maxPauseMs = 5_000;
-const maxAnswerLength = 65_536;
 
 export class ProviderApi {
   constructor(
@@ -48,15 +49,21 @@ export class ProviderApi {
     for (let tries = 1; ; tries++) {
       const answer = await this.exchange<Body>(path, form);
       const { status, retryAfterMs } = answer;
-      if (status === 401) throw this.fault('refuses the sign-in', 'Check JOINTLY_SMS_ACCOUNT and JOINTLY_SMS_SECRET.');
+      if (status === 401)
+        throw this.fault(
+          this.explain('refuses the sign-in', answer),
+          'Check JOINTLY_SMS_ACCOUNT and JOINTLY_SMS_SECRET.',
+        );
       // After a server error the message may have gone out. It is still sent again later, since otherwise every warning
       // would be lost during an outage.
-      if (status >= 500) throw this.fault(`is out of service (${status})`, 'Wait until it is back.');
+      if (status >= 500)
+        throw this.fault(this.explain(`is out of service (${status})`, answer), 'Wait until it is back.');
       if (status !== 429) return answer;
       // Unless the provider names a time, the pause is 0.5 to 1 s after the first try, and doubles with each try.
       const shortestPause = 250 * 2 ** tries;
       const pause = retryAfterMs || shortestPause * (1 + Math.random());
-      if (tries === maxTries || pause > maxPauseMs) throw this.fault('gets too many requests (429)', 'Wait a minute.');
+      if (tries === maxTries || pause > maxPauseMs)
+        throw this.fault(this.explain('gets too many requests (429)', answer), 'Wait a minute.');
       await sleep(pause);
     }
   }
@@ -65,9 +72,12 @@ export class ProviderApi {
   quote(words: unknown): string {
     const { name, secret } = this.account;
     const secrets = [`${name}:${secret}`, secret, ...secret.split(':')];
-    // A provider may have replaced some digits of a number by X.
-    const phoneNumbers = /\+?\d[\dX]{6,}/g;
-    return quoted(String(words), secrets).replace(phoneNumbers, '…');
+    return redact(String(words), secrets);
+  }
+
+  /** Adds the provider's own reason to a problem, if its answer has one. */
+  explain(problem: string, { text }: Answer<unknown>): string {
+    return withReason(problem, this.quote(findReason(text)));
   }
 
   fault(problem: string, advice: string): Error {
@@ -112,12 +122,8 @@ export class ProviderApi {
 }
 
 async function readAnswer<Body>(response: IncomingMessage): Promise<Answer<Body>> {
-  let text = '';
-  for await (const chunk of response.setEncoding('utf8')) {
-    text += chunk as string;
-    if (text.length > maxAnswerLength) break;
-  }
+  const text = await readText(response);
   const [, body] = attempt(() => JSON.parse(text) as Partial<Body> | null);
   const retryAfterMs = 1_000 * (Number(response.headers['retry-after']) || 0);
-  return { status: response.statusCode ?? 0, body: body ?? undefined, retryAfterMs };
+  return { status: response.statusCode ?? 0, body: body ?? undefined, text, retryAfterMs };
 }

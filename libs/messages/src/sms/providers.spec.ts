@@ -71,14 +71,21 @@ test.each([
   ]);
 });
 
+const lostWith = (words: string, isAboutRecipient: boolean) => ({
+  loss: { reason: expect.stringContaining(words) as string, isAboutRecipient },
+});
+
 test.each([
-  ['sent', 'unknown'],
-  ['delivered', 'delivered'],
-  ['undelivered', 'lost'],
-  ['failed', 'lost'],
-])('If Twilio later gives a message the status %s, its report is "%s"', async (status, report) => {
-  const { fetchReport } = await channel('twilio', [queued, [200, { status }]])(to, 'message_1', letter);
-  expect([await fetchReport!(), requests[1]!.line]).toEqual([report, 'GET /2010-04-01/Accounts/AC1/Messages/SM1.json']);
+  ['sent', null, undefined],
+  ['delivered', null, {}],
+  ['undelivered', 30003, lostWith('30003', true)],
+  ['undelivered', 30007, lostWith('30007', false)],
+  ['failed', null, lostWith('no error code', false)],
+])('Twilio’s later status %s with the error %s is read as a report', async (status, code, report) => {
+  const send = channel('twilio', [queued, [200, { status, error_code: code }]]);
+  const { reportId } = await send(to, 'message_1', letter);
+  expect(await send.fetchReport!(reportId!)).toEqual(report);
+  expect(requests[1]!.line).toBe('GET /2010-04-01/Accounts/AC1/Messages/SM1.json');
 });
 
 test('An SMS through Africa’s Talking is posted as a form, with the API key in a header', async () => {

@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import { upToEntries } from '@jointly/kernel';
 import type { Channel, Letter, Receipt } from '../channel';
 import { AfricasTalking } from './africas-talking';
-import { OutcomeUnknown } from './provider-api';
+import { OutcomeUnknown, type Provider } from './provider-api';
 import { Twilio } from './twilio';
 
 export const smsProviders = ['twilio', 'africastalking'] as const;
@@ -28,7 +28,7 @@ export function chooseSmsApiUrl(provider: SmsProvider, { smsUrl, smsAccount }: S
 export function createSmsChannel(name: SmsProvider, settings: SmsSettings): Channel {
   const { smsAccount = '', smsSecret: secret = '', smsFrom: from } = settings;
   const account = { url: chooseSmsApiUrl(name, settings), name: smsAccount, secret, from };
-  const provider = name === 'twilio' ? new Twilio(account) : new AfricasTalking(account);
+  const provider: Provider = name === 'twilio' ? new Twilio(account) : new AfricasTalking(account);
   // Neither provider recognises a repeated message, so the receipts are remembered here. A message is repeated, for
   // example, when a warning goes out by both mail and SMS, and the mail has to be tried again.
   const receipts = new LRUCache<string, Receipt>(upToEntries(10_000));
@@ -38,7 +38,7 @@ export function createSmsChannel(name: SmsProvider, settings: SmsSettings): Chan
     receipts.set(key, receipt);
     return receipt;
   };
-  return Object.assign(send, { check: () => provider.check() });
+  return Object.assign(send, { check: () => provider.check(), fetchReport: provider.fetchReport?.bind(provider) });
 }
 
 /** Turns an unknown outcome into a receipt, so that the message is not sent twice. Other errors are thrown again. */

@@ -1,5 +1,5 @@
 // Twilio's Message resource: https://www.twilio.com/docs/messaging/api/message-resource
-import { AddressRefused, type Readiness, type Receipt } from '../channel';
+import { AddressRefused, type Readiness, type Receipt, type Report } from '../channel';
 import { ProviderApi, type Account, type Answer, type Provider } from './provider-api';
 
 /** The answer to a new message, or an error. */
@@ -7,14 +7,16 @@ interface Message {
   readonly sid: string;
   readonly status: string | number;
   readonly code: number;
-  readonly message: string;
   readonly error_code: number | null;
-  readonly error_message: string | null;
 }
 
 /** The number is invalid, a short code, a landline or no mobile, or its owner has answered STOP. */
 const refusedNumberCodes = new Set([21211, 21265, 21610, 21614, 21635]);
 
+/** The telephone is off, blocked, unknown or a landline. */
+const unreachablePhoneCodes = new Set([30003, 30004, 30005, 30006]);
+
+const trialLimits = 'This trial account sends only Twilio’s own templates, so none of Jointly’s messages. Upgrade it.';
 const wrongSender = 'Set JOINTLY_SMS_FROM to a number or a messaging service of this account.';
 
 const adviceByCode: Readonly<Record<number, string>> = {
@@ -22,10 +24,17 @@ const adviceByCode: Readonly<Record<number, string>> = {
   21212: wrongSender,
   21408: 'Allow the country under Geo permissions in Twilio’s messaging settings.',
   21606: wrongSender,
-  21608: 'A trial account sends only to verified numbers. Upgrade it.',
+  21608:
+    'Only verified numbers are reached until the account is upgraded and has an approved primary compliance profile.',
   21611: 'The sender’s queue is full. Wait, or use a messaging service with more senders.',
   21612: 'This sender can’t reach that country. Choose another JOINTLY_SMS_FROM.',
+  30007:
+    'Twilio or the network filters the messages as spam. Ask Twilio’s support why, and register your sender for that country.',
+  572006: trialLimits,
 };
+
+const readCode = ({ body }: Answer<Message>): number => Number(body?.code ?? body?.error_code);
+const adviseOn = (code: number): string => adviceByCode[code] ?? `See https://www.twilio.com/docs/api/errors/${code}.`;
 
 const isLost = ({ body }: Answer<Message>): boolean => body?.status === 'failed' || body?.status === 'undelivered';
 
@@ -51,7 +60,7 @@ export class Twilio implements Provider {
     if (answer.status >= 300 || isLost(answer)) throw this.refusal(answer);
     const sid = answer.body?.sid;
     if (!sid) throw this.api.unknown('gave an answer that can’t be read');
-    return { fetchReport: () => this.fetchReport(sid) };
+    return { reportId: sid };
   }
 
   async check(): Promise<Readiness> {
@@ -62,22 +71,24 @@ export class Twilio implements Provider {
     const { status = 'active', type } = answer.body;
     if (status !== 'active')
       throw this.api.fault(`says that the account is ${this.api.quote(status)}`, 'Look at its balance.');
-    const warning = 'This trial account sends only to verified numbers. Upgrade it.';
-    return { found: 'Twilio accepts the sign-in.', ...(type === 'Trial' && { warning }) };
+    return { found: 'Twilio accepts the sign-in.', ...(type === 'Trial' && { warning: trialLimits }) };
   }
 
-  private async fetchReport(sid: string) {
+  async fetchReport(sid: string): Promise<Report | undefined> {
     const answer = await this.api.ask<Message>(`${this.path}/Messages/${encodeURIComponent(sid)}.json`);
-    if (isLost(answer)) return 'lost';
-    return answer.body?.status === 'delivered' ? 'delivered' : 'unknown';
+    if (answer.status >= 300) throw this.refusal(answer);
+    if (!isLost(answer)) return answer.body?.status === 'delivered' ? {} : undefined;
+    const code = readCode(answer);
+    const problem = this.api.explain(code ? `reports error ${code}` : 'reports no error code', answer);
+    const reason = `Twilio ${problem}. ${code ? adviseOn(code) : 'Look at its list of sent messages.'}`;
+    return { loss: { reason, isAboutRecipient: unreachablePhoneCodes.has(code) || refusedNumberCodes.has(code) } };
   }
 
-  private refusal({ status, body }: Answer<Message>): Error {
-    const code = Number(body?.code ?? body?.error_code);
-    if (!code)
-      return this.api.fault(`answered with ${status}`, 'Check JOINTLY_SMS_ACCOUNT, and JOINTLY_SMS_URL if it is set.');
-    const problem = `answered with error ${code} (${this.api.quote(body?.message ?? body?.error_message)})`;
+  private refusal(answer: Answer<Message>): Error {
+    const code = readCode(answer);
+    const problem = this.api.explain(code ? `answered with error ${code}` : `answered with ${answer.status}`, answer);
+    if (!code) return this.api.fault(problem, 'Check JOINTLY_SMS_ACCOUNT, and JOINTLY_SMS_URL if it is set.');
     if (refusedNumberCodes.has(code)) return new AddressRefused(`Twilio ${problem}.`);
-    return this.api.fault(problem, adviceByCode[code] ?? `See https://www.twilio.com/docs/api/errors/${code}.`);
+    return this.api.fault(problem, adviseOn(code));
   }
 }

@@ -2,20 +2,15 @@
 // and that is sent to the member in a message.
 import type { News } from '@jointly/console-contract';
 import type { ReadModels } from '@jointly/installation';
-import { daysBefore, type EnterpriseId, type Instant, type JsonObject } from '@jointly/kernel';
+import { daysBefore, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import type { Viewer } from '../../core/rights/viewer';
 
 /** One piece of news. `version` tells it apart from earlier news of the same kind about the same subject. */
 export interface FoundNews extends Omit<News, 'enterpriseId'> {
   readonly version?: string;
-  /** A command that is executed after the message was sent. The receiver is added to its data as `personId`. */
-  readonly whenSent?: {
-    readonly type: string;
-    /** The command that takes it back, if the message is reported as undelivered. */
-    readonly typeIfLost: string;
-    readonly data: JsonObject;
-  };
+  /** The order by phone whose time to object begins when the message is sent. */
+  readonly phoneOrder?: { readonly roundId: string; readonly wordId: string; readonly enterpriseId: EnterpriseId };
 }
 
 /** Finds what happened to one member within the last week. */

@@ -41,11 +41,9 @@ async function sentAt(now: string, isClaimed = true, newerPurchases = 0): Promis
     Promise.resolve({ events: isClaimed && type === ClaimMessage.type ? [{ data: { messageId: 'message_1' } }] : [] });
   const channels = { PHONE: (to: string) => Promise.resolve(sent.push(to)) };
   const parts = {
-    models: { of: (association: string) => ({ ...models, association, execute }) },
-    channels,
+    installation: { models: { of: (association: string) => ({ ...models, association, execute }) }, channels },
     channel: 'PHONE',
     letters: { bidReminder: () => ({}) },
-    reports: { watch: () => undefined },
     log: { warn: fail },
   };
   await remindSuppliers(place, parts as unknown as Parameters<typeof remindSuppliers>[1]);

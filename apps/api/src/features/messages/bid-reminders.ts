@@ -9,35 +9,30 @@ import {
   listUntoldSuppliers,
   localTime,
   mostInMessage,
-  NoteBidDeadlineMessageLost,
   RecordBidDeadlineTold,
   RecordMessageRefused,
   RecordMessageSent,
   RemindSuppliers,
   listSuppliersToRemind,
+  type AwaitedReport,
   type Contact,
   type Purchase,
   type Tender,
 } from '@jointly/domain';
-import { ifSet, type Instant } from '@jointly/kernel';
+import { ifSet, type Instant, type PersonId } from '@jointly/kernel';
 import { wholeList, type AssociationDocument, type SupplierDocument } from '@jointly/read-models';
 import type { BidReminderParts } from '@jointly/console-contract';
-import type { Logger } from 'pino';
-import type { Installation, ReadModels } from '@jointly/installation';
+import type { ReadModels } from '@jointly/installation';
 import type { Letter } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { loadPurchase } from '../../core/queries/states';
 import { restoredWhileSealed } from '../../core/queries/restored';
-import type { DeliveryReports } from './delivery-reports.service';
-import { handOver, type Contacts } from './hand-over';
-import type { Letters } from './letters.service';
+import { awaitReport } from './awaited-reports';
+import { handOver, type Contacts, type DeliveryParts } from './hand-over';
 import { loadMessages } from '../../core/queries/messages';
 import { contactsFor } from './people';
 
-type Dependencies = Pick<Installation, 'channels' | 'models'> & {
-  readonly log: Logger;
-  readonly letters: Letters;
-  readonly reports: DeliveryReports;
+type Dependencies = DeliveryParts & {
   /** The channel that is sending. A supplier gets a message only if this is its preferred channel. */
   readonly channel: Contact;
 };
@@ -51,14 +46,14 @@ interface Notice {
   readonly cause?: Pick<BidReminderParts, 'restoredAt' | 'movedAt'>;
   /** Runs after sending, to record the notice in the tender. Without it, `key` alone prevents a repeat. */
   readonly onSent?: (supplierId: string) => Promise<unknown>;
-  /** Takes that record back, if the message is reported as undelivered and no other one replaces it. */
-  readonly onLost?: (supplierId: string) => Promise<unknown>;
+  /** The new deadline, if the notice tells of one. */
+  readonly movedTo?: Instant;
 }
 
 type SentMessage = Readonly<{ personId: string; messageId: string; channel: Contact }>;
 
 /** A notice with a function that writes its text. */
-type WrittenNotice = Notice & { readonly letter: () => Letter };
+type WrittenNotice = Notice & { readonly purchaseId: string; readonly letter: () => Letter };
 
 /** Lists the notices about a tender, each with the suppliers who are to get it. That may be no supplier at all. */
 function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModels): Notice[] {
@@ -73,7 +68,7 @@ function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModel
     supplierIds: suppliersUnawareOfMove,
     cause: ifSet({ movedAt: move?.at }),
     onSent: (id) => sendAsSystem(RecordBidDeadlineTold, { purchaseId, supplierIds: [id], closesAt }, models),
-    onLost: (id) => sendAsSystem(NoteBidDeadlineMessageLost, { purchaseId, supplierIds: [id], closesAt }, models),
+    movedTo: closesAt,
   };
   const reminder: Notice = {
     key: deadlineKey,
@@ -91,9 +86,19 @@ function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModel
  * bid again after a restore. If no message reaches a supplier, an officer has to tell that supplier.
  */
 export async function remindSuppliers(settings: AssociationDocument, dependencies: Dependencies): Promise<void> {
+  const { installation, log } = dependencies;
+  const models = installation.models.of(settings.id);
+  for await (const notice of writeNotices(settings, dependencies))
+    for (const supplier of await models.directory.suppliersById(notice.supplierIds))
+      await sendNotice(supplier, notice, settings, dependencies).catch(({ name: error }: Error) =>
+        log.warn({ error }, 'a supplier could not be reminded'),
+      );
+}
+
+/** Yields the notices about all tenders of an association. */
+async function* writeNotices(settings: AssociationDocument, { installation, letters }: DeliveryParts) {
   const { id: association, name, locale, timeZone } = settings;
-  const { letters, log } = dependencies;
-  const models = dependencies.models.of(association);
+  const models = installation.models.of(association);
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: ['POOLED', 'TENDERING'] });
   for (const { id: purchaseId, title } of entries) {
     const state = await loadPurchase(purchaseId, models);
@@ -103,10 +108,7 @@ export async function remindSuppliers(settings: AssociationDocument, dependencie
     const letterParts = { association: consortium?.title ?? name, title, closesAt: state.tender.closesAt, timeZone };
     for (const notice of listNotices(state, state.tender, models)) {
       const letter = () => letters.bidReminder(locale ?? 'en', { ...letterParts, ...notice.cause });
-      for (const supplier of await models.directory.suppliersById(notice.supplierIds))
-        await sendNotice(supplier, { ...notice, letter }, settings, dependencies).catch(({ name: error }: Error) =>
-          log.warn({ error }, 'a supplier could not be reminded'),
-        );
+      yield { ...notice, purchaseId, letter };
     }
   }
 }
@@ -134,7 +136,7 @@ async function sendNotice(
   dependencies: Dependencies,
 ) {
   const { id: association, timeZone } = settings;
-  const models = dependencies.models.of(association);
+  const models = dependencies.installation.models.of(association);
   // A supplier can't stop messages.
   const noStoppedContacts: Contact[] = [];
   const contacts = contactsFor(supplier, noStoppedContacts, models);
@@ -170,11 +172,11 @@ async function deliver(
   contacts: Contacts,
   sentMessage: SentMessage,
   models: ReadModels,
-  { channels, log, reports }: Dependencies,
+  { installation, log }: Dependencies,
 ) {
   const { personId, messageId } = sentMessage;
   const idempotencyKey = messageId;
-  const sending = { personId, messageId, letter: notice.letter(), channels, log };
+  const sending = { personId, messageId, letter: notice.letter(), channels: installation.channels, log };
   const receipt = await handOver(contacts, sending);
   if (!receipt) {
     await sendAsSystem(RecordMessageRefused, sentMessage, models, idempotencyKey);
@@ -182,11 +184,26 @@ async function deliver(
   }
   const { channel, doubt } = receipt;
   if (!doubt) await notice.onSent?.(personId);
+  const { purchaseId, key, movedTo } = notice;
+  const tender = { purchaseId, key, ...ifSet({ movedTo }) };
+  await awaitReport(receipt, { personId: personId as PersonId, messageId, tender }, models, { installation, log });
   await sendAsSystem(RecordMessageSent, { ...sentMessage, channel }, models, idempotencyKey);
-  reports.watch(receipt, async () => {
-    const [supplier] = await models.directory.suppliersById([personId]);
-    const otherContacts = supplier ? contactsFor(supplier, [channel], models) : [];
-    const secondReceipt = await handOver(otherContacts, sending).catch(() => undefined);
-    if (!secondReceipt) await notice.onLost?.(personId);
-  });
+}
+
+/** Replaces a lost text message by an e-mail, unless the deadline has moved again. */
+export async function replaceSupplierMessage(
+  { personId, messageId, tender }: AwaitedReport,
+  settings: AssociationDocument,
+  parts: DeliveryParts,
+): Promise<void> {
+  const { installation, log } = parts;
+  const models = installation.models.of(settings.id);
+  const [supplier] = await models.directory.suppliersById([personId]);
+  if (!supplier) return;
+  for await (const { key, letter, movedTo, onSent } of writeNotices(settings, parts)) {
+    if (key !== tender?.key) continue;
+    const sending = { personId, messageId, letter: letter(), channels: installation.channels, log };
+    const receipt = await handOver(contactsFor(supplier, ['PHONE'], models), sending);
+    if (receipt && movedTo) await onSent?.(personId);
+  }
 }

@@ -2,13 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { compact, mapAsync, uniq } from 'es-toolkit';
 import type { Logger } from 'pino';
-import { RecordMessageRefused, RecordSignInCodeFailed, type Contact } from '@jointly/domain';
+import { RecordMessageRefused, RecordSignInCodeFailed, type AwaitedReport, type Contact } from '@jointly/domain';
 import type { Installation } from '@jointly/installation';
 import type { AssociationId, PersonId } from '@jointly/kernel';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
-import { DeliveryReports } from './delivery-reports.service';
+import { awaitReport } from './awaited-reports';
 import { describeFailure } from './hand-over';
 
 /** The pause before each try to send a code, in seconds. The pauses are short, since a person waits for the code. */
@@ -25,6 +25,8 @@ interface Delivery {
    */
   readonly sheetId: string;
   readonly letter: Letter;
+  /** What is needed to send a new code if this one is reported as lost. */
+  readonly signIn: NonNullable<AwaitedReport['signIn']>;
   /** Sends a new code to the person's other contact, if they have one. */
   readonly sendElsewhere: (() => Promise<void>) | undefined;
 }
@@ -43,7 +45,6 @@ export class CodeDeliveries {
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
-    private readonly reports: DeliveryReports,
   ) {}
 
   /** The reasons why the codes that are still being tried have failed so far, as sentences for the health report. */
@@ -93,20 +94,23 @@ export class CodeDeliveries {
 
   /** Sends the code once. Returns true if no further try is needed: the code was sent, or the address was refused. */
   private async tryOnce(delivery: Delivery): Promise<boolean> {
-    const { association, personId, contact, address, sheetId, letter, sendElsewhere } = delivery;
+    const { association, personId, contact, address, sheetId, letter, signIn, sendElsewhere } = delivery;
+    const { installation, log } = this;
+    const models = installation.models.of(association);
     try {
-      const receipt = await this.installation.channels[contact]?.(address, sheetId, letter);
-      if (receipt && sendElsewhere) this.reports.watch(receipt, sendElsewhere);
+      const receipt = await installation.channels[contact]?.(address, sheetId, letter);
+      if (receipt) await awaitReport(receipt, { personId, messageId: sheetId, signIn }, models, { installation, log });
       if (!receipt?.doubt) return true;
+      log.warn({ personId, why: receipt.doubt }, 'a code to sign in may be lost');
     } catch (error) {
+      const reason = describeFailure(error as Error);
+      log.warn({ personId, why: reason }, 'a code to sign in could not be sent');
       if (!(error instanceof AddressRefused)) {
-        const reason = describeFailure(error as Error);
         if (this.pendingDeliveries.has(delivery)) this.pendingDeliveries.set(delivery, reason);
-        this.log.warn({ personId, why: reason }, 'a code to sign in could not be sent');
         return false;
       }
       const refusedMessage = { personId, messageId: sheetId, channel: contact, isFinal: true };
-      await sendAsSystem(RecordMessageRefused, refusedMessage, this.installation.models.of(association));
+      await sendAsSystem(RecordMessageRefused, refusedMessage, models);
     }
     await sendElsewhere?.();
     return true;

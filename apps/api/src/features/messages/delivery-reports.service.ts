@@ -1,36 +1,39 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
+import { mapAsync } from 'es-toolkit';
 import type { FastifyInstance, FastifyPluginCallback } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import type { Logger } from 'pino';
-import { nextTry } from '@jointly/domain';
-import type { Installation } from '@jointly/installation';
+import { CloseDeliveryReport, messagesStream, type AwaitedReport, type MessagesState } from '@jointly/domain';
+import type { Installation, ReadModels } from '@jointly/installation';
 import { daysAfter, upToEntries, type Instant } from '@jointly/kernel';
-import { findLostMessageId, type Receipt } from '@jointly/messages';
+import { readPostedReport, type Report } from '@jointly/messages';
+import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
+import { awaitReadModels } from './tasks';
+import { daysToWait, explainLosses, hashPostedId, isTimeToAsk, takeBack } from './awaited-reports';
+import { replaceSupplierMessage } from './bid-reminders';
 import { describeFailure } from './hand-over';
+import { Letters } from './letters.service';
+import { MessagePages } from './message-pages.service';
+import { replaceMessage } from './replace';
 
-interface AwaitedReport extends Receipt {
-  readonly onLost: () => Promise<unknown>;
-  readonly since: Instant;
-  fetchAt: Instant;
-}
-
-/** Networks try for a few days to reach a telephone. */
-const daysToWait = 3;
-
-/** Learns of text messages that a provider has accepted and then not delivered. A restart forgets what is awaited. */
+/** Learns of text messages that a provider has accepted and then not delivered, whichever server sent them. */
 @Injectable()
 export class DeliveryReports implements OnModuleInit {
-  private readonly awaited = new Set<AwaitedReport>();
+  /** Why text messages are lost at present. */
+  fault: string | undefined;
+  private readonly askedAt = new LRUCache<string, Instant>(upToEntries(100_000));
   /** A report can arrive before it is awaited. */
-  private readonly lostIds = new LRUCache<string, true>(upToEntries(5_000));
+  private readonly posted = new LRUCache<string, Report>(upToEntries(5_000));
 
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
     @Inject(LOGGER) private readonly log: Logger,
     private readonly host: HttpAdapterHost,
+    private readonly letters: Letters,
+    private readonly pages: MessagePages,
   ) {}
 
   onModuleInit(): void {
@@ -38,48 +41,88 @@ export class DeliveryReports implements OnModuleInit {
       void this.host.httpAdapter.getInstance<FastifyInstance>().register(this.route);
   }
 
-  /** Runs `onLost` once if the provider reports that this message has not arrived. */
-  watch(receipt: Receipt, onLost: AwaitedReport['onLost']): void {
-    const now = this.installation.time.now();
-    if (receipt.fetchReport ?? receipt.reportId) this.awaited.add({ ...receipt, onLost, since: now, fetchAt: now });
+  async readAll(signal: AbortSignal): Promise<void> {
+    const associations = await this.loadAll();
+    this.fault = explainLosses(associations, this.installation.models.clock.now());
+    for (const { awaited = [], models } of associations)
+      await inParallel(awaited, async (message) => {
+        if (!signal.aborted) await this.read(message, models, signal).catch(this.logFailure);
+      });
   }
 
-  async readAll(signal: AbortSignal): Promise<void> {
-    const now = this.installation.time.now();
-    const dueReports = [...this.awaited].filter((report) => report.fetchAt <= now || this.isPostedAsLost(report));
-    await inParallel(dueReports, async (report) => {
-      if (signal.aborted) return;
-      await this.read(report, now).catch((error: Error) =>
-        this.log.warn({ why: describeFailure(error) }, 'a delivery report could not be followed up'),
-      );
+  readonly logFailure = (error: Error): void =>
+    this.log.warn({ why: describeFailure(error) }, 'a delivery report could not be followed up');
+
+  private async loadAll() {
+    const { models } = this.installation;
+    const head = await models.head();
+    return mapAsync(await models.acrossAssociations.associationIds(), async (association) => {
+      const { state } = await models.load<MessagesState>(messagesStream(association, 'reports'), head);
+      return { ...state, models: models.of(association) };
     });
   }
 
-  private isPostedAsLost({ reportId }: Receipt): boolean {
-    return reportId !== undefined && this.lostIds.has(reportId);
+  private async read(message: AwaitedReport, models: ReadModels, signal?: AbortSignal): Promise<void> {
+    const { reportId, since } = message;
+    const now = models.clock.now();
+    const report = this.posted.get(reportId) ?? (await this.askIfDue(message, now));
+    if (report?.loss) await this.followUp(message, report.loss, models, signal);
+    else if (report) await sendAsSystem(CloseDeliveryReport, { reportId, hasArrived: true }, models);
+    else if (now > daysAfter(since, daysToWait)) await sendAsSystem(CloseDeliveryReport, { reportId }, models);
+    if (report) this.posted.delete(reportId);
   }
 
-  private async read(report: AwaitedReport, now: Instant): Promise<void> {
-    const { since, fetchReport, onLost } = report;
-    report.fetchAt = nextTry({ since, triedAt: now });
-    if (now > daysAfter(since, daysToWait)) this.awaited.delete(report);
-    const outcome = this.isPostedAsLost(report) ? 'lost' : await fetchReport?.();
-    if (outcome === 'delivered') this.awaited.delete(report);
-    if (outcome !== 'lost') return;
-    this.awaited.delete(report);
-    this.log.warn('a text message was reported as undelivered');
-    await onLost();
+  private async askIfDue(message: AwaitedReport, now: Instant): Promise<Report | undefined> {
+    const { reportId } = message;
+    const fetchReport = this.installation.channels.PHONE?.fetchReport;
+    if (!fetchReport || !isTimeToAsk(message, this.askedAt.get(reportId), now)) return undefined;
+    this.askedAt.set(reportId, now);
+    return fetchReport(reportId);
   }
 
-  /** The provider does not sign its reports. Only the provider and this server know a message's random id. */
+  /** Taking back comes first, so that no crash leaves a closed report with an order that still binds. */
+  private async followUp(
+    message: AwaitedReport,
+    loss: NonNullable<Report['loss']>,
+    models: ReadModels,
+    signal?: AbortSignal,
+  ) {
+    const { installation, log, letters } = this;
+    const { reportId, personId, signIn, tender } = message;
+    await takeBack(message, models);
+    await awaitReadModels(models, await models.head(), signal);
+    const association = await models.directory.association();
+    const { events } = await sendAsSystem(CloseDeliveryReport, { reportId, loss }, models);
+    if (events.length === 0 || !association) return;
+    log.warn({ personId, why: loss.reason }, 'a text message was reported as undelivered');
+    const parts = { installation, log, letters };
+    if (signIn) await this.pages.sendByMail(association, personId, signIn);
+    else if (tender) await replaceSupplierMessage(message, association, parts);
+    else await replaceMessage(message, { ...association, models }, parts);
+  }
+
+  /** An awaited report is in the log before the provider gets its answer. */
+  private async receive(form: URLSearchParams): Promise<void> {
+    const report = readPostedReport(form);
+    if (!report) return;
+    const id = hashPostedId(form.get('id') ?? '', this.installation);
+    this.posted.set(id, report);
+    for (const { awaited, models } of await this.loadAll()) {
+      const message = awaited?.find(({ reportId }) => reportId === id);
+      if (message) return this.read(message, models);
+    }
+    // The doctor's test message is such a one.
+    if (report.loss) this.log.info({ why: report.loss.reason }, 'an unknown text message was reported as undelivered');
+  }
+
+  /** The provider does not sign its reports. Only the provider knows a message's random id. */
   private readonly route: FastifyPluginCallback = (http, _options, done) => {
     http.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'string' }, (_request, text, parsed) =>
       parsed(null, new URLSearchParams(text.toString())),
     );
-    http.post('/sms-reports', { bodyLimit: 1_024 }, ({ body }, reply) => {
-      const id = body instanceof URLSearchParams && findLostMessageId(body);
-      if (id) this.lostIds.set(id, true);
-      return reply.send({});
+    http.post('/sms-reports', { bodyLimit: 1_024 }, async ({ body }) => {
+      if (body instanceof URLSearchParams) await this.receive(body).catch(this.logFailure);
+      return {};
     });
     done();
   };

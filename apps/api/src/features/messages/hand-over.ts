@@ -1,8 +1,16 @@
 // Sends a letter to the first contact that takes it.
 import type { Logger } from 'pino';
 import type { Contact } from '@jointly/domain';
+import type { Installation } from '@jointly/installation';
 import { orThrow } from '@jointly/kernel';
 import { AddressRefused, type Channels, type Letter, type Receipt } from '@jointly/messages';
+import type { Letters } from './letters.service';
+
+export interface DeliveryParts {
+  readonly installation: Installation;
+  readonly log: Logger;
+  readonly letters: Letters;
+}
 
 export interface Sending {
   readonly personId: string;
@@ -51,7 +59,7 @@ export const contactsAfter = (channel: Contact, contacts: Contacts): Contacts =>
  * Describes why sending failed. An error of `fetch` has its code in `cause`, so that code is added. E-mail addresses
  * are removed, since a mail server may repeat the recipient's address in its error.
  */
-export function describeFailure({ message, cause }: Error): string {
+export function describeFailure({ message, cause }: Pick<Error, 'message' | 'cause'>): string {
   const { code } = (cause ?? {}) as { readonly code?: string };
   const why = code ? `${message}: ${code}` : message;
   const emailAddresses = /\S+@\S+/g;

@@ -65,7 +65,7 @@ export class Letters {
    * Writes the message about the topics that are new to the person. Returns undefined if there is nothing to say.
    * It reads the tasks again, since one may have ended while the topics were collected.
    * - `letter` is the text to send.
-   * - `whenSent` lists the commands to carry out after the letter was sent.
+   * - `topics` has the keys of what it tells, and `phoneOrders` the orders by phone among that.
    * - `link` has the hash of the short link's code, and the path of the page that the short link opens.
    */
   async about(topics: readonly Topic[], { association, personId: person, state, ...choice }: Addressee) {
@@ -93,9 +93,9 @@ export class Letters {
       },
     );
     if (!letter) return undefined;
-    const whenSent = newTopics.flatMap(({ news }) => news?.whenSent ?? []);
+    const phoneOrders = newTopics.flatMap(({ news }) => news?.phoneOrder ?? []);
     const path = orThrow(letter.parts['link'], 'the link of a message').slice(origin.length);
-    return { letter, whenSent, link: { code: links.hashOf(code), path } };
+    return { letter, topics: newTopics.map(({ key }) => key), phoneOrders, link: { code: links.hashOf(code), path } };
   }
 
   /**

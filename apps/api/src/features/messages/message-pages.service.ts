@@ -9,7 +9,7 @@ import {
   type MessagesState,
   hasValidCodes,
 } from '@jointly/domain';
-import type { AssociationId, PersonId } from '@jointly/kernel';
+import { ifSet, type AssociationId, type PersonId } from '@jointly/kernel';
 import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation } from '@jointly/installation';
@@ -46,6 +46,12 @@ interface CodeOccasion {
   readonly sheetKey?: string;
   /** The contacts that the code has not reached. */
   readonly failedContacts?: readonly Contact[];
+}
+
+/** Anybody can name a page, and its parameters may be personal. So the log gets only a plain path. */
+function toRecordedOccasion({ targetPath, sheetKey }: CodeOccasion) {
+  const [plainPath = '/'] = /^[\w/-]{1,400}/.exec(targetPath) ?? [];
+  return { targetPath: plainPath, ...ifSet({ sheetKey }) };
 }
 
 /** What people can do without signing in: have a code sent to them, and choose how messages reach them. */
@@ -238,16 +244,21 @@ export class MessagePages implements MessageServer {
         : undefined;
     // The delivery is not awaited, so that the codes of other associations do not wait for its retries.
     this.deliveries
-      .send({ association, personId, contact, address, sheetId, letter, sendElsewhere })
+      .send({
+        association,
+        personId,
+        contact,
+        address,
+        sheetId,
+        letter,
+        signIn: toRecordedOccasion(occasion),
+        sendElsewhere,
+      })
       .catch(this.logFailure);
   }
 
   /** The person is read again, since their address may have changed while the text message was on its way. */
-  private async sendByMail(
-    association: AssociationDocument,
-    personId: PersonId,
-    occasion: CodeOccasion,
-  ): Promise<void> {
+  async sendByMail(association: AssociationDocument, personId: PersonId, occasion: CodeOccasion): Promise<void> {
     const models = this.installation.models.of(association.id);
     await models.status.waitFor([directory.name], await models.head(), 60_000);
     const [person] = await models.directory.personsById([personId]);

@@ -10,7 +10,7 @@ it('A server stops at once while its messages wait for read models that are bein
   const models = { status, clock, contacts: ['EMAIL'], head: () => Promise.resolve(9n) };
   const log = { error: jest.fn() };
   const installation = { models, channels: {}, health: { others: [] } };
-  const codes = new CodeDeliveries(installation as never, log as never, {} as never);
+  const codes = new CodeDeliveries(installation as never, log as never);
   const messenger = new Messenger(installation as never, log as never, {} as never, {} as never, codes, {
     readAll: () => Promise.resolve(),
   } as never);

@@ -3,20 +3,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Logger } from 'pino';
 import { BeginMessages, messagesStream, type MessagesState } from '@jointly/domain';
-import { platform, systemActor } from '@jointly/kernel';
-import { memberInvoices } from '@jointly/read-models';
+import { ifSet, platform, systemActor } from '@jointly/kernel';
 import type { Channel } from '@jointly/messages';
 import { healthy, type Installation, type NamedHealth } from '@jointly/installation';
 import { isBehind } from '../../core/http/fault';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
-import { readModelNames } from '../../core/queries/query';
-import { toDo } from '../joint-actions/to-do.queries';
 import { CodeDeliveries } from './code-deliveries.service';
 import { DeliveryReports } from './delivery-reports.service';
 import { describeFailure } from './hand-over';
 import { Letters } from './letters.service';
-import { noRetryTime, Outbox } from './outbox';
+import { Outbox } from './outbox';
 import { MessagePages } from './message-pages.service';
+import { awaitReadModels } from './tasks';
 
 /**
  * The pause between two rounds of sending, in milliseconds. It grows with each person whose tasks were searched, up to
@@ -28,6 +26,9 @@ const maxPause = 60_000;
 
 /** A channel that failed at the start is tried rarely, since providers lock an account after many wrong passwords. */
 const pauseAfterFailedStart = 15 * 60_000;
+
+const describeFault = (channel: Channel | undefined): string | undefined =>
+  channel?.fault && `The newest message failed: ${describeFailure({ message: channel.fault })}`;
 
 /** Starts and stops the loops that send messages, and reports their health. */
 @Injectable()
@@ -52,23 +53,21 @@ export class Messenger implements OnModuleDestroy {
   ) {}
 
   get health(): NamedHealth {
-    // The fault of an outbox counts only while a retry is planned.
-    const outboxFaults = this.outboxes.flatMap(({ fault, retryAt }) =>
-      fault && retryAt !== noRetryTime ? [fault] : [],
-    );
-    const sendingFaults = [...outboxFaults, ...this.codes.faults];
+    const sendingFaults = [...this.outboxes.flatMap(({ fault }) => fault ?? []), ...this.codes.faults];
     const faults = sendingFaults.length > 0 ? sendingFaults : [...this.codes.brokenChannels.values()];
-    const error = faults.join(' ');
-    return { name: 'messages', ...healthy, ...(error && { state: 'retrying', error }) };
+    const { EMAIL: mail, PHONE: texts } = this.installation.channels;
+    const channels = ifSet({ EMAIL: describeFault(mail), PHONE: describeFault(texts) ?? this.reports.fault });
+    const error = faults.join(' ') || Object.values(channels).join(' ');
+    return { name: 'messages', ...healthy, ...(error && { state: 'retrying', error, channels }) };
   }
 
   /** Starts one loop for each channel. It does nothing if the installation has no channel, such as e-mail. */
   start(): void {
-    const { installation, log, letters, reports, stopping } = this;
+    const { installation, log, letters, stopping } = this;
     if (installation.models.contacts.length === 0) return;
     installation.health.others.push(this);
     for (const [name, channel] of Object.entries(installation.channels)) void this.tryChannel(name, channel);
-    const parts = { installation, log, letters, reports, signal: stopping.signal };
+    const parts = { installation, log, letters, signal: stopping.signal };
     this.outboxes = installation.models.contacts.map((channel) => new Outbox(channel, parts));
     this.running = Promise.all([...this.outboxes.map((outbox) => this.run(outbox)), this.readReports()]);
   }
@@ -108,8 +107,11 @@ export class Messenger implements OnModuleDestroy {
 
   private async readReports(): Promise<void> {
     const { signal } = this.stopping;
+    if (!this.installation.channels.PHONE) return;
     while (!signal.aborted) {
-      await this.reports.readAll(signal);
+      await this.reports.readAll(signal).catch((error: Error) => {
+        if (!isBehind(error)) this.reports.logFailure(error);
+      });
       await sleep(minPause, undefined, { signal }).catch(() => undefined);
     }
   }
@@ -143,9 +145,7 @@ export class Messenger implements OnModuleDestroy {
     const checkpoint = `${head} ${tenMinuteSlot}`;
     const isRetryDue = now >= outbox.retryAt;
     if (checkpoint === previousCheckpoint && !isRetryDue && !this.shouldResendCodes) return checkpoint;
-    const neededReadModels = [...readModelNames(toDo.waitsFor), memberInvoices.name];
-    const timeoutInMilliseconds = 60_000;
-    await models.status.waitFor(neededReadModels, head, timeoutInMilliseconds, this.stopping.signal);
+    await awaitReadModels(models, head, this.stopping.signal);
     // The loops of all channels share one call of `begin`.
     this.beginning ??= this.begin().finally(() => {
       this.beginning = undefined;

@@ -37,8 +37,7 @@ export async function wordNotice(text: string, actionId: string | undefined, aut
 export type DueNotice = Awaited<ReturnType<typeof loadDueNotices>>[number];
 
 /** Loads the notices whose messages may still have to be sent, the oldest first. */
-export async function loadDueNotices(models: ReadModels) {
-  const now = models.clock.now();
+export async function loadDueNotices(models: ReadModels, now = models.clock.now()) {
   const notices = (await loadNotices(models)).filter((notice) => isNoticeToDeliver(notice, now));
   return flatMapAsync(notices.toReversed(), async (notice) => {
     const { noticeId, actionId, personId, recipientIds } = notice;

@@ -21,20 +21,18 @@ import { skipIfStopped } from '../../core/http/fault';
 import { loadMessages } from '../../core/queries/messages';
 import type { FindNews } from '../joint-actions/news';
 import { remindSuppliers } from './bid-reminders';
-import { deliver, type DeliveryParts } from './deliver';
-import { describeFailure } from './hand-over';
+import { deliver } from './deliver';
+import { describeFailure, type DeliveryParts } from './hand-over';
 import { sendInGroups, Turns, type Send } from './in-groups';
-import type { Letters } from './letters.service';
 import { chooseNewsFinders } from './news/finders';
 import { isNoticeWithdrawn, loadDueNotices, type DueNotice } from './notices';
 import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
 import { topicsFor } from './tasks';
 
 /** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
-export const noRetryTime = '~';
+const noRetryTime = '~';
 
 interface Parts extends DeliveryParts {
-  readonly letters: Letters;
   readonly signal: AbortSignal;
 }
 
@@ -58,8 +56,9 @@ type Write = (context: AssociationContext, to: Recipient) => Promise<Send | unde
 export class Outbox {
   /** When the next message that could not be sent is tried again. */
   retryAt = noRetryTime;
-  /** Why the last message that failed was not delivered. */
-  fault?: string;
+  /** Why the last message that failed was not delivered. It is kept only while a retry may follow. */
+  fault: string | undefined;
+  private hasFailedInRound = false;
   /** The number of people whose tasks were searched. */
   searchCount = 0;
   private readonly turns = new Turns();
@@ -70,15 +69,16 @@ export class Outbox {
   ) {}
 
   async sendAll(): Promise<void> {
-    const { installation, log, letters, reports } = this.parts;
     this.retryAt = noRetryTime;
+    this.hasFailedInRound = false;
     await this.forEachAssociation(async (association) => {
       await this.forEachNotice(association, (notice, context, recipient) =>
         this.sendNotice(notice, context, recipient),
       );
-      await remindSuppliers(association, { ...installation, log, letters, reports, channel: this.channel });
+      await remindSuppliers(association, { ...this.parts, channel: this.channel });
       await this.forEveryone(association, (context, recipient) => this.writeTo(context, recipient));
     });
+    if (!this.hasFailedInRound && this.retryAt === noRetryTime) this.fault = undefined;
   }
 
   /** Records all open tasks, news and notices as known to their people, without sending a message. */
@@ -126,6 +126,7 @@ export class Outbox {
     try {
       return this.parts.signal.aborted ? undefined : await work();
     } catch (error) {
+      this.hasFailedInRound = true;
       this.fault = `A message to ${id} is not delivered yet: ${describeFailure(error as Error)}`;
       return undefined;
     }
@@ -165,7 +166,7 @@ export class Outbox {
     const [claimEvent] = (await sendAsSystem(ClaimMessage, claim, models)).events;
     if (!claimEvent) return;
     const messageId = claimEvent.data['messageId'] as string;
-    await deliver({ letter, whenSent: [], noticeId }, context, personId, messageId, this.parts);
+    await deliver({ letter, noticeId }, context, personId, messageId, this.parts);
   }
 
   /** Writes one person's message, if a message is due. */

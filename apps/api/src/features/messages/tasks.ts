@@ -4,7 +4,8 @@ import type { MessageInput, News } from '@jointly/console-contract';
 import { mostInMessage, type Task } from '@jointly/domain';
 import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { standingAt } from '@jointly/read-models';
+import { memberInvoices, standingAt } from '@jointly/read-models';
+import { readModelNames } from '../../core/queries/query';
 import { Viewer } from '../../core/rights/viewer';
 import { toDo } from '../joint-actions/to-do.queries';
 import type { ToDo } from '../joint-actions/tasks';
@@ -26,6 +27,10 @@ export interface Topic extends Task {
   /** The id of a sign-in link that was newly printed. */
   readonly printedLinkId?: string;
 }
+
+/** Waits until the read models from which messages are written have reached this position, for a minute at most. */
+export const awaitReadModels = ({ status }: Pick<ReadModels, 'status'>, position: bigint, signal?: AbortSignal) =>
+  status.waitFor([...readModelNames(toDo.waitsFor), memberInvoices.name], position, 60_000, signal);
 
 /** Everything that a person could be told now, the most important first. */
 export async function topicsFor(

@@ -16,7 +16,16 @@ import { objectSchema } from '../../framework/schemas';
 import { messagesStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { evolveMessages, isStillToBeSent, nextTry, noMessages, type MessagesState } from './state';
-import { MessageClaimed, MessageRefused, MessagesBegun, MessageSent, messageChoice, type MessageEvent } from './events';
+import {
+  DeliveryReportAwaited,
+  DeliveryReportClosed,
+  MessageClaimed,
+  MessageRefused,
+  MessagesBegun,
+  MessageSent,
+  messageChoice,
+  type MessageEvent,
+} from './events';
 import { lookUpActor } from '../../framework/lookups';
 import { commandsIn } from '../../framework/commands-in';
 
@@ -82,6 +91,29 @@ export const RecordMessageRefused = serverCommand({
   decide: recordAs('MessageRefused'),
 });
 
+const { command: reportCommand } = commandsIn<MessagesState, MessageEvent, Record<never, never>>({
+  stream: ({ association }) => messagesStream(association, 'reports'),
+  allowed: [systemOnly],
+});
+
+export const AwaitDeliveryReport = reportCommand({
+  type: 'AwaitDeliveryReport',
+  description: 'The system records that a provider will report on a text message.',
+  fields: DeliveryReportAwaited.schema.properties,
+  decide: recordAs('DeliveryReportAwaited'),
+});
+
+/** If several servers learn of a report, only one of them gets an event and replaces a lost message. */
+export const CloseDeliveryReport = reportCommand({
+  type: 'CloseDeliveryReport',
+  description: 'The system records what became of a text message.',
+  fields: DeliveryReportClosed.schema.properties,
+  decide: ({ data }, { awaited = [] }) => {
+    const isAwaited = awaited.some(({ reportId }) => reportId === data.reportId);
+    return isAwaited ? accept({ type: 'DeliveryReportClosed', data }) : accept();
+  },
+});
+
 const choice = objectSchema(messageChoice);
 
 export const ChooseMessages = defineCommand<Static<typeof choice>, MessagesState, PersonLookups, MessageEvent>({
@@ -103,5 +135,13 @@ export const messages: Aggregate<MessagesState, MessageEvent> = {
   category: 'messages',
   initial: noMessages,
   evolve: evolveMessages,
-  commands: [BeginMessages, ClaimMessage, RecordMessageSent, ChooseMessages, RecordMessageRefused],
+  commands: [
+    BeginMessages,
+    ClaimMessage,
+    RecordMessageSent,
+    ChooseMessages,
+    RecordMessageRefused,
+    AwaitDeliveryReport,
+    CloseDeliveryReport,
+  ],
 };

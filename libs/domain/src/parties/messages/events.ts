@@ -2,7 +2,9 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, described, type EventOf } from '@jointly/kernel';
 import {
+  enterpriseIdSchema,
   idSchema,
+  instantSchema,
   integerBetween,
   listSchema,
   objectSchema,
@@ -58,6 +60,44 @@ export const MessageRefused = defineEvent(
      * Set if the address really does not exist. Without it, only this message has failed.
      */
     isFinal: optionalFlag(),
+  },
+);
+
+const keySchema = Type.String({ maxLength: 400 });
+
+/** The provider's id of a message. If knowing it is enough to post a report, this is a keyed hash of it. */
+const reportId = Type.String({ maxLength: 100 });
+
+export const DeliveryReportAwaited = defineEvent(
+  'DeliveryReportAwaited',
+  'A provider accepted a text message, and will report whether it arrives.',
+  {
+    reportId,
+    personId: personIdSchema,
+    messageId: idSchema,
+    /** The orders by phone whose time to object began with this message. */
+    phoneOrders: optional(
+      listSchema(
+        objectSchema({ roundId: idSchema, wordId: idSchema, enterpriseId: enterpriseIdSchema }),
+        mostInMessage,
+      ),
+    ),
+    // One of the next four fields says what the message was about, so that any server can write it again.
+    topics: optional(listSchema(keySchema, mostInMessage)),
+    noticeId,
+    tender: optional(objectSchema({ purchaseId: idSchema, key: keySchema, movedTo: optional(instantSchema) })),
+    signIn: optional(objectSchema({ targetPath: keySchema, sheetKey: optional(keySchema) })),
+  },
+);
+
+export const DeliveryReportClosed = defineEvent(
+  'DeliveryReportClosed',
+  'A provider reported that a text message has arrived or is lost, or gave no report in time.',
+  {
+    reportId,
+    hasArrived: optionalFlag(),
+    /** The reason has no telephone number or other personal data. */
+    loss: optional(objectSchema({ reason: Type.String({ maxLength: 1_000 }), isAboutRecipient: Type.Boolean() })),
   },
 );
 

@@ -1,6 +1,14 @@
 import { days, later, platform, systemActor, type Instant } from '@jointly/kernel';
 import { coordinator, given, hawi, morning, personRegistered } from '../../testing';
-import { BeginMessages, ChooseMessages, ClaimMessage, RecordMessageRefused, RecordMessageSent } from './commands';
+import {
+  AwaitDeliveryReport,
+  CloseDeliveryReport,
+  BeginMessages,
+  ChooseMessages,
+  ClaimMessage,
+  RecordMessageRefused,
+  RecordMessageSent,
+} from './commands';
 import type { MessagesState } from './state';
 import { isMessageDue, type Task } from './message-due';
 
@@ -48,6 +56,15 @@ describe('a notification message', () => {
   it('can’t be claimed for sending by a person, not even a coordinator', () => {
     given().when(ClaimMessage, claim, { actor: coordinator }).refuses('NOT_PERMITTED');
   });
+});
+
+it('Only the first of two servers closes a delivery report, and the reason of the loss is kept', () => {
+  const message = { reportId: 'SM1', personId: hawi, messageId, topics: claim.about };
+  const report = { reportId: 'SM1', loss: { reason: 'Twilio reports error 30007.', isAboutRecipient: false } };
+  const awaited = given().when(AwaitDeliveryReport, message, by(morning));
+  const closed = awaited.next.when(CloseDeliveryReport, report, by(minutes(1)));
+  expect(closed.state<MessagesState>()).toMatchObject({ awaited: [], losses: [report.loss] });
+  closed.next.when(CloseDeliveryReport, report, by(minutes(2))).then();
 });
 
 it('BeginMessages records the id of the event log for which the sending of messages has begun', () => {

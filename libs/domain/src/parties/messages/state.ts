@@ -2,7 +2,7 @@
 import { days, ifSet, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import type { Contact } from '../../party-states/contact/state';
-import { messageChoice, type MessageEvent } from './events';
+import { messageChoice, type DeliveryReportAwaited, type MessageEvent } from './events';
 import type { FieldValues } from '../../framework/schemas';
 
 /** The newest message to a person. */
@@ -22,7 +22,17 @@ export interface Message {
   readonly isOld: boolean;
 }
 
+/** A text message whose provider has not reported yet. */
+export type AwaitedReport = FieldValues<typeof DeliveryReportAwaited.schema.properties> & { readonly since: Instant };
+
+/** So many losses in a row point to the installation, even if the provider blames each telephone. */
+export const suspiciousLossCount = 5;
+
 export interface MessagesState {
+  /** Only an association's stream "reports" has these three fields. `losses` has the newest ones since `arrivedAt`. */
+  readonly awaited?: readonly AwaitedReport[];
+  readonly arrivedAt?: Instant;
+  readonly losses?: readonly { readonly at: Instant; readonly reason: string; readonly isAboutRecipient: boolean }[];
   /** The id of the log for which sending has begun. Only the stream "main", which belongs to no person, has it. */
   readonly begun?: string;
   readonly last?: Message;
@@ -57,6 +67,9 @@ export const findLastDoneMessage = ({ last, lastDone }: MessagesState): Message 
 /** The number of short links that are kept for a person. An older link opens the home page. */
 const linksKept = 30;
 
+const listOtherReports = ({ awaited = [] }: MessagesState, id: string) =>
+  awaited.filter(({ reportId }) => reportId !== id);
+
 export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
   MessagesBegun: (state, { data: { log: begun } }) => ({ ...state, begun }),
   MessageClaimed: (state, { data: { messageId, about, isOld = false, link }, occurredAt: triedAt }) => {
@@ -80,6 +93,16 @@ export const evolveMessages = evolveByType<MessagesState, MessageEvent>({
     // A code to sign in can be refused before the first message.
     ...(last && { last: { ...last, isRefused: true } }),
     ...(isFinal ? { refusedAt: { ...state.refusedAt, [channel]: occurredAt } } : { hasLostMessage: true }),
+  }),
+  DeliveryReportAwaited: (state, { data, occurredAt: since }) => ({
+    ...state,
+    awaited: [...listOtherReports(state, data.reportId), { ...data, since }],
+  }),
+  DeliveryReportClosed: (state, { data: { reportId, hasArrived, loss }, occurredAt: at }) => ({
+    ...state,
+    awaited: listOtherReports(state, reportId),
+    ...(hasArrived && { arrivedAt: at, losses: [] }),
+    ...(loss && { losses: [...(state.losses ?? []), { ...loss, at }].slice(-suspiciousLossCount) }),
   }),
   MessagesChosen: (state, { data: { personId: _, ...choice } }) => ({ ...state, choice }),
 });

@@ -1,8 +1,8 @@
 // Tells a member of an order that an officer entered for it, and of what became of that order.
 import { flatMapAsync } from 'es-toolkit';
-import { limitWithTax, NotePhoneOrderMessageLost, NotePhoneOrderTold } from '@jointly/domain';
+import { limitWithTax } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { formatMoney, systemActor, type Money } from '@jointly/kernel';
+import { formatMoney, systemActor, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { loadActionTitle, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 import { loadRound } from '../../order-round/reading';
@@ -20,13 +20,16 @@ function chooseNews({ status, roundId, decidedBy, reason }: ProposalDocument, re
 
 const writeAmount = (amount: Money) => ({ amount: formatMoney(amount), currency: amount.currency });
 
-async function describeWaitingBasket(proposal: ProposalDocument, models: ReadModels): Promise<Partial<FoundNews>> {
+async function describeWaitingBasket(
+  proposal: ProposalDocument,
+  enterpriseId: EnterpriseId,
+  models: ReadModels,
+): Promise<Partial<FoundNews>> {
   const { round, articles } = await loadRound(proposal.subjectId, models);
   return {
     // The amount is the most that the order can cost the member, with tax.
     amount: writeAmount(limitWithTax(round, articles, readSaid(proposal, models).lines ?? [])),
-    // After the message was sent, this command records in the round that the member was told.
-    whenSent: { type: NotePhoneOrderTold.type, typeIfLost: NotePhoneOrderMessageLost.type, data: proposal.data },
+    phoneOrder: { roundId: proposal.subjectId, wordId: proposal.data['wordId'] as string, enterpriseId },
   };
 }
 
@@ -44,7 +47,7 @@ export const newsOfPhoneOrders: FindNews = async (member, models, viewer) => {
       goods,
       ...(amount && { amount: writeAmount(amount) }),
       ...(start && end && { at: start, dueAt: end }),
-      ...(became === 'PHONE_ORDER' && (await describeWaitingBasket(proposal, models))),
+      ...(became === 'PHONE_ORDER' && (await describeWaitingBasket(proposal, member, models))),
     };
     const title = await loadActionTitle(subjectId, viewer, models);
     return [{ ...figures, subjectId, title, became, version: data['wordId'] as string }];
