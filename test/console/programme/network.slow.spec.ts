@@ -33,7 +33,7 @@ test('The agent compares the network of a year with that of the year before', as
   await step('without the right to names, there are only figures', async () => {
     expect(await readText(year)).toMatch(/Members in the period 9 8 Linked, directly or through others 7 3/);
     expect(await read(`${year}&download=csv`)).not.toMatch(/Presser \d|class="network"/);
-    expect(await read(`${year}&download=csv&for=gephi`)).not.toMatch(/Presser \d/);
+    expect(await read(`${year}&download=csv&program=gephi`)).not.toMatch(/Presser \d/);
     expect((await by.agent.ask(query)).cluster.network).toEqual({ linked: 8, nodes: [], ties: [] });
     expect((await members[0]?.by.ask(query))?.cluster.network).toBeNull();
   });
@@ -54,8 +54,8 @@ test('The agent compares the network of a year with that of the year before', as
   });
 
   await step('only the file for Gephi has its backslashes escaped', async () => {
-    expect(await read(year)).toMatch(/for=gephi[^>]*>Gephi</);
-    expect(await read(`${year}&download=csv&for=gephi`)).toContain(String.raw`,Bottles \\new\\,Undirected`);
+    expect(await read(year)).toMatch(/program=gephi[^>]*>Gephi</);
+    expect(await read(`${year}&download=csv&program=gephi`)).toContain(String.raw`,Bottles \\new\\,Undirected`);
     expect(await read(`${year}&download=csv`)).toContain(String.raw`,Bottles \new\,Undirected`);
   });
 });

@@ -76,9 +76,9 @@ function EdgesDownload({ name, network }: { readonly name: string; readonly netw
   const visit = useVisit();
   const buildSheet = () => {
     const edges = buildEdgeList(visit.t, name, network);
-    return visit.address.searchParams.get('for') === 'gephi' ? escapeForGephi(edges) : edges;
+    return visit.address.searchParams.get('program') === 'gephi' ? escapeForGephi(edges) : edges;
   };
-  const furtherLinks = { Gephi: `${withParameter(visit, 'download', 'csv')}&for=gephi` };
+  const furtherLinks = { Gephi: `${withParameter(visit, 'download', 'csv')}&program=gephi` };
   return <Download isBare sheet={buildSheet} furtherLinks={furtherLinks} />;
 }
 
