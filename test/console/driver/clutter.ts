@@ -34,6 +34,8 @@ export function clutterIn(place: string, page: Element): string[] {
     ...limit(mostOtherButtons, 'other buttons', find('button:not(.primary), .btn:not(.primary)').filter(isCounted)),
     ...limit(0, 'folded forms', foldedForms),
     ...limit(0, 'rare steps outside a menu', rareSteps),
+    // An older browser hides these too, although it runs none of the pages' scripts.
+    ...limit(0, 'parts with noscript in place of the class without-script', find('noscript')),
     ...limit(isFirstPage(place) ? mostTabs : Infinity, 'tabs', find('.tabs a')),
   ];
 }

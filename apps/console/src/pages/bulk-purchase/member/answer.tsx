@@ -147,9 +147,9 @@ export function AnswerForm(pageData: Parts) {
         </Notice>
         {hiddenFields}
         {/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
-        <noscript>
+        <div class="without-script">
           <PriceButton />
-        </noscript>
+        </div>
       </MutationForm>
     );
   return (
