@@ -1,6 +1,7 @@
 // Chooses the parts and members with which `viewerActions` tries a command.
+import { partition } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
-import { groupBy, idsOf } from '@jointly/kernel';
+import { groupBy, idsOf, type AnyCommandDefinition } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import type { Viewer } from '../../core/rights/viewer';
 import type { CommandTarget, Ids } from './kind';
@@ -22,13 +23,26 @@ export async function findChoices(
 ): Promise<Ids[]> {
   if (state.status === 'ABSENT') return [];
   const member = ids['enterpriseId'] as string | undefined;
-  const own: readonly unknown[] = await viewer.ownEnterprises();
   const parts = memberFields.includes(field)
-    ? await sampleMembers(target, state, own, models)
+    ? await sampleMembers(target, state, await viewer.ownEnterprises(), models)
     : (target.furtherParts?.[field]?.(state as never, member) ?? []);
-  const choices = [...parts].map((part) => (typeof part === 'string' ? { [field]: part } : part));
-  // What the viewer can do for their own enterprise is listed only if that enterprise is given.
-  return member ? choices : choices.filter((choice) => !own.includes(choice['enterpriseId']));
+  return [...parts].map((part) => (typeof part === 'string' ? { [field]: part } : part));
+}
+
+/**
+ * A command that names the viewer's own enterprise is listed only if that enterprise is given. A command that names
+ * only a part, such as a guarantee, is listed whoever's part it is. The viewer's own parts are then tried last.
+ */
+export async function narrowChoices(
+  choices: readonly Ids[],
+  { input }: AnyCommandDefinition,
+  ids: Ids,
+  viewer: Viewer,
+): Promise<readonly Ids[]> {
+  if (ids['enterpriseId']) return choices;
+  const own: readonly unknown[] = await viewer.ownEnterprises();
+  const [ownChoices, otherChoices] = partition(choices, (choice) => own.includes(choice['enterpriseId']));
+  return 'enterpriseId' in input.properties ? otherChoices : [...otherChoices, ...ownChoices];
 }
 
 /** Divides the whole register into groups that the rules treat alike, and takes a few enterprises from each. */

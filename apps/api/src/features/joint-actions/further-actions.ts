@@ -9,7 +9,7 @@ import { draftCommand, refusalInState, refusalNow } from '../../core/queries/ref
 import type { Viewer } from '../../core/rights/viewer';
 import { answerKinds } from './phone-answers';
 import { findDueAt, listCommands, listMissingIds, statesAtDeadlines, type ViewerAction } from './actions-on';
-import { findChoices } from './choices';
+import { findChoices, narrowChoices } from './choices';
 import { hasAcceptedInput } from './input-search';
 import type { CommandTarget, Ids } from './kind';
 import { kindOf } from './kinds';
@@ -43,12 +43,15 @@ export async function findFurtherActions(
 ): Promise<ViewerAction[]> {
   const { aggregate } = target;
   const { stream, state } = await models.load(streamId(aggregate.category, models.association, String(ids[target.id])));
-  const listChoices = memoize((field: string) => findChoices(field, target, state as never, ids, viewer, models));
+  const listAllChoices = memoize((field: string) => findChoices(field, target, state as never, ids, viewer, models));
   const now = models.clock.now();
   const candidates = listCandidates(target, ids)
     .filter(({ mutation, definition }) => isWanted(mutation) && target.id in definition.input.properties)
     .filter(({ definition }) => definition.stream(draftCommand(definition, ids, viewer, now)) === stream);
   return flatMapAsync(candidates, async ({ mutation, definition }) => {
+    const listChoices = memoize(async (field: string) =>
+      narrowChoices(await listAllChoices(field), definition, ids, viewer),
+    );
     const isPossibleIn = async (moment: FutureState) => {
       const findRefusal = (input: Ids) =>
         refusalOnceFilledIn(definition, (tried) => refusalInState(tried, input, viewer, models, moment));
