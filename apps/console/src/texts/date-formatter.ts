@@ -1,6 +1,6 @@
 import { memoize, once } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
-import { days } from '@jointly/kernel';
+import { days, localDay } from '@jointly/kernel';
 import { writtenDay } from '@jointly/tables';
 import type { Unclear } from '@jointly/console-contract';
 import { cachedFormat } from './cached-format';
@@ -126,12 +126,7 @@ export class DateFormatter {
   }
 
   /** Writes the value of a date field, such as "2026-02-09". Results are cached, since long lists repeat moments. */
-  readonly field = memoize((at: string): string =>
-    // In Swedish, a date is written as in 2026-02-09. The padding gives a year before 1000 its four digits.
-    cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone })
-      .format(new Date(at))
-      .padStart('0001-01-01'.length, '0'),
-  );
+  readonly field = memoize((at: string): string => localDay(at, this.timeZone));
 
   /** The same time of day so many days later, also if the clocks change in between. */
   daysAfter(at: string, count: number): string {

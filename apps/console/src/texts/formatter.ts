@@ -1,6 +1,6 @@
 import { Decimal } from 'decimal.js';
 import { escapeRegExp, memoize } from 'es-toolkit';
-import { currencyDigits, getOrAdd, isCurrency, orThrow, withUnit } from '@jointly/kernel';
+import { currencyDigits, getOrAdd, isCurrency, isInstant, orThrow, withUnit } from '@jointly/kernel';
 import type { Refusal, Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
@@ -110,11 +110,24 @@ export class Formatter extends DateFormatter {
   refusal(refusal: Refusal): string {
     const values = new Set(refusal.values?.map(({ text }) => text));
     const figures = [...values].filter((text) => figureWithUnit.test(text)).map(escapeRegExp);
-    const sentence = this.t.refusal(refusal);
+    let sentence = this.t.refusal(refusal);
+    for (const { name, text } of refusal.values ?? []) {
+      const day = this.dayOfRefusal(name, text);
+      if (day) sentence = sentence.replace(text, day);
+    }
     if (figures.length === 0) return this.withMoments(sentence);
     // The lookbehind keeps "5 kg" from matching the end of "15 kg" or of "2.5 kg".
     const anyFigure = new RegExp(`(?<![\\d.])(?:${figures.join('|')})`, 'g');
     return this.withMoments(sentence.replace(anyFigure, (text) => this.figureOfRefusal(text, refusal)));
+  }
+
+  /** Writes a value that is a day or a midnight. A deadline at midnight is written as its last day. */
+  private dayOfRefusal(name: string, text: string): string | undefined {
+    if (!['day', 'due', 'until'].includes(name)) return undefined;
+    const isDay = isInstant(`${text}T00:00:00.000Z`);
+    if (isDay) return this.day(this.noonOf(text));
+    if (!isInstant(text) || !this.isMidnight(text)) return undefined;
+    return name === 'day' ? this.day(text) : this.lastDay(text);
   }
 
   /** Rewrites one value of a refusal, such as "1200.5 ETB" or "3 bag", in the reader's language. */

@@ -1,13 +1,7 @@
 // Lays out a signed statement and its recomputation as lines, and pairs them.
 import { mapValues, pick, sortBy } from 'es-toolkit';
-import {
-  buildSections,
-  localTime,
-  momentBefore,
-  withDebtsApart,
-  type AccountGroup,
-  type FinancialYear,
-} from '@jointly/domain';
+import { buildSections, momentBefore, withDebtsApart, type AccountGroup, type FinancialYear } from '@jointly/domain';
+import { localDay } from '@jointly/kernel';
 import type { BothYears, Sections, SignedStatement } from './signed';
 import { addSums, noSums, type Amounts, type ColumnSums, type StatementSums } from './sums';
 
@@ -131,6 +125,4 @@ export function compareStatement(
 
 /** The first and the last day of a statement's year, and the day of its closing, in the association's time zone. */
 export const listStatementDays = ({ startsAt, endsAt, closedAt, timeZone }: RecomputedStatement) =>
-  mapValues({ from: startsAt, until: momentBefore(endsAt), day: closedAt }, (at) =>
-    localTime(at, timeZone).toPlainDate().toString(),
-  );
+  mapValues({ from: startsAt, until: momentBefore(endsAt), day: closedAt }, (at) => localDay(at, timeZone));

@@ -9,6 +9,7 @@ import {
   defineCommand,
   described,
   ifSet,
+  lastLocalDay,
   later,
   money,
   optional,
@@ -119,9 +120,10 @@ const lineExists: Rule = ({ data: { line, lineId, side } }, _state, known) => {
   return line && maySideDispute ? undefined : noSuch('item or promise', 'lineId');
 };
 
-const isRecent: Rule = ({ data: { line }, now }) => {
+const isRecent: Rule = ({ data: { line }, now }, _state, { association }) => {
   const until = later(orThrow(line, 'the disputed line').dueAt, timeToDispute);
-  return now <= until ? undefined : refusal('DISPUTE_TOO_LATE', { until: until.slice(0, 10) });
+  if (now <= until) return undefined;
+  return refusal('DISPUTE_TOO_LATE', { until: lastLocalDay(until, requireExisting(association.state).timeZone) });
 };
 
 /** A dispute can name any bill of a debt, so its own status does not tell whether the debt is disputed. */

@@ -26,13 +26,17 @@ export const oilCluster = 'cluster_oil';
 
 export const operatorAppointed: DomainEvent = { type: 'OperatorAppointed', data: { personId: operator } };
 
-export const founded = (rules: Partial<RuleSettings> = {}, currency: Currency = 'ETB'): DomainEvent => ({
+export const founded = (
+  rules: Partial<RuleSettings> = {},
+  currency: Currency = 'ETB',
+  timeZone = 'Africa/Addis_Ababa',
+): DomainEvent => ({
   type: 'AssociationFounded',
   data: {
     name: 'REOP plc',
     currency,
     currencyDigits: currencyDigits(currency),
-    timeZone: 'Africa/Addis_Ababa',
+    timeZone,
     rules: { ...foundingRules(currency), ...rules, version: 1 },
   },
 });

@@ -253,7 +253,7 @@ export class Story<IdField extends string = never> {
     const { currency, world } = this;
     world.tell(
       associationStream(testAssociation),
-      founded(rules, currency),
+      founded(rules, currency, world.timeZone),
       ...officers.map(([person, role]) => roleGranted(person, role)),
     );
     world.tell(clusterStream(testAssociation, oilCluster), clusterCreated);

@@ -54,6 +54,8 @@ const registry = new EventRegistry(allEvents);
  * commands that follow from events. All methods are synchronous.
  */
 export class World {
+  /** The time zone in which a story founds its association. */
+  timeZone = 'Africa/Addis_Ababa';
   readonly log: RecordedEvent[] = [];
   private readonly folded = new Map<StreamId, StreamState>();
   /** The states of an event's stream before and after the event. */

@@ -1,6 +1,6 @@
 // Enters postings in the books of the association and of its consortia.
 import { getAccountingDate } from '@jointly/domain';
-import { localDay } from './days';
+import { accountingDay } from './days';
 import { classifyItem } from './item-kind';
 import { addToTotals } from './month-totals';
 import type { AccountTables, EventOfType } from './tables';
@@ -13,7 +13,7 @@ export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: Account
   const { book = null, itemId, action, undoes, lines, amount } = data;
   // A date in a closed year moves to the first open day. `belongsAt` then keeps the original date.
   const { datedAt, belongsAt } = moveToOpenYear(getAccountingDate(event), event, tables);
-  const day = localDay(datedAt, tables);
+  const day = accountingDay(datedAt, tables);
   const kind = classifyItem(data);
   const actionId = action?.id ?? null;
   const { currency } = amount;

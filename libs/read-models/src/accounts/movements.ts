@@ -1,7 +1,7 @@
 // Notes how much money an item moves in the bank, in the cash box and in mobile money. The cash book has only posted
 // items, whereas this is known as soon as an item is entered.
 import { getAccountingDate, isMoneyAccount } from '@jointly/domain';
-import { localDay } from './days';
+import { accountingDay } from './days';
 import type { ItemDocument } from './documents';
 import type { AccountTables, EventOfType } from './tables';
 
@@ -28,5 +28,5 @@ export function describeMovement(event: EventOfType<'ItemEntered' | 'ItemPosted'
   if (isMoneyAccount(targetAccount)) moved[targetAccount] = amount.minor;
   const isOwnBill = kind === 'OBLIGATION' && !action && !undoes;
   if (Object.keys(moved).length === 0 && !isOwnBill) return undefined;
-  return { day: localDay(getAccountingDate(event), tables), moved };
+  return { day: accountingDay(getAccountingDate(event), tables), moved };
 }

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { laws } from '@jointly/domain';
-import { getOrAdd, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { getOrAdd, localDay, type EnterpriseId, type Instant } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { ConsortiumDocument, HoldingDocument, MeetingDocument, RulePackDocument } from './documents';
@@ -40,7 +40,7 @@ export class ConsortiumQueries {
   /** The meetings that end after this time, the earliest end first. */
   async meetingsEndingAfter(time: Instant): Promise<MeetingDocument[]> {
     // The SQL names only the day, so that its answer can be cached all day. The exact time is applied afterwards.
-    const day = time.slice(0, 10);
+    const day = localDay(time, 'UTC');
     const meetings = await this.reader.find('meetings', {}, sql`AND endsAt > ${day} ORDER BY endsAt`);
     return meetings.filter(({ endsAt }) => endsAt > time);
   }

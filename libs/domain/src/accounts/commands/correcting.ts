@@ -2,7 +2,17 @@
 // return a refusal, or undefined if they are met. A write-off can replace a wrong one. `onceReplaced` makes a rule
 // judge the account as it will be after the wrong write-off is reversed.
 import { Type } from '@sinclair/typebox';
-import { accept, described, ifSet, money, moneySchema, optional, type Instant, type Money } from '@jointly/kernel';
+import {
+  accept,
+  described,
+  ifSet,
+  lastLocalDay,
+  money,
+  moneySchema,
+  optional,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
@@ -30,7 +40,7 @@ function correctionDateField(state: AccountState, itemId: string, now: Instant, 
   return datedAt && { datedAt };
 }
 
-const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ data, now }, state) => {
+const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ data, now }, state, known) => {
   const item = findItem(state, data.itemId);
   if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
   const { items } = requireExisting(state);
@@ -39,7 +49,7 @@ const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ dat
   if (isOnHold(items, item)) return refusal('ITEM_DISPUTED');
   const [dueAt] = openBills.flatMap((bill) => currentDueDate(items, bill) ?? []).sort();
   if (dueAt === undefined || dueAt <= now || data.beforeDue) return undefined;
-  const dueDay = dueAt.slice(0, 'YYYY-MM-DD'.length);
+  const dueDay = lastLocalDay(dueAt, requireExisting(known.association.state).timeZone);
   return refusal('NOT_OVERDUE', { due: dueDay });
 };
 

@@ -5,7 +5,7 @@ import { associationBook, type YearEvent } from '@jointly/domain';
 import { latest, orThrow, type Instant } from '@jointly/kernel';
 import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../../documents';
-import { localDay } from '../days';
+import { accountingDay } from '../days';
 import { addToTotals } from '../month-totals';
 import type { AccountTables } from '../tables';
 import type { BookYears, Closing } from './documents';
@@ -44,7 +44,7 @@ function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, ta
     const entry = moveBack(row);
     tables.items.update(row.itemId, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
     if (tables.outflows.get(row.itemId)) tables.outflows.update(row.itemId, { datedAt: entry.datedAt });
-    const movedEntry = { ...entry, day: localDay(entry.datedAt, tables) };
+    const movedEntry = { ...entry, day: accountingDay(entry.datedAt, tables) };
     addToTotals(row, tables, -1);
     addToTotals(movedEntry, tables);
     return movedEntry;

@@ -1,7 +1,8 @@
 // Decides whether a purchase goes ahead: it is confirmed, which orders the goods, or it fails. The purchase's "outlook"
 // says what would happen if it were decided now. It lists the members that stay committed (`bound`), those that are
 // `released` because the price exceeds their maximum, and the reason for a `failure`.
-import { accept, optional, orThrow, quantityFromDecimal } from '@jointly/kernel';
+import { accept, lastLocalDay, optional, orThrow, quantityFromDecimal } from '@jointly/kernel';
+import { requireExisting } from '../../../framework/existing';
 import {
   bookOwnerCanAct,
   isNotClusterAgent,
@@ -77,10 +78,10 @@ const everybodyHasPrepaid: PurchaseRule = (purchase) => {
  * Leaving out members that did not prepay can raise the price above the maximum of other members. The order then waits
  * some days, in which those members can agree to the new price.
  */
-const everybodyKnowsThePrice: PurchaseRule = (purchase, { now }) => {
+const everybodyKnowsThePrice: PurchaseRule<unknown, AssociationLookups> = (purchase, { now }, { association }) => {
   const answerDeadline = answersUntil(purchase);
   return answerDeadline !== undefined && now < answerDeadline
-    ? refusal('PRICE_HAS_RISEN', { day: answerDeadline.slice(0, 10) })
+    ? refusal('PRICE_HAS_RISEN', { day: lastLocalDay(answerDeadline, requireExisting(association.state).timeZone) })
     : undefined;
 };
 

@@ -2,6 +2,7 @@
 // is the decision that the members vote on. A change that could surprise members needs the whole notice period again.
 import { isEqual } from 'es-toolkit';
 import { accept, described, refuse, type Decision, type Instant } from '@jointly/kernel';
+import { requireExisting } from '../../../framework/existing';
 import { isNotClusterAgent, rejectOutdatedPapers, type AssociationLookups, type PaperEvent } from '../../../authority';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -18,6 +19,7 @@ import {
   withItemAdded,
   withNetAssets,
 } from '../rules/agenda';
+import type { When } from '../rules/motions';
 import type { Consortium, ListedItem } from '../state/consortium';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 import { newMeetingId } from './meeting';
@@ -61,25 +63,25 @@ const countOccurrences = (agenda: readonly Motion[], motion: Motion): number =>
  * Checks one motion of the changed agenda. A new motion must be possible. A motion that was on the agenda already is
  * refused only if the change makes it impossible.
  */
-function changedItemRefusal(consortium: Consortium, { before, after }: AgendaChange, motion: Motion, now: Instant) {
+function changedItemRefusal(consortium: Consortium, { before, after }: AgendaChange, motion: Motion, when: When) {
   const occurrences = countOccurrences(after, motion);
   const isNew = occurrences > countOccurrences(before, motion);
   if (!isNew) {
-    const wasImpossible = itemRefusal(consortium, before, motion, now) !== undefined;
-    return wasImpossible ? undefined : itemRefusal(consortium, after, motion, now);
+    const wasImpossible = itemRefusal(consortium, before, motion, when) !== undefined;
+    return wasImpossible ? undefined : itemRefusal(consortium, after, motion, when);
   }
   if (isExcess(motion)) return refusal('EXCESS_ITEM_STAYS');
   if (occurrences > 1) return refusal('ON_AGENDA_ALREADY');
-  return itemRefusal(consortium, after, motion, now);
+  return itemRefusal(consortium, after, motion, when);
 }
 
 /** Checks the changed agenda as a whole: its length, each of its motions, and the free seats on the board. */
-function agendaRefusal(consortium: Consortium, before: Motion[], after: Motion[], now: Instant) {
+function agendaRefusal(consortium: Consortium, before: Motion[], after: Motion[], when: When) {
   if (after.length === 0) return refusal('LAST_AGENDA_ITEM');
   if (after.filter((motion) => !isExcess(motion)).length > maxAgendaItems)
     return refusal('AGENDA_FULL', { most: maxAgendaItems });
   const motionsRefusal = findFirstRefusal(after, (motion) =>
-    changedItemRefusal(consortium, { before, after }, motion, now),
+    changedItemRefusal(consortium, { before, after }, motion, when),
   );
   if (motionsRefusal) return motionsRefusal;
   const wasBoardFull = seatsRefusal(consortium, before) !== undefined;
@@ -100,7 +102,8 @@ function changeAgenda(
   const before = [...meeting.items].map(([itemId, { motion }]) => ({ itemId, motion }));
   const items = [...change(before)];
   if (isEqual(before, items)) return accept();
-  const motionsRefusal = agendaRefusal(consortium, listMotions(before), listMotions(items), now);
+  const { timeZone } = requireExisting(known.association.state);
+  const motionsRefusal = agendaRefusal(consortium, listMotions(before), listMotions(items), { now, timeZone });
   if (motionsRefusal) return refuse(motionsRefusal);
   const data = { consortiumId: consortium.consortiumId, meetingId, items };
   if (!needsNotice(before, items)) return accept({ type: 'AgendaChanged', data });

@@ -1,8 +1,9 @@
 // Meetings of a consortium's members: calling and cancelling them, and their minutes. If too few members come to decide
 // an item, the meeting can be called a second time. Such a "second call" has a quorum of its own.
 import { accept, ifSet, defineIdKind, optional, described, recordAs } from '@jointly/kernel';
+import { requireExisting } from '../../../framework/existing';
 import { noSuch } from '../../../framework/refusals';
-import { isNotClusterAgent } from '../../../authority';
+import { isNotClusterAgent, type AssociationLookups } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
 import { findFirstRefusal } from '../../../framework/first-refusal';
 import { withAssociation } from '../../../framework/lookups';
@@ -59,9 +60,10 @@ const hasAnAgenda: ConsortiumRule<MeetingCall> = (consortium, { data }) => {
   return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
 };
 
-const canBeDecided: ConsortiumRule<MeetingCall> = (consortium, { data, now }) => {
+const canBeDecided: ConsortiumRule<MeetingCall, AssociationLookups> = (consortium, { data, now }, { association }) => {
+  const { timeZone } = requireExisting(association.state);
   const agenda = completeMotions(consortium, data.agenda).filter(({ subject }) => subject !== 'APPROVE_EXCESS');
-  return findFirstRefusal(agenda, (motion) => itemRefusal(consortium, agenda, motion, now));
+  return findFirstRefusal(agenda, (motion) => itemRefusal(consortium, agenda, motion, { now, timeZone }));
 };
 
 const hasSeats: ConsortiumRule<MeetingCall> = (consortium, { data: { agenda = [] } }) =>

@@ -1,5 +1,6 @@
 // Officers of a consortium take the decisions that the statutes leave to them.
 import { accept, newId, described, type StreamState } from '@jointly/kernel';
+import { requireExisting } from '../../../framework/existing';
 import { isNotClusterAgent } from '../../../authority';
 import { withAssociation } from '../../../framework/lookups';
 import { everMandated, type EnterpriseState } from '../../../party-states/enterprise/state';
@@ -25,6 +26,9 @@ export const isOfficer: ConsortiumRule = ({ officers }, { actor }) =>
 const isNotOwnMatter: ConsortiumRule<Deciding, ConcernedLookups> = (_consortium, { actor }, { concerned }) =>
   everMandated(concerned.state, actor) ? refusal('OWN_MATTER') : undefined;
 
+const isPossible: ConsortiumRule<Deciding, ConcernedLookups> = (consortium, { data, now }, { association }) =>
+  motionRefusal(consortium, data.motion, { now, timeZone: requireExisting(association.state).timeZone });
+
 /** Officers decide on the same motions as a meeting does, with the same effects. */
 export const MakeOfficerDecision = consortiumCommand({
   type: 'MakeOfficerDecision',
@@ -43,7 +47,7 @@ export const MakeOfficerDecision = consortiumCommand({
     isFounded,
     (consortium, { data }) => reservedRefusal(consortium, data.motion),
     isNotOwnMatter,
-    (consortium, { data, now }) => motionRefusal(consortium, data.motion, now),
+    isPossible,
     namesExistingThings(({ motion }: Deciding) => [motion]),
   ],
   decide: ({ id, now, data: { motion } }, consortium, _known: ConcernedLookups) =>

@@ -1,12 +1,12 @@
 // What an agenda may contain, and which of its changes members must hear of in time.
 import { isEqual } from 'es-toolkit';
-import { money, type Instant, type Refusal } from '@jointly/kernel';
+import { money, type Refusal } from '@jointly/kernel';
 import type { Motion } from '../events';
 import { refusal } from '../refusals';
 import type { Consortium, ListedItem } from '../state/consortium';
 import { afterAccounts, shareCapital } from '../state/share-value';
 import { amendedRules, requireStatutesRule } from '../state/statutes';
-import { motionRefusal } from './motions';
+import { motionRefusal, type When } from './motions';
 import { freeSeats } from './votes';
 
 /**
@@ -29,13 +29,13 @@ export const numberAgendaItems = (prefix: string, motions: readonly Motion[]): L
  * Returns the refusal if this motion of the agenda is impossible. A payout can rest on accounts that an earlier item of
  * the same meeting approves. So a refused motion is checked again as if those accounts were approved.
  */
-export function itemRefusal(consortium: Consortium, agenda: readonly Motion[], motion: Motion, now: Instant) {
-  const presentRefusal = motionRefusal(consortium, motion, now);
+export function itemRefusal(consortium: Consortium, agenda: readonly Motion[], motion: Motion, when: When) {
+  const presentRefusal = motionRefusal(consortium, motion, when);
   if (!presentRefusal) return undefined;
   const earlierMotions = agenda.slice(0, agenda.indexOf(motion));
   const netAssets = earlierMotions.findLast(({ subject }) => subject === 'APPROVE_ACCOUNTS')?.amount;
   if (!netAssets) return presentRefusal;
-  return motionRefusal(afterAccounts(consortium, netAssets), motion, now);
+  return motionRefusal(afterAccounts(consortium, netAssets), motion, when);
 }
 
 /**

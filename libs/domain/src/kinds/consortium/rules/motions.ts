@@ -1,6 +1,6 @@
 // A motion is a decision that a meeting or an officer is asked to take. Its `subject` is its kind, such as ADMIT or
 // PAY_OUT. The table `kinds` says which fields each kind needs, when it is possible, and who may decide it.
-import { inputRefusal, money, type Instant, type Refusal } from '@jointly/kernel';
+import { inputRefusal, lastLocalDay, money, type Instant, type Refusal } from '@jointly/kernel';
 import { leftOfBudget } from '../../../book-owner/budget';
 import type { Subject } from '../../../book-owner/schemas';
 import { calculateRuleAmount, ruleOn } from '../../../book-owner/statutes';
@@ -27,8 +27,14 @@ function isOptional(subject: Subject, field: Field): boolean {
   return false;
 }
 
+/** When a motion is checked. The time zone decides only which day a refusal names. */
+export interface When {
+  readonly now: Instant;
+  readonly timeZone: string;
+}
+
 /** A check is named after what must be true. It returns a refusal if this is not true. */
-type Check = (consortium: Consortium, motion: Motion, now: Instant) => Refusal | undefined;
+type Check = (consortium: Consortium, motion: Motion, when: When) => Refusal | undefined;
 
 interface Kind {
   /** The fields that the motion must have. It can't have others. */
@@ -98,18 +104,17 @@ const isAboveZero: Check = (_consortium, motion) =>
 const hasValidAmount = [isAboveZero, isInItsCurrency];
 
 /** Members can be asked for more capital only once the time to pledge for the last call (`calledUntil`) is over. */
-const canCallCapital: Check = ({ status, calledUntil }, motion, now) => {
+const canCallCapital: Check = ({ status, calledUntil }, motion, { now, timeZone }) => {
   if (status === 'DISSOLVING') return refusal('CONSORTIUM_OVER');
   if (requireMotionField(motion, 'closesAt') <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
   if (calledUntil === undefined || calledUntil <= now) return undefined;
-  const lastDay = calledUntil.slice(0, 'YYYY-MM-DD'.length);
-  return refusal('CAPITAL_CALL_OPEN', { until: lastDay });
+  return refusal('CAPITAL_CALL_OPEN', { until: lastLocalDay(calledUntil, timeZone) });
 };
 
-const isDueLater: Check = (_consortium, motion, now) =>
+const isDueLater: Check = (_consortium, motion, { now }) =>
   requireMotionField(motion, 'dueAt') > now ? undefined : refusal('DEADLINE_PASSED', { field: 'dueAt' });
 
-const endsLater: Check = (_consortium, { endsAt }, now) =>
+const endsLater: Check = (_consortium, { endsAt }, { now }) =>
   endsAt && endsAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'endsAt' });
 
 const namesOnePayee: Check = (_consortium, { purpose, supplierId, payee }) => {
@@ -172,7 +177,7 @@ const kinds: Readonly<Record<Subject, Kind>> = {
 };
 
 /** The refusal if this can't be decided by members or officers at present. */
-export function motionRefusal(consortium: Consortium, motion: Motion, now: Instant): Refusal | undefined {
+export function motionRefusal(consortium: Consortium, motion: Motion, when: When): Refusal | undefined {
   const { subject, ...fields } = motion;
   const { takes, checks = [], alsoUnregistered } = kinds[subject];
   const hasUnknownField = Object.keys(fields).some((field) => !takes.includes(field as Field));
@@ -183,7 +188,7 @@ export function motionRefusal(consortium: Consortium, motion: Motion, now: Insta
   }
   const isRegistered = consortium.enterpriseId !== undefined;
   if (!isRegistered && !alsoUnregistered) return refusal('NOT_REGISTERED');
-  return findFirstRefusal(checks, (check) => check(consortium, motion, now));
+  return findFirstRefusal(checks, (check) => check(consortium, motion, when));
 }
 
 /**

@@ -106,8 +106,10 @@ function decideResult(consortium: Consortium, meeting: Meeting, item: Item, now:
   const count = countWithRequirements(consortium, meeting, item);
   if (count.present < count.quorum.votes) return { outcome: 'NO_QUORUM', ...count };
   if (count.votesFor < count.majority.votes) return { outcome: 'REJECTED', ...count };
+  // Nobody reads this refusal, so any time zone will do.
+  const when = { now, timeZone: 'UTC' };
   const isImpossible =
-    hasOtherOffice(consortium, meeting, item) || motionRefusal(consortium, item.motion, now) !== undefined;
+    hasOtherOffice(consortium, meeting, item) || motionRefusal(consortium, item.motion, when) !== undefined;
   if (isImpossible) return { outcome: 'MOOT', ...count };
   return { outcome: outcomeAgainstRivals(consortium, meeting, item, count.votesFor), ...count };
 }

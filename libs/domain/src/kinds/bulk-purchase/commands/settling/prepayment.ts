@@ -1,5 +1,6 @@
 // Members that have not paid before the order can be left out of it.
-import { accept } from '@jointly/kernel';
+import { accept, lastLocalDay } from '@jointly/kernel';
+import { requireExisting } from '../../../../framework/existing';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
@@ -8,11 +9,13 @@ import type { PurchaseRule } from '../../rules/purchase';
 import { maxMembersPerAppend } from '../../../../parts/appends';
 import { isUndecided } from '../confirmation';
 import { purchaseCommand } from '../purchase-command';
-import { coordinatorsOnly } from '../../../../authority';
+import { coordinatorsOnly, type AssociationLookups } from '../../../../authority';
 
-const hadTimeToPay: PurchaseRule = ({ terms: { prepayment } }, { now }) =>
+const hadTimeToPay: PurchaseRule<unknown, AssociationLookups> = ({ terms: { prepayment } }, { now }, { association }) =>
   prepayment && now < prepayment.dueAt
-    ? refusal('STILL_TIME_TO_PREPAY', { day: prepayment.dueAt.slice(0, 10) })
+    ? refusal('STILL_TIME_TO_PREPAY', {
+        day: lastLocalDay(prepayment.dueAt, requireExisting(association.state).timeZone),
+      })
     : undefined;
 
 const somebodyHasNotPaid: PurchaseRule = (purchase) =>
