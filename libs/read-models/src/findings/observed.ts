@@ -17,7 +17,7 @@ export interface Step {
 export interface Found extends Partial<Finding> {
   /** The finding's id is made from this. It stays the same when later events join, so notes stay attached. */
   readonly key: string | number;
-  /** The keys of the smaller findings that this one combines. */
+  /** The keys of the smaller findings that this one combines, or those that its events had in earlier releases. */
   readonly formerKeys?: readonly Found['key'][];
   readonly steps: readonly Step[];
 }
@@ -99,6 +99,8 @@ export interface PastAction extends Step {
   readonly title: string;
   readonly happenedAt: Instant;
   readonly value: Money;
+  /** What `namePeriod` calls the month of its step. */
+  readonly monthName: string;
   /** Whether it was recorded, corrected or withdrawn while its year was closed. */
   readonly isInClosedYear: boolean;
   readonly papers: readonly { readonly as: PaperUse['as']; readonly sha256: string }[];
@@ -182,6 +184,8 @@ interface MeterMonth extends Step {
   readonly id: string;
   readonly title: string;
   readonly unit: string;
+  /** What `namePeriod` calls its year. */
+  readonly yearName: string;
   readonly used: string;
   readonly gaps: readonly (Step & Pick<Stretch, 'from'> & { readonly units: string })[];
 }

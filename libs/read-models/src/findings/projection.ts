@@ -29,7 +29,7 @@ import { listObservedIds, tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 12,
+  foldVersion: 13,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

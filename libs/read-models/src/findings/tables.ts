@@ -57,7 +57,13 @@ export const tables = {
     ],
   }),
   // Only the fold reads the other tables.
-  associations: documents<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
+  associations: documents<{
+    readonly rules: AssociationRules;
+    readonly grants: readonly RoleGrant[];
+    readonly timeZone: string;
+  }>(),
+  /** For each series of findings, the name that each local month or year has in their keys. */
+  periods: documents<{ readonly names: Readonly<Record<string, string>> }>(),
   /** The ends of the closed years of the association's own book, in order. */
   closings: documents<{ readonly yearEnds: readonly Instant[] }>(),
   /** The latest ids of the observations of each kind. Earlier ones are in full lists, with a number after the kind. */
@@ -124,16 +130,17 @@ export function observation<Kind extends Observation['kind']>(
 
 /**
  * Counts an event towards a finding. The first event creates the finding.
- * @param details what this event contributes. Amounts are added up, people are collected, and the highest number of
- * days is kept. All other details are taken from the first event only.
+ * @param details what this event contributes. Amounts are added up, people and former keys are collected, and the
+ * highest number of days is kept. All other details are taken from the first event only.
  */
 export function tally(tables: Tables, rule: FindingRule, id: string, step: Step, details: Partial<Found>): void {
   const { known: storedFinding, put } = observation(tables, 'tally', `${rule} ${id}`);
   const { steps = [], count = 0, ...firstDetails } = storedFinding ?? details;
-  // Each of these three is computed only if this event has it.
+  // Each of these four is computed only if this event has it.
   const amount = details.amount && addUp(compact([storedFinding?.amount, details.amount]));
   const personIds = details.personIds && union(storedFinding?.personIds ?? [], details.personIds).slice(0, mostSteps);
   const days = details.days && Math.max(storedFinding?.days ?? 0, details.days);
-  const totals = { count: count + 1, ...ifSet({ amount, personIds, days }) };
+  const formerKeys = details.formerKeys && union(storedFinding?.formerKeys ?? [], details.formerKeys);
+  const totals = { count: count + 1, ...ifSet({ amount, personIds, days, formerKeys }) };
   put({ key: id, ...firstDetails, rule, steps: withStep(steps, step), ...totals });
 }

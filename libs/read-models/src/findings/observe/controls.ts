@@ -9,13 +9,14 @@ import {
   type AssociationState,
   type Role,
 } from '@jointly/domain';
-import { formatMoney, ifSet, type Money } from '@jointly/kernel';
+import { formatMoney, ifSet, localMonth, localYear, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
-import { toStep } from '../observed';
+import { toStep, type Found } from '../observed';
 import type { Entry } from '../review/documents';
 import { putIntoEffect, noteEntry } from '../review/fold';
 import { addMark } from '../review/mark-fold';
 import { observation, tally, type Tables } from '../tables';
+import { namePeriod } from './periods';
 
 /** Returns a number for each rule that serves as a control. The number is higher when the rule is looser. */
 const measureLooseness = (rules: AssociationRules) => ({
@@ -38,7 +39,7 @@ function readRule(rules: AssociationRules, name: string): string | undefined {
 
 export function observeRules(event: Recorded, tables: Tables, { before, after }: StreamStates<AssociationState>): void {
   if (after.status !== 'ACTIVE') return;
-  tables.associations.put(wholeAssociation, { rules: after.rules, grants: after.grants });
+  tables.associations.put(wholeAssociation, { rules: after.rules, grants: after.grants, timeZone: after.timeZone });
   if (before.status !== 'ACTIVE') return;
   if (event.type === 'PaymentAccountConfirmed') noteNewAccount(event, before, tables);
   if (event.type === 'RulesChanged') noteRuleChanges(event, before.rules, after.rules, tables);
@@ -110,8 +111,10 @@ function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Ta
   const isFirstMandate = event.type === 'MandateConfirmed' && tables.delegates.get(actor)?.enterpriseIds.length === 1;
   if (isFirstMandate) return;
   addMark(id, { mark: 'INTERESTED_OFFICER', ownMatter, isByDelegate: variant === 'DELEGATE' }, tables);
-  const month = event.recordedAt.slice(0, 7);
-  tally(tables, 'WITHOUT_THIRD_OFFICER', `${month} ${variant}`, toStep(event), { variant, personIds: [by, actor] });
+  const month = namePeriod(variant, event.recordedAt, localMonth, tables);
+  const formerKeys = [`${localMonth(event.recordedAt, 'UTC')} ${variant}`];
+  const details = { variant, personIds: [by, actor], formerKeys } satisfies Partial<Found>;
+  tally(tables, 'WITHOUT_THIRD_OFFICER', `${month} ${variant}`, toStep(event), details);
 }
 
 /** Counts how often in a year the same two officers proposed and approved something. */
@@ -125,7 +128,8 @@ function countApproval(event: Recorded, personIds: string[], tables: Tables): vo
   const hasThirdBookkeeper = findHolders(bookkeepingRoles).size >= 3;
   const areBothOfficers = personIds.every((id) => officers.has(id));
   if (!hasThirdBookkeeper || !areBothOfficers) return;
-  const year = event.recordedAt.slice(0, 4);
+  const year = namePeriod('approvals', event.recordedAt, localYear, tables);
   const yearAndPair = [year, ...personIds].join();
-  tally(tables, 'SAME_APPROVERS', yearAndPair, toStep(event), { personIds });
+  const formerKeys = [[localYear(event.recordedAt, 'UTC'), ...personIds].join()];
+  tally(tables, 'SAME_APPROVERS', yearAndPair, toStep(event), { personIds, formerKeys });
 }

@@ -2,18 +2,19 @@
 // next is a "stretch". A stretch without a use is a "gap", for which nobody was billed. If a tractor comes back at
 // 100 hours and is next handed over at 104, there is a gap of 4 hours. Auditors are shown large gaps as a finding.
 import type { SharedAssetEvent } from '@jointly/domain';
-import { Decimal } from '@jointly/kernel';
+import { Decimal, localMonth, localYear } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
 import { sortBy } from 'es-toolkit';
 import { toStep, type Meter, type Stretch } from '../observed';
 import { observation, type Tables } from '../tables';
+import { namePeriod, readTimeZone } from './periods';
 
 type EventOfType<Type extends SharedAssetEvent['type']> = RecordedOfType<SharedAssetEvent, Type>;
 type ReadingEvent = EventOfType<'AssetCommissioned' | 'AssetHandedOver' | 'AssetReturned' | 'MeterRead'>;
 
 /** Returns the asset's stored totals of the month of `at` as `known`, and a function `put` that stores new ones. */
 function openMonth(assetId: string, at: string, tables: Tables) {
-  const yearAndMonth = at.slice(0, 7);
+  const yearAndMonth = localMonth(at, readTimeZone(tables));
   return observation(tables, 'meter', `${assetId} ${yearAndMonth}`);
 }
 
@@ -124,7 +125,8 @@ function correctReading({ stream, data }: EventOfType<'MeterReadingCorrected'>, 
 function addUnits({ sequence, at, from, isInUse }: Stretch, units: Decimal, meter: Meter, tables: Tables): void {
   const { assetId: id, title, unit = '' } = meter;
   const { known: storedMonth, put } = openMonth(id, at, tables);
-  const month = storedMonth ?? { id, title, unit, sequence, at, used: '0', gaps: [] };
+  const yearName = namePeriod(id, at, localYear, tables);
+  const month = storedMonth ?? { id, title, unit, yearName, sequence, at, used: '0', gaps: [] };
   if (isInUse) return put({ ...month, used: units.plus(month.used).toFixed() });
   const knownGap = month.gaps.find((gap) => gap.sequence === sequence);
   const gapUnits = units.plus(knownGap?.units ?? 0);

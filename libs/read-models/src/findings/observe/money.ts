@@ -12,12 +12,13 @@ import {
   type SharedAssetEvent,
   type SupplierEvent,
 } from '@jointly/domain';
-import { daysAfter, daysBefore, orThrow } from '@jointly/kernel';
+import { daysAfter, daysBefore, localMonth, orThrow } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
 import { toStep, type Found } from '../observed';
 import type { Entry } from '../review/documents';
 import { daysBetween } from '../rules/rule';
 import { observation, tally, type Tables } from '../tables';
+import { readTimeZone } from './periods';
 
 /** After so many days, entering a payment is late. One with evidence has longer, since a bank's list comes monthly. */
 const lateAfterDays = { withPaper: 60, withoutPaper: 14 };
@@ -42,9 +43,13 @@ function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tabl
   if (at <= daysAfter(datedAt, allowedDays)) return;
   const amount = absoluteAmount(event.data.amount);
   const variant = paper ? 'WITH_PAPER' : 'WITHOUT_PAPER';
-  const monthOfEntry = at.slice(0, 7);
+  const monthOfEntry = localMonth(at, readTimeZone(tables));
   const groupKey = [monthOfEntry, variant, amount.currency].join();
-  const details: Partial<Found> = { key: sequence, variant, amount, days: daysBetween(datedAt, at) };
+  // Releases up to 0.6 began a finding with the first payment of each month in UTC.
+  const previous = observation(tables, 'tally', `LATE_PAYMENTS ${groupKey}`).known?.steps.at(-1);
+  const beganFinding = previous && localMonth(previous.at, 'UTC') !== localMonth(at, 'UTC');
+  const formerKeys = beganFinding ? [sequence] : [];
+  const details: Partial<Found> = { key: sequence, formerKeys, variant, amount, days: daysBetween(datedAt, at) };
   tally(tables, 'LATE_PAYMENTS', groupKey, { sequence, at }, details);
 }
 

@@ -1,10 +1,11 @@
 // Stores what the rules need to know of recorded actions. Only the version that counts is compared.
 import { compact, maxBy, sumBy } from 'es-toolkit';
 import { pricePerUnit, type RecordedActionEvent, type RecordPart, type RecordVersion } from '@jointly/domain';
-import { Decimal, type Instant } from '@jointly/kernel';
+import { Decimal, localMonth, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';
 import { toStep, withStep, type PaperUse, type PastAction } from '../observed';
 import { observation, type Tables } from '../tables';
+import { namePeriod } from './periods';
 import { findLimitsKept, readRules } from './purchases';
 
 /** Notes up to when the association's own book is closed. */
@@ -28,6 +29,7 @@ export function observeRecord(event: Recorded<RecordedActionEvent>, tables: Tabl
   const record = {
     ...described,
     ...toStep(event),
+    monthName: namePeriod('records', event.recordedAt, localMonth, tables),
     isInClosedYear: changesClosedYear || Boolean(earlier?.isInClosedYear),
   };
   put(record);

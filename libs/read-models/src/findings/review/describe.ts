@@ -8,8 +8,9 @@ import {
   type Proposal,
   type RoundData,
 } from '@jointly/domain';
-import { daysAfter, orThrow, type DataOfType, type Instant, type Money } from '@jointly/kernel';
+import { daysAfter, localDay, orThrow, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
+import { readTimeZone } from '../observe/periods';
 import { withSealPlaces } from '../../documents';
 import { addUp } from '../rules/rule';
 import type { Tables } from '../tables';
@@ -99,7 +100,8 @@ function classify(event: Recorded, proposal: Proposal | undefined): Partial<Entr
  * Returns the review's entry for an event, or undefined if the review ignores the event.
  * @param proposal the proposal that the event opens, if it opens one
  */
-export function describeEntry(event: Recorded, proposal: Proposal | undefined, { entries }: Tables): Entry | undefined {
+export function describeEntry(event: Recorded, proposal: Proposal | undefined, tables: Tables): Entry | undefined {
+  const { entries } = tables;
   const classification = classify(event, proposal);
   if (!classification) return undefined;
   // Events have different names for the same thing. `readFirst` reads the first of these fields that has a value.
@@ -109,6 +111,9 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, {
   };
   const findCorrectedEntry = () => entries.get(`${readFirst('replaces', 'costId')}`);
   const ownId = readFirst('invoiceId', 'costId', 'itemId', 'roundId');
+  const isVoiding = event.type.endsWith('Voided');
+  const namedDate = isVoiding ? undefined : readFirst<Instant>('datedAt', 'paidAt', 'invoicedAt', 'incurredAt');
+  const datedAt = namedDate ?? event.recordedAt;
   const entry: Entry = {
     sequence: event.sequence,
     at: event.recordedAt,
@@ -117,7 +122,8 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, {
     by: proposal?.proposedById ?? event.metadata.actor,
     isWaiting: proposal !== undefined,
     amount: readFirst<Money>('amount', 'total', 'cost') ?? proposal?.amount,
-    datedAt: readFirst<Instant>('datedAt', 'paidAt', 'invoicedAt', 'incurredAt') ?? event.recordedAt,
+    datedAt,
+    day: localDay(datedAt, readTimeZone(tables)),
     partyId: readFirst('supplierId', 'partyId'),
     purpose: readFirst('reason', 'title', 'what', 'line'),
     // A correction keeps the paper of the wrong entry.
@@ -131,7 +137,7 @@ export function describeEntry(event: Recorded, proposal: Proposal | undefined, {
     ...classification,
   };
   // A voiding is an entry of its own, which undoes the invoice or the cost that the event names.
-  if (event.type.endsWith('Voided')) return { ...entry, id: event.eventId, undoes: ownId, datedAt: entry.at };
+  if (isVoiding) return { ...entry, id: event.eventId, undoes: ownId };
   return { ...entry, marks: listFirstMarks(entry, event, proposal) };
 }
 

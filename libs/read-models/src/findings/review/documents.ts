@@ -66,6 +66,8 @@ export interface Entry extends Step, MarkFacts, Pick<EntryLine, 'kind' | 'datedA
   readonly by: string;
   /** It waits for a second person, or was rejected. */
   readonly isWaiting: boolean;
+  /** The local day of `datedAt`, such as "2026-12-31". */
+  readonly day: string;
   /** The accounting date of its reversal. */
   readonly undoneAt?: Instant | undefined;
   /** Above zero if the money goes out. */

@@ -53,9 +53,9 @@ const normalizeReference = (reference: string | null | undefined): string =>
  * payments. So two payments repeat each other only if their party and their amount are equal too.
  */
 function listUses(entry: Entry, unseal: Unseal): Use[] {
-  const { comparedAs, partyId, paper, datedAt } = entry;
+  const { comparedAs, partyId, paper, day } = entry;
   const { minor } = orThrow(entry.amount, 'the amount of a compared entry');
-  const year = datedAt.slice(0, 4);
+  const year = day.slice(0, 4);
   const isBill = comparedAs === 'BILL';
   const isExpenseWithoutSupplier = isBill && !isOfSupplier(entry);
   const isBankListRow = isFromList(entry, unseal);

@@ -1,7 +1,7 @@
 // Tells regular payments under one contract from a bill that is paid twice. The "rhythm" is the usual number of months
 // between two payments. With rent paid on 1 January, 1 February, 3 February and 1 March, the rhythm is 1, and the
 // payment of 3 February is not part of the regular series.
-import { daysAfter, type Instant } from '@jointly/kernel';
+import { daysAfter, instant, type Instant } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { daysBetween } from '../rules/rule';
 import type { Entry } from './documents';
@@ -14,14 +14,14 @@ const leastGapDays = 20;
 
 const averageDaysInMonth = 30.4;
 
-/** Numbers all months in a row, so that the difference of two numbers is the months between them. */
-const toMonthNumber = (at: Instant): number => 12 * Number(at.slice(0, 4)) + Number(at.slice(5, 7));
-
 /**
- * Returns the number of the month of a date, or of some days later. People often give only a day, which is stored as
- * its first moment in their time zone. Adding half a day brings that moment into the same day in UTC.
+ * Returns the number of the month of an entry's day, or of some days later. All months are numbered in a row, so the
+ * difference of two numbers is the months between them.
  */
-const monthOfDay = (at: Instant, daysLater = 0): number => toMonthNumber(daysAfter(at, daysLater + 0.5));
+function monthOfDay({ day }: Entry, daysLater: number): number {
+  const laterDay = daysAfter(instant(day), daysLater);
+  return 12 * Number(laterDay.slice(0, 4)) + Number(laterDay.slice(5, 7));
+}
 
 export const lowerMedian = (values: readonly number[]): number | undefined =>
   values.toSorted((first, second) => first - second)[Math.floor((values.length - 1) / 2)];
@@ -37,17 +37,17 @@ function findRhythm(dates: readonly Instant[]): number {
 }
 
 /** Whether a period has begun that the payments so far do not cover. So a late payment leaves room for the next. */
-function isDue(at: Instant, paymentDates: readonly Instant[], rhythm: number): boolean {
-  const first = paymentDates[0];
-  const last = paymentDates.at(-1);
+function isDue(entry: Entry, series: readonly Entry[], rhythm: number): boolean {
+  const first = series[0];
+  const last = series.at(-1);
   if (!first || !last) return true;
-  const monthsCoveredAfterFirst = (paymentDates.length - 1) * rhythm;
-  const countMonthsSinceFirst = (daysLater: number) => monthOfDay(at, daysLater) - monthOfDay(first, daysLater);
+  const monthsCoveredAfterFirst = (series.length - 1) * rhythm;
+  const countMonthsSinceFirst = (daysLater: number) => monthOfDay(entry, daysLater) - monthOfDay(first, daysLater);
   if (countMonthsSinceFirst(0) > monthsCoveredAfterFirst) return true;
 
   // A payment near the end of a month can be an early one for the next month. Moving both dates a week ahead shows it.
   const isEarlyPayment = countMonthsSinceFirst(earlyPayment.days) > monthsCoveredAfterFirst;
-  return isEarlyPayment && daysBetween(last, at) >= earlyPayment.leastGapDays;
+  return isEarlyPayment && daysBetween(last.datedAt, entry.datedAt) >= earlyPayment.leastGapDays;
 }
 
 /**
@@ -59,14 +59,11 @@ export function findSeries(entries: readonly Entry[], latestAt: Instant): Entry[
   const byDate = sortBy(entries, ['datedAt', 'sequence']);
   const rhythm = findRhythm(byDate.map(({ datedAt }) => datedAt));
   const series: Entry[] = [];
-  const paymentDates: Instant[] = [];
   for (const entry of byDate) {
-    if (!isDue(entry.datedAt, paymentDates, rhythm)) continue;
-    series.push(entry);
-    paymentDates.push(entry.datedAt);
+    if (isDue(entry, series, rhythm)) series.push(entry);
   }
-  if (paymentDates.length !== 2) return series;
-  const daysSinceSecond = daysBetween(paymentDates[1] ?? latestAt, latestAt);
+  if (series.length !== 2) return series;
+  const daysSinceSecond = daysBetween(series[1]?.datedAt ?? latestAt, latestAt);
   const isThirdOverdue = daysSinceSecond > 31 * (rhythm + 1);
   return isThirdOverdue ? [] : series;
 }

@@ -27,7 +27,7 @@ export const rulePutBack: Rule = ({ rule: changes = [] }) => {
 /** Finds two officers who gave nearly all approvals of a year. Each pair has a count whose key begins with the year. */
 export const sameApprovers: Rule = (observed, name) => {
   const allPairs = tallied(observed, name);
-  const pairsByYear = groupBy(allPairs, ({ key }) => `${key}`.slice(0, 4));
+  const pairsByYear = groupBy(allPairs, ({ key }) => `${key}`.replace(/,.*/, ''));
   return [...pairsByYear.values()].flatMap((pairs) => {
     const outOf = sumBy(pairs, ({ count }) => count);
     return pairs

@@ -44,7 +44,12 @@ export const allRules = Object.keys(rules) as FindingRule[];
 export const applyRules = (names: readonly FindingRule[], observed: Observed): Finding[] =>
   names.flatMap((name) => {
     const applyRule = rules[name];
-    return applyRule(observed, name).map((result) => toFinding(name, result));
+    const results = applyRule(observed, name);
+    // An id names one finding. So a key that is still in use is nobody's former key.
+    const keys = new Set(results.map(({ key }) => key));
+    return results.map(({ formerKeys = [], ...result }) =>
+      toFinding(name, { ...result, formerKeys: formerKeys.filter((key) => !keys.has(key)) }),
+    );
   });
 
 /** Completes the result of a rule with its id, its times and the numbers of its events. */

@@ -1,7 +1,7 @@
 // The rule that finds use of a shared asset for which nobody was billed. A "gap" is what the meter ran between two
 // uses. If a tractor's meter ran 90 hours during uses and 10 hours in gaps, that year is a finding.
-import { Decimal, groupBy } from '@jointly/kernel';
-import { compact, uniqBy } from 'es-toolkit';
+import { Decimal, groupBy, localYear } from '@jointly/kernel';
+import { compact, uniq, uniqBy } from 'es-toolkit';
 import { inOrder, toPart, type Rule } from './rule';
 
 /** Gaps are a finding from this share of all that the meter ran. Test runs and moving the machine take less. */
@@ -12,7 +12,7 @@ const addUpUnits = (values: readonly string[]): Decimal =>
 
 /** Finds each year in which an asset's meter ran too much in the gaps between uses. */
 export const unbookedUse: Rule = ({ meter: meterMonths = [] }) => {
-  const byAssetAndYear = groupBy(meterMonths, ({ id, at }) => `${id} ${at.slice(0, 4)}`);
+  const byAssetAndYear = groupBy(meterMonths, ({ id, yearName }) => `${id} ${yearName}`);
   return [...byAssetAndYear].flatMap(([key, months]) => {
     const gaps = inOrder(months.flatMap((month) => month.gaps));
     const [firstMonth] = months;
@@ -30,6 +30,7 @@ export const unbookedUse: Rule = ({ meter: meterMonths = [] }) => {
     const quantity = { value: unbookedUnits.toFixed(), unit: firstMonth.unit };
     // Each month has the asset's id and title. The last gap gives the time.
     const asset = toPart({ ...firstMonth, ...lastGap });
-    return { key, steps, count: gaps.length, quantity, parts: [asset] };
+    const formerKeys = uniq(gaps.map(({ at }) => `${firstMonth.id} ${localYear(at, 'UTC')}`));
+    return { key, formerKeys, steps, count: gaps.length, quantity, parts: [asset] };
   });
 };

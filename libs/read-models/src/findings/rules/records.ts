@@ -1,5 +1,5 @@
-import { chunk } from 'es-toolkit';
-import { groupBy } from '@jointly/kernel';
+import { chunk, uniq } from 'es-toolkit';
+import { groupBy, localMonth } from '@jointly/kernel';
 import { mostSteps, type Found, type Observed, type PastAction } from '../observed';
 import { inOrder, toPart, type Rule } from './rule';
 
@@ -9,10 +9,11 @@ export const listRecordedPurchases = ({ record = [] }: Observed) =>
 
 /** Makes one finding of the records that were approved in the same month, since a list brings many at once. */
 function gatherByMonth(variant: NonNullable<Found['variant']>, records: readonly PastAction[]): Found[] {
-  const recordsByMonth = groupBy(inOrder(records), ({ at }) => at.slice(0, 7));
+  const recordsByMonth = groupBy(inOrder(records), ({ monthName }) => monthName);
   return [...recordsByMonth].flatMap(([month, recordsOfMonth]) =>
     chunk(recordsOfMonth, mostSteps).map((steps, index) => ({
       key: `${variant} ${month} ${index}`,
+      formerKeys: uniq(steps.map(({ at }) => `${variant} ${localMonth(at, 'UTC')} ${index}`)),
       steps,
       parts: steps.map(toPart),
       variant,
