@@ -243,6 +243,10 @@ test('The API lists joint actions of all kinds together, each with its available
     expect(await page.text()).toMatch(/<html lang="fr".*Pressed cold.*valable.*Presser 0.*Niger oil/s);
     const then = await fetch(`${server.url}/marks/${code}?at=2026-03-10`, { headers: { accept: 'text/html' } });
     expect(await then.text()).toMatch(/On 10 March.* it is.*<a href="\?language=en">See its status today/s);
+    const atNight = await fetch(`${server.url}/marks/${code}?at=2026-03-09T22:00Z`, {
+      headers: { accept: 'text/html' },
+    });
+    expect(await atNight.text()).toContain('On 10 March');
     const nothing = await fetch(`${server.url}/marks/NONE`, { headers: { accept: 'text/html' } });
     expect([nothing.status, nothing.headers.get('cache-control')]).toEqual([404, 'no-store']);
     expect(await nothing.text()).toContain('There is no licence with this code');

@@ -4,7 +4,7 @@
 import { hash } from 'node:crypto';
 import { checkEvent, formatNoteKey, parseNoteKey, type NoteKey } from '@jointly/audit';
 import type { IssuedRecord } from '@jointly/domain';
-import { canonicalJson } from '@jointly/kernel';
+import { canonicalJson, localDay } from '@jointly/kernel';
 import { Unusable } from './kept';
 import type { Report } from './report';
 import type { Translate } from './translate';
@@ -89,7 +89,7 @@ function describeContents({ identity, figures }: RecordFile, provenSequence: num
     entry: provenSequence,
     reliability,
     daysLate,
-    day: issuedAt.slice(0, 10),
+    day: localDay(issuedAt, 'UTC'),
   }).split('\n');
   return [
     { title: t('record.lender.of', { member }), lines: [...aboutLines, ...amounts] },

@@ -81,7 +81,7 @@ const describeOtherLogIds = ({ verdict: { otherLogIds = [] } }: Result, t: Trans
 
 const describeContents = (result: Result, t: Translate): string[] =>
   listAssociations(result).flatMap(({ association, events, first, last, root }) => [
-    t('verifier.events', { association, events, first: first.slice(0, 10), last: last.slice(0, 10) }),
+    t('verifier.events', { association, events, first: first.slice(0, 10), last: `${last.slice(0, 10)} (UTC)` }),
     t('verifier.root', { checkpoint: `${events} ${root.slice(0, 32)}` }),
   ]);
 

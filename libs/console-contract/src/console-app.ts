@@ -16,6 +16,7 @@ export interface Licence {
   readonly decidedAt: string;
   readonly endsAt: string;
   readonly at: string;
+  readonly timeZone: string;
 }
 
 /** Why no licence can be shown. */

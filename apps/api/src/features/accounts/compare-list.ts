@@ -4,7 +4,7 @@ import { Temporal } from 'temporal-polyfill';
 import { compare, partyFinderAmong, referenceOf, rowPartyFinder } from '@jointly/bank-statements';
 import { associationBook } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { instant, orThrow, parseMoney, type Instant } from '@jointly/kernel';
+import { instant, localDay, orThrow, parseMoney, type Instant } from '@jointly/kernel';
 import type { Viewer } from '../../core/rights/viewer';
 import type { BankRowsArgs } from './bank-list.args';
 import { inBook } from './book.args';
@@ -50,7 +50,7 @@ type Payment = ReturnType<typeof requirePayments>[number];
 function findCoverage(list: BankList, payments: readonly Payment[], args: BankRowsArgs, { clock }: ReadModels) {
   const { closing, isOfMessages } = list.summary ?? {};
   const days = payments.map(({ day }) => day).sort();
-  const firstDay = days[0] ?? clock.now().slice(0, 'YYYY-MM-DD'.length);
+  const firstDay = days[0] ?? localDay(clock.now(), list.timeZone);
   const lastRowDay = days.at(-1) ?? firstDay;
   // A balance from before the last row is not the closing one.
   const balanceAfterLastRow = closing && closing.day >= lastRowDay ? closing : undefined;

@@ -3,9 +3,9 @@ import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
 import { flatMapAsync, mapAsync, sortBy, uniq } from 'es-toolkit';
-import { enterpriseIdSchema, instantSchema, isInOrder, listTakerBaskets, localTime } from '@jointly/domain';
+import { enterpriseIdSchema, instantSchema, isInOrder, listTakerBaskets } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, groupBy, idsOf, type Instant } from '@jointly/kernel';
+import { described, groupBy, idsOf, localDay, type Instant } from '@jointly/kernel';
 import {
   defineDocument,
   directory,
@@ -74,7 +74,7 @@ export const pickupDay = defineField('Query', 'pickupDay', {
   waitsFor,
   async answer(viewer, args, models) {
     const { timeZone } = await requireAssociation(models);
-    const dayOf = (moment: Instant) => localTime(moment, timeZone).toPlainDate().toString();
+    const dayOf = (moment: Instant) => localDay(moment, timeZone);
     const running = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED'] });
     const billed = await models.orderRounds.rounds(billedPage, { phase: 'BILLED' });
     const now = models.clock.now();

@@ -1,6 +1,6 @@
 // The trainings and visits of a cluster, and how many came.
 import { Type, type Static } from '@sinclair/typebox';
-import { described, idsOf, nullable, orThrow, type Instant, type PersonId } from '@jointly/kernel';
+import { described, idsOf, localYear, nullable, orThrow, type Instant, type PersonId } from '@jointly/kernel';
 import {
   clusterShape,
   defineDocument,
@@ -12,6 +12,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { sortBy, uniq } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
+import { requireAssociation } from '../../core/queries/states';
 import { isFew } from '../../core/rights/small-groups';
 import type { Viewer } from '../../core/rights/viewer';
 import { hasEnded } from '../parties/has-ended';
@@ -106,6 +107,7 @@ export const attendance = defineField(clusterShape, 'attendance', {
  */
 async function loadAttendanceCounter(viewer: Viewer, allTrainings: readonly TrainingDocument[], models: ReadModels) {
   const isAgent = viewer.holds('CDA');
+  const { timeZone } = await requireAssociation(models);
   const delegates = await loadDelegates(models);
   const allGuestIds = allTrainings.flatMap(({ guestIds = [] }) => guestIds);
   const detailsByPerson = await loadDetails(uniq([...delegates.values(), ...allGuestIds]), models);
@@ -127,7 +129,7 @@ async function loadAttendanceCounter(viewer: Viewer, allTrainings: readonly Trai
     const people = uniq(attendeeIds).flatMap((id) => findDetails(id) ?? []);
     const withKnownSex = people.filter(({ sex }) => sex !== null);
     const withKnownAge = people.filter(({ yearOfBirth }) => yearOfBirth > 0);
-    const yearOfLastTraining = Number(heldTrainings.at(-1)?.heldAt.slice(0, 4));
+    const yearOfLastTraining = Number(localYear(heldTrainings.at(-1)?.heldAt ?? models.clock.now(), timeZone));
     return {
       members: members.size,
       guests: guests.size,

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { Temporal } from 'temporal-polyfill';
 import { licenceAt } from '@jointly/domain';
 import { clockTolerance, earliest, instant, later, orThrow, type Instant } from '@jointly/kernel';
 import type { AllReadModels } from '@jointly/installation';
@@ -14,15 +15,18 @@ export class MarkChecks {
 
   /**
    * Returns the licence as it is now, or as it was at the time `at`.
+   * @param isForPage whether a day in `at` begins in the association's time zone. For programs, it begins in UTC.
    * @throws Fault if there was no such licence, or if `at` is no time in the past
    */
-  async read(code: string, at?: unknown) {
+  async read(code: string, at: unknown, isForPage: boolean) {
     const { models } = this;
     const now = models.clock.now();
-    const time = at === undefined ? now : parsePastTime(at, now);
     // People may type the code with blanks, hyphens or small letters.
     const plainCode = code.replaceAll(/[\s-]/g, '').toUpperCase();
     const holder = await models.acrossAssociations.markHolderByCode(plainCode);
+    const settings = holder && (await models.of(holder.association).directory.association());
+    const timeZone = settings?.timeZone ?? 'UTC';
+    const time = at === undefined ? now : parsePastTime(at, now, isForPage ? timeZone : 'UTC');
     const licence = holder && licenceAt(holder.licences, time);
     if (!licence)
       throw new Fault(
@@ -32,7 +36,7 @@ export class MarkChecks {
       );
     const { association, markId, enterpriseId } = holder;
     const { directory, qualityMarks } = models.of(association);
-    const { name: givenBy } = orThrow(await directory.association(), 'the association');
+    const { name: givenBy } = orThrow(settings, 'the association');
     const [mark] = await qualityMarks.marksById([markId]);
     const [enterprise] = await directory.enterprisesById([enterpriseId]);
     const { standing, products, decidedAt, endsAt, criteriaVersion } = licence;
@@ -40,7 +44,8 @@ export class MarkChecks {
     const { requirements } = orThrow(criteria[criteriaVersion - 1], 'the criteria of a licence');
     // A member that got the licence by mistake is not named in public.
     const name = enterprise && standing !== 'WITHDRAWN' ? models.name(enterprise.name) : null;
-    return { mark: title, givenBy, requirements, holder: name, standing, products, decidedAt, endsAt, at: time };
+    const times = { decidedAt, endsAt, at: time, timeZone };
+    return { mark: title, givenBy, requirements, holder: name, standing, products, ...times };
   }
 }
 
@@ -48,9 +53,11 @@ export class MarkChecks {
  * Reads a time that must not be in the future. A time that is only slightly ahead, as from a fast clock, counts as now.
  * @throws Fault
  */
-function parsePastTime(at: unknown, now: Instant): Instant {
+function parsePastTime(at: unknown, now: Instant, timeZone: string): Instant {
   try {
-    const time = instant(String(at));
+    const text = String(at);
+    const isDay = /^\d{4}-\d\d-\d\d$/.test(text);
+    const time = instant(isDay ? Temporal.PlainDate.from(text).toZonedDateTime(timeZone).epochMilliseconds : text);
     if (time <= later(now, clockTolerance)) return earliest(time, now);
   } catch {
     // An unreadable time gets the same answer as a future one.

@@ -1,5 +1,6 @@
 // Chooses a closed annual statement, and shows it beside its recomputation from the log.
 import type { ComponentChildren } from 'preact';
+import { localDay } from '@jointly/kernel';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Card, LinkButton, Menu, Notice, Row } from '../../components';
 import { nameOfYear } from '../../parts/money/year-name';
@@ -33,8 +34,9 @@ export const isArgumentRefused = (error: unknown, argument: string): boolean =>
 export const loadClosedStatements = async (visit: MemberVisit): Promise<readonly Statement[]> =>
   (await visit.query(document)).closedStatements ?? [];
 
+/** The key is a part of addresses, so it stays in UTC. */
 const toKey = ({ consortium, startsAt, number }: Statement): string =>
-  [consortium?.id, startsAt.slice(0, 10), number].filter(Boolean).join('.');
+  [consortium?.id, localDay(startsAt, 'UTC'), number].filter(Boolean).join('.');
 
 const listDays = ({ format }: MemberVisit, { startsAt, endsAt }: Statement) => ({
   from: format.field(startsAt),

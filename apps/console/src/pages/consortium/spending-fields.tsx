@@ -1,5 +1,6 @@
 // The fields of a budget, and of a motion to spend.
 import { days } from '@jointly/kernel';
+import { Temporal } from 'temporal-polyfill';
 import { Input } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
@@ -18,12 +19,12 @@ const lastQuarterMs = days(90);
 export function BudgetEnd({ name, of: data }: { readonly name: string; readonly of: MeetingCallData }) {
   const { t, format } = useVisit();
   const endOfYear = data.consortium?.years?.[0]?.endsAt ?? format.now;
-  const end = new Date(endOfYear);
-  const isYearAlmostOver = end.getTime() - Date.parse(format.now) < lastQuarterMs;
-  if (isYearAlmostOver) end.setUTCFullYear(end.getUTCFullYear() + 1);
+  const isYearAlmostOver = Date.parse(endOfYear) - Date.parse(format.now) < lastQuarterMs;
+  const localEnd = Temporal.Instant.from(endOfYear).toZonedDateTimeISO(format.timeZone);
+  const end = isYearAlmostOver ? localEnd.add({ years: 1 }) : localEnd;
   const label = t('meeting.call.budgetUntil');
   const hint = t('meeting.call.budgetHelp');
-  return <Input name={name} day="end" label={label} hint={hint} value={end.toISOString()} />;
+  return <Input name={name} day="end" label={label} hint={hint} value={end.toInstant().toString()} />;
 }
 
 /** Asks who gets the money: a listed supplier, or somebody whose name is typed. `row` is the prefix of the names. */

@@ -1,4 +1,5 @@
 // Shows the progress of an order round through its four steps: baskets, order, delivery and billing.
+import { lastMomentBefore } from '../../texts/moments';
 import { Notice, Steps } from '../../components';
 import { useVisit } from '../../visit';
 import type { Round } from './fields.query';
@@ -20,7 +21,7 @@ export function Progress({ round }: { readonly round: Round }) {
     );
   const formatDay = (moment: string | null) => moment && format.shortDay(moment);
   const orderDeadlineNote =
-    phase === 'CLOSED' && nextStep?.dueAt && t('round.due', { day: format.shortDay(nextStep.dueAt) });
+    phase === 'CLOSED' && nextStep?.dueAt && t('round.due', { day: format.shortDay(lastMomentBefore(nextStep.dueAt)) });
   const expectedDeliveryNote = deliveryAt && t('round.expected', { day: format.shortDay(deliveryAt) });
   const steps = [
     {

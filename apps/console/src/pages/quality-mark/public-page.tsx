@@ -17,7 +17,7 @@ export function markPage(request: Request, result: Licence | NoLicence): Respons
   const t = translatorFor(findLanguage(address.searchParams.get('language')) ?? languageOfBrowser(request.headers));
   const hasLicence = 'mark' in result;
   const isDayWrong = !hasLicence && result.status === 400;
-  const format = new Formatter(t, 'UTC', new Date().toISOString());
+  const format = new Formatter(t, hasLicence ? result.timeZone : 'UTC', new Date().toISOString());
   const visit = { address, t, format, refused: isDayWrong ? refuseDay(address) : undefined };
   const explain = (fault: NoLicence) => (fault.status === 404 ? t('qualityMark.check.notFound') : t.refusal(fault));
   const body = hasLicence ? (

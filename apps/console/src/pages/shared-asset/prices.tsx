@@ -127,13 +127,13 @@ export function Prices({ asset, children }: AssetProps & WithChildren) {
     return [label, describeTariff(tariff)] as const;
   });
   const earlierFacts = earlierTariffs.map((tariff) => {
-    const label = t('equipment.priceUntil', { day: format.day(tariff.end) });
+    const label = t('equipment.priceUntil', { day: format.lastDay(tariff.end) });
     return [label, describeTariff(tariff)] as const;
   });
   const hireFacts = hirePrices.map((hire) => {
     const label = t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified');
     const end = findEnd(asset, hire);
-    const earlierLabel = end && t('equipment.hire.until', { day: format.day(end) });
+    const earlierLabel = end && t('equipment.hire.until', { day: format.lastDay(end) });
     return [earlierLabel ?? label, describeHire(hire)] as const;
   });
   return (

@@ -1,5 +1,6 @@
 // Lists the functions that find news, each with what it searches.
 import type { ReadModels } from '@jointly/installation';
+import { localDay } from '@jointly/kernel';
 import { startOfNews, type FindNews } from '../../joint-actions/news';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './edited-terms';
 import { newsOfMarks } from './marks';
@@ -29,7 +30,7 @@ const firstOnly = { first: 1 };
 async function sampleSubjects(models: ReadModels) {
   const start = startOfNews(models);
   return {
-    phoneOrders: await models.proposals.recentPhoneOrders(start.slice(0, 10)),
+    phoneOrders: await models.proposals.recentPhoneOrders(localDay(start, 'UTC')),
     endedFundings: await models.fundings.endedSince(start),
     openFundings: await models.fundings.open(),
     meetings: await models.consortia.meetingsEndingAfter(start),

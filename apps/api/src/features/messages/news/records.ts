@@ -1,14 +1,13 @@
 // Tells a member its own part in a recorded action. The new records of one day are one piece of news, so that an
 // imported list costs one message.
 import { groupBy, partition } from 'es-toolkit';
-import { formatMoney } from '@jointly/kernel';
+import { daysBefore, formatMoney, localDay } from '@jointly/kernel';
 import type { PartChange } from '@jointly/read-models';
+import { requireAssociation } from '../../../core/queries/states';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 /** The most parts that one piece of news lists. The member's page has all. */
 const mostListed = 30;
-
-const dayOf = (at: string): string => at.slice(0, 10);
 
 const describePart = ({ title, kind, happenedAt, unit = '', part: { amount, quantity } }: PartChange) => ({
   title,
@@ -34,9 +33,13 @@ function toNews(changes: readonly PartChange[], latest: PartChange): FoundNews {
 
 export const newsOfRecords: FindNews = async (member, models) => {
   // Whole days are read. Otherwise the rest of a day's records would become other news after a week.
-  const changes = await models.recordedActions.partChangesFrom(dayOf(startOfNews(models)), member);
+  // The query takes a day in UTC. Two days earlier is early enough for every time zone.
+  const firstDay = localDay(daysBefore(startOfNews(models), 2), 'UTC');
+  const changes = await models.recordedActions.partChangesFrom(firstDay, member);
+  if (changes.length === 0) return [];
+  const { timeZone } = await requireAssociation(models);
   const [entries, laterChanges] = partition(changes, ({ change }) => change === 'ENTERED');
-  const entriesByDay = Object.values(groupBy(entries, ({ at }) => dayOf(at)));
+  const entriesByDay = Object.values(groupBy(entries, ({ at }) => localDay(at, timeZone)));
   return [...entriesByDay, ...laterChanges.map((change) => [change])].flatMap((group) => {
     const latest = group.at(-1);
     return latest && isRecent(latest.at, models) ? toNews(group, latest) : [];

@@ -1,5 +1,6 @@
 // The tabs "To receive" and "To pay" of a book. Each lists the open items of one side. Advances and next year's bills
 // are not in the total. If the list fits on one page, they stand apart in a second table.
+import { lastLocalDay } from '@jointly/kernel';
 import { withQuery } from '../../../address/with-query';
 import { graphql } from '../../../api/graphql';
 import {
@@ -159,7 +160,7 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
 export function byUrgency({ format }: MemberVisit, items: readonly Item[]): Item[] {
   // A key that sorts as text. "z" comes after every date.
   const toSortKey = ({ standing, dueAt }: Item) =>
-    `${standing === 'OVERDUE' ? 0 : 1} ${dueAt ? format.field(dueAt) : 'z'}`;
+    `${standing === 'OVERDUE' ? 0 : 1} ${dueAt ? lastLocalDay(dueAt, format.timeZone) : 'z'}`;
   return items
     .map((item) => ({ item, key: toSortKey(item) }))
     .sort((a, b) => format.compare(a.key, b.key) || format.compare(a.item.party?.name ?? '', b.item.party?.name ?? ''))

@@ -46,18 +46,19 @@ const document = graphql(
  */
 export async function myDay(visit: Visit, server: Server): Promise<PageContent> {
   const { t } = visit;
-  // The API identifies a quarter by any moment within it.
-  const quarter = visit.format.noonOf(chooseDay(visit));
   const signIns = await server.everywhere();
   // Each association gets a visit of its own, with the person's rights in that association.
   const visits = await Promise.all(
     signIns.map(({ association, ask }) => loadMember({ ...server, ask }, visit, association)),
   );
+  // This page has no time zone of its own, so the first association says which day it is.
+  const day = chooseDay(visits.find(takesPart) ?? visit);
   const groups = await Promise.all(
     visits.filter(takesPart).map(async (associationVisit) => ({
       member: associationVisit,
       name: associationVisit.who.association?.name,
-      ...(await associationVisit.query(document, { quarter })),
+      // The API identifies a quarter by any moment within it.
+      ...(await associationVisit.query(document, { quarter: associationVisit.format.noonOf(day) })),
     })),
   );
   const othersTasks = groups.flatMap(({ member: associationVisit, name: association, stuck }) =>
@@ -79,7 +80,7 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
         ))}
       </TaskCard>
       <OthersTasks title={t('tasks.ofOthers')} rows={othersTasks} />
-      <Totals groups={groups} />
+      <Totals groups={groups} day={day} />
     </>,
   );
 }

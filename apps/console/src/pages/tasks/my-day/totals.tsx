@@ -1,4 +1,5 @@
 import { sumBy } from 'es-toolkit';
+import { Temporal } from 'temporal-polyfill';
 import { Card, EmptyState, Field, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { Money } from '../../../texts/formatter';
@@ -23,9 +24,7 @@ export function chooseDay(visit: Visit): string {
   const start = readDay(visit, 'day', 'start');
   if (start) return format.field(start);
   // The default is the 15th three months ago, since not every month has a 31st.
-  const earlier = new Date(format.now);
-  earlier.setUTCMonth(earlier.getUTCMonth() - 3, 15);
-  return format.field(earlier.toISOString());
+  return Temporal.PlainDate.from(format.field(format.now)).with({ day: 15 }).subtract({ months: 3 }).toString();
 }
 
 /** A row for each association that has totals. */
@@ -52,17 +51,18 @@ function convert(visit: Visit, { amount, currency }: Money, commonCurrency: stri
 }
 
 interface SettingsFormProps {
+  readonly day: string;
   readonly commonCurrency: string;
   readonly otherCurrencies: readonly string[];
 }
 
 /** The form that chooses the quarter and the exchange rates. */
-function SettingsForm({ commonCurrency, otherCurrencies }: SettingsFormProps) {
+function SettingsForm({ day, commonCurrency, otherCurrencies }: SettingsFormProps) {
   const visit = useVisit();
   const { t } = visit;
   return (
     <form class="inline">
-      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={chooseDay(visit)} />
+      <Field type="date" name="day" label={t('totals.dayInQuarter')} value={day} />
       {otherCurrencies.map((currency) => (
         <Field
           name={`rate-${currency}`}
@@ -77,7 +77,7 @@ function SettingsForm({ commonCurrency, otherCurrencies }: SettingsFormProps) {
 }
 
 /** The totals of several associations side by side, and added up in one currency at rates that the person states. */
-export function Totals({ groups }: { readonly groups: readonly Group[] }) {
+export function Totals({ groups, day }: { readonly groups: readonly Group[]; readonly day: string }) {
   const visit = useVisit();
   const { t, format } = visit;
   const rows = buildRows(groups);
@@ -86,7 +86,7 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   // Amounts in other currencies are converted to the first one.
   const [commonCurrency = '', ...otherCurrencies] = distinctCurrencies;
   const totalSaved = sumBy(savings, (saved) => convert(visit, saved, commonCurrency));
-  const form = <SettingsForm commonCurrency={commonCurrency} otherCurrencies={otherCurrencies} />;
+  const form = <SettingsForm day={day} commonCurrency={commonCurrency} otherCurrencies={otherCurrencies} />;
   return (
     <Card
       title={t('totals.title')}
