@@ -39,3 +39,44 @@ export const preferIfSet = {
     },
   }),
 };
+
+const utcDayMessage =
+  'This is a date in UTC or in the server’s time zone. Use localDay, lastLocalDay, localMonth or localYear of the kernel.';
+
+const timeWords = 'at now time moment instant date deadline due start end from since until asOf later earliest latest';
+const timeFunctions = /^(toISOString|toJSON|daysAfter|daysBefore|lastMomentBefore|(start|end)Of[A-Z]\w*)$/;
+
+/** The bounds of the year, the month and the day in "2026-12-31T21:00:00.000Z". */
+const dateBounds = ['0,4', '0,7', '0,10', '5,7', '5,10', '8,10'];
+
+/** Gives "dueAt" for `bill.dueAt`, and "now" for `clock.now()`. */
+function readLastName(node) {
+  const inner = node.property ?? node.callee ?? node.expression ?? node.left;
+  return inner ? readLastName(inner) : (node.name ?? '');
+}
+
+function isTime(node) {
+  const name = readLastName(node);
+  const lastWord = name.replace(/^.*(?=[A-Z])/, '').toLowerCase();
+  return timeFunctions.test(name) || timeWords.split(' ').some((word) => word === name || word === lastWord);
+}
+
+/** Reads `10` or `'YYYY-MM-DD'.length`. */
+const readBound = (node) => node.value ?? node.object?.value?.length;
+
+/** Refuses cutting a day, a month or a year out of a time. It knows times by their names. */
+export const noUtcDay = {
+  create(context) {
+    const report = (node) => context.report({ node, message: utcDayMessage });
+    return {
+      'CallExpression[callee.property.name=/^(slice|substring|substr)$/]'(node) {
+        if (isTime(node.callee.object) && dateBounds.includes(node.arguments.map(readBound).join())) report(node);
+      },
+      "CallExpression[callee.property.name='split'][arguments.0.value=/^[T-]$/]"(node) {
+        if (isTime(node.callee.object)) report(node);
+      },
+      'CallExpression[callee.property.name=/^[gs]et(UTC)?(FullYear|Month|Date|Day)$/]': report,
+      'CallExpression[callee.property.name=/^to(Locale)?DateString$/]': report,
+    };
+  },
+};

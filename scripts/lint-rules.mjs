@@ -1,5 +1,5 @@
 // The project's own rules for oxlint. .oxlintrc.json says where each one applies.
-import { noHandWrittenIdiom, preferIfSet } from './lint-idioms.mjs';
+import { noHandWrittenIdiom, noUtcDay, preferIfSet } from './lint-idioms.mjs';
 
 /** A rule that refuses the code that any of the selectors finds. */
 const refuse = (message, selectors) => ({
@@ -76,6 +76,7 @@ export default {
       'MemberExpression[object.name=/^(it|test|describe)$/][property.name=/^(only|skip|todo|failing)$/]',
       'CallExpression[callee.name=/^(fit|xit|xtest|fdescribe|xdescribe)$/]',
     ]),
+    'no-utc-day': noUtcDay,
     'no-vague-parameter': refuse('Name the parameter for what it holds.', [
       `:function > Identifier.params[name=${vagueName}]`,
       `:function > AssignmentPattern.params > Identifier.left[name=${vagueName}]`,

@@ -71,6 +71,22 @@ const forbidden: readonly (readonly [risk: string, rule: string, file: string, s
         `export const x = (lines: { row: number }[]): unknown => ${code};`,
       ] as const,
   ),
+  ...[
+    'bill.dueAt.slice(0, 10)',
+    "bill.dueAt.slice(0, 'YYYY-MM'.length)",
+    "bill.dueAt.split('T')[0]",
+    'new Date(bill.dueAt).toISOString().substring(0, 4)',
+    'new Date(bill.dueAt).getUTCFullYear()',
+    'new Date(bill.dueAt).toLocaleDateString()',
+  ].map(
+    (code, index) =>
+      [
+        code,
+        'jointly(no-utc-day)',
+        `apps/api/src/day${index}.ts`,
+        `export const x = (bill: { dueAt: string }): unknown => ${code};`,
+      ] as const,
+  ),
   [
     'a non-null assertion',
     'typescript(no-non-null-assertion)',
