@@ -9,9 +9,12 @@ import { SimulatedWorld } from './simulated-world';
 export const foundedAt = instant('2026-10-05T08:00:00Z');
 /** No record is about an earlier day. */
 export const resultsStartAt = instant('2025-06-01T00:00:00Z');
-export const timeZone = 'Africa/Addis_Ababa';
-/** Midnight in Addis Ababa. */
-export const yearEndsAt = instant('2026-12-31T21:00:00Z');
+
+/** East of UTC, on it, west of it, with clocks that change at midnight in October and April, and half a day ahead. */
+const timeZones = ['Africa/Addis_Ababa', 'Africa/Dakar', 'America/Guayaquil', 'Africa/Cairo', 'Pacific/Fiji'];
+
+/** Consecutive numbers go through all time zones. */
+export const chooseTimeZone = (number: number): string => timeZones[number % timeZones.length]!;
 
 export const members = [1, 2, 3, 4, 5].map(memberId);
 export const buyerId = 'supplier_buyer';
@@ -27,8 +30,9 @@ const furtherOfficers = [
 export const officers = [...[...cast.officers, ...furtherOfficers].map(([person]) => person), cast.custodian];
 
 /** Founds the association. The coordinator and a treasurer have firms of their own, and sometimes the verifier too. */
-export function found(dice: Dice): SimulatedWorld {
+export function found(dice: Dice, timeZone = chooseTimeZone(0)): SimulatedWorld {
   const world = new SimulatedWorld(foundedAt);
+  world.timeZone = timeZone;
   const rules = {
     // Bills are small here, and three of them should make a good record.
     paymentReference: etb(100),

@@ -3,7 +3,7 @@
 // The names that begin with `any` are generators of fast-check.
 import { mapKeys, mapValues, omit } from 'es-toolkit';
 import fc from 'fast-check';
-import { yearEndsAt } from './founding';
+import { chooseTimeZone } from './founding';
 import { associationMoves } from './moves/association';
 import { inConsortium } from './moves/business';
 import { campaign } from './moves/campaign';
@@ -37,23 +37,38 @@ const subjects: Readonly<Record<string, Moves>> = {
   ...businessMoves,
   ...commonMoves,
   record: movesOf(record),
+  // Each step takes six hours. A saved history may need those alone.
+  clock: { 'six hours pass': () => undefined },
 };
 
-type Step = readonly [subject: string, move: string, seed: number, manner: Manner];
+/**
+ * Marks a saved step that does not do what its move says. A move that `only prepares` brings a joint action to its
+ * stage, and finds nothing to act on there.
+ */
+type Shortfall = `refused with ${string}` | 'only prepares';
+
+export type Step = readonly [subject: string, move: string, seed: number, manner: Manner, shortfall?: Shortfall];
 
 export interface History {
   /** Chooses the association's rules, and what the laws pick, such as the days at which they cut. */
   readonly seed: number;
+  /** Absent for Addis Ababa. */
+  readonly timeZone?: string;
   readonly steps: readonly Step[];
 }
 
-export function playHistory({ seed, steps }: History, play = new Play(seed)): Play {
-  for (const [subject, name, stepSeed, manner] of steps) {
-    const move = subjects[subject]?.[name];
-    if (!move) throw new Error(`There is no move "${subject}: ${name}".`);
-    play.step(`${subject}: ${name}`, move, stepSeed, manner).wait(0.25);
+export function playStep(play: Play, [subject, name, seed, manner]: Step): void {
+  const move = subjects[subject]?.[name];
+  if (!move) throw new Error(`There is no move "${subject}: ${name}".`);
+  play.step(`${subject}: ${name}`, move, seed, manner);
+}
+
+export function playHistory(history: History, play = new Play(history), takeStep = playStep): Play {
+  for (const step of history.steps) {
+    takeStep(play, step);
+    play.wait(0.25);
   }
-  play.world.passTime(yearEndsAt);
+  play.world.passTime(play.world.yearEndsAt);
   return play;
 }
 
@@ -121,17 +136,21 @@ function addRecords({ seed, steps }: History): History {
   return { seed, steps: [...steps, ...fc.sample(anyStepFrom([...groups, earlierMoves]), { seed, numRuns: 25 })] };
 }
 
-export const anyHistory = anyBeginning.map(addRecords);
+export const anyHistory = anyBeginning.map((beginning): History => ({
+  ...addRecords(beginning),
+  timeZone: chooseTimeZone(beginning.seed),
+}));
 
-const buildTour = (moves: readonly (readonly [string, string])[]): History => ({
+const buildTour = (moves: readonly (readonly [string, string])[], zoneNumber = 0): History => ({
   seed: 0,
+  timeZone: chooseTimeZone(zoneNumber),
   steps: moves.map((move) => [...move, 0, 'after a rejection']),
 });
 
 /** A tour is a fixed history that plays each move once, with its plainest choices. So no command is played by luck. */
 export const tours: Readonly<Record<string, History>> = {
-  ...mapValues(movesByKind, (_, kind) => buildTour(listMoves(kind))),
-  record: buildTour([...listMoves('record'), ['record', 'it is billed after all, or no longer']]),
+  ...mapValues(movesByKind, (_, kind) => buildTour(listMoves(kind), Object.keys(movesByKind).indexOf(kind) + 1)),
+  record: buildTour([...listMoves('record'), ['record', 'it is billed after all, or no longer']], 2),
   business: buildTour([...wholeCourses(Object.keys(businessMoves)), ['payments', 'most debts are paid']]),
   'all kinds': buildTour([...wholeCourses(Object.keys(movesByKind)), ...Object.keys(commonMoves).flatMap(listMoves)]),
 };

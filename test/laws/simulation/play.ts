@@ -61,13 +61,15 @@ export class Play {
   book: string | undefined;
   /** If set, members pledge so much that no single pledge or grant decides whether a target is reached. */
   isWellFunded = false;
+  /** Whether the last step ended early, because its move found nothing to act on. */
+  hasFoundNothing = false;
   private manner: Manner = 'plainly';
 
   constructor(
-    foundingSeed = 0,
+    { seed = 0, timeZone }: { readonly seed?: number; readonly timeZone?: string } = {},
     private readonly hasAsides = true,
   ) {
-    this.world = found(new Dice(foundingSeed));
+    this.world = found(new Dice(seed), timeZone);
   }
 
   get now(): Instant {
@@ -93,7 +95,7 @@ export class Play {
     this.world.origin = `${title} ${seed}`;
     this.dice = new Dice(seed);
     this.manner = manner;
-    attempt(() => move(this));
+    this.hasFoundNothing = !attempt(() => move(this));
     return this;
   }
 
@@ -228,12 +230,14 @@ export class Play {
 const copyFields = <Original extends object>(original: Original): Original =>
   Object.assign(clone(original), mapValues(original, clone));
 
-/** Plays a move as far as it finds something to act on. */
-export function attempt(move: () => unknown): void {
+/** Plays a move as far as it finds something to act on. @returns whether it came to its end */
+export function attempt(move: () => unknown): boolean {
   try {
     move();
+    return true;
   } catch (error) {
     if (!(error instanceof NothingToDo)) throw error;
+    return false;
   }
 }
 

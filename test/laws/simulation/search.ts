@@ -14,11 +14,15 @@ interface Finding {
 }
 
 /** Plays a history and checks the laws in turn. Returns the first breach, or undefined if all laws hold. */
-export async function findBreach(history: History, laws: readonly Law[]): Promise<Finding | undefined> {
-  const play = new Play(history.seed);
+export async function findBreach(
+  history: History,
+  laws: readonly Law[],
+  playAll: (history: History, start: Play) => Play = playHistory,
+): Promise<Finding | undefined> {
+  let play = new Play(history);
   let currentLaw: Law | undefined;
   try {
-    playHistory(history, play);
+    play = playAll(history, play);
     await withFigures(play.world, async (figures) => {
       for (const law of laws) {
         currentLaw = law;

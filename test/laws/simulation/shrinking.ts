@@ -9,12 +9,12 @@ interface Cut {
 }
 
 /** Leaves out ever smaller runs of steps. It begins at the end, since later steps depend on earlier ones. */
-function* shorten({ seed, steps }: History, from: Cut): Generator<fc.Value<History>> {
+function* shorten({ steps, ...setting }: History, from: Cut): Generator<fc.Value<History>> {
   let { size, end } = from;
   while (size >= 1) {
     while (end > 0) {
       const start = Math.max(0, end - size);
-      yield new fc.Value({ seed, steps: steps.toSpliced(start, end - start) }, { size, end: start });
+      yield new fc.Value({ ...setting, steps: steps.toSpliced(start, end - start) }, { size, end: start });
       end -= size;
     }
     size = Math.floor(size / 2);
@@ -23,16 +23,17 @@ function* shorten({ seed, steps }: History, from: Cut): Generator<fc.Value<Histo
 }
 
 /**
- * Tries one simplification at a time: the seed 0, the plain manner, or one step less. It tries no other seeds, since a
- * seed that is merely smaller makes no simpler story.
+ * Tries one simplification at a time: the seed 0, the usual time zone, the plain manner, or one step less. It tries no
+ * other seeds, since a seed that is merely smaller makes no simpler story.
  */
-function* simplify({ seed, steps }: History): Generator<History> {
-  if (seed !== 0) yield { seed: 0, steps };
+function* simplify({ steps, ...setting }: History): Generator<History> {
+  if (setting.seed !== 0) yield { ...setting, seed: 0, steps };
+  if (setting.timeZone) yield { seed: setting.seed, steps };
   for (const [index, [subject, move, stepSeed, manner]] of steps.entries()) {
-    if (manner !== 'plainly') yield { seed, steps: steps.with(index, [subject, move, stepSeed, 'plainly']) };
-    if (stepSeed !== 0) yield { seed, steps: steps.with(index, [subject, move, 0, manner]) };
+    if (manner !== 'plainly') yield { ...setting, steps: steps.with(index, [subject, move, stepSeed, 'plainly']) };
+    if (stepSeed !== 0) yield { ...setting, steps: steps.with(index, [subject, move, 0, manner]) };
   }
-  for (const index of steps.keys()) yield { seed, steps: steps.toSpliced(index, 1) };
+  for (const index of steps.keys()) yield { ...setting, steps: steps.toSpliced(index, 1) };
 }
 
 /** fast-check shrinks a list from its front, item by item. That would take hundreds of long plays. */

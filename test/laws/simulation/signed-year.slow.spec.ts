@@ -5,7 +5,7 @@ import { daysAfter, daysBefore, later } from '@jointly/kernel';
 import { omit, range } from 'es-toolkit';
 import fc from 'fast-check';
 import { withFigures } from './figures';
-import { members, yearEndsAt } from './founding';
+import { members } from './founding';
 import { anyHistory, playHistory, tours, type History } from './history';
 import { explainedSavings, signedYear } from './laws/signed-year';
 import { toAuditLog } from './laws/period-replay';
@@ -14,8 +14,8 @@ import { Play } from './play';
 
 /** Begins so many days before the year's end, so that bills, payments and corrections come after it. */
 function playLate(history: History, days: number): Play {
-  const play = new Play(history.seed);
-  play.world.passTime(daysBefore(yearEndsAt, days));
+  const play = new Play(history);
+  play.world.passTime(daysBefore(play.world.yearEndsAt, days));
   return playHistory(history, play);
 }
 
@@ -57,6 +57,7 @@ describe('Closed statements and explained savings', () => {
     async (fields) => {
       const history = { seed: 0, steps: tours['all kinds']!.steps.slice(0, 4) };
       const play = playLate(history, 60);
+      const { yearEndsAt } = play.world;
       play.step('the year is closed', () => play.officer(CloseYear, { yearEndsAt, cashCounted: etb(0) }));
       const index = play.world.log.findIndex(({ type }) => type === 'YearClosed');
       const closing = play.world.log[index]!;
@@ -69,6 +70,7 @@ describe('Closed statements and explained savings', () => {
 test('The late entries of a year have a machine’s use of December, and not that of January', async () => {
   const history: History = { seed: 0, steps: [['machine', 'a member uses it', 0, 'plainly']] };
   const play = playLate(history, 40);
+  const { yearEndsAt } = play.world;
   play.world.passTime(daysAfter(yearEndsAt, 8));
   const [inDecember, inJanuary] = [-2, 2].map((days, index) => {
     const startsAt = daysAfter(yearEndsAt, days + 0.5);

@@ -1,5 +1,6 @@
+import { Temporal } from 'temporal-polyfill';
 import { aggregateOf, World } from '@jointly/domain/testing';
-import { earliest, eventId, latest, nextDue } from '@jointly/kernel';
+import { earliest, eventId, instant, latest, nextDue } from '@jointly/kernel';
 import type { Command, Instant, RecordedEvent, StreamId } from '@jointly/kernel';
 
 /**
@@ -9,6 +10,11 @@ import type { Command, Instant, RecordedEvent, StreamId } from '@jointly/kernel'
 export class SimulatedWorld extends World {
   readonly streams = new Set<StreamId>();
   private readonly counts = new Map<string, number>();
+
+  /** The local midnight at which 2026 ends. */
+  get yearEndsAt(): Instant {
+    return instant(Temporal.PlainDate.from('2027-01-01').toZonedDateTime(this.timeZone).epochMilliseconds);
+  }
 
   override command(...[definition, data, actor, circumstances = {}]: Parameters<World['command']>): Command {
     const origin = `${circumstances.cause?.eventId ?? this.origin} ${definition.type} ${actor}`;

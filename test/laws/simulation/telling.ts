@@ -5,7 +5,7 @@ import type { Deed, Play } from './play';
 const hiddenFields = new Set(['evidence', 'reason', 'clusterId', 'title', 'source', 'reference', 'said']);
 const longestLine = 200;
 
-/** Describes a command's input in few words. An instant is cut to its date, and an id is shown without its field. */
+/** Describes a command's input in few words. An instant is cut to its UTC date, and an id is shown without its field. */
 function describeValue(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value).replace(/T[\d:.]+Z$/, '');
   if (Array.isArray(value)) return `[${value.map(describeValue).join('; ')}]`;

@@ -1,10 +1,9 @@
 // Judges members' debts from joint actions by their accounts. Amounts are in minor units.
 import { groupBy, sortBy, sumBy } from 'es-toolkit';
-import { isPrepayment, paymentOfDifference, wholeBillId } from '@jointly/domain';
+import { isPrepayment, localTime, paymentOfDifference, wholeBillId } from '@jointly/domain';
 import type { PlainAccount } from '@jointly/domain/testing';
-import { days, daysAfter, instant, later, latest, sumMinor, type Instant } from '@jointly/kernel';
+import { daysAfter, instant, later, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { isMembersBill, listItems, type AccountItem } from '../books';
-import { yearEndsAt } from '../founding';
 import type { SimulatedWorld } from '../simulated-world';
 import { keepLatest, listEvents, listStates, type Commitment } from './records';
 
@@ -17,13 +16,14 @@ export interface Debt {
   readonly commitment: Commitment | undefined;
 }
 
-/** The local midnight that ends a due day. The association's clocks never change. */
-export function findMidnight(dueAt: Instant): Instant {
-  const anyMidnight = Date.parse(yearEndsAt);
-  return instant(anyMidnight + days(Math.ceil((Date.parse(dueAt) - anyMidnight) / days(1))));
+/** The local midnight that ends a due day. */
+export function findMidnight(dueAt: Instant, timeZone: string): Instant {
+  const dueDay = localTime(later(dueAt, -1), timeZone);
+  return instant(dueDay.startOfDay().add({ days: 1 }).startOfDay().epochMilliseconds);
 }
 
-const findLastMoment = (dueAt: Instant): Instant => latest(dueAt, later(findMidnight(dueAt), -1));
+const findLastMoment = (dueAt: Instant, timeZone: string): Instant =>
+  latest(dueAt, later(findMidnight(dueAt, timeZone), -1));
 
 const jointKinds = ['bulkPurchase', 'orderRound', 'sharedAsset', 'jointSale', 'campaign', 'consortium'];
 
@@ -44,7 +44,9 @@ function judgeDebt(world: SimulatedWorld, account: PlainAccount, bills: AccountI
   const [bill] = standingBills;
   if (!bill) return undefined;
   const billsByDueDate = groupBy(standingBills, (item) => findDueDate(account, item));
-  const parts = Object.values(billsByDueDate).map((billsOfPart) => judgePart(account, billsOfPart, now));
+  const parts = Object.values(billsByDueDate).map((billsOfPart) =>
+    judgePart(account, billsOfPart, now, world.timeZone),
+  );
   const paymentsCount = !isUnbilledPrepayment(world, account, bill) && !isOwnUse(account, bill);
   const isBroken = parts.some(({ isMissed, isLate }) => isMissed || (isLate && paymentsCount));
   const isPaid = parts.every(({ isSettled }) => isSettled) && parts.some(({ hasTimelyPayment }) => hasTimelyPayment);
@@ -64,14 +66,15 @@ const findDueDate = ({ items }: PlainAccount, { dues }: AccountItem): Instant =>
   dues.findLast(({ by }) => items.get(by)!.left > 0)!.dueAt;
 
 /** Judges the bills of a debt that are due on one date. Goods that the member did not sign for never count against it. */
-function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: Instant) {
+function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: Instant, timeZone: string) {
   const dueAt = findDueDate(account, bills[0]!);
-  const settlements = bills.flatMap((bill) => listSettlements(account, bill, dueAt));
+  const lastMoment = findLastMoment(dueAt, timeZone);
+  const settlements = bills.flatMap((bill) => listSettlements(account, bill, dueAt, lastMoment));
   const sumOf = (...ways: Way[]) => sumMinor(settlements.filter(({ way }) => ways.includes(way)));
   const unsigned = sumBy(bills, ({ observed }) => observed?.unsigned ?? 0);
   const open = sumBy(bills, (bill) => bill.open);
   const isSettled = open + sumOf('written off') <= unsigned;
-  const isOverdue = !isSettled && now > findLastMoment(dueAt);
+  const isOverdue = !isSettled && now > lastMoment;
   const exceedsUnsigned = (minor: number) => minor > 0 && minor + open > unsigned;
   const lost = sumOf('by others') + (dueAt <= now ? sumOf('written off', 'by a guarantee') : 0);
   return {
@@ -87,8 +90,7 @@ function judgePart(account: PlainAccount, bills: readonly AccountItem[], now: In
 
 type Way = 'on time' | 'late' | 'very late' | 'set off' | 'by others' | 'by a guarantee' | 'written off';
 
-function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, dueAt: Instant) {
-  const lastMoment = findLastMoment(dueAt);
+function listSettlements({ items, matches }: PlainAccount, bill: AccountItem, dueAt: Instant, lastMoment: Instant) {
   const graceEndsAt = latest(lastMoment, daysAfter(dueAt, bill.observed?.graceDays ?? 0));
   function findWay(creditId: string): Way {
     const { kind, payer, guaranteed, countsFrom, paidAt, datedAt } = items.get(

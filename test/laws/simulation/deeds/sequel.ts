@@ -67,7 +67,7 @@ const usualPaymentCount = 10;
 function payAroundMidnight(play: Play): void {
   const openBills = listDebts(play.world).filter(countsForTrust);
   const bills = openBills.filter(() => play.dice.below(openBills.length) < usualPaymentCount);
-  const payments = bills.map((bill) => ({ bill, ...choosePayment(bill, play.dice) }));
+  const payments = bills.map((bill) => ({ bill, ...choosePayment(bill, play) }));
   for (const { bill, ...payment } of sortBy(payments, ['paidAt'])) {
     play.world.passTime(payment.paidAt);
     pay(play, bill, payment);
@@ -75,8 +75,8 @@ function payAroundMidnight(play: Play): void {
 }
 
 /** A payment comes in the last minute, or a minute late, or in part, or from a guarantor, or without evidence. */
-function choosePayment({ dues, open }: AccountItem, dice: Dice) {
-  const midnight = findMidnight(dues.at(-1)!.dueAt);
+function choosePayment({ dues, open }: AccountItem, { dice, world }: Play) {
+  const midnight = findMidnight(dues.at(-1)!.dueAt, world.timeZone);
   const inTime = { paidAt: later(midnight, -60_000), evidence: paper };
   return dice.pick([
     inTime,

@@ -14,7 +14,6 @@ import {
 } from '@jointly/read-models';
 import { listItems, type AccountItem } from '../books';
 import { withReadModels } from '../figures';
-import { yearEndsAt } from '../founding';
 import type { SimulatedWorld } from '../simulated-world';
 import { requireSame, requireThat, type Law } from './law';
 
@@ -73,8 +72,8 @@ const readReviews = (world: SimulatedWorld) =>
     };
     return [
       await read({ periodStartsAt: null, periodEndsAt: null }),
-      await read({ periodStartsAt: null, periodEndsAt: yearEndsAt }),
-      await read({ periodStartsAt: yearEndsAt, periodEndsAt: null }),
+      await read({ periodStartsAt: null, periodEndsAt: world.yearEndsAt }),
+      await read({ periodStartsAt: world.yearEndsAt, periodEndsAt: null }),
     ] as const;
   });
 

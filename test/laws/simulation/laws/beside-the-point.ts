@@ -72,22 +72,22 @@ function exemptLeaversShares(play: Play, { action, whose: { party } }: AccountIt
   return isLeaving ? [new RegExp(`^${action.id} ${party.id} `), new RegExp(`^${party.id} reliability$`)] : [];
 }
 
-const asides: Law = {
+export const asides: Law = {
   title: 'Law 3, an equal baseline, a new title or a change to an unordered article',
-  async check({ history, play }) {
+  async check({ history, play, onNothingToCheck }) {
     const hasAsides = play.story.some((line) => typeof line === 'string' && line.startsWith('aside'));
-    if (!hasAsides) return;
-    const withoutAsides = playHistory(history, new Play(history.seed, false));
+    if (!hasAsides) return onNothingToCheck?.();
+    const withoutAsides = playHistory(history, new Play(history, false));
     await requireSameFigures(play, withoutAsides);
   },
 };
 
-const enteredLater: Law = {
+export const enteredLater: Law = {
   title: 'Law 3, a payment that is entered later with its evidence',
-  async check({ history, play }) {
+  async check({ history, play, onNothingToCheck }) {
     const dice = new Dice(history.seed);
     const bills = listDebts(play.world).filter(isMembersBill);
-    if (bills.length === 0) return;
+    if (bills.length === 0) return onNothingToCheck?.();
     const bill = dice.pick(bills.toReversed());
     const dayCount = dice.pick([70, 12, 35]);
     const enter = (fork: Play) => pay(fork, bill, { paidAt: play.now, evidence: paper });

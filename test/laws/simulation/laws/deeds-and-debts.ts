@@ -13,7 +13,7 @@ import { checkRecords, checkRows, type Expected } from '../deeds/rows';
 import { playSequel } from '../deeds/sequel';
 import { Dice } from '../dice';
 import { withFigures, type Figures } from '../figures';
-import { foundedAt, members, resultsStartAt, yearEndsAt } from '../founding';
+import { foundedAt, members, resultsStartAt } from '../founding';
 import type { Play } from '../play';
 import { requireSame, type Law } from './law';
 
@@ -47,7 +47,13 @@ async function checkPlay(play: Play, figures: Figures, dice: Dice): Promise<void
 
   // A cut at the very moment of a deed or a due date shows on which side it counts.
   const moments = [now, ...[...expected.participation, ...commitments].map(({ at }) => at)];
-  const cuts = uniq([yearEndsAt, dice.pick(moments), dice.pick(moments), play.inDays(1), play.inDays(2)]).sort();
+  const cuts = uniq([
+    play.world.yearEndsAt,
+    dice.pick(moments),
+    dice.pick(moments),
+    play.inDays(1),
+    play.inDays(2),
+  ]).sort();
   await checkRows(play, figures, expected, resultsStartAt, [foundedAt]);
   await checkRows(play, figures, expected, resultsStartAt, cuts);
   await checkRows(play, figures, expected, cuts[0]!, cuts.slice(1, 3));

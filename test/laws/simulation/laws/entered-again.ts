@@ -12,13 +12,14 @@ import { allExcept, type Law } from './law';
 
 export const enteredAgain: Law = {
   title: 'Law 3, an invoice that is voided and entered again',
-  async check({ history: { seed }, play }) {
+  async check({ history: { seed }, play, onNothingToCheck }) {
     const actions = ['bulkPurchase', 'orderRound'].flatMap((kind) => listActions(play, kind));
     const invoiced = actions.filter((id) => play.ids(id, 'invoiceId').length > 0);
-    if (invoiced.length === 0) return;
+    if (invoiced.length === 0) return onNothingToCheck?.();
     const actionId = new Dice(seed).pick(invoiced);
     const plain = play.fork().step('officers catch up, and days pass', (fork) => catchUp(fork, actionId), seed);
     const changed = plain.fork().step('the invoice is entered again', (fork) => enterAgain(fork, actionId), seed);
+    if (changed.world.log.length === plain.world.log.length) return onNothingToCheck?.();
     const exempt = exemptHeldPrepayments(plain, changed, actionId);
     await requireSameFigures(changed, plain, allExcept(exempt));
   },

@@ -18,7 +18,7 @@ import { verdict } from './verdict';
 import { wasOffered } from './was-offered';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
-const startingOver: Law = {
+export const startingOver: Law = {
   title: 'Law 8, processes that start over add nothing',
   async check({ play }) {
     const added = play.fork().world.startOver();

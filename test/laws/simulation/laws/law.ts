@@ -8,6 +8,8 @@ export interface Played {
   readonly history: History;
   readonly play: Play;
   readonly figures: Figures;
+  /** A law calls this if the history gives it nothing to compare. A saved history then fails. */
+  readonly onNothingToCheck?: () => void;
 }
 
 /** Something that must be true after every history. docs/simulation.md lists the laws. */

@@ -12,7 +12,7 @@ import type { ResultLine, ResultRow, ResultSheet } from '@jointly/indicators';
 import { days, instant, later, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { Dice } from '../dice';
 import { addUpResultLines, type Figures } from '../figures';
-import { foundedAt, members, resultsStartAt, yearEndsAt } from '../founding';
+import { foundedAt, members, resultsStartAt } from '../founding';
 import { requireSame, requireThat, type Law, type Played } from './law';
 
 export const partsAddUp: Law = {
@@ -36,7 +36,7 @@ function chooseCuts({ history, play }: Played): Instant[] {
   const dice = new Dice(history.seed + 1);
   const anyMoment = () => dice.pick(play.world.log).recordedAt;
   const anyDay = () => instant(`${later(anyMoment(), days(1)).slice(0, 10)}T00:00:00Z`);
-  return uniq([foundedAt, yearEndsAt, anyDay(), anyDay(), anyMoment(), play.inDays(1)]).sort();
+  return uniq([foundedAt, play.world.yearEndsAt, anyDay(), anyDay(), anyMoment(), play.inDays(1)]).sort();
 }
 
 async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<void> {

@@ -15,11 +15,12 @@ import {
 } from '@jointly/read-models';
 import { pick, uniq } from 'es-toolkit';
 import { addUpResultLines, createFigureQueries, withReadModels } from '../figures';
-import { members, yearEndsAt } from '../founding';
+import { members } from '../founding';
 import type { Play } from '../play';
+import type { SimulatedWorld } from '../simulated-world';
 import { requireSame, requireThat, type Law } from './law';
 
-const secondYearEndsAt = daysAfter(yearEndsAt, 365);
+const listYearEnds = ({ yearEndsAt }: SimulatedWorld) => [yearEndsAt, daysAfter(yearEndsAt, 365)] as const;
 
 const listEntries = ({ log }: World): Entry[] =>
   entriesOf(log.filter(({ association }) => association === testAssociation));
@@ -33,7 +34,8 @@ function closeBooks(play: Play, endsAt: Instant): void {
 }
 
 /** Returns the exports under three permits: for all times, for the first year, and for the second. */
-function exportYears(world: World) {
+function exportYears(world: SimulatedWorld) {
+  const [yearEndsAt, secondYearEndsAt] = listYearEnds(world);
   return withReadModels(world, [facts, accounts, directory], async (open) => {
     const entries = listEntries(world);
     const books = { accounts: new AccountQueries(open(accounts)), directory: new DirectoryQueries(open(directory)) };
@@ -111,7 +113,7 @@ export const signedYear: Law = {
   isSlow: true,
   async check({ play }) {
     const closed = play.fork();
-    for (const endsAt of [yearEndsAt, secondYearEndsAt])
+    for (const endsAt of listYearEnds(play.world))
       closed.step('the year is closed', () => closeBooks(closed, endsAt), Date.parse(endsAt) / 1000);
     for (const exported of await exportYears(closed.world)) {
       requireRecomputed(exported);

@@ -4,7 +4,6 @@ import { sortBy, sumBy, uniq } from 'es-toolkit';
 import { groupBy, later, sumMinor, type Instant } from '@jointly/kernel';
 import { AccountQueries, accounts, wholeList, type InBook, type Reader } from '@jointly/read-models';
 import { withReadModels } from '../figures';
-import { yearEndsAt } from '../founding';
 import { requireSame, type Law } from './law';
 
 /** A ledger entry, or a change of an item's open amount. */
@@ -98,7 +97,7 @@ async function checkCashBook({ queries, entries, named: bookFilter }: Book, date
 }
 
 /** Checks the book's totals at the year's end, and at the dates and numbers of up to eight of its entries. */
-async function checkBook(book: Book): Promise<void> {
+async function checkBook(book: Book, yearEndsAt: Instant): Promise<void> {
   const step = Math.ceil(book.entries.length / 4);
   const samples = book.entries.filter(({ belongsAt }, index) => index % step === 0 || belongsAt).slice(0, 8);
   for (const { sequence, at, datedAt, belongsAt } of samples)
@@ -117,6 +116,7 @@ export const storedTotals: Law = {
     withReadModels(world, [accounts], async (open) => {
       const reader = open(accounts);
       const rows = await reader.from('entries').select('book').execute();
-      for (const book of uniq(rows.map((row) => row.book))) await checkBook(await openBook(reader, book));
+      for (const book of uniq(rows.map((row) => row.book)))
+        await checkBook(await openBook(reader, book), world.yearEndsAt);
     }),
 };

@@ -1,7 +1,7 @@
 // What happens outside joint actions: time, membership, dues and the association's own books.
 import * as domain from '@jointly/domain';
 import { etb, oilCluster, paper } from '@jointly/domain/testing';
-import { foundedAt, members, yearEndsAt } from '../founding';
+import { foundedAt, members } from '../founding';
 import { created, type Play } from '../play';
 import { reason, type Moves } from './course';
 import { markMoves } from './mark';
@@ -35,6 +35,7 @@ export function leave(play: Play): void {
 }
 
 export function closeYear(play: Play): void {
+  const { yearEndsAt } = play.world;
   play.world.passTime(yearEndsAt);
   play.officer(domain.CloseYear, { yearEndsAt, cashCounted: etb(0), isBankCompared: true });
 }
@@ -117,5 +118,5 @@ export const associationMoves: Moves = {
   'days pass': (play) => play.wait(play.dice.pick([1, 5, 12])),
   'months pass': (play) => play.wait(play.dice.pick([40, 40, 130])),
   'the year is closed': closeYear,
-  'the year is reopened': (play) => play.officer(domain.ReopenYear, { yearEndsAt, reason }),
+  'the year is reopened': (play) => play.officer(domain.ReopenYear, { yearEndsAt: play.world.yearEndsAt, reason }),
 };

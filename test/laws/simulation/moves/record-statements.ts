@@ -1,10 +1,10 @@
 // What officers state about a purchase, a sale, a fair or a month of a machine that has happened.
 import { sumBy } from 'es-toolkit';
-import { withWholeDays, type RecordInput, type RecordRow } from '@jointly/domain';
+import { calendarLater, withWholeDays, type RecordInput, type RecordRow } from '@jointly/domain';
 import { etb, oilCluster, paper, price, supplierId } from '@jointly/domain/testing';
 import { daysBefore, earliest, money, type Instant } from '@jointly/kernel';
 import type { Dice } from '../dice';
-import { buyerId, members, timeZone, yearEndsAt } from '../founding';
+import { buyerId, members } from '../founding';
 import type { Play } from '../play';
 
 export const receipt = { uri: 'file:receipt.jpg', sha256: 'c'.repeat(64) };
@@ -48,14 +48,15 @@ function anyFair(dice: Dice): Amounts {
 }
 
 /** Some members also used the machine on the first day of the month. */
-function anyUses(dice: Dice, happenedAt: Instant): Amounts {
+function anyUses(dice: Dice, happenedAt: Instant, timeZone: string): Amounts {
   const dayOfMonth = Number(new Date(happenedAt).toLocaleDateString('en', { timeZone, day: 'numeric' }));
-  const days = dayOfMonth > 1 ? [happenedAt, daysBefore(happenedAt, dayOfMonth - 1)] : [happenedAt];
+  const days =
+    dayOfMonth > 1 ? [happenedAt, calendarLater(happenedAt, { days: 1 - dayOfMonth }, timeZone)] : [happenedAt];
   const rows = days.flatMap((usedAt) => anyRows(dice, ['3', '1.5', '7']).map((row) => ({ ...row, usedAt })));
   return { unit: 'h', amount: etb(dice.typed(2000)), priceAlone: price('130'), rows };
 }
 
-const amountsByKind: Record<RecordKind, (dice: Dice, happenedAt: Instant) => Amounts> = {
+const amountsByKind: Record<RecordKind, (dice: Dice, happenedAt: Instant, timeZone: string) => Amounts> = {
   PURCHASE: (dice) => (dice.oneIn(4) ? anyMixedGoods(dice) : anyGoods(dice, ['12', '11.37', '7'])),
   SALE: (dice) => anyGoods(dice, ['6', '5.55', '9']),
   CAMPAIGN: anyFair,
@@ -63,8 +64,8 @@ const amountsByKind: Record<RecordKind, (dice: Dice, happenedAt: Instant) => Amo
 };
 
 /** The day may lie before the members' admission, or in a year that is closed. */
-export const anyPastDay = ({ dice, now }: Play): Instant =>
-  dice.pick([now, daysBefore(now, 26), daysBefore(now, 400), daysBefore(earliest(now, yearEndsAt), 1)]);
+export const anyPastDay = ({ dice, now, world }: Play): Instant =>
+  dice.pick([now, daysBefore(now, 26), daysBefore(now, 400), daysBefore(earliest(now, world.yearEndsAt), 1)]);
 
 /** Only the first two make a saving hard. */
 export const anyComparison = (dice: Dice, happenedAt: Instant) =>
@@ -95,10 +96,10 @@ export function anyStatement(play: Play, kind: RecordKind): RecordInput {
     title: 'Done together',
     reference: `R-${number}`,
     happenedAt,
-    ...amountsByKind[kind](dice, happenedAt),
+    ...amountsByKind[kind](dice, happenedAt, world.timeZone),
     ...(kind !== 'SALE' && dice.maybe({ tax: money(61_01, 'ETB') })),
     ...anyComparison(dice, happenedAt),
     ...anySettlement(dice, kind),
   };
-  return withWholeDays(statement, timeZone);
+  return withWholeDays(statement, world.timeZone);
 }

@@ -6,7 +6,7 @@ import { money, parseStreamId, type Instant } from '@jointly/kernel';
 import { isMembersBill, listDebts } from '../books';
 import { listEvents } from '../deeds/records';
 import { NothingToDo } from '../dice';
-import { buyerId, members, timeZone } from '../founding';
+import { buyerId, members } from '../founding';
 import type { Play } from '../play';
 import { closeYear } from './association';
 import { advance, ending, reason, type Course, type Detours } from './course';
@@ -40,7 +40,7 @@ const recordNew = (play: Play, kind: RecordKind = play.dice.pick(recordKinds)): 
   advance(play, record, enterRecord(play, anyStatement(play, kind)));
 
 export const correcting = (change: (statement: Input, play: Play) => Input) => (play: Play, recordId: string) => {
-  const statement = domain.withWholeDays(change(readStatement(play, recordId), play), timeZone);
+  const statement = domain.withWholeDays(change(readStatement(play, recordId), play), play.world.timeZone);
   return play.officer(domain.RecordJointAction, { ...statement, corrects: recordId });
 };
 

@@ -1,7 +1,7 @@
 // Enters a case as a billed record, some days after it has happened.
 import { withWholeDays, type RecordInput } from '@jointly/domain';
 import { oilCluster, paper, secondTreasurer, supplierId } from '@jointly/domain/testing';
-import { buyerId, timeZone } from '../../founding';
+import { buyerId } from '../../founding';
 import { enterRecord } from '../../moves/record';
 import { receipt } from '../../moves/record-statements';
 import type { Play } from '../../play';
@@ -39,7 +39,7 @@ function enter(play: Play, papers: Case): void {
   play.wait(5);
   // A sale's gain would be soft if its approver had sold too. The second treasurer has no firm.
   play.firstApprovers = [secondTreasurer];
-  enterRecord(play, withWholeDays(statement, timeZone));
+  enterRecord(play, withWholeDays(statement, play.world.timeZone));
   buyerPays(play);
 }
 

@@ -9,7 +9,7 @@ import { listEvents } from '../../deeds/records';
 import { Dice } from '../../dice';
 import { payDebts } from '../../endings/ending';
 import { addUpResultLines, withFigures } from '../../figures';
-import { foundedAt, members, timeZone } from '../../founding';
+import { foundedAt, members } from '../../founding';
 import { recordKinds } from '../../moves/record-statements';
 import { Play } from '../../play';
 import { requireSame, type Law } from '../law';
@@ -32,17 +32,19 @@ const listOtherWays = (isPaid: boolean): Readonly<Record<string, Partial<Way>>> 
 
 export const anyWay: Law = {
   title: 'Law 12, the way does not matter',
-  async check({ history }) {
+  async check({ history, play }) {
+    // The case follows from the seed alone. All scripted histories have the seed 0, and would repeat one case.
+    if (history.seed === 0) return;
     const dice = new Dice(history.seed + 12);
     const papers = anyCase(dice, dice.pick(recordKinds));
     const isPaid = dice.oneIn(2);
-    await requireSameByEachWay(papers, isPaid);
-    await requireNoTrust(papers, isPaid);
+    await requireSameByEachWay(papers, isPaid, play.world.timeZone);
+    await requireNoTrust(papers, isPaid, play.world.timeZone);
   },
 };
 
-const enter = (way: Partial<Way>, papers: Case): Play =>
-  new Play().step('it is entered', (play) => way[papers.kind]?.(play, papers));
+const enter = (way: Partial<Way>, papers: Case, timeZone: string): Play =>
+  new Play({ timeZone }).step('it is entered', (play) => way[papers.kind]?.(play, papers));
 
 /** All plays end on the same day, when unpaid bills are overdue. Commitments are judged at the last event. */
 function finish(play: Play, isPaid: boolean): Play {
@@ -51,13 +53,13 @@ function finish(play: Play, isPaid: boolean): Play {
   return play.step('the end', () => play.officer(RegisterSupplier, { name: 'Last' }));
 }
 
-export async function requireSameByEachWay(papers: Case, isPaid: boolean): Promise<void> {
-  const long = finish(enter(longWay, papers), isPaid);
+export async function requireSameByEachWay(papers: Case, isPaid: boolean, timeZone: string): Promise<void> {
+  const long = finish(enter(longWay, papers, timeZone), isPaid);
   requireSame('The refusals on the long way', Object.fromEntries(long.refusals), {}, long);
   const expected = await readFigures(long);
   for (const [name, way] of Object.entries(listOtherWays(isPaid))) {
     if (!way[papers.kind]) continue;
-    const play = finish(enter(way, papers), isPaid);
+    const play = finish(enter(way, papers, timeZone), isPaid);
     requireSame(`The audit ${name}`, { remarks: listRemarksOfAudit(play.world.log) }, { remarks: [] }, play);
     requireSame(`The figures ${name}, against the long way`, await readFigures(play), expected, play);
   }
@@ -65,7 +67,10 @@ export async function requireSameByEachWay(papers: Case, isPaid: boolean): Promi
 
 async function readFigures(play: Play): Promise<object> {
   const lines = await withFigures(play.world, ({ results }) => results.lines());
-  return pickBy(Object.fromEntries([...sumBalances(play), ...sumResults(lines)]), (figure) => figure !== 0);
+  return pickBy(
+    Object.fromEntries([...sumBalances(play), ...sumResults(lines, play.world.timeZone)]),
+    (figure) => figure !== 0,
+  );
 }
 
 /** The ledger accounts of the joint action itself differ by kind. A record does not name a sale's carrier. */
@@ -83,7 +88,7 @@ function sumBalances({ world }: Play): Map<string, number> {
 }
 
 /** Adds up the results for each kind, member and local day. */
-function sumResults(lines: readonly ResultLine[]): Map<string, number> {
+function sumResults(lines: readonly ResultLine[], timeZone: string): Map<string, number> {
   const sums = new Map<string, number>();
   for (const { action, enterprise, at, amounts } of lines) {
     const subject = `${kindOfAction(action)} ${enterprise} ${new Date(at).toLocaleDateString('sv', { timeZone })}`;
@@ -98,11 +103,11 @@ function sumResults(lines: readonly ResultLine[]): Map<string, number> {
  * Members are trusted as if nothing had happened, even if they confirm their rows and pay at once. An unpaid bill counts
  * as overdue, like dues, but only if its member has confirmed. Here all but the first member confirm.
  */
-export async function requireNoTrust(papers: Case, isPaid: boolean): Promise<void> {
+export async function requireNoTrust(papers: Case, isPaid: boolean, timeZone: string): Promise<void> {
   const confirming = papers.rows.slice(1).map(({ enterpriseId }) => enterpriseId);
-  const recorded = enter(asRecord, papers).step('members confirm', (play) => confirmRows(play, confirming));
+  const recorded = enter(asRecord, papers, timeZone).step('members confirm', (play) => confirmRows(play, confirming));
   const debtors = isPaid || papers.kind === 'SALE' ? [] : confirming;
-  const idle = await readTrust(finish(new Play(), isPaid));
+  const idle = await readTrust(finish(new Play({ timeZone }), isPaid));
   const reliability = idle.reliability.map((figure) => ({ ...figure, overdue: debtors.includes(figure.id) ? 1 : 0 }));
   const shown = await readTrust(finish(recorded, isPaid));
   requireSame('The trust after a record', shown, { ...idle, reliability }, recorded);
