@@ -1,6 +1,6 @@
 import type { History } from './history';
 import { noDeadEnd } from './laws/no-dead-end';
-import { findBreach } from './search';
+import { replaySaved } from './saved';
 
 const stories: Record<string, History['steps']> = {
   'a consortium’s invoice that nobody may approve has a credit note': [
@@ -12,6 +12,6 @@ const stories: Record<string, History['steps']> = {
 it.each(Object.entries(stories))(
   'A simulated history leaves no joint action that people can’t finish if %s',
   async (_title, steps) => {
-    expect((await findBreach({ seed: 0, steps }, [noDeadEnd]))?.report).toBeUndefined();
+    expect(await replaySaved({ law: noDeadEnd, seed: 0, steps }, [])).toBeUndefined();
   },
 );

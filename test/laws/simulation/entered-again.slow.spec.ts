@@ -1,7 +1,6 @@
 import type { History } from './history';
-import { quickLaws } from './laws';
 import { enteredAgain } from './laws/entered-again';
-import { findBreach } from './search';
+import { replaySaved } from './saved';
 
 const stories: Record<string, History['steps']> = {
   'mediators lowered a prepayment': [
@@ -53,7 +52,7 @@ const stories: Record<string, History['steps']> = {
 it.each(Object.entries(stories))(
   'Entering an invoice again changes no reported figure if %s',
   async (_title, steps) => {
-    expect((await findBreach({ seed: 0, steps }, quickLaws))?.report).toBeUndefined();
+    expect(await replaySaved({ law: enteredAgain, seed: 0, steps })).toBeUndefined();
   },
 );
 
@@ -67,5 +66,5 @@ it('Entering a credit note again keeps the tax on what mediators took off a bill
     ['round', 'an invoice is voided and entered again', 350093, 'plainly'],
     ['round', 'the supplier sends a credit note', 669071, 'plainly'],
   ];
-  expect((await findBreach({ seed: 580033, steps }, [enteredAgain]))?.report).toBeUndefined();
+  expect(await replaySaved({ law: enteredAgain, seed: 580033, steps }, [])).toBeUndefined();
 });

@@ -1,21 +1,10 @@
-import type { History } from './history';
-import { quickLaws } from './laws';
-import { findBreach } from './search';
+import { enteredAgain } from './laws/entered-again';
+import { pocket } from './laws/pocket';
+import { replaySaved, type SavedHistory } from './saved';
 
-const histories: Record<string, History> = {
-  'a corrected weight changes an advance after the sharing': {
-    seed: 0,
-    steps: [['sale of a consortium', 'a weight is corrected after the sharing', 8, 'plainly']],
-  },
-  'a consortium that is being dissolved calls for capital': {
-    seed: 0,
-    steps: [
-      ['consortium', 'a member sells shares', 0, 'plainly'],
-      ['consortium', 'it is dissolved', 796802, 'plainly'],
-      ['consortium', 'it calls for capital', 0, 'plainly'],
-    ],
-  },
+const histories: Record<string, SavedHistory> = {
   'a second invoice is entered again after a dispute and a hand-out': {
+    law: enteredAgain,
     seed: 232438,
     steps: [
       ['purchase', 'an inspection is corrected after the bills', 0, 'plainly'],
@@ -27,54 +16,18 @@ const histories: Record<string, History> = {
       ['purchase', 'members took other quantities', 703336, 'plainly'],
     ],
   },
-  'mediators take more off a prepayment than the bill asks': {
-    seed: 0,
-    steps: [
-      ['purchase', 'runs its course', 117188, 'plainly'],
-      ['disputes', 'mediators lower a bill', 825330, 'plainly'],
-    ],
-  },
   'an invoice is entered again whose reduction has paid another bill': {
+    law: enteredAgain,
     seed: 904251,
     steps: [
       ['association', 'dues are charged', 0, 'without approval'],
       ['purchase', 'members with a good record need not pay ahead', 505962, 'plainly'],
       ['disputes', 'mediators decide twice', 0, 'plainly'],
-      ['machine', 'the grant is withdrawn', 0, 'plainly'],
-    ],
-  },
-  'a payment is entered after rent was set off against its bill': {
-    seed: 119624,
-    steps: [
-      ['machine', 'members share a run', 0, 'plainly'],
-      ['machine', 'runs its course', 828781, 'plainly'],
-      ['machine', 'it is retired', 0, 'plainly'],
-      ['payments', 'a payment is entered for the wrong member', 0, 'plainly'],
-      ['machine', 'runs its course', 317126, 'plainly'],
-      ['association', 'dues are charged', 0, 'plainly'],
-      ['machine', 'the grant is withdrawn', 0, 'plainly'],
-      ['machine', 'hours are billed as booked', 293044, 'plainly'],
-      ['machine', 'a held booking is confirmed and shortened', 283170, 'plainly'],
-      ['machine', 'the cost of a run is corrected', 197506, 'plainly'],
-      ['machine', 'runs its course', 0, 'plainly'],
-      ['machine', 'a member uses it', 816404, 'plainly'],
-      ['association', 'the year is closed', 0, 'plainly'],
-      ['payments', 'a debt is written off', 0, 'plainly'],
-      ['machine', 'the surplus is shared out', 0, 'plainly'],
-      ['association', 'the books get an opening list', 446132, 'plainly'],
-      ['machine', 'hours are billed as booked', 903903, 'plainly'],
-      ['machine', 'the funding is cancelled and begun again', 0, 'plainly'],
-    ],
-  },
-  'mediators lower a prepayment before the first invoice': {
-    seed: 0,
-    steps: [
-      ['purchase', 'a member that has not paid ahead is left out', 161957, 'plainly'],
-      ['disputes', 'mediators lower a bill', 0, 'plainly'],
-      ['purchase', 'members took other quantities', 0, 'plainly'],
+      ['machine', 'the grant is withdrawn', 0, 'plainly', 'only prepares'],
     ],
   },
   'an invoice is entered again after decisions on both the prepayment and the bill': {
+    law: enteredAgain,
     seed: 850661,
     steps: [
       ['purchase', 'members pay all ahead', 747858, 'plainly'],
@@ -84,6 +37,7 @@ const histories: Record<string, History> = {
     ],
   },
   'a credit note is entered again after mediators lowered the prepayment': {
+    law: enteredAgain,
     seed: 279533,
     steps: [
       ['purchase', 'members pay all ahead', 0, 'plainly'],
@@ -93,6 +47,7 @@ const histories: Record<string, History> = {
     ],
   },
   'a credit note is entered again that was billed together with its invoice': {
+    law: enteredAgain,
     seed: 410484,
     steps: [
       ['machine', 'runs its course', 0, 'plainly'],
@@ -106,6 +61,7 @@ const histories: Record<string, History> = {
     ],
   },
   'a credit note follows goods that were rejected, billed and then accepted': {
+    law: enteredAgain,
     seed: 0,
     steps: [
       ['purchase', 'runs its course', 975620, 'plainly'],
@@ -114,6 +70,7 @@ const histories: Record<string, History> = {
     ],
   },
   'an invoice in three parts is entered again after a hand-out': {
+    law: enteredAgain,
     seed: 0,
     steps: [
       ['purchase', 'members pay all ahead', 647056, 'plainly'],
@@ -125,32 +82,28 @@ const histories: Record<string, History> = {
     ],
   },
   'a round’s invoice with a shared line is entered again after a hand-out': {
+    law: enteredAgain,
     seed: 0,
     steps: [
       ['round', 'everybody pays', 535896, 'plainly'],
       ['round', 'a hand-out is corrected', 0, 'plainly'],
     ],
   },
-  'a round’s relief exceeds its shared lines': {
-    seed: 730225,
-    steps: [
-      ['consortium', 'a member leaves the association', 435586, 'plainly'],
-      ['round', 'the receipt is corrected', 710567, 'plainly'],
-    ],
-  },
   'the later of two freight invoices is disputed and entered again': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'freight is invoiced first', 725071, 'plainly'],
       ['purchase', 'everybody pays', 754396, 'plainly'],
       ['disputes', 'mediators lower a bill', 1160, 'plainly'],
       ['purchase', 'freight is invoiced later', 404410, 'plainly'],
       ['purchase', 'freight is invoiced later', 388505, 'plainly'],
-      ['payments', 'a write-off is reversed', 767274, 'plainly'],
+      ['clock', 'six hours pass', 0, 'plainly'],
       ['disputes', 'mediators lower a bill', 614906, 'plainly'],
     ],
     seed: 3,
   },
   'a credit note is entered again twice, and its odd cent moves': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'runs its course', 808909, 'plainly'],
       ['purchase', 'an inspection is corrected after the bills', 13, 'plainly'],
@@ -162,6 +115,7 @@ const histories: Record<string, History> = {
     seed: 2,
   },
   'an overdue bill of two items is entered again, and one of them was paid': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'the goods are invoiced again', 393135, 'plainly'],
       ['purchase', 'an invoice is voided', 691159, 'plainly'],
@@ -170,6 +124,7 @@ const histories: Record<string, History> = {
     seed: 483488,
   },
   'an invoice is entered again beside a later one for the same goods': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'an inspection is corrected after the bills', 69070, 'after a rejection'],
       ['purchase', 'an invoice is voided and entered again', 662939, 'without approval'],
@@ -179,6 +134,7 @@ const histories: Record<string, History> = {
     seed: 125486,
   },
   'a bill that continues a prepayment is disputed and entered again': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'the terms now ask for a prepayment', 999981, 'plainly'],
       ['purchase', 'the goods are invoiced again', 962574, 'plainly'],
@@ -188,6 +144,7 @@ const histories: Record<string, History> = {
     seed: 741872,
   },
   'a bill is entered again during its dispute, while the member has credit': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'members with a good record need not pay ahead', 415070, 'plainly'],
       ['disputes', 'a bill is disputed', 6505, 'plainly'],
@@ -196,6 +153,7 @@ const histories: Record<string, History> = {
     seed: 16,
   },
   'freight that was billed together with a voiding is voided after a decision': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'freight is invoiced later', 460662, 'plainly'],
       ['disputes', 'a bill is disputed', 51583, 'plainly'],
@@ -205,6 +163,7 @@ const histories: Record<string, History> = {
     seed: 39358,
   },
   'an invoice that lowered a decided bill is voided': {
+    law: pocket,
     steps: [
       ['purchase', 'an inspection is corrected after the bills', 188490, 'on paper'],
       ['purchase', 'the goods are invoiced again', 613812, 'plainly'],
@@ -217,6 +176,7 @@ const histories: Record<string, History> = {
     seed: 10,
   },
   'a round’s credit note with a shared line is entered again after a hand-out': {
+    law: enteredAgain,
     steps: [
       ['round', 'runs its course', 11, 'after a rejection'],
       ['round', 'the supplier sends a credit note', 684650, 'plainly'],
@@ -225,6 +185,7 @@ const histories: Record<string, History> = {
     seed: 999993,
   },
   'the later of a debt’s two items is decided, and its invoice is entered again': {
+    law: enteredAgain,
     steps: [
       ['round', 'the supplier sends a credit note', 618434, 'on paper'],
       ['round', 'another invoice arrives', 4, 'plainly'],
@@ -234,6 +195,7 @@ const histories: Record<string, History> = {
     seed: 8,
   },
   'an increase follows a lifted reduction, and its invoice is entered again': {
+    law: enteredAgain,
     steps: [
       ['round', 'runs its course', 78476, 'after a rejection'],
       ['payments', 'a payment is entered late', 500913, 'plainly'],
@@ -246,6 +208,7 @@ const histories: Record<string, History> = {
     seed: 12,
   },
   'a reduction is lifted after a hand-out took back a later bill': {
+    law: enteredAgain,
     steps: [
       ['round', 'a member returns empties', 520005, 'plainly'],
       ['round', 'the supplier sends a credit note', 732617, 'plainly'],
@@ -256,19 +219,8 @@ const histories: Record<string, History> = {
     ],
     seed: 776331,
   },
-  'a hand-out follows a voided credit note whose excess waits for a decision': {
-    steps: [
-      ['purchase', 'the supplier sends a credit note', 26800, 'plainly'],
-      ['purchase', 'the goods are invoiced again', 364897, 'plainly'],
-      ['purchase', 'freight is invoiced later', 151885, 'plainly'],
-      ['purchase', 'an invoice is voided and entered again', 542717, 'plainly'],
-      ['purchase', 'freight is invoiced later', 418956, 'twice'],
-      ['purchase', 'an invoice is voided', 27837, 'plainly'],
-      ['purchase', 'members took other quantities', 541648, 'plainly'],
-    ],
-    seed: 999985,
-  },
   'a billing between two entries of an invoice gives credit': {
+    law: enteredAgain,
     seed: 947178,
     steps: [
       ['round', 'a member leaves the association', 377266, 'plainly'],
@@ -276,18 +228,8 @@ const histories: Record<string, History> = {
       ['machine', 'the funding is cancelled and begun again', 0, 'plainly'],
     ],
   },
-  'a prepayment is returned before a payment is entered late': {
-    seed: 0,
-    steps: [
-      ['campaign', 'the grant is withdrawn', 0, 'plainly'],
-      ['purchase', 'runs its course', 437303, 'plainly'],
-      ['sale', 'the buyer corrects its result', 74647, 'plainly'],
-      ['payments', 'a payment is entered late', 0, 'plainly'],
-      ['payments', 'most debts are paid', 232862, 'plainly'],
-    ],
-  },
 };
 
 it.each(Object.entries(histories))('The simulation’s laws (invariants) hold when %s', async (_title, history) => {
-  expect((await findBreach(history, quickLaws))?.report).toBeUndefined();
+  expect(await replaySaved(history)).toBeUndefined();
 });

@@ -1,13 +1,22 @@
-import type { History } from './history';
-import { quickLaws } from './laws';
-import { findBreach } from './search';
+import { startingOver } from './laws';
+import { allIsListed } from './laws/all-is-listed';
+import { asides, enteredLater } from './laws/beside-the-point';
+import { enteredAgain } from './laws/entered-again';
+import { mendedMistakeOf } from './laws/mended-mistake';
+import { noDeadEnd } from './laws/no-dead-end';
+import { ownFirm } from './laws/own-firm';
+import { pocket } from './laws/pocket';
+import { wasOffered } from './laws/was-offered';
+import { replaySaved, type SavedHistory } from './saved';
 
-const histories: Record<string, History> = {
+const histories: Record<string, SavedHistory> = {
   'freight was shared by the mistyped price of unlisted goods': {
+    law: mendedMistakeOf('goods that are not listed have too high a price', 'mended late'),
     seed: 234730,
     steps: [['round', 'members choose among several places', 759084, 'plainly']],
   },
   'a run of dues that charged only an officer’s firm is withdrawn': {
+    law: ownFirm,
     seed: 593085,
     steps: [
       ['association', 'dues are charged and taken back', 607231, 'plainly'],
@@ -15,6 +24,7 @@ const histories: Record<string, History> = {
     ],
   },
   'a shop price is corrected from a version that only dropped an unordered article': {
+    law: asides,
     seed: 929882,
     steps: [
       ['round', 'a member returns crates', 55513, 'plainly'],
@@ -27,6 +37,7 @@ const histories: Record<string, History> = {
     ],
   },
   'mediators lowered a raised bill, which is issued again after its grace period': {
+    law: enteredAgain,
     steps: [
       ['purchase', 'an order is moved after the bills', 925827, 'plainly'],
       ['purchase', 'an inspection is corrected after the bills', 815146, 'twice'],
@@ -38,8 +49,13 @@ const histories: Record<string, History> = {
     ],
     seed: 481339,
   },
-  'a bill below its prepayment is corrected': { seed: 444866, steps: [] },
+  'a bill below its prepayment is corrected': {
+    law: mendedMistakeOf('an invoice is corrected', 'withdrawn while it waits'),
+    seed: 444866,
+    steps: [],
+  },
   'mediators decide twice on a bill that was written off and then raised': {
+    law: allIsListed,
     seed: 951647,
     steps: [
       ['association', 'dues are charged, and their title, amount and due date are corrected', 785060, 'plainly'],
@@ -53,7 +69,7 @@ const histories: Record<string, History> = {
       ['payments', 'a payment moves to another member', 514910, 'without approval'],
       ['round', 'runs its course', 317600, 'plainly'],
       ['round', 'a member takes goods that are not listed after the bills', 863787, 'plainly'],
-      ['payments', 'a payment is entered for the wrong member', 405698, 'plainly'],
+      ['clock', 'six hours pass', 0, 'plainly'],
       ['association', 'dues are charged', 324272, 'without approval'],
       ['round', 'a basket is moved to another member', 578959, 'plainly'],
       ['round', 'a member is asked in place of a slip', 394801, 'without approval'],
@@ -67,6 +83,7 @@ const histories: Record<string, History> = {
     ],
   },
   'a credit note exceeds its invoice without tax': {
+    law: pocket,
     seed: 246068,
     steps: [
       ['purchase', 'an approved invoice is voided', 612799, 'plainly'],
@@ -74,8 +91,13 @@ const histories: Record<string, History> = {
       ['purchase', 'goods that are left over go to another member after the bills', 684674, 'plainly'],
     ],
   },
-  'the cost of a completed run is withdrawn and stated again': { seed: 239867, steps: [] },
+  'the cost of a completed run is withdrawn and stated again': {
+    law: mendedMistakeOf('a run has a wrong cost', 'withdrawn while it waits'),
+    seed: 239867,
+    steps: [],
+  },
   'the correction of a former member’s order waits': {
+    law: startingOver,
     seed: 123765,
     steps: [
       ['purchase', 'freight is invoiced first', 426876, 'after a rejection'],
@@ -84,8 +106,100 @@ const histories: Record<string, History> = {
       ['purchase', 'a member’s order is corrected after the bills', 216161, 'without approval'],
     ],
   },
+  'an officer records and calls the only guarantee, which is that of her own firm': {
+    law: wasOffered,
+    seed: 153398,
+    steps: [['consortium', 'its guarantee for a member is called', 207174, 'plainly']],
+  },
+  'a corrected weight changes an advance after the sharing': {
+    law: pocket,
+    seed: 0,
+    steps: [['sale of a consortium', 'a weight is corrected after the sharing', 8, 'plainly']],
+  },
+  'a consortium that is being dissolved calls for capital': {
+    law: noDeadEnd,
+    seed: 0,
+    steps: [
+      ['consortium', 'a member sells shares', 0, 'plainly'],
+      ['consortium', 'it is dissolved', 796802, 'plainly'],
+      ['consortium', 'it calls for capital', 0, 'plainly', 'refused with CONSORTIUM_OVER'],
+    ],
+  },
+  'mediators take more off a prepayment than the bill asks': {
+    law: pocket,
+    seed: 0,
+    steps: [
+      ['purchase', 'runs its course', 117188, 'plainly'],
+      ['disputes', 'mediators lower a bill', 825330, 'plainly'],
+    ],
+  },
+  'a payment is entered after rent was set off against its bill': {
+    law: enteredLater,
+    seed: 119624,
+    steps: [
+      ['machine', 'members share a run', 0, 'plainly'],
+      ['machine', 'runs its course', 828781, 'plainly'],
+      ['machine', 'it is retired', 0, 'plainly'],
+      ['payments', 'a payment is entered for the wrong member', 0, 'plainly'],
+      ['machine', 'runs its course', 317126, 'plainly'],
+      ['association', 'dues are charged', 0, 'plainly'],
+      ['machine', 'the grant is withdrawn', 0, 'plainly', 'only prepares'],
+      ['machine', 'hours are billed as booked', 293044, 'plainly'],
+      ['machine', 'a held booking is confirmed and shortened', 283170, 'plainly'],
+      ['machine', 'the cost of a run is corrected', 197506, 'plainly', 'only prepares'],
+      ['machine', 'runs its course', 0, 'plainly'],
+      ['machine', 'a member uses it', 816404, 'plainly'],
+      ['association', 'the year is closed', 0, 'plainly'],
+      ['payments', 'a debt is written off', 0, 'plainly'],
+      ['machine', 'the surplus is shared out', 0, 'plainly'],
+      ['association', 'the books get an opening list', 446132, 'plainly'],
+      ['machine', 'hours are billed as booked', 903903, 'plainly'],
+      ['machine', 'the funding is cancelled and begun again', 0, 'plainly'],
+    ],
+  },
+  'mediators lower a prepayment before the first invoice': {
+    law: pocket,
+    seed: 0,
+    steps: [
+      ['purchase', 'a member that has not paid ahead is left out', 161957, 'plainly'],
+      ['disputes', 'mediators lower a bill', 0, 'plainly'],
+      ['purchase', 'members took other quantities', 0, 'plainly'],
+    ],
+  },
+  'a round’s relief exceeds its shared lines': {
+    law: pocket,
+    seed: 730225,
+    steps: [
+      ['consortium', 'a member leaves the association', 435586, 'plainly'],
+      ['round', 'the receipt is corrected', 710567, 'plainly'],
+    ],
+  },
+  'a hand-out follows a voided credit note whose excess waits for a decision': {
+    law: pocket,
+    steps: [
+      ['purchase', 'the supplier sends a credit note', 26800, 'plainly'],
+      ['purchase', 'the goods are invoiced again', 364897, 'plainly'],
+      ['purchase', 'freight is invoiced later', 151885, 'plainly'],
+      ['purchase', 'an invoice is voided and entered again', 542717, 'plainly'],
+      ['purchase', 'freight is invoiced later', 418956, 'twice'],
+      ['purchase', 'an invoice is voided', 27837, 'plainly'],
+      ['purchase', 'members took other quantities', 541648, 'plainly'],
+    ],
+    seed: 999985,
+  },
+  'a prepayment is returned before a payment is entered late': {
+    law: enteredLater,
+    seed: 0,
+    steps: [
+      ['campaign', 'the grant is withdrawn', 0, 'plainly', 'only prepares'],
+      ['purchase', 'runs its course', 437303, 'plainly'],
+      ['sale', 'the buyer corrects its result', 74647, 'plainly'],
+      ['payments', 'a payment is entered late', 0, 'plainly'],
+      ['payments', 'most debts are paid', 232862, 'plainly'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold if %s', async (_title, history) => {
-  expect((await findBreach(history, quickLaws))?.report).toBeUndefined();
+  expect(await replaySaved(history)).toBeUndefined();
 });

@@ -19,7 +19,7 @@ import { pay, payBack } from '../moves/payments';
 import { purchaseOf } from '../moves/purchase-settling';
 import type { Play } from '../play';
 import { exemptSetOffs, listLastingEffects } from './lasting-effects';
-import { allExcept, requireSame, type Law } from './law';
+import { allExcept, requireSame, requireThat, type Law } from './law';
 
 export const mendedMistake: Law = {
   title: 'Law 4, a mended mistake leaves no trace',
@@ -33,10 +33,20 @@ export const mendedMistake: Law = {
   },
 };
 
+/** Law 4 for one named mistake. A seed picks another mistake as soon as the list of mistakes changes. */
+export const mendedMistakeOf = (name: string, variant: Variant): Law => ({
+  title: mendedMistake.title,
+  async check({ history, play }) {
+    const wasMade = await requireNoTrace(play, name, variant, history.seed);
+    requireThat(wasMade, `The mistake "${name}" was not made.`);
+  },
+});
+
 /** @returns whether the right and the wrong command were accepted, so that there was something to compare */
 export async function requireNoTrace(play: Play, name: string, variant: Variant, seed: number): Promise<boolean> {
   const mistake = mistakes[name];
   if (!mistake) throw new Error(`There is no mistake "${name}".`);
+  requireThat(listVariants(mistake).includes(variant), `The mistake "${name}" can’t be ${variant}.`);
   const prepared = play
     .fork()
     .step('consortia get a budget', approveBudget)
