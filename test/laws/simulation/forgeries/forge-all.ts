@@ -4,18 +4,13 @@ import { join } from 'node:path';
 import { parseLogEntry, type Entry } from '@jointly/audit';
 import { entriesOf } from '@jointly/audit/testing';
 import { allCommands, systemOnly } from '@jointly/domain';
+import type { World } from '@jointly/domain/testing';
 import { LogRows } from '@jointly/event-store';
 import { releasedData, releases, type Release } from '../../../released/release';
-import { playHistory, tours } from '../history';
-import { listRemarksOfAudit } from '../laws/verdict';
-import { actionStories } from './action-stories';
 import { Forger, type Attempts } from './forger';
-import { registerStories } from './register-stories';
-
-const stories = { ...registerStories, ...actionStories };
 
 /** These actors really may send the command. */
-const allowed = [
+export const allowedForgeries = [
   // The installation has the rights of its operators.
   'CreateAssociation by the system',
   // Only in logs without recorded ids. They name whoever sent a request that needed the figure.
@@ -36,20 +31,14 @@ function readReleasedLog(release: Release): Entry[] {
   return rows.map(({ sequence, body }) => parseLogEntry(sequence, body));
 }
 
-describe('The verifier', () => {
-  it.each(Object.entries(stories))('has no remark on the honest story "%s"', (_name, play) => {
-    expect(listRemarksOfAudit(play().log)).toEqual([]);
-  });
-
-  it('finds a fault in every type of command if its actor or its metadata is forged', () => {
-    const attempts: Attempts = { commands: new Set(), ways: new Set(), passed: new Set() };
-    for (const play of Object.values(stories)) new Forger(attempts).read(entriesOf(play().log));
-    for (const tour of Object.values(tours)) new Forger(attempts).read(entriesOf(playHistory(tour).world.log));
-    for (const release of releases) new Forger(attempts).read(readReleasedLog(release));
-    // `systemOnly` reads nothing but the actor, so its commands need no example each.
-    const notForged = allCommands
-      .filter(({ type, policies }) => !attempts.commands.has(type) && !policies.includes(systemOnly))
-      .map(({ type }) => type);
-    expect({ notForged, passed: [...attempts.passed].sort() }).toEqual({ notForged: [], passed: allowed });
-  });
-});
+/** Forges the commands of these worlds and of the released logs. Lists what was not tried, and what went unnoticed. */
+export function forgeAll(worlds: readonly Pick<World, 'log'>[]) {
+  const attempts: Attempts = { commands: new Set(), ways: new Set(), passed: new Set() };
+  for (const { log } of worlds) new Forger(attempts).read(entriesOf(log));
+  for (const release of releases) new Forger(attempts).read(readReleasedLog(release));
+  // `systemOnly` reads nothing but the actor, so its commands need no example each.
+  const notForged = allCommands
+    .filter(({ type, policies }) => !attempts.commands.has(type) && !policies.includes(systemOnly))
+    .map(({ type }) => type);
+  return { notForged, passed: [...attempts.passed].sort() };
+}
