@@ -2,7 +2,7 @@
 import { flatMapAsync } from 'es-toolkit';
 import { limitWithTax } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { formatMoney, systemActor, type EnterpriseId, type Money } from '@jointly/kernel';
+import { formatMoney, localDay, systemActor, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { loadActionTitle, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 import { loadRound } from '../../order-round/reading';
@@ -34,7 +34,7 @@ async function describeWaitingBasket(
 }
 
 export const newsOfPhoneOrders: FindNews = async (member, models, viewer) => {
-  const firstDay = startOfNews(models).slice(0, 10);
+  const firstDay = localDay(startOfNews(models), 'UTC');
   const orders = (await models.proposals.recentPhoneOrders(firstDay)).filter(
     ({ enterpriseId }) => enterpriseId === member,
   );
